@@ -1,8 +1,8 @@
 /**
- * The arrows of the design: each folder imports only from those to its left. A folder that is not named, such as that of a new
- * feature, imports from all of them, and nobody from it.
+ * The layers of the server, lowest first. A layer is a folder without the subfolders that are listed themselves, and may
+ * import only from the layers before it. A folder that is not listed may import from all layers, and nothing imports it.
  */
-const order = [
+const layers = [
   'common',
   'database',
   'redis',
@@ -15,14 +15,17 @@ const order = [
   'roles',
   'projects',
   'tokens',
-  'accounts',
-  'approvals',
+  'cli-login',
+  'sso',
+  'change-requests/core',
   'schemas',
-  'secrets',
+  'secrets/core',
   'configs',
+  'secrets',
   'changesets',
   'environments',
-  'requests',
+  'undo',
+  'change-requests',
   'transfer',
   'webhooks',
   'read',
@@ -31,27 +34,33 @@ const order = [
   'cluster',
   'backup',
   'console',
+  'sso/console',
 ];
 const server = '^apps/server/src';
 
-const leftwards = order.map((folder, place) => ({
-  name: `${folder}-imports-only-from-its-left`,
-  comment: `${folder}/ may import from ${['libs', ...order.slice(0, place)].join(', ')}`,
+function pathOf(layer) {
+  const nested = layers.filter((other) => other.startsWith(`${layer}/`));
+  return `${server}/${nested.map((other) => `(?!${other}/)`).join('')}${layer}/`;
+}
+
+const layerRules = layers.map((layer, index) => ({
+  name: `${layer.replace('/', '-')}-imports-only-lower-layers`,
+  comment: `${layer}/ may import from ${['libs', ...layers.slice(0, index)].join(', ')}`,
   severity: 'error',
-  from: { path: `${server}/${folder}/`, pathNot: '\\.spec\\.ts$' },
-  to: { path: `${server}/`, pathNot: `${server}/(${order.slice(0, place + 1).join('|')})/` },
+  from: { path: pathOf(layer), pathNot: '\\.spec\\.ts$' },
+  to: { path: `${server}/`, pathNot: layers.slice(0, index + 1).map(pathOf) },
 }));
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
   forbidden: [
-    ...leftwards,
+    ...layerRules,
     {
-      name: 'nobody-imports-the-last-folders',
-      comment: 'To let others import from a folder, give it its place in the order.',
+      name: 'unlisted-folders-are-not-imported',
+      comment: 'To import from a folder, add it to the layers.',
       severity: 'error',
       from: { path: `${server}/([^/]+)/` },
-      to: { path: `${server}/[^/]+/`, pathNot: `${server}/($1|operator|${order.join('|')})/` },
+      to: { path: `${server}/[^/]+/`, pathNot: `${server}/($1|operator|${layers.join('|')})/` },
     },
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {
@@ -63,7 +72,7 @@ module.exports = {
     },
     {
       name: 'values-import-nothing',
-      comment: 'Server, command line and browser read and write values with the same code.',
+      comment: 'The server, the CLI and the browser share this code.',
       severity: 'error',
       from: { path: '^libs/values/src/', pathNot: ['\\.spec\\.ts$', '^libs/values/src/yaml/'] },
       to: { pathNot: '^libs/values/src/(?!yaml/)' },
@@ -88,15 +97,14 @@ module.exports = {
     },
     {
       name: 'database-log-imports-only-the-port',
-      comment: 'It keeps the promises of the port in raft-node, and enters that library by its index.',
+      comment: 'It implements the log interface of raft-node, and imports only the index of that library.',
       severity: 'error',
       from: { path: '^libs/database-log/src/', pathNot: '\\.spec\\.ts$' },
       to: { path: '^libs/', pathNot: '^libs/(database-log/src/|raft-node/src/index\\.ts$)' },
     },
     {
       name: 'libs-are-entered-by-their-index',
-      comment:
-        'The command line reaches nodes and reads streams as the client library does, which does not export that.',
+      comment: 'The CLI shares the HTTP and stream code of the SDK, which the SDK does not export.',
       severity: 'error',
       from: { path: '^apps/', pathNot: '\\.spec\\.ts$' },
       to: {
@@ -120,7 +128,7 @@ module.exports = {
     {
       name: 'no-development-dependency-in-the-product',
       severity: 'error',
-      comment: 'The adapters have theirs as peers; console and command line are built into files of their own.',
+      comment: 'The adapters use peer dependencies; the console and the CLI are bundled.',
       from: {
         path: '^(apps|libs)/',
         pathNot: '(\\.spec\\.ts$|^libs/[^/]+/test/|^libs/(nestjs|openfeature)/|^apps/(console|cli)/)',

@@ -1,10 +1,10 @@
-// Oxlint has all rules for the whole tree (.oxlintrc.json). These hold for code that must be pure, and need no types.
+// Oxlint has the general rules (.oxlintrc.json). These rules restrict syntax in specific folders, and need no types.
 import { parser } from 'typescript-eslint';
 
-const noClockOrChance = [
+const noClockOrRandomness = [
   {
     selector: "MemberExpression[object.name='Math'][property.name='random']",
-    message: 'Chance is injected: the same input must give the same state on every node.',
+    message: 'Inject randomness: the same input must give the same state on every node.',
   },
   {
     selector: "NewExpression[callee.name='Date'][arguments.length=0]",
@@ -26,15 +26,15 @@ const noClockOrChance = [
 
 const noTimersOrNetwork = ['setTimeout', 'setInterval', 'setImmediate', 'process', 'fetch', 'performance'];
 
-/** What people wrote stays text: React sees to that, unless somebody goes past it. */
+/** React escapes user input, except through these APIs. */
 const rawHtml = [
   {
     selector: "JSXAttribute[name.name='dangerouslySetInnerHTML'], Property[key.name='dangerouslySetInnerHTML']",
-    message: 'Texts of people would become markup.',
+    message: 'User input would become markup.',
   },
   {
     selector: 'MemberExpression[property.name=/^(innerHTML|outerHTML|insertAdjacentHTML|createContextualFragment)$/]',
-    message: 'Texts of people would become markup: use textContent.',
+    message: 'User input would become markup: use textContent.',
   },
 ];
 
@@ -60,7 +60,7 @@ export default [
     ],
     languageOptions: { parser },
     rules: {
-      'no-restricted-syntax': ['error', ...noClockOrChance],
+      'no-restricted-syntax': ['error', ...noClockOrRandomness],
       'no-restricted-globals': ['error', ...noTimersOrNetwork],
     },
   },
@@ -70,11 +70,11 @@ export default [
     rules: { 'no-restricted-syntax': ['error', ...rawHtml] },
   },
   {
-    // The protocol has no clock but its ticks and waits for nothing, by whatever way these are reached.
+    // Ticks are the only clock of the protocol, and it never waits.
     files: ['libs/raft/src/**/*.ts'],
     rules: {
       'no-restricted-globals': ['error', ...noTimersOrNetwork, 'Date', 'Promise', 'queueMicrotask', 'globalThis'],
-      'no-restricted-properties': ['error', { object: 'Math', property: 'random', message: 'Chance is injected.' }],
+      'no-restricted-properties': ['error', { object: 'Math', property: 'random', message: 'Inject randomness.' }],
     },
   },
 ];

@@ -4922,7 +4922,7 @@ paths:
         - Webhooks
   /v1/projects/{projectId}/protection:
     get:
-      description: With 0 approvals the project is not protected. Members of the project.
+      description: "`approvals` is 0 if the project is not protected. Requires the `viewer` role."
       operationId: getProtection
       parameters:
         - name: projectId
@@ -5059,11 +5059,11 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Get what a change needs
+      summary: Get the protection settings of a project
       tags:
         - Requests
     put:
-      description: From then on they change only from approved requests. Project administrators; a weaker protection than before needs a system administrator.
+      description: Requires an approved change request for config changes in the project. Project admins can add or tighten protection. Only system administrators can weaken it.
       operationId: setProtection
       parameters:
         - name: projectId
@@ -5273,11 +5273,11 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Protect the configs of a project
+      summary: Protect a project
       tags:
         - Requests
     delete:
-      description: Anybody with the role may change configs alone again. System administrators.
+      description: Allows config changes without approval again. Available only to system administrators.
       operationId: liftProtection
       parameters:
         - name: projectId
@@ -5473,12 +5473,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Lift the protection of a project
+      summary: Remove the protection of a project
       tags:
         - Requests
   /v1/requests:
     get:
-      description: "Newest first: those that change a project which you can see."
+      description: Returns change requests that affect projects you can access, newest first.
       operationId: listRequests
       parameters:
         - name: consistency
@@ -5524,13 +5524,13 @@ paths:
         - name: projectId
           required: false
           in: query
-          description: Only those that change a config of this project.
+          description: Only return change requests that affect this project.
           schema:
             type: string
         - name: state
           required: false
           in: query
-          description: Only those in this state.
+          description: Only return change requests in this state.
           schema:
             type: string
             enum:
@@ -5544,7 +5544,7 @@ paths:
         - name: waitingFor
           required: false
           in: query
-          description: Only those that you can approve or confirm, and your own that were rejected, could not be published, or can be.
+          description: "Only return change requests that need your action: those you can approve or acknowledge, and your own that were rejected, failed, are outdated or are ready to publish."
           schema:
             type: string
             enum:
@@ -5652,11 +5652,11 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: List requests
+      summary: List change requests
       tags:
         - Requests
     post:
-      description: A changeset that waits for approvals, for a time, or both. What waits for nothing is published at once. Needs the role for each change, as if you made it alone.
+      description: A change request is a changeset that waits for approval, a scheduled time, or both. If it needs neither, it is published immediately. Requires the same roles as making the changes directly.
       operationId: openRequest
       parameters:
         - name: Idempotency-Key
@@ -5891,12 +5891,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Ask for a change
+      summary: Open a change request
       tags:
         - Requests
   /v1/requests/{requestId}:
     get:
-      description: With what each item changes, what happened to it, and why it cannot be published, if so.
+      description: Returns the change request with the diff of each item, its history, and the reason why it cannot be published yet, if any.
       operationId: getRequest
       parameters:
         - name: requestId
@@ -6033,11 +6033,11 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Get a request
+      summary: Get a change request
       tags:
         - Requests
     put:
-      description: Another content, time or title. All approvals are void, and a rejected request is open again. For its authors, if they could make all of its changes. At most 100 edits.
+      description: Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. Available to its authors, if they have the roles for all of its changes. A change request can be edited at most 100 times.
       operationId: editRequest
       parameters:
         - name: requestId
@@ -6275,12 +6275,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Change a request
+      summary: Edit a change request
       tags:
         - Requests
   /v1/requests/{requestId}/approve:
     post:
-      description: "As you have read it: `hash` names that. Whoever could make the change alone, except for its authors."
+      description: Approves the version identified by `hash`. Requires the same roles as making the changes directly. Authors cannot approve their own change request.
       operationId: approveRequest
       parameters:
         - name: requestId
@@ -6504,12 +6504,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Approve a request
+      summary: Approve a change request
       tags:
         - Requests
   /v1/requests/{requestId}/reject:
     post:
-      description: Its author reads the note, and can edit it. Whoever could make the change alone.
+      description: The author sees the note and can edit the change request to reopen it. Requires the same roles as making the changes directly.
       operationId: rejectRequest
       parameters:
         - name: requestId
@@ -6733,12 +6733,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Reject a request
+      summary: Reject a change request
       tags:
         - Requests
   /v1/requests/{requestId}/withdraw:
     post:
-      description: For its authors, and administrators of all its projects. A limited API token must be able to make all of its changes.
+      description: Available to its authors and to admins of all affected projects. A restricted API token must have the roles for all of its changes.
       operationId: withdrawRequest
       parameters:
         - name: requestId
@@ -6962,12 +6962,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Withdraw a request
+      summary: Withdraw a change request
       tags:
         - Requests
   /v1/requests/{requestId}/update:
     post:
-      description: Lays its changes over what the configs are now. It needs new approvals. Refused with `version-conflict` where somebody else has changed the same value. Its authors.
+      description: Rebases the changes onto the current versions of their configs, which clears all approvals. Fails with `version-conflict` if another user changed the same value. Available to its authors.
       operationId: updateRequest
       parameters:
         - name: requestId
@@ -7205,12 +7205,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Bring a request up to date
+      summary: Update an outdated change request
       tags:
         - Requests
   /v1/requests/{requestId}/publish:
     post:
-      description: When it has its approvals, and its time has come. Readers see all of it at once. Whoever could make the change alone.
+      description: Applies the changes atomically. The change request must have all required approvals, and its scheduled time, if any, must have passed. Requires the same roles as making the changes directly.
       operationId: publishRequest
       parameters:
         - name: requestId
@@ -7448,12 +7448,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Publish a request
+      summary: Publish a change request
       tags:
         - Requests
   /v1/requests/{requestId}/seen:
     post:
-      description: A change without approval stays in the list until somebody else has done this. Editors.
+      description: An emergency change stays flagged until another user acknowledges it. Requires the `editor` role.
       operationId: confirmEmergency
       parameters:
         - name: requestId
@@ -7677,12 +7677,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Confirm that you looked at an emergency
+      summary: Acknowledge an emergency change
       tags:
         - Requests
   /v1/projects/{projectId}/environments:
     get:
-      description: Project administrators. `GET /v1/projects?include=environments` lists those in which you hold a role.
+      description: Requires the `admin` role. To list only the environments where you have a role, use `GET /v1/projects?include=environments`.
       operationId: listEnvironments
       parameters:
         - name: projectId
@@ -7853,7 +7853,7 @@ paths:
       tags:
         - Environments
     post:
-      description: A project of its own, whose id goes wherever that of a project goes. It has an API key, shown this once, and copies of the roles that the project has now. It is empty until something is promoted. Project administrators.
+      description: An environment is a separate project, and its ID works wherever a project ID does. It starts empty, with a copy of the base project's current roles and its own API key, which is returned only once. Promote configs to fill it. Requires the `admin` role.
       operationId: createEnvironment
       parameters:
         - name: projectId
@@ -8083,12 +8083,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Make an environment of a project
+      summary: Create an environment
       tags:
         - Environments
   /v1/projects/{projectId}/promotions:
     post:
-      description: What the parent has now, with what the environment has changed laid over it. New configs come along, and deletions where nothing was changed. With `dryRun` nothing is written. Repeated with its Idempotency-Key, it is told the changesets alone. Needs the role viewer in every project that is read, and for each config the role that its change needs.
+      description: Copies the base project's current configs to the environment and preserves the environment's overrides. New configs are created, and deletions are applied to configs that have no overrides. With `dryRun`, nothing is written. A retry with the same Idempotency-Key returns only the changesets. Requires the `viewer` role in every project that is read, plus the role that each change requires.
       operationId: promote
       parameters:
         - name: projectId
@@ -8314,12 +8314,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Bring configs to an environment
+      summary: Promote configs to an environment
       tags:
         - Environments
   /v1/projects/{projectId}/configs/{key}/overrides:
     get:
-      description: The differences between the content and the version of the parent that it came from. Needs the role viewer in the environment and in its parent.
+      description: Returns the differences between a config in an environment and the base version that it was promoted from. Requires the `viewer` role in both the environment and its base project.
       operationId: listOverrides
       parameters:
         - name: projectId
@@ -8479,12 +8479,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: What a config has instead of what its parent has
+      summary: List the overrides of a config
       tags:
         - Environments
   /v1/changesets:
     get:
-      description: "Newest first: changesets that touch a project which you can see, with their items there."
+      description: Returns changesets that affect projects you can access, newest first. Items in other projects are omitted.
       operationId: listChangesets
       parameters:
         - name: consistency
@@ -8530,7 +8530,7 @@ paths:
         - name: projectId
           required: false
           in: query
-          description: Only those that changed a config of this project.
+          description: Only return changesets that affect this project.
           schema:
             type: string
       responses:
@@ -8636,11 +8636,11 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: List what was changed together
+      summary: List changesets
       tags:
         - Changesets
     post:
-      description: "All items or none, in any projects: readers see all of it at once. Each item needs the role that its own route needs. With `dryRun` nothing is written, and the answer is 200 and says what would change and what is wrong."
+      description: Atomically changes multiple configs, in one or more projects. Readers see all of the changes at the same time. Each item requires the same role as the equivalent single-config request. With `dryRun`, nothing is written, and the 200 response lists the diff and any errors.
       operationId: createChangeset
       parameters:
         - name: Idempotency-Key
@@ -8668,7 +8668,7 @@ paths:
                   expectedVersion: 1
       responses:
         "200":
-          description: "With `dryRun`: what would happen."
+          description: The result of a dry run.
           content:
             application/json:
               schema:
@@ -8891,12 +8891,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Change several configs together
+      summary: Apply a changeset
       tags:
         - Changesets
   /v1/changesets/{changesetId}:
     get:
-      description: With what each item changed. Members of a project that it touched; they see its items there.
+      description: Returns the changeset with the diff of each item. Requires a role in an affected project. Items in other projects are omitted.
       operationId: getChangeset
       parameters:
         - name: changesetId
@@ -9038,7 +9038,7 @@ paths:
         - Changesets
   /v1/changesets/{changesetId}/revert:
     post:
-      description: A new changeset that brings all its configs back to what they were. Refused with `version-conflict` when one of them was changed since. Undoing an update needs the role for updates, everything else a project administrator.
+      description: Creates a changeset that restores every affected config to its previous state. Fails with `version-conflict` if any of them has changed since. Reverting an update requires the `editor` role; reverting any other operation requires `admin`.
       operationId: revertChangeset
       parameters:
         - name: changesetId
@@ -9063,7 +9063,7 @@ paths:
               $ref: "#/components/schemas/RevertChangesetDto"
       responses:
         "200":
-          description: "With `dryRun`: what would happen."
+          description: The result of a dry run.
           content:
             application/json:
               schema:
@@ -9286,12 +9286,636 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Undo a changeset
+      summary: Revert a changeset
       tags:
         - Changesets
+  /v1/projects/{projectId}/secrets:
+    get:
+      description: Returns the name and version of each secret, and the configs that reference it. Values are never returned. Requires the `viewer` role.
+      operationId: listSecrets
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: limit
+          required: false
+          in: query
+          description: The maximum number of items to return.
+          schema:
+            minimum: 1
+            maximum: 200
+            default: 50
+            type: integer
+        - name: cursor
+          required: false
+          in: query
+          description: The `nextCursor` of the previous page.
+          schema:
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfSecretDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: List the secrets of a project
+      tags:
+        - Secrets
+  /v1/projects/{projectId}/secrets/{name}:
+    put:
+      description: Creates the secret or replaces its value. Configs that reference it get a new version without approval, and services receive the new value immediately. Requires the `editor` role.
+      operationId: putSecret
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: name
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The secret's name, in the same format as a config key.
+          example: db-password
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PutSecretDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SecretDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-conflict
+                title: Version conflict
+                status: 409
+                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
+                instance: /v1/...
+                code: version-conflict
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Set or rotate a secret
+      tags:
+        - Secrets
+    delete:
+      description: Fails while any config references the secret. The value cannot be restored. Requires the `editor` role.
+      operationId: deleteSecret
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: name
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The secret's name, in the same format as a config key.
+          example: db-password
+        - name: expectedVersion
+          required: false
+          in: query
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
+          schema:
+            minimum: 1
+            maximum: 2147483647
+            example: 3
+            type: integer
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `secret-not-found`: Secret not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`secret-in-use`: Secret in use. `version-conflict`: Version conflict."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/secret-in-use
+                title: Secret in use
+                status: 409
+                detail: The detail lists the configs that reference this secret. Remove the references, then delete the secret.
+                instance: /v1/...
+                code: secret-in-use
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Delete a secret
+      tags:
+        - Secrets
   /v1/projects/{projectId}/configs:
     get:
-      description: In the order of the keys, without content unless `include=content`. `q` looks for a text in keys and in the canonical text of the contents; a search over many configs sees each as it is when its turn comes. With `deleted=true` instead those that were deleted. Members of the project.
+      description: Returns configs sorted by key. Content is included only with `include=content`. `q` searches keys and the canonical JSON of contents; a long search is not a snapshot and sees each config as it is when reached. Use `deleted=true` to list deleted configs instead. Requires the `viewer` role.
       operationId: listConfigs
       parameters:
         - name: projectId
@@ -9344,7 +9968,7 @@ paths:
         - name: at
           required: false
           in: query
-          description: The configs as they were at this time (RFC 3339), under the names that schemas have now. Not with `q`.
+          description: Returns the configs as they were at this time (RFC 3339), with current schema names. Cannot be combined with `q`.
           schema:
             format: date-time
             example: 2026-01-31T12:00:00Z
@@ -9352,7 +9976,7 @@ paths:
         - name: prefix
           required: false
           in: query
-          description: Only keys that begin with this.
+          description: Only return keys that start with this prefix.
           schema:
             maxLength: 255
             example: database.
@@ -9360,7 +9984,7 @@ paths:
         - name: q
           required: false
           in: query
-          description: Only configs with this text in the key or in the canonical text of the content, upper or lower case.
+          description: Only return configs whose key or canonical JSON content contains this text. Case-insensitive.
           schema:
             maxLength: 200
             example: db.internal
@@ -9368,7 +9992,7 @@ paths:
         - name: include
           required: false
           in: query
-          description: With this the items have their content.
+          description: Includes the content of each config.
           schema:
             type: string
             enum:
@@ -9376,7 +10000,7 @@ paths:
         - name: deleted
           required: false
           in: query
-          description: List the deleted configs as they were last, the newest deletion first, and no others. To bring one back, create it again with the content of its last revision.
+          description: Lists only deleted configs, in their last state, most recently deleted first. To restore one, create it again with the content of its last revision.
           schema:
             default: false
             type: boolean
@@ -9487,7 +10111,7 @@ paths:
       tags:
         - Configs
     post:
-      description: The content is checked against the schema. A key that was deleted goes on with the next version. Project administrators.
+      description: The content is validated against the schema. A recreated key continues its version numbering. Requires the `admin` role.
       operationId: createConfig
       parameters:
         - name: projectId
@@ -9726,7 +10350,7 @@ paths:
         - Configs
   /v1/projects/{projectId}/configs/{key}:
     get:
-      description: As it is, or with `at` as it was. Members of the project.
+      description: Returns the current config or, with `at`, its state at a point in time. Requires the `viewer` role.
       operationId: getConfig
       parameters:
         - name: projectId
@@ -9771,7 +10395,7 @@ paths:
         - name: at
           required: false
           in: query
-          description: The config as it was at this time (RFC 3339).
+          description: Returns the config as it was at this time (RFC 3339).
           schema:
             format: date-time
             example: 2026-01-31T12:00:00Z
@@ -9905,7 +10529,7 @@ paths:
       tags:
         - Configs
     put:
-      description: Takes the next version. Needs `expectedVersion` or If-Match, so that no change of somebody else is lost. Editors of the project; another `schemaId` needs a project administrator.
+      description: Creates a new version. `expectedVersion` or If-Match is required to prevent lost updates. Requires the `editor` role, or `admin` to change `schemaId`.
       operationId: updateConfig
       parameters:
         - name: projectId
@@ -9925,7 +10549,7 @@ paths:
         - name: expectedVersion
           required: false
           in: query
-          description: Change it only if this is its current version. If-Match says the same with an ETag; both given, both must hold.
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
           schema:
             minimum: 1
             maximum: 2147483647
@@ -10190,11 +10814,11 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Change a config
+      summary: Update a config
       tags:
         - Configs
     delete:
-      description: The deletion takes the next version; all revisions stay readable, so the config can be created again with any of them. `expectedVersion`, `note` and `emergency` may also be in a JSON body. Project administrators.
+      description: The deletion is recorded as a new version. All revisions stay readable, so you can recreate the config from any of them. `expectedVersion`, `note` and `emergency` can also be sent in a JSON body. Requires the `admin` role.
       operationId: deleteConfig
       parameters:
         - name: projectId
@@ -10214,7 +10838,7 @@ paths:
         - name: expectedVersion
           required: false
           in: query
-          description: Change it only if this is its current version. If-Match says the same with an ETag; both given, both must hold.
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
           schema:
             minimum: 1
             maximum: 2147483647
@@ -10232,7 +10856,7 @@ paths:
         - name: emergency
           required: false
           in: query
-          description: "Only for a protected project: why this cannot wait for approvals. Everybody sees it, until somebody else has confirmed that they looked."
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
           schema:
             maxLength: 500
             example: Checkout is down.
@@ -10481,7 +11105,7 @@ paths:
         - Configs
   /v1/projects/{projectId}/configs/{key}/validate:
     post:
-      description: Against the config's schema as it is now, where any text is right in the place of a secret. Writes nothing. Members of the project.
+      description: Validates content against the config's current schema without storing it. Secret references are accepted wherever a string is allowed. Requires the `viewer` role.
       operationId: validateConfig
       parameters:
         - name: projectId
@@ -10687,12 +11311,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Check a content before applying it
+      summary: Validate config content
       tags:
         - Configs
   /v1/configs:
     get:
-      description: Looks for a text in the keys and contents of all projects in which you have a role, environments too. In the order of project ids and keys, without content.
+      description: Searches the keys and contents of all projects and environments where you have a role. Results are sorted by project ID and key, and do not include content.
       operationId: findConfigs
       parameters:
         - name: consistency
@@ -10738,7 +11362,7 @@ paths:
         - name: q
           required: true
           in: query
-          description: A text in the key or in the canonical text of the content, upper or lower case.
+          description: The text to find in the key or the canonical JSON of the content. Case-insensitive.
           schema:
             minLength: 1
             maxLength: 200
@@ -10747,7 +11371,7 @@ paths:
         - name: in
           required: false
           in: query
-          description: Looks only there. Without this into contents too.
+          description: Restricts the search to keys. By default, contents are searched too.
           schema:
             type: string
             enum:
@@ -10755,7 +11379,7 @@ paths:
         - name: match
           required: false
           in: query
-          description: "Finds every word of `q`, in any order: in the key, in the content, or in the names of the project and environment. Production comes first, and `matches` shows what was found."
+          description: Matches all words of `q` in any order, across the key, the content, and the project and environment names. Production environments are listed first, and `matches` contains the matching values.
           schema:
             type: string
             enum:
@@ -10849,12 +11473,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Find configs in all projects
+      summary: Search configs across projects
       tags:
         - Configs
   /v1/configs/last-changes:
     get:
-      description: Who made it, when, and to which config; a deletion counts too.
+      description: Returns the author, time and key of the latest change, including deletions.
       operationId: getLastChanges
       parameters:
         - name: consistency
@@ -10885,14 +11509,14 @@ paths:
         - name: projectIds
           required: true
           in: query
-          description: Up to 200 ids of projects and environments, with commas between.
+          description: A comma-separated list of up to 200 project and environment IDs.
           schema:
             example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
             type: string
         - name: environments
           required: false
           in: query
-          description: "true: a change in an environment counts for its project too."
+          description: If true, changes in a project's environments count as changes in that project.
           schema:
             default: "false"
             type: string
@@ -10988,12 +11612,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: The last change of a config in each project
+      summary: Get the latest config change in each project
       tags:
         - Configs
   /v1/projects/{projectId}/configs/{key}/revisions:
     get:
-      description: Newest first, also after deletion. Members of the project.
+      description: Returns revisions newest first, even if the config was deleted. Requires the `viewer` role.
       operationId: listRevisions
       parameters:
         - name: projectId
@@ -11053,7 +11677,7 @@ paths:
         - name: content
           required: false
           in: query
-          description: "false: the items have no `content`, and a page always has as many items as `limit` allows."
+          description: If false, items do not include `content`, and pages are limited only by `limit`, not by response size.
           schema:
             default: "true"
             type: string
@@ -11063,7 +11687,7 @@ paths:
         - name: changes
           required: false
           in: query
-          description: "true: the items have `changes`, the first values that differ from the version before."
+          description: "If true, each item includes `changes`: the first few values that differ from the previous version."
           schema:
             default: "false"
             type: string
@@ -11178,7 +11802,7 @@ paths:
         - Configs
   /v1/projects/{projectId}/configs/{key}/revisions/{version}:
     get:
-      description: Also after deletion. Members of the project.
+      description: Works even if the config was deleted. Requires the `viewer` role.
       operationId: getRevision
       parameters:
         - name: projectId
@@ -11329,12 +11953,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Get one revision of a config
+      summary: Get a revision of a config
       tags:
         - Configs
   /v1/projects/{projectId}/configs/{key}/diff:
     get:
-      description: As a JSON Patch (RFC 6902) and as a list of changes. An object or array within which too much changed (10,000 changes, or more than MAX_RESPONSE_BYTES) is one replacement. A deletion has no content to compare. Members of the project.
+      description: Returns the difference as a JSON Patch (RFC 6902) and as a list of changes. An object or array with too many changes (10,000, or more than MAX_RESPONSE_BYTES) is reported as a single replacement. Deletions have no content and cannot be compared. Requires the `viewer` role.
       operationId: diffRevisions
       parameters:
         - name: projectId
@@ -11379,7 +12003,7 @@ paths:
         - name: from
           required: true
           in: query
-          description: The older version, usually.
+          description: The version to compare from, usually the older one.
           schema:
             minimum: 1
             example: 1
@@ -11387,7 +12011,7 @@ paths:
         - name: to
           required: true
           in: query
-          description: The version to compare it with.
+          description: The version to compare to.
           schema:
             minimum: 1
             example: 2
@@ -11500,7 +12124,7 @@ paths:
         - Configs
   /v1/projects/{projectId}/configs/{key}/rollback:
     post:
-      description: Makes a new version with the content of `targetVersion`, checked against the config's schema as it is now, or with `withSchema` against the one that the version had. Needs `expectedVersion` or If-Match. Project administrators.
+      description: Creates a new version with the content of `targetVersion`. The content is validated against the config's current schema or, with `withSchema`, against the schema that the target version used. Requires `expectedVersion` or If-Match, and the `admin` role.
       operationId: rollbackConfig
       parameters:
         - name: projectId
@@ -11520,7 +12144,7 @@ paths:
         - name: expectedVersion
           required: false
           in: query
-          description: Change it only if this is its current version. If-Match says the same with an ETag; both given, both must hold.
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
           schema:
             minimum: 1
             maximum: 2147483647
@@ -11783,12 +12407,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Bring an old content back
+      summary: Roll back a config
       tags:
         - Configs
   /v1/schemas/{schemaId}:
     put:
-      description: "Takes the next version. Needs `expectedVersion` or If-Match. All configs of this schema and of the schemas that refer to it, transitively, are checked first: if one would no longer be valid, nothing changes and `breaks` names it. System administrators, and administrators of its project."
+      description: Creates a new version. All configs that use this schema, directly or through references, are validated first. If any would become invalid, nothing changes and `breaks` lists them. Requires `expectedVersion` or If-Match. Available to system administrators and admins of the owning project.
       operationId: updateSchema
       parameters:
         - name: schemaId
@@ -11801,7 +12425,7 @@ paths:
         - name: expectedVersion
           required: false
           in: query
-          description: Change it only if this is its current version. If-Match says the same with an ETag; both given, both must hold.
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
           schema:
             minimum: 1
             maximum: 2147483647
@@ -12061,11 +12685,11 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Change a schema
+      summary: Update a schema
       tags:
         - Schemas
     delete:
-      description: Refused while configs use it or other schemas refer to it. It comes back with `restore` within 24 hours. `expectedVersion` and `note` may also be in a JSON body. System administrators, and administrators of its project.
+      description: Fails while configs use the schema or other schemas reference it. A deleted schema can be restored within 24 hours. `expectedVersion` and `note` can also be sent in a JSON body. Available to system administrators and admins of the owning project.
       operationId: deleteSchema
       parameters:
         - name: schemaId
@@ -12078,7 +12702,7 @@ paths:
         - name: expectedVersion
           required: false
           in: query
-          description: Change it only if this is its current version. If-Match says the same with an ETag; both given, both must hold.
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
           schema:
             minimum: 1
             maximum: 2147483647
@@ -12336,7 +12960,7 @@ paths:
       tags:
         - Schemas
     get:
-      description: Any user.
+      description: Available to all users.
       operationId: getSchema
       parameters:
         - name: schemaId
@@ -12500,7 +13124,7 @@ paths:
         - Schemas
   /v1/schemas/{schemaId}/restore:
     post:
-      description: Within 24 hours, with all its versions. `GET /v1/schemas?deleted=true` lists what you can bring back. What it refers to has to be there. System administrators, and administrators of its project.
+      description: Restores a schema and all of its versions within 24 hours of deletion. The schemas that it references must exist. Use `GET /v1/schemas?deleted=true` to list restorable schemas. Available to system administrators and admins of the owning project.
       operationId: restoreSchema
       parameters:
         - name: schemaId
@@ -12724,12 +13348,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Bring a deleted schema back
+      summary: Restore a deleted schema
       tags:
         - Schemas
   /v1/schemas/{schemaId}/impact:
     post:
-      description: "A dry run of the update: writes nothing. System administrators, and administrators of its project."
+      description: Performs a dry run of an update and lists the configs that would become invalid. Available to system administrators and admins of the owning project.
       operationId: assessSchemaImpact
       parameters:
         - name: schemaId
@@ -12956,636 +13580,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: See what a change of a schema would break
+      summary: Preview the impact of a schema change
       tags:
         - Schemas
-  /v1/projects/{projectId}/secrets:
-    get:
-      description: Their names and versions, and the configs that refer to them; never a value. Members of the project.
-      operationId: listSecrets
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            default: linearizable
-            type: string
-            enum:
-              - linearizable
-              - local
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
-          schema:
-            minimum: 0
-            type: integer
-            format: int64
-        - name: limit
-          required: false
-          in: query
-          description: The maximum number of items to return.
-          schema:
-            minimum: 1
-            maximum: 200
-            default: 50
-            type: integer
-        - name: cursor
-          required: false
-          in: query
-          description: The `nextCursor` of the previous page.
-          schema:
-            type: string
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfSecretDto"
-        "400":
-          description: "`validation-failed`: Validation failed."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: List the secrets of a project
-      tags:
-        - Secrets
-  /v1/projects/{projectId}/secrets/{name}:
-    put:
-      description: Makes it, or replaces its value. The configs that refer to it take their next version, without an approval, and services get the new value at once. Editors of the project.
-      operationId: putSecret
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: name
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The secret's name, in the same format as a config key.
-          example: db-password
-        - name: Idempotency-Key
-          in: header
-          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
-          required: false
-          schema:
-            type: string
-            maxLength: 255
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/PutSecretDto"
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            ETag:
-              description: Use with If-Match and If-None-Match.
-              schema:
-                type: string
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SecretDto"
-        "400":
-          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "408":
-          description: "`request-timeout`: Request timeout."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/request-timeout
-                title: Request timeout
-                status: 408
-                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
-                instance: /v1/...
-                code: request-timeout
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "409":
-          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-conflict
-                title: Version conflict
-                status: 409
-                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
-                instance: /v1/...
-                code: version-conflict
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "413":
-          description: "`payload-too-large`: Request body too large."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/payload-too-large
-                title: Request body too large
-                status: 413
-                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
-                instance: /v1/...
-                code: payload-too-large
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "415":
-          description: "`unsupported-media-type`: Unsupported media type."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unsupported-media-type
-                title: Unsupported media type
-                status: 415
-                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
-                instance: /v1/...
-                code: unsupported-media-type
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "422":
-          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/value-not-representable
-                title: Value not representable
-                status: 422
-                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
-                instance: /v1/...
-                code: value-not-representable
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "504":
-          description: "`outcome-unknown`: Outcome unknown."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/outcome-unknown
-                title: Outcome unknown
-                status: 504
-                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
-                instance: /v1/...
-                code: outcome-unknown
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Give a secret its value
-      tags:
-        - Secrets
-    delete:
-      description: Only if no config refers to it. Its value cannot be brought back. Editors of the project.
-      operationId: deleteSecret
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: name
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The secret's name, in the same format as a config key.
-          example: db-password
-        - name: expectedVersion
-          required: false
-          in: query
-          description: Change it only if this is its current version. If-Match says the same with an ETag; both given, both must hold.
-          schema:
-            minimum: 1
-            maximum: 2147483647
-            example: 3
-            type: integer
-        - name: Idempotency-Key
-          in: header
-          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
-          required: false
-          schema:
-            type: string
-            maxLength: 255
-      responses:
-        "204":
-          description: Done
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-        "400":
-          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found. `secret-not-found`: Secret not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "408":
-          description: "`request-timeout`: Request timeout."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/request-timeout
-                title: Request timeout
-                status: 408
-                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
-                instance: /v1/...
-                code: request-timeout
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "409":
-          description: "`secret-in-use`: Secret in use. `version-conflict`: Version conflict."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/secret-in-use
-                title: Secret in use
-                status: 409
-                detail: The detail lists the configs that reference this secret. Remove the references, then delete the secret.
-                instance: /v1/...
-                code: secret-in-use
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "413":
-          description: "`payload-too-large`: Request body too large."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/payload-too-large
-                title: Request body too large
-                status: 413
-                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
-                instance: /v1/...
-                code: payload-too-large
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "415":
-          description: "`unsupported-media-type`: Unsupported media type."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unsupported-media-type
-                title: Unsupported media type
-                status: 415
-                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
-                instance: /v1/...
-                code: unsupported-media-type
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "422":
-          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/value-not-representable
-                title: Value not representable
-                status: 422
-                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
-                instance: /v1/...
-                code: value-not-representable
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "504":
-          description: "`outcome-unknown`: Outcome unknown."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/outcome-unknown
-                title: Outcome unknown
-                status: 504
-                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
-                instance: /v1/...
-                code: outcome-unknown
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Delete a secret
-      tags:
-        - Secrets
   /v1/schemas:
     get:
-      description: "`q` searches name, description and `$id`. Any user. With `deleted=true` instead those that you can bring back."
+      description: "`q` searches the name, description and `$id`. Use `deleted=true` to list the schemas that you can restore instead. Available to all users."
       operationId: listSchemas
       parameters:
         - name: consistency
@@ -13645,14 +13645,14 @@ paths:
         - name: deleted
           required: false
           in: query
-          description: List the deleted schemas that you can bring back, and no others.
+          description: Lists only the deleted schemas that you can restore.
           schema:
             default: false
             type: boolean
         - name: projectId
           required: false
           in: query
-          description: Only those that belong to this project.
+          description: Only return schemas owned by this project.
           schema:
             type: string
       responses:
@@ -13748,7 +13748,7 @@ paths:
       tags:
         - Schemas
     post:
-      description: The schema is compiled and its references are resolved before it is stored; a `$ref` that leads nowhere is refused. System administrators, and with `projectId` the administrators of that project.
+      description: The schema is compiled and its references are resolved before it is stored. An unresolvable `$ref` is rejected. Available to system administrators and, with `projectId`, to admins of that project.
       operationId: createSchema
       parameters:
         - name: Idempotency-Key
@@ -13974,7 +13974,7 @@ paths:
         - Schemas
   /v1/schemas/{schemaId}/versions:
     get:
-      description: Newest first. Any user.
+      description: Returns versions newest first. Available to all users.
       operationId: listSchemaVersions
       parameters:
         - name: schemaId
@@ -14027,7 +14027,7 @@ paths:
         - name: content
           required: false
           in: query
-          description: "false: the items have no `content`, and a page always has as many items as `limit` allows."
+          description: If false, items do not include `content`, and pages are limited only by `limit`, not by response size.
           schema:
             default: "true"
             type: string
@@ -14142,7 +14142,7 @@ paths:
         - Schemas
   /v1/schemas/{schemaId}/versions/{version}:
     get:
-      description: Any user.
+      description: Available to all users.
       operationId: getSchemaVersion
       parameters:
         - name: schemaId
@@ -14286,12 +14286,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Get one version of a schema
+      summary: Get a version of a schema
       tags:
         - Schemas
   /v1/schemas/{schemaId}/validate:
     post:
-      description: Writes nothing. Any user.
+      description: Nothing is stored. Available to all users.
       operationId: validateWithSchema
       parameters:
         - name: schemaId
@@ -14490,7 +14490,7 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Check a value against a schema
+      summary: Validate a value against a schema
       tags:
         - Schemas
   /v1/auth/grants:
@@ -15479,7 +15479,7 @@ paths:
         - API tokens
   /v1/projects/{projectId}/group-roles:
     get:
-      description: All on one page. People have the highest of their own role and those of their groups. Any member.
+      description: Not paginated. A user's effective role is the highest of their own role and the roles of their groups. Requires the `viewer` role.
       operationId: listGroupRoles
       parameters:
         - name: projectId
@@ -15630,11 +15630,11 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: List the groups that have a role in a project
+      summary: List the group roles of a project
       tags:
         - Roles
     post:
-      description: Groups are those of the company's account; nobody keeps a second list here. Project administrators.
+      description: Groups and their members come from the SSO identity provider. Requires the `admin` role.
       operationId: grantGroupRole
       parameters:
         - name: projectId
@@ -15862,11 +15862,11 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Give a group a role in a project
+      summary: Grant a role to a group
       tags:
         - Roles
     patch:
-      description: Project administrators.
+      description: Requires the `admin` role.
       operationId: changeGroupRole
       parameters:
         - name: projectId
@@ -16085,11 +16085,11 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Change the role of a group in a project
+      summary: Change the role of a group
       tags:
         - Roles
     delete:
-      description: It ends at once, in the environments of the project too. Project administrators.
+      description: Takes effect immediately, including in the project's environments. Requires the `admin` role.
       operationId: revokeGroupRole
       parameters:
         - name: projectId
@@ -16294,12 +16294,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Take the role of a group in a project away
+      summary: Revoke the role of a group
       tags:
         - Roles
   /v1/projects:
     get:
-      description: Those in which you hold a role; all for a system administrator. Environments only with `include=environments`. `q` searches name and description. With `deleted=true` instead those that you can bring back, environments too.
+      description: Returns the projects where you have a role, or all projects for a system administrator. Environments are included only with `include=environments`. `q` searches names and descriptions. Use `deleted=true` to list the projects and environments that you can restore instead.
       operationId: listProjects
       parameters:
         - name: consistency
@@ -16359,7 +16359,7 @@ paths:
         - name: include
           required: false
           in: query
-          description: With this environments are listed too.
+          description: Includes environments in the list.
           schema:
             type: string
             enum:
@@ -16367,7 +16367,7 @@ paths:
         - name: deleted
           required: false
           in: query
-          description: List the deleted projects and environments that you can bring back, and no others.
+          description: Lists only the deleted projects and environments that you can restore.
           schema:
             default: false
             type: boolean
@@ -16464,7 +16464,7 @@ paths:
       tags:
         - Projects
     post:
-      description: The answer shows the API key, this once. System administrators only.
+      description: The response includes the project's API key, which is returned only once. Available only to system administrators.
       operationId: createProject
       parameters:
         - name: Idempotency-Key
@@ -16679,7 +16679,7 @@ paths:
         - Projects
   /v1/projects/{projectId}:
     get:
-      description: Any member.
+      description: Requires the `viewer` role.
       operationId: getProject
       parameters:
         - name: projectId
@@ -16842,7 +16842,7 @@ paths:
       tags:
         - Projects
     patch:
-      description: Members that are left out stay as they are. Project administrators.
+      description: Omitted fields are left unchanged. Requires the `admin` role.
       operationId: updateProject
       parameters:
         - name: projectId
@@ -17094,11 +17094,11 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Change a project
+      summary: Update a project
       tags:
         - Projects
     delete:
-      description: One with environments is refused, unless `include=environments` deletes them too. All configs, roles, webhooks, tokens and API keys end at once, and come back with `restore` within 24 hours. Audit records and revisions are kept. System administrators; an environment also by administrators of its project.
+      description: A project that has environments can only be deleted with `include=environments`. Its configs, roles, webhooks, API tokens and API keys stop working immediately and can be restored within 24 hours. Audit records and revisions are kept. Available to system administrators. An environment can also be deleted by admins of its base project.
       operationId: deleteProject
       parameters:
         - name: projectId
@@ -17129,7 +17129,7 @@ paths:
             type: string
             enum:
               - environments
-          description: Delete the environments of the project too. They come back with it.
+          description: Also deletes the project's environments. Restoring the project restores them too.
         - name: dryRun
           required: false
           in: query
@@ -17360,7 +17360,7 @@ paths:
         - Projects
   /v1/projects/{projectId}/api-key/regenerate:
     post:
-      description: The old key goes on working for `gracePeriodSeconds`; with 0 (the default) every older key ends at once. Project administrators.
+      description: The old key stays valid for `gracePeriodSeconds`. With the default of 0, all previous keys are revoked immediately. Requires the `admin` role.
       operationId: regenerateApiKey
       parameters:
         - name: projectId
@@ -17610,12 +17610,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Replace the API key of a project
+      summary: Regenerate the API key of a project
       tags:
         - Projects
   /v1/projects/{projectId}/permissions:
     get:
-      description: Any member. For clients that show only what will work.
+      description: Lets clients hide the actions that you cannot perform. Requires the `viewer` role.
       operationId: getProjectPermissions
       parameters:
         - name: projectId
@@ -17752,12 +17752,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: What you may do in a project
+      summary: Get your permissions in a project
       tags:
         - Projects
   /v1/auth/me:
     get:
-      description: Your user with your roles.
+      description: Returns the authenticated user and their project roles.
       operationId: getMe
       parameters:
         - name: consistency
@@ -17873,12 +17873,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Who you are
+      summary: Get the current user
       tags:
         - Authentication
   /v1/users/{userId}/roles:
     get:
-      description: The user concerned or a system administrator.
+      description: Available to that user and to system administrators.
       operationId: listRolesOfUser
       parameters:
         - name: userId
@@ -21434,7 +21434,7 @@ paths:
         - Users
   /v1/projects/{projectId}/export:
     get:
-      description: "All configs of the project with their schemas, sorted, without ids, versions and times: the same state gives the same bytes, so that the file can live in git. Viewers."
+      description: Returns all configs of the project with their schemas. The file is sorted and contains no IDs, versions or timestamps, so the same state always produces the same bytes, which suits GitOps. Requires the `viewer` role.
       operationId: exportConfigs
       parameters:
         - name: projectId
@@ -21472,7 +21472,7 @@ paths:
         - name: prefix
           required: false
           in: query
-          description: Only configs whose keys begin with this.
+          description: Only export keys that start with this prefix.
           schema:
             maxLength: 255
             example: database.
@@ -21480,7 +21480,7 @@ paths:
         - name: format
           required: false
           in: query
-          description: Of the file.
+          description: The file format.
           schema:
             default: json
             type: string
@@ -21489,7 +21489,7 @@ paths:
               - yaml
       responses:
         "200":
-          description: The file, as of X-Config-Index.
+          description: The export file, as of the log index in X-Config-Index.
           headers:
             X-Config-Index:
               description: The log index that the response reflects.
@@ -21497,7 +21497,7 @@ paths:
                 type: integer
                 format: int64
             Content-Disposition:
-              description: A name for the file.
+              description: The suggested file name.
               schema:
                 type: string
           content:
@@ -21609,12 +21609,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Export configs as a file
+      summary: Export configs to a file
       tags:
         - Configs
   /v1/projects/{projectId}/import:
     post:
-      description: Brings the configs of an exported file into the project; what it leaves out stays as it is. All of it is checked first, then written as consecutive changesets, each whole. Of any size, in JSON or YAML. Creating configs and schemas needs an administrator of the project; a schema then belongs to the project, unless a system administrator brings it.
+      description: Imports a JSON or YAML export file into the project. Configs that are not in the file are left unchanged. The whole file is validated first and then applied as a series of atomic changesets. Requires the `editor` role, or `admin` to create configs and schemas. New schemas are owned by the project, unless a system administrator imports them.
       operationId: importConfigs
       parameters:
         - name: projectId
@@ -21627,14 +21627,14 @@ paths:
         - name: dryRun
           required: false
           in: query
-          description: "Write nothing: say what would change, and what is wrong."
+          description: If true, returns the diff and any errors without applying the changes.
           schema:
             default: false
             type: boolean
         - name: onConflict
           required: false
           in: query
-          description: "What becomes of a config that is here with another content or schema. fail: nothing is imported, and the problem names them. skip: it stays. replace: it becomes that of the file."
+          description: How to handle a config that already exists with different content or a different schema. `fail` imports nothing and lists the conflicts. `skip` keeps the existing config. `replace` overwrites it.
           schema:
             default: fail
             type: string
@@ -21654,14 +21654,14 @@ paths:
         - name: request
           required: false
           in: query
-          description: "Ask for the changes instead of making them: they wait as requests. Schemas have to be there already, because a request makes none."
+          description: If true, opens change requests instead of applying the changes. All schemas must already exist, because a change request cannot create them.
           schema:
             default: false
             type: boolean
         - name: emergency
           required: false
           in: query
-          description: "Only for a protected project: why this cannot wait for approvals. Everybody sees it, until somebody else has confirmed that they looked."
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
           schema:
             maxLength: 500
             example: Checkout is down.
@@ -21898,7 +21898,7 @@ paths:
         - Configs
   /v1/compare:
     get:
-      description: Config by config in the order of their keys, with the values that differ side by side. Members of both projects.
+      description: Returns the differences for each config, sorted by key. Requires a role in both projects.
       operationId: compareConfigs
       parameters:
         - name: consistency
@@ -21944,21 +21944,21 @@ paths:
         - name: left
           required: true
           in: query
-          description: "What to compare: the id of a project or environment; with `@` and a time (RFC 3339) behind it, as it was then."
+          description: "The left side of the comparison: a project or environment ID, optionally followed by `@` and a point in time (RFC 3339)."
           schema:
             example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90@2026-01-31T12:00:00Z
             type: string
         - name: right
           required: true
           in: query
-          description: "What to compare it with: the id of a project or environment; with `@` and a time (RFC 3339) behind it, as it was then."
+          description: "The right side of the comparison: a project or environment ID, optionally followed by `@` and a point in time (RFC 3339)."
           schema:
             example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
             type: string
         - name: differing
           required: false
           in: query
-          description: Only configs that differ.
+          description: Only return configs that differ.
           schema:
             default: false
             type: boolean
@@ -22065,12 +22065,12 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Compare two projects, environments or moments
+      summary: Compare projects, environments or points in time
       tags:
         - Configs
   /v1/replacements:
     post:
-      description: "Writes nothing: answers the changes, which can be sent as a changeset or left as a request. Texts are changed wherever they contain it, a number only if it is written exactly so and the new one is a number. Keys, names of members and references to secrets stay. In the projects in which you have a role."
+      description: Searches the projects where you have a role and returns the resulting changes without applying them. Submit them as a changeset or a change request. Substrings are replaced in string values. A number is replaced only if it matches exactly and the replacement is also a number. Keys, field names and secret references are not changed.
       operationId: proposeReplacement
       parameters:
         - name: consistency
@@ -22262,12 +22262,327 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: What replaces a text in all configs
+      summary: Preview a find-and-replace across configs
+      tags:
+        - Changesets
+  /v1/activity:
+    get:
+      description: Returns config changes and changesets, newest first, from the projects and environments where you have a role. Each entry includes the author, time, note, and the old and new values.
+      operationId: listActivity
+      parameters:
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: limit
+          required: false
+          in: query
+          description: The maximum number of items to return.
+          schema:
+            minimum: 1
+            maximum: 200
+            default: 50
+            type: integer
+        - name: cursor
+          required: false
+          in: query
+          description: The `nextCursor` of the previous page.
+          schema:
+            type: string
+        - name: projectId
+          required: false
+          in: query
+          description: Only return changes in this project and in its environments where you have a role.
+          schema:
+            example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+            type: string
+        - name: since
+          required: false
+          in: query
+          description: Only return changes made at or after this time (RFC 3339).
+          schema:
+            format: date-time
+            example: 2026-01-31T12:00:00Z
+            type: string
+        - name: actorId
+          required: false
+          in: query
+          description: Only return changes made by this user.
+          schema:
+            example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfActivityDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: List recent changes
+      tags:
+        - Changesets
+  /v1/activity/{index}/undo:
+    post:
+      description: Returns the changes that would undo this one, without applying them. Submit them as a changeset or a change request. Values that were modified later are left unchanged. Requires a role in an affected project.
+      operationId: proposeUndo
+      parameters:
+        - name: index
+          required: true
+          in: path
+          schema:
+            type: number
+          description: The log index of a change.
+          example: 42
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            enum:
+              - linearizable
+              - local
+            type: string
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          schema:
+            type: integer
+            minimum: 0
+            format: int64
+          description: Wait until the node has applied this log index.
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProposedChangesDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`changeset-not-found`: Changeset not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/changeset-not-found
+                title: Changeset not found
+                status: 404
+                detail: No changeset has this ID, or you have no access to any project that it changed.
+                instance: /v1/...
+                code: changeset-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Preview the undo of a change
       tags:
         - Changesets
   /v1/projects/{projectId}/restorations:
     post:
-      description: "Writes nothing: answers the changes, which can be sent as a changeset or left as a request. What was created since would be deleted, and what was deleted created again. Members of the project."
+      description: Returns the changes that would restore the project to an earlier point in time, without applying them. Submit them as a changeset or a change request. Configs created since then would be deleted, and deleted configs would be recreated. Requires the `viewer` role.
       operationId: proposeRestoration
       parameters:
         - name: projectId
@@ -22466,322 +22781,7 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: What brings a project back to an earlier moment
-      tags:
-        - Changesets
-  /v1/activity:
-    get:
-      description: "Changes of configs, alone or together, in the projects and environments in which you have a role: who, when, why, and the values before and after."
-      operationId: listActivity
-      parameters:
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            default: linearizable
-            type: string
-            enum:
-              - linearizable
-              - local
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
-          schema:
-            minimum: 0
-            type: integer
-            format: int64
-        - name: limit
-          required: false
-          in: query
-          description: The maximum number of items to return.
-          schema:
-            minimum: 1
-            maximum: 200
-            default: 50
-            type: integer
-        - name: cursor
-          required: false
-          in: query
-          description: The `nextCursor` of the previous page.
-          schema:
-            type: string
-        - name: projectId
-          required: false
-          in: query
-          description: Only changes of this project and of those of its environments in which you have a role.
-          schema:
-            example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-            type: string
-        - name: since
-          required: false
-          in: query
-          description: At or after this time (RFC 3339).
-          schema:
-            format: date-time
-            example: 2026-01-31T12:00:00Z
-            type: string
-        - name: actorId
-          required: false
-          in: query
-          description: Only what this user has changed.
-          schema:
-            example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-            type: string
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfActivityDto"
-        "400":
-          description: "`validation-failed`: Validation failed."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `cluster-upgrading`: Cluster upgrade in progress."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: What was changed, newest first
-      tags:
-        - Changesets
-  /v1/activity/{index}/undo:
-    post:
-      description: "Writes nothing: answers the changes, which can be sent as a changeset or left as a request. Values that somebody has changed since stay as they are. Members of a project that it touched."
-      operationId: proposeUndo
-      parameters:
-        - name: index
-          required: true
-          in: path
-          schema:
-            type: number
-          description: The log index of a change.
-          example: 42
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            enum:
-              - linearizable
-              - local
-            type: string
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          schema:
-            type: integer
-            minimum: 0
-            format: int64
-          description: Wait until the node has applied this log index.
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ProposedChangesDto"
-        "400":
-          description: "`validation-failed`: Validation failed."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`changeset-not-found`: Changeset not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/changeset-not-found
-                title: Changeset not found
-                status: 404
-                detail: No changeset has this ID, or you have no access to any project that it changed.
-                instance: /v1/...
-                code: changeset-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `cluster-upgrading`: Cluster upgrade in progress."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: What undoes a change
+      summary: Preview a point-in-time restore
       tags:
         - Changesets
   /v1/watch/applied:
@@ -23073,7 +23073,7 @@ paths:
         - Projects
   /v1/projects/{projectId}/restore:
     post:
-      description: Within 24 hours, as it was, with the environments that went with it. Its API keys work again. `GET /v1/projects?deleted=true` lists what you can bring back. System administrators; an environment also by whoever deleted it and is an administrator of its project.
+      description: Restores a project within 24 hours of deletion, including its API keys and the environments that were deleted with it. Use `GET /v1/projects?deleted=true` to list restorable projects. Available to system administrators. An environment can also be restored by the user who deleted it, if they are an admin of its base project.
       operationId: restoreProject
       parameters:
         - name: projectId
@@ -23297,7 +23297,7 @@ paths:
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
       security:
         - bearer: []
-      summary: Bring a deleted project back
+      summary: Restore a deleted project
       tags:
         - Projects
   /v1/audit:
@@ -24302,27 +24302,27 @@ tags:
   - name: Authentication
     description: Log in, refresh tokens and log out.
   - name: Changesets
-    description: "Several configs changed together: all or nothing, seen at once, undone by one request."
+    description: Change multiple configs atomically, and revert them with one request.
   - name: Cluster
     description: Cluster membership, leadership and backups.
   - name: Configs
-    description: "The configs themselves: validated, versioned, comparable, reversible."
+    description: Create, validate, compare and roll back versioned configs.
   - name: Environments
-    description: "Staging, production and the like: projects that take their configs from another one."
+    description: Stages such as staging and production, which receive configs from a base project through promotion.
   - name: Operations
     description: Health probes, metrics and the problem catalogue.
   - name: Projects
-    description: Sets of configs with an API key and roles of their own.
+    description: A project is a set of configs with its own API key and roles.
   - name: Read
     description: The read API for services, authenticated with an API key.
   - name: Requests
-    description: "Changes that wait: for a second person, for a time, or until their end."
+    description: "Change requests: changes that need approval, are scheduled, or are temporary."
   - name: Roles
     description: Roles define what a user can do in a project.
   - name: Schemas
-    description: JSON Schemas that configs are checked against.
+    description: JSON Schemas that configs are validated against.
   - name: Secrets
-    description: Texts that configs refer to, and that only services get.
+    description: Encrypted values that configs reference and only services can read.
   - name: Users
     description: Manage the users of the admin API and the console.
   - name: Webhooks
@@ -25411,11 +25411,11 @@ components:
           minimum: 0
           maximum: 5
           example: 1
-          description: How many people besides the author have to approve a change; 0 without a protection.
+          description: The number of approvals that a change needs from users other than its authors. 0 if the project is not protected.
         undoHours:
           type: integer
           example: 24
-          description: For how long the last change can be undone alone.
+          description: The number of hours during which a config's last change can be undone without approval.
         emergency:
           type: string
           enum:
@@ -25423,7 +25423,7 @@ components:
             - editor
             - nobody
           example: admin
-          description: Who may change a config alone, saying why.
+          description: The minimum role that can make emergency changes without approval.
       required:
         - approvals
         - undoHours
@@ -25470,7 +25470,7 @@ components:
         id:
           type: string
           example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
-          description: Also that of the changeset.
+          description: The ID of the change request, and of its changeset once published.
         title:
           type: string
           minLength: 1
@@ -25491,12 +25491,12 @@ components:
         hash:
           type: string
           pattern: ^[0-9a-f]{64}$
-          description: Of all that an approval is for. Any edit changes it.
+          description: A hash of everything that an approval covers. Any edit changes it.
           example: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
         projectIds:
           example:
             - 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-          description: Those that you may see.
+          description: The affected projects that you can access.
           type: array
           items:
             type: string
@@ -25506,14 +25506,14 @@ components:
           items:
             $ref: "#/components/schemas/PersonDto"
         approvals:
-          description: Who has approved it as it is.
+          description: The users who have approved the current version.
           type: array
           items:
             $ref: "#/components/schemas/PersonDto"
         approvalsNeeded:
           type: integer
           example: 1
-          description: How many approvals it needs.
+          description: The number of approvals required.
         publishAt:
           type: string
           format: date-time
@@ -25532,20 +25532,20 @@ components:
           type: string
           nullable: true
           example: null
-          description: Why it was made without approval.
+          description: The reason for bypassing approval, if this is an emergency change.
         problem:
           type: string
           nullable: true
           example: null
-          description: Why it cannot be published now.
+          description: The reason why the change request cannot be published now.
         isBehind:
           type: boolean
           example: false
-          description: "A config was changed since: `update` brings it up to date."
+          description: Whether a config has changed since the change request was written. Use `update` to rebase it.
         isSeen:
           type: boolean
           example: true
-          description: False for an emergency at which nobody else has looked yet.
+          description: False for an emergency change that has not been acknowledged yet.
         createdAt:
           type: string
           format: date-time
@@ -25561,7 +25561,7 @@ components:
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
         actions:
           type: array
-          description: What you can do with it now.
+          description: The actions currently available to you.
           items:
             type: string
             enum:
@@ -25626,7 +25626,7 @@ components:
             - delete
           example: update
         content:
-          description: "The new content: to create and to update."
+          description: The new content. Required for `create` and `update`.
           example:
             host: db.internal
             port: 5432
@@ -25642,24 +25642,24 @@ components:
         schemaId:
           type: string
           example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-          description: "To create: the schema that the content is checked against. To update: another schema from here on."
+          description: The schema to validate against. Required for `create`. For `update`, switches the config to this schema.
         targetVersion:
           type: integer
           minimum: 1
           example: 1
-          description: "To roll back: the version whose content comes back."
+          description: The version to roll back to. Required for `rollback`.
         expectedVersion:
           type: integer
           minimum: 1
           maximum: 2147483647
           example: 3
-          description: Change it only if this is its current version. If-Match says the same with an ETag; both given, both must hold.
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
         baseVersion:
           type: integer
           minimum: 1
           example: 2
           nullable: true
-          description: "Only in an environment: the version of the parent's config that the value came from, as a restoration names it, or null for none. Left out, it stays."
+          description: Environments only. The version of the base project's config that this value is based on, as returned by a restore preview, or null for none. If omitted, the base version is unchanged.
       required:
         - projectId
         - key
@@ -25670,13 +25670,13 @@ components:
         projectId:
           type: string
           example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-          description: The environment that gets the configs.
+          description: The ID of the environment to promote to.
         from:
           type: string
           example: staging
-          description: As in a promotion.
+          description: The sibling environment to promote from. Defaults to the base project.
         keys:
-          description: As in a promotion.
+          description: The keys to promote. Defaults to all configs.
           type: array
           items:
             type: string
@@ -25690,18 +25690,18 @@ components:
           format: date-time
           example: 2026-01-31T09:00:00+01:00
           nullable: true
-          description: When it is published, once it is approved.
+          description: Schedules the change to be published at this time, provided that it is approved by then.
         until:
           type: string
           format: date-time
           example: 2026-01-31T09:00:00+01:00
           nullable: true
-          description: When what it changed is taken back.
+          description: Makes the change temporary. It is reverted at this time.
         timeZone:
           type: string
           nullable: true
           example: Europe/Berlin
-          description: In which people meant the times. Shown beside them.
+          description: The IANA time zone in which the times were entered. Used only for display.
         title:
           type: string
           minLength: 1
@@ -25717,18 +25717,18 @@ components:
         items:
           minItems: 1
           maxItems: 200
-          description: What it changes, as in a changeset. Either this or `promotion`.
+          description: The changes, in the same format as a changeset. Specify either `items` or `promotion`.
           type: array
           items:
             $ref: "#/components/schemas/ChangesetItemRequestDto"
         promotion:
-          description: What a promotion would change now.
+          description: Uses the changes that this promotion would currently make.
           allOf:
             - $ref: "#/components/schemas/RequestedPromotionDto"
         authors:
           example:
             - ada@example.com
-          description: E-mail addresses of people whose work this brings, such as the authors of commits. Like you, they cannot approve it.
+          description: The email addresses of co-authors, such as commit authors. Like you, they cannot approve the change request.
           type: array
           items:
             type: string
@@ -25736,7 +25736,7 @@ components:
           type: string
           maxLength: 200
           example: git main
-          description: What it comes from. Your open request from the same source is withdrawn, because this one replaces it.
+          description: Identifies the origin, such as a Git branch. Any open change request of yours with the same source is withdrawn and replaced by this one.
       required:
         - title
     NamedSchemaDto:
@@ -25746,12 +25746,12 @@ components:
           type: string
           nullable: true
           example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-          description: Null for one that an import would make.
+          description: The ID of the schema, or null if an import would create it.
         name:
           type: string
           nullable: true
           example: database
-          description: What the schema is called now; null when it was deleted since.
+          description: The current name of the schema, or null if it has been deleted.
         version:
           type: integer
           minimum: 1
@@ -25765,10 +25765,10 @@ components:
       properties:
         pointer:
           type: string
-          description: JSON pointer into the content.
+          description: A JSON Pointer into the content.
           example: /port
         positions:
-          description: "Which parts of `pointer`, counted from 0, are positions in lists and not names: `[1]` for `/rules/16/share`. Left out if none is."
+          description: The zero-based segments of `pointer` that are array indexes rather than field names, for example `[1]` for `/rules/16/share`. Omitted if there are none.
           type: array
           items:
             type: number
@@ -25780,7 +25780,7 @@ components:
             - changed
           example: changed
         before:
-          description: Not with added.
+          description: The old value. Omitted for `added`.
           example: 5432
           anyOf:
             - type: object
@@ -25792,7 +25792,7 @@ components:
             - type: number
             - type: boolean
         after:
-          description: Not with removed.
+          description: The new value. Omitted for `removed`.
           example: 5433
           anyOf:
             - type: object
@@ -25806,7 +25806,7 @@ components:
         isCut:
           type: boolean
           example: false
-          description: The values are left out, because the dry run of an import or promotion would exceed MAX_RESPONSE_BYTES.
+          description: True if the values were omitted because the dry run of an import or promotion would exceed MAX_RESPONSE_BYTES.
       required:
         - pointer
         - kind
@@ -25833,26 +25833,26 @@ components:
           type: integer
           minimum: 0
           example: 3
-          description: The version that it changes; 0 when there was none.
+          description: The version that the item is based on, or 0 if the config did not exist.
         currentVersion:
           type: integer
           minimum: 0
           example: 3
-          description: The version now. One that only has a new value of a secret does not count.
+          description: The current version of the config, ignoring versions created by secret rotations.
         previousSchema:
           nullable: true
-          description: The schema before; null when there was no config.
+          description: The schema before the change, or null if the config did not exist.
           type: object
           allOf:
             - $ref: "#/components/schemas/NamedSchemaDto"
         schema:
           nullable: true
-          description: The schema that the content is checked against; null for a deletion.
+          description: The schema that the content is validated against, or null for a deletion.
           type: object
           allOf:
             - $ref: "#/components/schemas/NamedSchemaDto"
         content:
-          description: What the config would be; null for a deletion.
+          description: The proposed content, or null for a deletion.
           example:
             host: db.internal
             port: 5432
@@ -25866,12 +25866,12 @@ components:
             - type: number
             - type: boolean
         changes:
-          description: Compared with the version that it changes.
+          description: The diff against `expectedVersion`.
           type: array
           items:
             $ref: "#/components/schemas/ChangeDto"
         errors:
-          description: Why it could not be done now; empty when it could.
+          description: The reasons why the item cannot currently be applied. Empty if it is valid.
           type: array
           items:
             $ref: "#/components/schemas/InputErrorDto"
@@ -25923,7 +25923,7 @@ components:
         note:
           type: string
           nullable: true
-          example: Looks right.
+          example: Looks good.
       required:
         - index
         - type
@@ -25937,7 +25937,7 @@ components:
         id:
           type: string
           example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
-          description: Also that of the changeset.
+          description: The ID of the change request, and of its changeset once published.
         title:
           type: string
           minLength: 1
@@ -25958,12 +25958,12 @@ components:
         hash:
           type: string
           pattern: ^[0-9a-f]{64}$
-          description: Of all that an approval is for. Any edit changes it.
+          description: A hash of everything that an approval covers. Any edit changes it.
           example: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
         projectIds:
           example:
             - 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-          description: Those that you may see.
+          description: The affected projects that you can access.
           type: array
           items:
             type: string
@@ -25973,14 +25973,14 @@ components:
           items:
             $ref: "#/components/schemas/PersonDto"
         approvals:
-          description: Who has approved it as it is.
+          description: The users who have approved the current version.
           type: array
           items:
             $ref: "#/components/schemas/PersonDto"
         approvalsNeeded:
           type: integer
           example: 1
-          description: How many approvals it needs.
+          description: The number of approvals required.
         publishAt:
           type: string
           format: date-time
@@ -25999,20 +25999,20 @@ components:
           type: string
           nullable: true
           example: null
-          description: Why it was made without approval.
+          description: The reason for bypassing approval, if this is an emergency change.
         problem:
           type: string
           nullable: true
           example: null
-          description: Why it cannot be published now.
+          description: The reason why the change request cannot be published now.
         isBehind:
           type: boolean
           example: false
-          description: "A config was changed since: `update` brings it up to date."
+          description: Whether a config has changed since the change request was written. Use `update` to rebase it.
         isSeen:
           type: boolean
           example: true
-          description: False for an emergency at which nobody else has looked yet.
+          description: False for an emergency change that has not been acknowledged yet.
         createdAt:
           type: string
           format: date-time
@@ -26028,7 +26028,7 @@ components:
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
         actions:
           type: array
-          description: What you can do with it now.
+          description: The actions currently available to you.
           items:
             type: string
             enum:
@@ -26042,19 +26042,19 @@ components:
         note:
           type: string
           nullable: true
-          example: The provider moves on Monday.
+          example: Switch to the new payment provider.
         items:
-          description: Those in projects that you may see.
+          description: The items in projects that you can access.
           type: array
           items:
             $ref: "#/components/schemas/RequestItemDto"
         events:
-          description: What happened to it, oldest first.
+          description: The history of the change request, oldest first.
           type: array
           items:
             $ref: "#/components/schemas/RequestEventDto"
         others:
-          description: "What took more than one changeset: the ids of the requests with the rest."
+          description: If the changes did not fit in one change request, the IDs of the change requests that contain the rest.
           type: array
           items:
             type: string
@@ -26089,18 +26089,18 @@ components:
           format: date-time
           example: 2026-01-31T09:00:00+01:00
           nullable: true
-          description: When it is published, once it is approved.
+          description: Schedules the change to be published at this time, provided that it is approved by then.
         until:
           type: string
           format: date-time
           example: 2026-01-31T09:00:00+01:00
           nullable: true
-          description: When what it changed is taken back.
+          description: Makes the change temporary. It is reverted at this time.
         timeZone:
           type: string
           nullable: true
           example: Europe/Berlin
-          description: In which people meant the times. Shown beside them.
+          description: The IANA time zone in which the times were entered. Used only for display.
         title:
           type: string
           minLength: 1
@@ -26116,18 +26116,18 @@ components:
         items:
           minItems: 1
           maxItems: 200
-          description: What it changes, as in a changeset. Either this or `promotion`.
+          description: The changes, in the same format as a changeset. Specify either `items` or `promotion`.
           type: array
           items:
             $ref: "#/components/schemas/ChangesetItemRequestDto"
         promotion:
-          description: What a promotion would change now.
+          description: Uses the changes that this promotion would currently make.
           allOf:
             - $ref: "#/components/schemas/RequestedPromotionDto"
         authors:
           example:
             - ada@example.com
-          description: E-mail addresses of people whose work this brings, such as the authors of commits. Like you, they cannot approve it.
+          description: The email addresses of co-authors, such as commit authors. Like you, they cannot approve the change request.
           type: array
           items:
             type: string
@@ -26135,7 +26135,7 @@ components:
           type: string
           maxLength: 200
           example: git main
-          description: What it comes from. Your open request from the same source is withdrawn, because this one replaces it.
+          description: Identifies the origin, such as a Git branch. Any open change request of yours with the same source is withdrawn and replaced by this one.
       required:
         - title
     DecideRequestDto:
@@ -26144,7 +26144,7 @@ components:
         hash:
           type: string
           pattern: ^[0-9a-f]{64}$
-          description: Of all that an approval is for. Any edit changes it.
+          description: A hash of everything that an approval covers. Any edit changes it.
           example: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
         note:
           type: string
@@ -26166,7 +26166,7 @@ components:
         hash:
           type: string
           pattern: ^[0-9a-f]{64}$
-          description: Refused if the request was edited since you have read this.
+          description: If set, the request fails when the change request has been edited since you read this hash.
     ConfirmRequestDto:
       type: object
       properties:
@@ -26237,12 +26237,12 @@ components:
           type: string
           nullable: true
           example: null
-          description: "Of an environment: the project that it belongs to."
+          description: For an environment, the ID of its base project.
         environment:
           type: string
           nullable: true
           example: null
-          description: "Of an environment: its name."
+          description: For an environment, its name.
         myRole:
           type: string
           enum:
@@ -26252,7 +26252,7 @@ components:
             - null
           nullable: true
           example: admin
-          description: Null for a system administrator without a role in the project.
+          description: Your role in the project. Null for a system administrator without one.
       required:
         - modIndex
         - createdAt
@@ -26294,7 +26294,7 @@ components:
           maxLength: 200
           pattern: \S
           example: production
-          description: Unique within the project. White space around it is dropped.
+          description: Must be unique within the project. Leading and trailing whitespace is trimmed.
       required:
         - name
     CreatedProjectDto:
@@ -26358,12 +26358,12 @@ components:
           type: string
           nullable: true
           example: null
-          description: "Of an environment: the project that it belongs to."
+          description: For an environment, the ID of its base project.
         environment:
           type: string
           nullable: true
           example: null
-          description: "Of an environment: its name."
+          description: For an environment, its name.
         myRole:
           type: string
           enum:
@@ -26373,12 +26373,12 @@ components:
             - null
           nullable: true
           example: admin
-          description: Null for a system administrator without a role in the project.
+          description: Your role in the project. Null for a system administrator without one.
         apiKey:
           type: string
           pattern: ^cfg_[A-Za-z0-9_-]{43}$
           example: cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt
-          description: Shown this once; a repeated request with the same Idempotency-Key does not show it again.
+          description: The API key. It is returned only once, and not on a retry with the same Idempotency-Key.
       required:
         - modIndex
         - createdAt
@@ -26404,13 +26404,13 @@ components:
           type: integer
           minimum: 1
           example: 3
-          description: The version of the project's config that arrives.
+          description: The version of the base project's config to promote.
         previousVersion:
           type: integer
           minimum: 1
           example: 2
           nullable: true
-          description: The version that the environment has before; null when it has none.
+          description: The environment's current version of the config, or null if it has none.
       required:
         - key
         - baseVersion
@@ -26421,18 +26421,18 @@ components:
         from:
           type: string
           example: staging
-          description: "Id or name of another environment of the same project: what that one came from is brought, without its overrides. Left out: what the parent has now."
+          description: The ID or name of a sibling environment. Promotes the base versions that this environment uses, without its overrides. Defaults to the current state of the base project.
         keys:
           minItems: 1
           example:
             - database.primary
-          description: Only these configs. One that the environment has deleted comes back.
+          description: The keys to promote. A listed config that was deleted in the environment is recreated.
           type: array
           items:
             type: string
         expected:
           minItems: 1
-          description: "Items of a dry run, as it showed them: these are promoted and no others. Refused with `version-conflict` when one of them would be another by now; one that has arrived since is left as it is."
+          description: Items copied from a dry run. Only these configs are promoted. Fails with `version-conflict` if the source or target of any of them has changed since. Configs that are already promoted are skipped.
           type: array
           items:
             $ref: "#/components/schemas/ExpectedConfigDto"
@@ -26446,10 +26446,10 @@ components:
           type: string
           maxLength: 500
           example: Checkout is down.
-          description: "Only for a protected project: why this cannot wait for approvals. Everybody sees it, until somebody else has confirmed that they looked."
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
         dryRun:
           type: boolean
-          description: "Write nothing: say what would change, and what is wrong."
+          description: If true, returns the diff and any errors without applying the changes.
           default: false
     ChangesetItemDto:
       type: object
@@ -26474,13 +26474,13 @@ components:
           type: integer
           minimum: 1
           example: 3
-          description: The version that the config has by this.
+          description: The version of the config after this change.
         previousVersion:
           type: integer
           minimum: 1
           example: 2
           nullable: true
-          description: The one before; null when it was created.
+          description: The version before this change, or null if the config was created.
       required:
         - projectId
         - key
@@ -26499,13 +26499,13 @@ components:
         note:
           type: string
           nullable: true
-          example: The provider moves on Monday.
-          description: Why.
+          example: Switch to the new payment provider.
+          description: The reason for the change.
         revertedBy:
           type: string
           nullable: true
           example: null
-          description: The changeset that undid this one.
+          description: The ID of the changeset that reverted this one.
         createdAt:
           type: string
           format: date-time
@@ -26525,10 +26525,10 @@ components:
         index:
           type: integer
           example: 42
-          description: The log index at which all of it became visible.
+          description: The log index at which the changeset was applied.
           format: int64
         items:
-          description: Those in projects that you may see.
+          description: The items in projects that you can access.
           type: array
           items:
             $ref: "#/components/schemas/ChangesetItemDto"
@@ -26566,33 +26566,33 @@ components:
           minimum: 1
           example: 3
           nullable: true
-          description: The version that the config would have; null with errors.
+          description: The version that the config would have, or null if the item has errors.
         previousVersion:
           type: integer
           minimum: 1
           example: 2
           nullable: true
-          description: The one that it has; null when there is none.
+          description: The current version, or null if the config does not exist.
         baseVersion:
           type: integer
           minimum: 1
           example: 3
           nullable: true
-          description: "Of a promotion, and where a revert changes it: the version of the parent's config that this one comes from then."
+          description: The base project's config version that this config would be based on. Present for promotions, and for reverts that change it.
         previousSchema:
           nullable: true
-          description: The schema before; null when there was no config.
+          description: The schema before the change, or null if the config did not exist.
           type: object
           allOf:
             - $ref: "#/components/schemas/NamedSchemaDto"
         schema:
           nullable: true
-          description: "The schema that the content is checked against; null for a deletion. With errors: the one that was tried."
+          description: The schema that the content is validated against, or null for a deletion. If the item has errors, this is the schema it was validated against.
           type: object
           allOf:
             - $ref: "#/components/schemas/NamedSchemaDto"
         changes:
-          description: As in the comparison of two versions. A creation adds the whole content, a deletion removes it.
+          description: The diff, in the same format as a version comparison. For `create` and `delete`, the whole content is added or removed.
           type: array
           items:
             $ref: "#/components/schemas/ChangeDto"
@@ -26600,9 +26600,9 @@ components:
           type: string
           format: date-time
           example: 2026-01-31T12:00:00.000Z
-          description: "Of a promotion: the project has this value only until then, but it would stay here."
+          description: Promotions only. Present if the source value is a temporary change, and gives its expiry time. The promoted value does not expire.
         errors:
-          description: Why it cannot be done; empty when it can.
+          description: The reasons why the item cannot be applied. Empty if it is valid.
           type: array
           items:
             $ref: "#/components/schemas/InputErrorDto"
@@ -26628,13 +26628,13 @@ components:
         note:
           type: string
           nullable: true
-          example: The provider moves on Monday.
-          description: Why.
+          example: Switch to the new payment provider.
+          description: The reason for the change.
         revertedBy:
           type: string
           nullable: true
           example: null
-          description: The changeset that undid this one.
+          description: The ID of the changeset that reverted this one.
         createdAt:
           type: string
           format: date-time
@@ -26651,7 +26651,7 @@ components:
         valid:
           type: boolean
           example: true
-          description: Whether the same without `dryRun` would be done now.
+          description: Whether the same request would currently succeed without `dryRun`.
         items:
           type: array
           items:
@@ -26670,10 +26670,10 @@ components:
       properties:
         pointer:
           type: string
-          description: JSON pointer into the content; empty for all of it.
+          description: A JSON Pointer into the content. Empty for the whole content.
           example: /pool
         value:
-          description: Of the environment; left out when only the parent has it.
+          description: The value in the environment. Omitted if it exists only in the base project.
           example: 20
           anyOf:
             - type: object
@@ -26685,7 +26685,7 @@ components:
             - type: number
             - type: boolean
         parentValue:
-          description: Of the parent; left out when only the environment has it.
+          description: The value in the base project. Omitted if it exists only in the environment.
           example: 5
           anyOf:
             - type: object
@@ -26699,7 +26699,7 @@ components:
         combines:
           type: integer
           example: 12000
-          description: Set if the config has too many overrides to list (more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.
+          description: The number of overrides, if the list would exceed MAX_RESPONSE_BYTES. In that case this single entry covers the whole content.
         key:
           type: string
           pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
@@ -26708,7 +26708,7 @@ components:
         isCut:
           type: boolean
           example: false
-          description: The values are left out, because the response would exceed MAX_RESPONSE_BYTES.
+          description: True if the values were omitted because the response would exceed MAX_RESPONSE_BYTES.
       required:
         - pointer
         - key
@@ -26721,14 +26721,14 @@ components:
             oneOf:
               - $ref: "#/components/schemas/ChangesetDto"
               - $ref: "#/components/schemas/ChangesetDryRunDto"
-          description: "What was written, or with `dryRun` would be: nothing when there is nothing new, several when it is more than one takes."
+          description: The changesets that were applied or, with `dryRun`, would be applied. Empty if there is nothing to promote. A large promotion is split into several changesets.
         kept:
-          description: "What the parent changed too: the environment keeps its own."
+          description: Overrides that the environment keeps even though the base project also changed these values.
           type: array
           items:
             $ref: "#/components/schemas/OverrideOfConfigDto"
         ended:
-          description: Overrides that are none any more, because the parent now has the same.
+          description: Former overrides whose value now equals that of the base project.
           type: array
           items:
             $ref: "#/components/schemas/OverrideOfConfigDto"
@@ -26741,10 +26741,10 @@ components:
       properties:
         pointer:
           type: string
-          description: JSON pointer into the content; empty for all of it.
+          description: A JSON Pointer into the content. Empty for the whole content.
           example: /pool
         value:
-          description: Of the environment; left out when only the parent has it.
+          description: The value in the environment. Omitted if it exists only in the base project.
           example: 20
           anyOf:
             - type: object
@@ -26756,7 +26756,7 @@ components:
             - type: number
             - type: boolean
         parentValue:
-          description: Of the parent; left out when only the environment has it.
+          description: The value in the base project. Omitted if it exists only in the environment.
           example: 5
           anyOf:
             - type: object
@@ -26770,7 +26770,7 @@ components:
         combines:
           type: integer
           example: 12000
-          description: Set if the config has too many overrides to list (more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.
+          description: The number of overrides, if the list would exceed MAX_RESPONSE_BYTES. In that case this single entry covers the whole content.
       required:
         - pointer
     PageOfChangesetDto:
@@ -26796,7 +26796,7 @@ components:
           maxLength: 200
           pattern: \S
           example: Move the database
-          description: What all of it is, for people.
+          description: A short description of the changeset.
         note:
           type: string
           nullable: true
@@ -26807,15 +26807,15 @@ components:
           type: string
           maxLength: 500
           example: Checkout is down.
-          description: "Only for a protected project: why this cannot wait for approvals. Everybody sees it, until somebody else has confirmed that they looked."
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
         dryRun:
           type: boolean
-          description: "Write nothing: say what would change, and what is wrong."
+          description: If true, returns the diff and any errors without applying the changes.
           default: false
         items:
           minItems: 1
           maxItems: 200
-          description: Each of another config. All are done, or none.
+          description: The changes to apply atomically, at most one per config.
           type: array
           items:
             $ref: "#/components/schemas/ChangesetItemRequestDto"
@@ -26845,27 +26845,27 @@ components:
           type: integer
           minimum: 1
           example: 3
-          description: The version that the config has by this.
+          description: The version of the config after this change.
         previousVersion:
           type: integer
           minimum: 1
           example: 2
           nullable: true
-          description: The one before; null when it was created.
+          description: The version before this change, or null if the config was created.
         previousSchema:
           nullable: true
-          description: The schema before; null when there was no config.
+          description: The schema before the change, or null if the config did not exist.
           type: object
           allOf:
             - $ref: "#/components/schemas/NamedSchemaDto"
         schema:
           nullable: true
-          description: The schema that the content is checked against; null for a deletion.
+          description: The schema that the content is validated against, or null for a deletion.
           type: object
           allOf:
             - $ref: "#/components/schemas/NamedSchemaDto"
         changes:
-          description: As in the comparison of two versions. A creation adds the whole content, a deletion removes it.
+          description: The diff, in the same format as a version comparison. For `create` and `delete`, the whole content is added or removed.
           type: array
           items:
             $ref: "#/components/schemas/ChangeDto"
@@ -26890,13 +26890,13 @@ components:
         note:
           type: string
           nullable: true
-          example: The provider moves on Monday.
-          description: Why.
+          example: Switch to the new payment provider.
+          description: The reason for the change.
         revertedBy:
           type: string
           nullable: true
           example: null
-          description: The changeset that undid this one.
+          description: The ID of the changeset that reverted this one.
         createdAt:
           type: string
           format: date-time
@@ -26916,10 +26916,10 @@ components:
         index:
           type: integer
           example: 42
-          description: The log index at which all of it became visible.
+          description: The log index at which the changeset was applied.
           format: int64
         items:
-          description: Those in projects that you may see.
+          description: The items in projects that you can access.
           type: array
           items:
             $ref: "#/components/schemas/ChangedItemDto"
@@ -26946,11 +26946,114 @@ components:
           type: string
           maxLength: 500
           example: Checkout is down.
-          description: "Only for a protected project: why this cannot wait for approvals. Everybody sees it, until somebody else has confirmed that they looked."
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
         dryRun:
           type: boolean
-          description: "Write nothing: say what would change, and what is wrong."
+          description: If true, returns the diff and any errors without applying the changes.
           default: false
+    SecretDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        projectId:
+          type: string
+          example: 9b1d3c52-6a0f-4d0e-8a55-1f6f4f1f0a11
+        name:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: db-password
+        version:
+          type: integer
+          minimum: 1
+          example: 3
+          description: Incremented each time the value is set.
+        usedBy:
+          example:
+            - checkout
+          description: The keys of the configs that reference this secret.
+          type: array
+          items:
+            type: string
+        namedBy:
+          example: []
+          description: The keys of configs that contain a reference to this secret but were written before the project had any secrets. The reference is treated as plain content until the config is published again.
+          type: array
+          items:
+            type: string
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        updatedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - projectId
+        - name
+        - version
+        - usedBy
+        - namedBy
+        - createdByName
+        - updatedByName
+    PageOfSecretDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/SecretDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    PutSecretDto:
+      type: object
+      properties:
+        value:
+          type: string
+          example: s3cret
+          description: The secret value, 1 to 65,536 bytes of UTF-8. It is only ever delivered to services, in configs that reference it.
+        expectedVersion:
+          type: integer
+          minimum: 0
+          maximum: 2147483647
+          example: 3
+          description: Only write the secret if this is its current version. Use 0 to require that it does not exist.
+      required:
+        - value
     ConfigItemDto:
       type: object
       properties:
@@ -26991,17 +27094,17 @@ components:
           type: string
           nullable: true
           example: database
-          description: What the schema is called now; null when it was deleted since.
+          description: The current name of the schema, or null if it has been deleted.
         schemaVersion:
           type: integer
           minimum: 1
           example: 1
-          description: The version of the schema that the content was last checked against on a write.
+          description: The schema version that the content was validated against when it was last written.
         version:
           type: integer
           minimum: 1
           example: 3
-          description: Every change takes the next one; a deleted key that is created again goes on.
+          description: Incremented on every change. A recreated key continues its numbering.
         createdByName:
           type: string
           nullable: true
@@ -27013,7 +27116,7 @@ components:
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
         content:
-          description: Any JSON value, kept and answered as its canonical text.
+          description: Any JSON value. Stored and returned in canonical form.
           example:
             host: db.internal
             port: 5432
@@ -27029,16 +27132,16 @@ components:
         deletedAt:
           type: string
           format: date-time
-          description: Only with `deleted=true`.
+          description: The time of the deletion. Present only with `deleted=true`.
         deletedBy:
           type: string
           nullable: true
-          description: "Only with `deleted=true`: a user id."
+          description: The ID of the user who deleted the config. Present only with `deleted=true`.
         deletedByName:
           type: string
           nullable: true
           example: ada@example.com
-          description: "Only with `deleted=true`: who that is."
+          description: The name of the user who deleted the config. Present only with `deleted=true`.
       required:
         - modIndex
         - createdAt
@@ -27075,13 +27178,13 @@ components:
           pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
           maxLength: 255
           example: database.primary
-          description: Letters, digits, dots, dashes and underscores; names one config of the project.
+          description: The key of the config, unique within the project. May contain letters, digits, dots, dashes and underscores.
         schemaId:
           type: string
           example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-          description: The schema that the content is checked against.
+          description: The ID of the schema to validate the content against.
         content:
-          description: Any JSON value, kept and answered as its canonical text.
+          description: Any JSON value. Stored and returned in canonical form.
           example:
             host: db.internal
             port: 5432
@@ -27104,7 +27207,7 @@ components:
           type: string
           maxLength: 500
           example: Checkout is down.
-          description: "Only for a protected project: why this cannot wait for approvals. Everybody sees it, until somebody else has confirmed that they looked."
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
       required:
         - key
         - schemaId
@@ -27149,17 +27252,17 @@ components:
           type: string
           nullable: true
           example: database
-          description: What the schema is called now; null when it was deleted since.
+          description: The current name of the schema, or null if it has been deleted.
         schemaVersion:
           type: integer
           minimum: 1
           example: 1
-          description: The version of the schema that the content was last checked against on a write.
+          description: The schema version that the content was validated against when it was last written.
         version:
           type: integer
           minimum: 1
           example: 3
-          description: Every change takes the next one; a deleted key that is created again goes on.
+          description: Incremented on every change. A recreated key continues its numbering.
         createdByName:
           type: string
           nullable: true
@@ -27171,7 +27274,7 @@ components:
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
         content:
-          description: Any JSON value, kept and answered as its canonical text.
+          description: Any JSON value. Stored and returned in canonical form.
           example:
             host: db.internal
             port: 5432
@@ -27188,16 +27291,16 @@ components:
           type: integer
           minimum: 1
           example: 3
-          description: "Only in an environment: the version of the parent's config that this one came from with a promotion. Shown when the config is read."
+          description: Environments only. The version of the base project's config that this config was last promoted from. Returned only by read requests.
         until:
           type: string
           format: date-time
           example: 2026-01-31T12:00:00.000Z
-          description: When a value that was changed for a limited time is taken back. Shown when the config is read.
+          description: The expiry time, if the current value is a temporary change. Returned only by read requests.
         untilBy:
           type: string
           example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
-          description: The request that says so.
+          description: The ID of the change request that made the temporary change.
       required:
         - modIndex
         - createdAt
@@ -27217,7 +27320,7 @@ components:
       type: object
       properties:
         content:
-          description: Any JSON value, kept and answered as its canonical text.
+          description: Any JSON value. Stored and returned in canonical form.
           example:
             host: db.internal
             port: 5432
@@ -27233,13 +27336,13 @@ components:
         schemaId:
           type: string
           example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-          description: Another schema from here on; project administrators only.
+          description: Switches the config to another schema. Requires the `admin` role.
         expectedVersion:
           type: integer
           minimum: 1
           maximum: 2147483647
           example: 3
-          description: Change it only if this is its current version. If-Match says the same with an ETag; both given, both must hold.
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
         note:
           type: string
           nullable: true
@@ -27250,14 +27353,14 @@ components:
           type: string
           maxLength: 500
           example: Checkout is down.
-          description: "Only for a protected project: why this cannot wait for approvals. Everybody sees it, until somebody else has confirmed that they looked."
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
       required:
         - content
     ContentDto:
       type: object
       properties:
         content:
-          description: "The value to check: any JSON."
+          description: The JSON value to validate.
           example:
             host: db.internal
             port: 5432
@@ -27288,11 +27391,11 @@ components:
           description: The schema pattern that the value does not match. Omitted if longer than 200 characters.
         pointer:
           type: string
-          description: JSON pointer (RFC 6901) to the wrong place, from the object that has the member `content`.
+          description: A JSON Pointer (RFC 6901) to the invalid value, relative to the object that contains `content`.
           example: /content/port
         keyword:
           type: string
-          description: The keyword of the schema that is broken.
+          description: The schema keyword that failed.
           example: maximum
         message:
           type: string
@@ -27308,14 +27411,14 @@ components:
           type: boolean
           example: false
         errors:
-          description: Empty when the content is valid. At most 100.
+          description: Up to 100 validation errors. Empty if the content is valid.
           type: array
           items:
             $ref: "#/components/schemas/ContentErrorDto"
         hasMoreErrors:
           type: boolean
           example: true
-          description: Set if the content has more errors than are listed.
+          description: Present if there are more errors than are listed.
       required:
         - valid
         - errors
@@ -27325,11 +27428,11 @@ components:
         pointer:
           type: string
           example: /database/host
-          description: JSON pointer into the content.
+          description: A JSON Pointer into the content.
         text:
           type: string
           example: db.internal
-          description: The value as text; of a long one the part with the word.
+          description: The value as a string. A long value is truncated to the part that matches.
       required:
         - pointer
         - text
@@ -27373,17 +27476,17 @@ components:
           type: string
           nullable: true
           example: database
-          description: What the schema is called now; null when it was deleted since.
+          description: The current name of the schema, or null if it has been deleted.
         schemaVersion:
           type: integer
           minimum: 1
           example: 1
-          description: The version of the schema that the content was last checked against on a write.
+          description: The schema version that the content was validated against when it was last written.
         version:
           type: integer
           minimum: 1
           example: 3
-          description: Every change takes the next one; a deleted key that is created again goes on.
+          description: Incremented on every change. A recreated key continues its numbering.
         createdByName:
           type: string
           nullable: true
@@ -27395,7 +27498,7 @@ components:
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
         content:
-          description: Any JSON value, kept and answered as its canonical text.
+          description: Any JSON value. Stored and returned in canonical form.
           example:
             host: db.internal
             port: 5432
@@ -27411,18 +27514,18 @@ components:
         deletedAt:
           type: string
           format: date-time
-          description: Only with `deleted=true`.
+          description: The time of the deletion. Present only with `deleted=true`.
         deletedBy:
           type: string
           nullable: true
-          description: "Only with `deleted=true`: a user id."
+          description: The ID of the user who deleted the config. Present only with `deleted=true`.
         deletedByName:
           type: string
           nullable: true
           example: ada@example.com
-          description: "Only with `deleted=true`: who that is."
+          description: The name of the user who deleted the config. Present only with `deleted=true`.
         matches:
-          description: "With `match=words`: the values, at most three, that have the words which are neither in the key nor in the names of the project."
+          description: With `match=words`, up to three values that contain the search words not found in the key or the project's names.
           type: array
           items:
             $ref: "#/components/schemas/FoundValueDto"
@@ -27492,7 +27595,7 @@ components:
         environment:
           type: string
           example: production
-          description: The environment in which it was, if `environments` is true. projectId is then that of its project.
+          description: The environment where the change was made, if `environments` is true. `projectId` is then the ID of its base project.
       required:
         - projectId
         - key
@@ -27505,7 +27608,7 @@ components:
       type: object
       properties:
         items:
-          description: In no order. Without projects that never had a config, or in which you have no role.
+          description: In no particular order. Omits projects that have never had a config, and those where you have no role.
           type: array
           items:
             $ref: "#/components/schemas/LastChangeDto"
@@ -27516,10 +27619,10 @@ components:
       properties:
         pointer:
           type: string
-          description: JSON pointer into the content.
+          description: A JSON Pointer into the content.
           example: /port
         positions:
-          description: "Which parts of `pointer`, counted from 0, are positions in lists and not names: `[1]` for `/rules/16/share`. Left out if none is."
+          description: The zero-based segments of `pointer` that are array indexes rather than field names, for example `[1]` for `/rules/16/share`. Omitted if there are none.
           type: array
           items:
             type: number
@@ -27531,7 +27634,7 @@ components:
             - changed
           example: changed
         before:
-          description: Not with added.
+          description: The old value. Omitted for `added`.
           example: 5432
           anyOf:
             - type: object
@@ -27543,7 +27646,7 @@ components:
             - type: number
             - type: boolean
         after:
-          description: Not with removed.
+          description: The new value. Omitted for `removed`.
           example: 5433
           anyOf:
             - type: object
@@ -27557,7 +27660,7 @@ components:
         isCut:
           type: boolean
           example: false
-          description: A value is longer than 1,000 characters and left out, or the pointer is longer than 256 and shortened. The revision of the config has both.
+          description: True if a value longer than 1,000 characters was omitted, or a pointer longer than 256 was truncated. Get the revision for the full data.
       required:
         - pointer
         - kind
@@ -27591,7 +27694,7 @@ components:
           type: string
           nullable: true
           example: database
-          description: What the schema is called now; null when it was deleted since.
+          description: The current name of the schema, or null if it has been deleted.
         schemaVersion:
           type: integer
           minimum: 1
@@ -27601,11 +27704,11 @@ components:
           minimum: 1
           example: null
           nullable: true
-          description: The version whose content this brought back.
+          description: For a rollback, the version that was restored.
         modIndex:
           type: integer
           example: 42
-          description: Log index of the change.
+          description: The log index of the change.
           format: int64
         createdAt:
           type: string
@@ -27624,14 +27727,14 @@ components:
           type: string
           nullable: true
           example: null
-          description: Why, in the words of whoever changed it.
+          description: The reason for the change, as given by its author.
         baseVersion:
           type: integer
           minimum: 1
           example: 3
-          description: "Only in an environment: the version of the parent's config that this one came from with a promotion."
+          description: Environments only. The version of the base project's config that this config was last promoted from.
         content:
-          description: Null for a deletion (and for a content that is null).
+          description: The content of this version. Null for a deletion, or if the content itself is null.
           example:
             host: db.internal
             port: 5432
@@ -27647,14 +27750,14 @@ components:
             - type: boolean
         changes:
           maxItems: 5
-          description: "Only with `changes=true`: the first values that this version has changed. Left out if its content or the one before has more than 50,000 bytes; `GET .../diff` compares those."
+          description: The first few values changed by this version. Present only with `changes=true`, and omitted if this or the previous content exceeds 50,000 bytes. Use `GET .../diff` for larger contents.
           type: array
           items:
             $ref: "#/components/schemas/ShownChangeDto"
         hasMoreChanges:
           type: boolean
           example: false
-          description: Whether it has changed more than `changes` shows.
+          description: Whether this version changed more than is listed in `changes`.
       required:
         - projectId
         - key
@@ -27706,7 +27809,7 @@ components:
             - rollback
             - delete
         content:
-          description: Null for a deletion (and for a content that is null).
+          description: The content of this version. Null for a deletion, or if the content itself is null.
           example:
             host: db.internal
             port: 5432
@@ -27726,7 +27829,7 @@ components:
           type: string
           nullable: true
           example: database
-          description: What the schema is called now; null when it was deleted since.
+          description: The current name of the schema, or null if it has been deleted.
         schemaVersion:
           type: integer
           minimum: 1
@@ -27736,11 +27839,11 @@ components:
           minimum: 1
           example: null
           nullable: true
-          description: The version whose content this brought back.
+          description: For a rollback, the version that was restored.
         modIndex:
           type: integer
           example: 42
-          description: Log index of the change.
+          description: The log index of the change.
           format: int64
         createdAt:
           type: string
@@ -27759,12 +27862,12 @@ components:
           type: string
           nullable: true
           example: null
-          description: Why, in the words of whoever changed it.
+          description: The reason for the change, as given by its author.
         baseVersion:
           type: integer
           minimum: 1
           example: 3
-          description: "Only in an environment: the version of the parent's config that this one came from with a promotion."
+          description: Environments only. The version of the base project's config that this config was last promoted from.
       required:
         - projectId
         - key
@@ -27792,10 +27895,10 @@ components:
           example: replace
         path:
           type: string
-          description: JSON pointer into the content.
+          description: A JSON Pointer into the content.
           example: /port
         value:
-          description: Not with remove.
+          description: The new value. Omitted for `remove`.
           example: 5433
           anyOf:
             - type: object
@@ -27821,20 +27924,20 @@ components:
           minimum: 1
           example: 2
         previousSchema:
-          description: What `from` was checked against.
+          description: The schema that `from` was validated against.
           allOf:
             - $ref: "#/components/schemas/NamedSchemaDto"
         schema:
-          description: What `to` was checked against.
+          description: The schema that `to` was validated against.
           allOf:
             - $ref: "#/components/schemas/NamedSchemaDto"
         patch:
-          description: "RFC 6902: turns the content of `from` into that of `to`."
+          description: A JSON Patch (RFC 6902) that transforms `from` into `to`.
           type: array
           items:
             $ref: "#/components/schemas/PatchOperationDto"
         changes:
-          description: "The same for people: what is there no longer, newly, or different."
+          description: The same difference as a readable list of added, removed and changed values.
           type: array
           items:
             $ref: "#/components/schemas/ChangeDto"
@@ -27852,17 +27955,17 @@ components:
           type: integer
           minimum: 1
           example: 1
-          description: The version whose content comes back, as a new version.
+          description: The version to roll back to. Its content becomes a new version.
         withSchema:
           type: boolean
           default: false
-          description: Bring the schema back too that the version had, in its version of now. Without this the content is checked against the schema that the config has.
+          description: If true, also switches back to the schema that the target version used, at that schema's latest version. Otherwise the content is validated against the config's current schema.
         expectedVersion:
           type: integer
           minimum: 1
           maximum: 2147483647
           example: 3
-          description: Change it only if this is its current version. If-Match says the same with an ETag; both given, both must hold.
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
         note:
           type: string
           nullable: true
@@ -27873,7 +27976,7 @@ components:
           type: string
           maxLength: 500
           example: Checkout is down.
-          description: "Only for a protected project: why this cannot wait for approvals. Everybody sees it, until somebody else has confirmed that they looked."
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
       required:
         - targetVersion
     UpdateSchemaDto:
@@ -27885,14 +27988,14 @@ components:
           maxLength: 200
           pattern: \S
           example: database
-          description: Left out, it stays.
+          description: Unchanged if omitted.
         description:
           type: string
           nullable: true
           maxLength: 2000
-          description: Left out, it stays.
+          description: Unchanged if omitted.
         content:
-          description: A JSON Schema of draft-04, -06, -07, 2019-09 or 2020-12, chosen by its `$schema` (2020-12 where there is none). A `$ref` may name the `$id` of another stored schema, absolute or relative to its own; nothing is fetched.
+          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
           example:
             $schema: https://json-schema.org/draft/2020-12/schema
             $id: https://schemas.example.com/database
@@ -27920,13 +28023,13 @@ components:
           type: string
           nullable: true
           example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-          description: The project whose administrators may change it too. Left out, it stays. Whoever changes this has to administer the old and the new one; null is for system administrators.
+          description: The owning project, whose admins can also change the schema. Unchanged if omitted. To change it, you must be an admin of both the old and the new project. Only system administrators can set it to null.
         expectedVersion:
           type: integer
           minimum: 1
           maximum: 2147483647
           example: 3
-          description: Change it only if this is its current version. If-Match says the same with an ETag; both given, both must hold.
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
         note:
           type: string
           nullable: true
@@ -27944,7 +28047,7 @@ components:
         version:
           type: integer
           example: 3
-          description: Its version now.
+          description: The current version of the referenced schema.
       required:
         - schemaId
         - version
@@ -28000,11 +28103,11 @@ components:
           type: string
           nullable: true
           maxLength: 2000
-          example: How to reach a database.
+          example: Database connection settings.
         schemaUri:
           type: string
           nullable: true
-          description: The absolute `$id` by which other schemas refer to it.
+          description: The absolute `$id` that other schemas use to reference this one.
           example: https://schemas.example.com/database
         draft:
           type: string
@@ -28020,7 +28123,7 @@ components:
           minimum: 1
           example: 1
         content:
-          description: A JSON Schema of draft-04, -06, -07, 2019-09 or 2020-12, chosen by its `$schema` (2020-12 where there is none). A `$ref` may name the `$id` of another stored schema, absolute or relative to its own; nothing is fetched.
+          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
           example:
             $schema: https://json-schema.org/draft/2020-12/schema
             $id: https://schemas.example.com/database
@@ -28045,7 +28148,7 @@ components:
             - type: number
             - type: boolean
         references:
-          description: The stored schemas that it refers to itself.
+          description: The stored schemas that this one references directly.
           type: array
           items:
             $ref: "#/components/schemas/SchemaReferenceDto"
@@ -28053,9 +28156,9 @@ components:
           type: string
           nullable: true
           example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-          description: "The project whose administrators may change it too; null: only system administrators may."
+          description: The owning project, whose admins can also change the schema. If null, only system administrators can.
         warnings:
-          description: "What is accepted and does nothing, though it looks as if: keywords that the draft does not know or ignores beside `$ref`, and formats that are not checked. The first 20."
+          description: "Up to 20 parts of the schema that are accepted but have no effect: keywords that the draft does not define or ignores next to `$ref`, and formats that are not validated."
           type: array
           items:
             $ref: "#/components/schemas/ContentErrorDto"
@@ -28084,7 +28187,7 @@ components:
           maxLength: 200
           pattern: \S
           example: database
-          description: Another name, if somebody has taken the old one.
+          description: A new name, in case the old one has been reused.
     SchemaDto:
       type: object
       properties:
@@ -28137,11 +28240,11 @@ components:
           type: string
           nullable: true
           maxLength: 2000
-          example: How to reach a database.
+          example: Database connection settings.
         schemaUri:
           type: string
           nullable: true
-          description: The absolute `$id` by which other schemas refer to it.
+          description: The absolute `$id` that other schemas use to reference this one.
           example: https://schemas.example.com/database
         draft:
           type: string
@@ -28157,7 +28260,7 @@ components:
           minimum: 1
           example: 1
         content:
-          description: A JSON Schema of draft-04, -06, -07, 2019-09 or 2020-12, chosen by its `$schema` (2020-12 where there is none). A `$ref` may name the `$id` of another stored schema, absolute or relative to its own; nothing is fetched.
+          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
           example:
             $schema: https://json-schema.org/draft/2020-12/schema
             $id: https://schemas.example.com/database
@@ -28182,7 +28285,7 @@ components:
             - type: number
             - type: boolean
         references:
-          description: The stored schemas that it refers to itself.
+          description: The stored schemas that this one references directly.
           type: array
           items:
             $ref: "#/components/schemas/SchemaReferenceDto"
@@ -28190,7 +28293,7 @@ components:
           type: string
           nullable: true
           example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-          description: "The project whose administrators may change it too; null: only system administrators may."
+          description: The owning project, whose admins can also change the schema. If null, only system administrators can.
       required:
         - modIndex
         - createdAt
@@ -28210,7 +28313,7 @@ components:
       type: object
       properties:
         content:
-          description: A JSON Schema of draft-04, -06, -07, 2019-09 or 2020-12, chosen by its `$schema` (2020-12 where there is none). A `$ref` may name the `$id` of another stored schema, absolute or relative to its own; nothing is fetched.
+          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
           example:
             $schema: https://json-schema.org/draft/2020-12/schema
             $id: https://schemas.example.com/database
@@ -28248,7 +28351,7 @@ components:
         deletedProject:
           type: string
           example: checkout
-          description: "Only if its project was deleted and can still be brought back: the name that it had."
+          description: The name of the config's project. Present only if that project is deleted and can still be restored.
         errors:
           type: array
           items:
@@ -28261,24 +28364,24 @@ components:
       type: object
       properties:
         breaks:
-          description: Configs that would no longer be valid; the first 100.
+          description: The first 100 configs that would become invalid.
           type: array
           items:
             $ref: "#/components/schemas/BrokenConfigDto"
         hasMoreBreaks:
           type: boolean
           example: true
-          description: Set if more configs would break than are listed.
+          description: Present if more configs would become invalid than are listed.
         checked:
           type: integer
           example: 12
-          description: "How many configs were checked: those of this schema and of all that refer to it, transitively."
+          description: The number of configs that were validated, including those that use this schema through references.
         hidden:
           type: integer
           example: 0
-          description: How many more configs might no longer be valid. They are in projects that you do not see, or have secrets of projects that you do not administer, so nothing else is told of them, and their values are not checked. While there are any, only a system administrator can make this change. 0 for a change that accepts all that was accepted before.
+          description: The number of additional configs that might become invalid but are not validated or listed, because you cannot access their project, or they use secrets and you are not an admin there. If this is not 0, only a system administrator can make the change. Always 0 for a change that only relaxes the schema.
         warnings:
-          description: As in the answer to the change itself.
+          description: The warnings that the update itself would return.
           type: array
           items:
             $ref: "#/components/schemas/ContentErrorDto"
@@ -28287,109 +28390,6 @@ components:
         - checked
         - hidden
         - warnings
-    SecretDto:
-      type: object
-      properties:
-        modIndex:
-          type: integer
-          example: 42
-          description: The log index of the last change. The ETag is derived from it.
-          format: int64
-        createdAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        createdBy:
-          type: string
-          nullable: true
-          description: A user ID, or null for the system.
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        updatedAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        updatedBy:
-          type: string
-          nullable: true
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        projectId:
-          type: string
-          example: 9b1d3c52-6a0f-4d0e-8a55-1f6f4f1f0a11
-        name:
-          type: string
-          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
-          maxLength: 255
-          example: db-password
-        version:
-          type: integer
-          minimum: 1
-          example: 3
-          description: Each new value is the next one.
-        usedBy:
-          example:
-            - checkout
-          description: The keys of the configs that refer to it.
-          type: array
-          items:
-            type: string
-        namedBy:
-          example: []
-          description: Configs that name it but were written before the project had a secret. For them the reference is content like any other, until they are published again.
-          type: array
-          items:
-            type: string
-        createdByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
-        updatedByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
-      required:
-        - modIndex
-        - createdAt
-        - createdBy
-        - updatedAt
-        - updatedBy
-        - projectId
-        - name
-        - version
-        - usedBy
-        - namedBy
-        - createdByName
-        - updatedByName
-    PageOfSecretDto:
-      type: object
-      properties:
-        items:
-          type: array
-          items:
-            $ref: "#/components/schemas/SecretDto"
-        nextCursor:
-          type: string
-          nullable: true
-          description: Pass as `cursor` to get the next page. Null on the last page.
-      required:
-        - items
-        - nextCursor
-    PutSecretDto:
-      type: object
-      properties:
-        value:
-          type: string
-          example: s3cret
-          description: A text of 1 to 65,536 bytes in UTF-8. No answer ever shows it; services get it where a config refers to it.
-        expectedVersion:
-          type: integer
-          minimum: 0
-          maximum: 2147483647
-          example: 3
-          description: Change it only if this is its current version; 0 if there must be none.
-      required:
-        - value
     PageOfSchemaDto:
       type: object
       properties:
@@ -28413,14 +28413,14 @@ components:
           maxLength: 200
           pattern: \S
           example: database
-          description: Names one schema.
+          description: A unique name for the schema.
         description:
           type: string
           nullable: true
           maxLength: 2000
-          example: How to reach a database.
+          example: Database connection settings.
         content:
-          description: A JSON Schema of draft-04, -06, -07, 2019-09 or 2020-12, chosen by its `$schema` (2020-12 where there is none). A `$ref` may name the `$id` of another stored schema, absolute or relative to its own; nothing is fetched.
+          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
           example:
             $schema: https://json-schema.org/draft/2020-12/schema
             $id: https://schemas.example.com/database
@@ -28448,7 +28448,7 @@ components:
           type: string
           nullable: true
           example: null
-          description: "The project whose administrators may change it too: one that you administer. System administrators may leave it out."
+          description: The owning project, whose admins can also change the schema. You must be an admin of it. Optional for system administrators.
         note:
           type: string
           nullable: true
@@ -28480,9 +28480,9 @@ components:
           type: string
           nullable: true
           example: null
-          description: Why, in the words of whoever changed it.
+          description: The reason for the change, as given by its author.
         content:
-          description: A JSON Schema of draft-04, -06, -07, 2019-09 or 2020-12, chosen by its `$schema` (2020-12 where there is none). A `$ref` may name the `$id` of another stored schema, absolute or relative to its own; nothing is fetched.
+          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
           example:
             $schema: https://json-schema.org/draft/2020-12/schema
             $id: https://schemas.example.com/database
@@ -28538,7 +28538,7 @@ components:
           minimum: 1
           example: 1
         content:
-          description: A JSON Schema of draft-04, -06, -07, 2019-09 or 2020-12, chosen by its `$schema` (2020-12 where there is none). A `$ref` may name the `$id` of another stored schema, absolute or relative to its own; nothing is fetched.
+          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
           example:
             $schema: https://json-schema.org/draft/2020-12/schema
             $id: https://schemas.example.com/database
@@ -28574,7 +28574,7 @@ components:
           type: string
           nullable: true
           example: null
-          description: Why, in the words of whoever changed it.
+          description: The reason for the change, as given by its author.
       required:
         - schemaId
         - version
@@ -28975,7 +28975,7 @@ components:
           maxLength: 200
           pattern: \S
           example: checkout
-          description: Unique. White space around it is dropped.
+          description: Must be unique. Leading and trailing whitespace is trimmed.
         description:
           type: string
           nullable: true
@@ -28992,7 +28992,7 @@ components:
           maxLength: 200
           pattern: \S
           example: checkout
-          description: Unique. White space around it is dropped.
+          description: Must be unique. Leading and trailing whitespace is trimmed.
         description:
           type: string
           nullable: true
@@ -29007,7 +29007,7 @@ components:
           maximum: 604800
           default: 0
           example: 3600
-          description: How long the replaced key goes on working.
+          description: The number of seconds for which the old key stays valid.
     RegeneratedApiKeyDto:
       type: object
       properties:
@@ -29015,7 +29015,7 @@ components:
           type: string
           pattern: ^cfg_[A-Za-z0-9_-]{43}$
           example: cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt
-          description: Shown this once; a repeated request with the same Idempotency-Key does not show it again.
+          description: The API key. It is returned only once, and not on a retry with the same Idempotency-Key.
         apiKeyHint:
           type: string
           example: QrSt
@@ -29024,7 +29024,7 @@ components:
           format: date-time
           nullable: true
           example: 2026-01-31T13:00:00.000Z
-          description: Null when no older key works any more.
+          description: When the old key expires, or null if all previous keys were revoked.
       required:
         - apiKeyHint
         - previousKeyExpiresAt
@@ -29059,15 +29059,15 @@ components:
             - null
           nullable: true
           example: admin
-          description: Null for a system administrator without a role in the project.
+          description: Your role in the project. Null for a system administrator without one.
         group:
           type: string
           nullable: true
           example: shop-developers
-          description: The group of the company's account that gives you the role; null if you have it yourself.
+          description: The SSO group that grants you this role, or null if it was granted to you directly.
         isAdmin:
           type: boolean
-          description: System administrator.
+          description: Whether you are a system administrator.
           example: false
         permissions:
           type: array
@@ -29093,7 +29093,7 @@ components:
         parentId:
           type: string
           example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
-          description: "Only of an environment: the project that it belongs to."
+          description: For an environment, the ID of its base project.
         role:
           example: editor
           allOf:
@@ -29500,11 +29500,11 @@ components:
         valid:
           type: boolean
           example: true
-          description: "With `dryRun`: whether the same without it would be done now."
+          description: Present with `dryRun`. Whether the import would currently succeed.
         schemas:
           example:
             - web service
-          description: Schemas that were not here, and were made first.
+          description: The names of the schemas that the import created.
           type: array
           items:
             type: string
@@ -29514,9 +29514,9 @@ components:
             anyOf:
               - $ref: "#/components/schemas/ChangesetDto"
               - $ref: "#/components/schemas/ChangesetDryRunDto"
-          description: In the order in which they were written, each whole. With `dryRun` those that would be. Empty when nothing differs.
+          description: The changesets that were applied, in order, or with `dryRun` would be applied. Each one is atomic. Empty if nothing differs.
         requests:
-          description: "With `request`: the ids of the requests, each of which is whole."
+          description: Present with `request`. The IDs of the change requests that were opened. Each one is published atomically.
           type: array
           items:
             type: string
@@ -29531,7 +29531,7 @@ components:
           minimum: 1
           example: 3
         schema:
-          description: What the content was checked against.
+          description: The schema that the content was validated against.
           allOf:
             - $ref: "#/components/schemas/NamedSchemaDto"
         updatedAt:
@@ -29551,22 +29551,22 @@ components:
           type: integer
           minimum: 1
           example: 3
-          description: "Only in an environment: the version of the parent's config that this one came from with a promotion."
+          description: Environments only. The version of the base project's config that this config was last promoted from.
         isOlder:
           type: boolean
           example: true
-          description: "Only in an environment of a project in which you have a role, and without a time: whether the project has a newer version than the one that this came from."
+          description: Whether the config is behind base, meaning that the base project has a newer version. Present only for the current state of an environment, and only if you have a role in its base project.
         ownValues:
           example:
             - /database/host
-          description: JSON pointers of the values that an environment has of its own, where `changes` are shown. A promotion from here leaves them here. Only if you have a role in its project.
+          description: JSON Pointers of the environment's overrides, which are not promoted. Present only when `changes` are returned and you have a role in the base project.
           type: array
           items:
             type: string
         ownValuesCombined:
           type: integer
           example: 12000
-          description: 'Set if there are too many overrides to list (more than fit into MAX_RESPONSE_BYTES): their number. `ownValues` is then `[""]`, the whole content.'
+          description: The number of overrides, if the list would exceed MAX_RESPONSE_BYTES. In that case `ownValues` is `[""]`, the whole content.
       required:
         - version
         - schema
@@ -29584,21 +29584,21 @@ components:
         differs:
           type: boolean
           example: true
-          description: By the value, or by the schema. Versions may differ all the same.
+          description: Whether the content or the schema differs. Version numbers are not compared.
         left:
           nullable: true
-          description: Null where there is no such config.
+          description: Null if the config does not exist on this side.
           type: object
           allOf:
             - $ref: "#/components/schemas/ComparedSideDto"
         right:
           nullable: true
-          description: Null where there is no such config.
+          description: Null if the config does not exist on this side.
           type: object
           allOf:
             - $ref: "#/components/schemas/ComparedSideDto"
         changes:
-          description: "The values side by side: `before` is on the left, `after` on the right. What is on one side alone is added or removed."
+          description: The differences. `before` is the left value and `after` is the right value. A value that exists on only one side is reported as added or removed.
           type: array
           items:
             $ref: "#/components/schemas/ChangeDto"
@@ -29628,15 +29628,15 @@ components:
         find:
           type: string
           example: old-host.example.com
-          description: The text to look for, exactly as it is written.
+          description: The text to find. Matching is literal and case-sensitive.
         replace:
           type: string
           example: new-host.example.com
-          description: What takes its place; may be empty.
+          description: The replacement text. May be empty.
         projectIds:
           minItems: 1
           maxItems: 1000
-          description: "Ids of projects and environments. Left out: all in which you have a role."
+          description: The IDs of the projects and environments to search. Defaults to all where you have a role.
           type: array
           items:
             type: string
@@ -29648,43 +29648,24 @@ components:
       properties:
         items:
           maxItems: 200
-          description: Send them, or some of them, as `items` of `POST /v1/changesets` or `POST /v1/requests`.
+          description: The proposed changes. Send all or some of them as `items` to `POST /v1/changesets` or `POST /v1/requests`.
           type: array
           items:
             $ref: "#/components/schemas/ChangesetItemRequestDto"
         preview:
           maxItems: 200
-          description: What each of these items would change, in the same order, or in `errors` why it cannot be done.
+          description: The diff or errors of each item, in the same order as `items`.
           type: array
           items:
             $ref: "#/components/schemas/DryRunItemDto"
         hasMore:
           type: boolean
           example: false
-          description: Whether one changeset does not take all of it. Ask again when these are written.
+          description: Whether there are more changes than fit in one changeset. Apply these, then repeat the request.
       required:
         - items
         - preview
         - hasMore
-    RestoreDto:
-      type: object
-      properties:
-        at:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00Z
-          description: The moment to go back to.
-        keys:
-          minItems: 1
-          maxItems: 1000
-          example:
-            - database.primary
-          description: "Only these configs. Left out: all that have changed since."
-          type: array
-          items:
-            type: string
-      required:
-        - at
     AuditPlaceDto:
       type: object
       properties:
@@ -29727,16 +29708,16 @@ components:
           type: integer
           minimum: 1
           example: 3
-          description: The version that the config has by this.
+          description: The version of the config after this change.
         previousVersion:
           type: integer
           minimum: 1
           example: 2
           nullable: true
-          description: The one before; null when it was created.
+          description: The version before this change, or null if the config was created.
         changes:
           maxItems: 5
-          description: The first values that it has changed.
+          description: The first few changed values.
           type: array
           items:
             $ref: "#/components/schemas/ShownChangeDto"
@@ -29753,11 +29734,11 @@ components:
         isExact:
           type: boolean
           example: true
-          description: Nothing of it was changed since, so all of it goes back to what it was. Otherwise later changes stay, value by value.
+          description: True if none of the configs was modified later, so the undo restores them exactly. Otherwise, values that were modified later are left unchanged.
         needsApproval:
           type: boolean
           example: false
-          description: "Somebody else has to approve it: leave it as a request."
+          description: Whether the undo needs approval. If so, open a change request.
       required:
         - isExact
         - needsApproval
@@ -29767,7 +29748,7 @@ components:
         index:
           type: integer
           example: 42
-          description: The log index of the change, which names it.
+          description: The log index that identifies the change.
           format: int64
         at:
           type: string
@@ -29777,7 +29758,7 @@ components:
           type: string
           nullable: true
           example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-          description: Null for the node itself.
+          description: The ID of the author, or null for a change made by the system.
         actorName:
           type: string
           nullable: true
@@ -29787,19 +29768,19 @@ components:
           type: string
           nullable: true
           example: null
-          description: Of configs that were changed together; null for a change of one.
+          description: The ID of the changeset, or null for a single-config change.
         title:
           type: string
           nullable: true
           example: null
-          description: Of the changeset.
+          description: The title of the changeset, if any.
         note:
           type: string
           nullable: true
-          example: The provider moves on Monday.
-          description: Why.
+          example: Switch to the new payment provider.
+          description: The reason for the change.
         places:
-          description: Where it was, as far as you have a role there.
+          description: The affected projects and environments where you have a role.
           type: array
           items:
             $ref: "#/components/schemas/AuditPlaceDto"
@@ -29807,29 +29788,29 @@ components:
           type: integer
           minimum: 1
           example: 1
-          description: How many configs it has changed there.
+          description: The number of configs changed in `places`.
         items:
           maxItems: 5
-          description: The first of these configs, with the first five values that were changed, of all together.
+          description: The first few changed configs, with at most five changed values in total.
           type: array
           items:
             $ref: "#/components/schemas/ActivityItemDto"
         hasMore:
           type: boolean
           example: false
-          description: Whether more was changed than `items` shows.
+          description: Whether the change includes more than is listed in `items`.
         revertedBy:
           type: string
           nullable: true
           example: null
-          description: The changeset that undid this one.
+          description: The ID of the changeset that reverted this one.
         isUndone:
           type: boolean
           example: false
-          description: "What was there before is back: a changeset undid this one, or the next change of each config brought it back."
+          description: Whether the change was undone, either by a revert or because the next version of each config restored its previous content.
         undo:
           nullable: true
-          description: How you can undo it, with `POST /v1/activity/{index}/undo`. Null if you cannot, or if it is undone.
+          description: Details for undoing the change with `POST /v1/activity/{index}/undo`. Null if you cannot undo it or it is already undone.
           type: object
           allOf:
             - $ref: "#/components/schemas/UndoDto"
@@ -29862,6 +29843,25 @@ components:
       required:
         - items
         - nextCursor
+    RestoreDto:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00Z
+          description: The point in time to restore to.
+        keys:
+          minItems: 1
+          maxItems: 1000
+          example:
+            - database.primary
+          description: The keys to restore. Defaults to all configs that have changed since.
+          type: array
+          items:
+            type: string
+      required:
+        - at
     AppliedDto:
       type: object
       properties:
@@ -29965,7 +29965,7 @@ components:
           maxLength: 200
           pattern: \S
           example: checkout
-          description: Another name, if somebody has taken the old one.
+          description: A new name, in case the old one has been reused.
     AuditSubjectDto:
       type: object
       properties:

@@ -9,21 +9,21 @@ const { npm_config_cache: cache } = process.env;
 if (cache && existsSync(cache) && process.cwd().startsWith(realpathSync(cache)))
   await (await import('./build.mjs')).buildAll();
 else {
-  letGitFindTheHooks();
-  await buildWhatTakesLong();
+  installGitHooks();
+  await prebuildConsole();
 }
 
 /**
  * Builds the console now, so that the first start does not wait for it. Production installs are prebuilt and lack the
  * tools.
  */
-async function buildWhatTakesLong() {
+async function prebuildConsole() {
   if (!existsSync('apps/console') || !existsSync('node_modules/vite')) return;
   // `npm run build` reports any error.
   await (await import('./build-console.mjs')).buildConsole().catch(() => undefined);
 }
 
-function letGitFindTheHooks() {
+function installGitHooks() {
   try {
     if (existsSync('.git')) execFileSync('git', ['config', 'core.hooksPath', '.githooks'], { stdio: 'ignore' });
   } catch {

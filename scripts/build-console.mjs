@@ -12,23 +12,24 @@ const [sources, out] = [join(root, 'apps/console'), join(root, 'dist/console')];
 /** Returns whether anything was built. Does nothing without the sources, as in the published package. */
 export async function buildConsole() {
   if (!existsSync(join(sources, 'index.html'))) return false;
-  const mark = `<!-- Built from ${hashOfSources()} -->\n`;
-  if (existsSync(join(out, 'index.html')) && readFileSync(join(out, 'index.html'), 'utf8').endsWith(mark)) return false;
+  const marker = `<!-- Built from ${hashOfSources()} -->\n`;
+  if (existsSync(join(out, 'index.html')) && readFileSync(join(out, 'index.html'), 'utf8').endsWith(marker))
+    return false;
   mkdirSync(join(out, 'assets'), { recursive: true });
-  const draft = mkdtempSync(join(out, 'draft-'));
+  const staging = mkdtempSync(join(out, 'draft-'));
   try {
     // Test builds must produce the same output. With any other value, React includes its development checks.
     process.env.NODE_ENV = 'production';
     const { build } = await import('vite');
-    const options = { outDir: draft, emptyOutDir: false };
+    const options = { outDir: staging, emptyOutDir: false };
     await build({ configFile: join(sources, 'vite.config.mjs'), logLevel: 'error', build: options });
-    appendFileSync(join(draft, 'index.html'), mark);
-    const made = new Set(readdirSync(join(draft, 'assets')));
-    for (const name of made) renameSync(join(draft, 'assets', name), join(out, 'assets', name));
-    renameSync(join(draft, 'index.html'), join(out, 'index.html'));
-    removeLeftovers(made);
+    appendFileSync(join(staging, 'index.html'), marker);
+    const assets = new Set(readdirSync(join(staging, 'assets')));
+    for (const name of assets) renameSync(join(staging, 'assets', name), join(out, 'assets', name));
+    renameSync(join(staging, 'index.html'), join(out, 'index.html'));
+    removeLeftovers(assets);
   } finally {
-    rmSync(draft, { recursive: true, force: true });
+    rmSync(staging, { recursive: true, force: true });
   }
   return true;
 }
@@ -46,12 +47,12 @@ function hashOfSources() {
 }
 
 /** No build runs this long, so an older staging directory belongs to a killed build, not a concurrent one. */
-const aWhileMs = 10 * 60_000;
+const maxBuildMs = 10 * 60_000;
 
-function removeLeftovers(made) {
-  const isOld = (path) => Date.now() - (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0) > aWhileMs;
+function removeLeftovers(assets) {
+  const isOld = (path) => Date.now() - (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0) > maxBuildMs;
   for (const name of readdirSync(out))
     if (name.startsWith('draft-') && isOld(join(out, name))) rmSync(join(out, name), { recursive: true, force: true });
   for (const name of readdirSync(join(out, 'assets')))
-    if (!made.has(name)) rmSync(join(out, 'assets', name), { force: true });
+    if (!assets.has(name)) rmSync(join(out, 'assets', name), { force: true });
 }

@@ -14,7 +14,7 @@ import { bundleCommandLine } from './bundle-cli.mjs';
 /** The same major version as in the container image. */
 const majorVersion = 24;
 /** The `strip` program for each architecture. */
-const strips = { x64: 'x86_64-linux-gnu-strip', arm64: 'aarch64-linux-gnu-strip' };
+const stripPrograms = { x64: 'x86_64-linux-gnu-strip', arm64: 'aarch64-linux-gnu-strip' };
 /** A sentinel string in `node` that is flipped to signal the presence of a blob. */
 const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
@@ -23,16 +23,16 @@ const bundle = join(root, 'dist', 'apps', 'cli');
 const target = join(root, 'dist', 'standalone');
 
 /** Returns the program's stdout. Its stderr is shown only on failure, because postject prints harmless warnings. */
-function run(program, ...given) {
+function run(program, ...args) {
   try {
-    return execFileSync(program, given, {
+    return execFileSync(program, args, {
       encoding: 'utf8',
       stdio: ['ignore', 'pipe', 'pipe'],
       maxBuffer: 64 * 1024 ** 2,
     });
   } catch (error) {
     if (error.code !== 'ENOENT') throw new Error(`${program} failed: ${error.stderr?.trim() || error.message}`);
-    const hint = Object.values(strips).includes(program)
+    const hint = Object.values(stripPrograms).includes(program)
       ? ` On Debian, install binutils-${program.replace(/-strip$/, '').replace('_', '-')}.`
       : '';
     throw new Error(`${program} was not found.${hint}`);
@@ -43,8 +43,8 @@ function run(program, ...given) {
  * Finds the latest version available for all architectures: npm receives them at different times, and lists versions
  * unsorted.
  */
-function newestNodeOfAll() {
-  const [first, ...others] = Object.keys(strips).map((architecture) =>
+function latestCommonNodeVersion() {
+  const [first, ...others] = Object.keys(stripPrograms).map((architecture) =>
     [JSON.parse(run('npm', 'view', `node-linux-${architecture}@${majorVersion}`, 'version', '--json'))].flat(),
   );
   const common = first.filter((version) => others.every((versions) => versions.includes(version)));
@@ -62,30 +62,30 @@ function unpackNode(architecture, version, folder) {
   return join(folder, 'package');
 }
 
-function makeNote(node, isForThisMachine, folder) {
-  const note = join(folder, 'note');
+function createBlob(node, isNative, folder) {
+  const blob = join(folder, 'note');
   const settings = {
     main: join(bundle, 'cg.js'),
-    output: note,
+    output: blob,
     disableExperimentalSEAWarning: true,
     // The code cache works only on the architecture that generates it.
-    useCodeCache: isForThisMachine,
+    useCodeCache: isNative,
     // Ignore NODE_OPTIONS, which is meant for the service that cg runs alongside.
     execArgvExtension: 'none',
   };
   writeFileSync(join(folder, 'settings.json'), JSON.stringify(settings));
   run(node, '--experimental-sea-config', join(folder, 'settings.json'));
-  return note;
+  return blob;
 }
 
-function pack(architecture, own, folder) {
+function pack(architecture, hostNode, folder) {
   const contents = join(folder, 'contents');
   mkdirSync(contents);
   const program = join(contents, 'cg');
-  run(strips[architecture], '-o', program, join(folder, 'package', 'bin', 'node'));
-  const note = makeNote(join(own, 'bin', 'node'), architecture === process.arch, folder);
+  run(stripPrograms[architecture], '-o', program, join(folder, 'package', 'bin', 'node'));
+  const blob = createBlob(join(hostNode, 'bin', 'node'), architecture === process.arch, folder);
   const postject = createRequire(import.meta.url).resolve('postject/dist/cli.js');
-  run(process.execPath, postject, program, 'NODE_SEA_BLOB', note, '--sentinel-fuse', fuse);
+  run(process.execPath, postject, program, 'NODE_SEA_BLOB', blob, '--sentinel-fuse', fuse);
   const licences = [
     ['cg', join(bundle, 'LICENSE')],
     ['Packages in cg', join(bundle, 'LICENSES.txt')],
@@ -100,27 +100,28 @@ function pack(architecture, own, folder) {
 }
 
 async function build(architectures) {
-  const unknown = architectures.find((each) => !(each in strips));
+  const unknown = architectures.find((architecture) => !(architecture in stripPrograms));
   if (unknown !== undefined)
-    throw new Error(`Unsupported architecture ${unknown}. Supported: ${Object.keys(strips).join(' and ')}.`);
-  if (process.platform !== 'linux' || !(process.arch in strips))
-    throw new Error(`This script requires Linux on ${Object.keys(strips).join(' or ')}.`);
+    throw new Error(`Unsupported architecture ${unknown}. Supported: ${Object.keys(stripPrograms).join(' and ')}.`);
+  if (process.platform !== 'linux' || !(process.arch in stripPrograms))
+    throw new Error(`This script requires Linux on ${Object.keys(stripPrograms).join(' or ')}.`);
   await bundleCommandLine();
   mkdirSync(target, { recursive: true });
   const folder = mkdtempSync(join(tmpdir(), 'standalone-cg-'));
   try {
-    const version = newestNodeOfAll();
+    const version = latestCommonNodeVersion();
     const nodes = new Map();
-    for (const each of new Set([process.arch, ...architectures]))
-      nodes.set(each, unpackNode(each, version, join(folder, each)));
-    for (const each of architectures) console.log(pack(each, nodes.get(process.arch), dirname(nodes.get(each))));
+    for (const architecture of new Set([process.arch, ...architectures]))
+      nodes.set(architecture, unpackNode(architecture, version, join(folder, architecture)));
+    for (const architecture of architectures)
+      console.log(pack(architecture, nodes.get(process.arch), dirname(nodes.get(architecture))));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-const asked = process.argv.slice(2);
-await build(asked.length > 0 ? asked : Object.keys(strips)).catch((error) => {
+const requested = process.argv.slice(2);
+await build(requested.length > 0 ? requested : Object.keys(stripPrograms)).catch((error) => {
   console.error(error.message);
   process.exitCode = 1;
 });

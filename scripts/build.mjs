@@ -8,9 +8,11 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const sourceFolders = ['apps/server/src', 'libs', 'migrations'];
+/** The folders that benchmarks and other development tools are built from. */
+export const toolFolders = [...sourceFolders, 'test'];
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const { $schema, exclude, ...options } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8'));
+const { $schema: _schema, exclude, ...options } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8'));
 const excluded = exclude.map((pattern) => new RegExp(pattern));
 
 /** Returns the number of files compiled. Throws the first compiler error. */
@@ -19,19 +21,19 @@ export async function build(out = 'dist', folders = sourceFolders) {
   const files = folders.flatMap((folder) => filesBelow(folder));
   const packages = files.filter((path) => /^libs\/[^/]+\/package\.json$/.test(path)).map((path) => `${dirname(path)}/`);
   const sources = files.filter(isCompiled);
-  const wanted = new Set(copyTexts(out, packages));
+  const outputs = new Set(copyPackageFiles(out, packages));
   const stale = sources
-    .map((source) => ({ source, target: targetOf(out, source), marker: markOf(source, salt) }))
+    .map((source) => ({ source, target: targetOf(out, source), marker: sourceMarker(source, salt) }))
     .filter(({ target, marker }) => !readOr(target, '').endsWith(marker));
   if (stale.length > 0) {
     const { transformFile } = await import('@swc/core');
     const isPackaged = ({ source }) => packages.some((folder) => source.startsWith(folder));
     // Emit declarations first: an up-to-date .js file implies that all outputs of its source exist.
-    await declare(stale.filter(isPackaged));
-    await Promise.all(stale.map((each) => compile(transformFile, each)));
+    await emitDeclarations(stale.filter(isPackaged));
+    await Promise.all(stale.map((item) => compile(transformFile, item)));
   }
-  for (const source of sources) wanted.add(targetOf(out, source));
-  removeLeftovers(out, folders, wanted);
+  for (const source of sources) outputs.add(targetOf(out, source));
+  removeLeftovers(out, folders, outputs);
   return stale.length;
 }
 
@@ -52,17 +54,17 @@ const isCompiled = (path) => path.endsWith('.ts') && !excluded.some((pattern) =>
 
 const targetOf = (out, source) => join(root, out, source.replace(/\.ts$/, '.js'));
 
-const markOf = (source, salt) =>
+const sourceMarker = (source, salt) =>
   `\n// Built from ${createHash('sha256')
     .update(salt)
     .update(readFileSync(join(root, source)))
     .digest('hex')}\n`;
 
-function readOr(path, otherwise) {
+function readOr(path, fallback) {
   try {
     return readFileSync(path, 'utf8');
   } catch {
-    return otherwise;
+    return fallback;
   }
 }
 
@@ -75,12 +77,12 @@ async function compile(transformFile, { source, target, marker }) {
   });
   mkdirSync(dirname(target), { recursive: true });
   const name = target.slice(dirname(target).length + 1);
-  replace(`${target}.map`, map);
-  replace(target, `${code}\n//# sourceMappingURL=${name}.map${marker}`);
+  writeAtomically(`${target}.map`, map);
+  writeAtomically(target, `${code}\n//# sourceMappingURL=${name}.map${marker}`);
 }
 
 /** Copies each published package's metadata files, and returns their paths. */
-function copyTexts(out, packages) {
+function copyPackageFiles(out, packages) {
   const copies = packages.flatMap((folder) => [
     ...['package.json', 'README.md'].map((name) => [folder + name, folder + name]),
     ['LICENSE', `${folder}LICENSE`],
@@ -89,14 +91,14 @@ function copyTexts(out, packages) {
     const [text, target] = [readFileSync(join(root, from), 'utf8'), join(root, out, to)];
     if (readOr(target, undefined) !== text) {
       mkdirSync(dirname(target), { recursive: true });
-      replace(target, text);
+      writeAtomically(target, text);
     }
     return target;
   });
 }
 
 /** Emits the packages' type declarations. With `isolatedDeclarations`, each file can be processed on its own. */
-async function declare(stale) {
+async function emitDeclarations(stale) {
   if (stale.length === 0) return;
   const { default: typescript } = await import('typescript');
   const compilerOptions = { isolatedDeclarations: true, declaration: true, target: 'es2022', module: 'nodenext' };
@@ -106,33 +108,34 @@ async function declare(stale) {
       compilerOptions,
       reportDiagnostics: true,
     });
-    const [wrong] = diagnostics ?? [];
-    if (wrong) throw new Error(`${source}: ${typescript.flattenDiagnosticMessageText(wrong.messageText, '\n')}`);
+    const [diagnostic] = diagnostics ?? [];
+    if (diagnostic)
+      throw new Error(`${source}: ${typescript.flattenDiagnosticMessageText(diagnostic.messageText, '\n')}`);
     mkdirSync(dirname(target), { recursive: true });
-    replace(target.replace(/\.js$/, '.d.ts'), outputText);
+    writeAtomically(target.replace(/\.js$/, '.d.ts'), outputText);
   }
 }
 
-function replace(path, text) {
-  const own = `${path}.${process.pid}.new`;
-  writeFileSync(own, text);
-  renameSync(own, path);
+function writeAtomically(path, text) {
+  const temporaryPath = `${path}.${process.pid}.new`;
+  writeFileSync(temporaryPath, text);
+  renameSync(temporaryPath, path);
 }
 
 /**
  * Removes the outputs of deleted sources, and temporary files from killed builds. A running build's temporary files are
  * less than a minute old.
  */
-function removeLeftovers(out, folders, wanted) {
+function removeLeftovers(out, folders, outputs) {
   const aMinuteAgo = Date.now() - 60_000;
-  const isLeft = (path) =>
+  const isLeftover = (path) =>
     path.endsWith('.new')
       ? (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0) < aMinuteAgo
-      : !wanted.has(path.replace(/\.map$/, '').replace(/\.d\.ts$/, '.js'));
+      : !outputs.has(path.replace(/\.map$/, '').replace(/\.d\.ts$/, '.js'));
   for (const folder of folders) {
     mkdirSync(join(root, out, folder), { recursive: true });
-    for (const path of filesBelow(join(out, folder)).map((each) => join(root, each)))
-      if (isLeft(path)) rmSync(path, { force: true });
+    for (const path of filesBelow(join(out, folder)).map((item) => join(root, item)))
+      if (isLeftover(path)) rmSync(path, { force: true });
   }
 }
 

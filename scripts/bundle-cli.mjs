@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const source = join(root, 'apps', 'cli');
 const target = join(root, 'dist', 'apps', 'cli');
-const made = join(target, 'made-from.json');
+const manifestPath = join(target, 'made-from.json');
 
 /** Does nothing if the bundle is up to date. The file is replaced atomically, so `cg` can be run during a build. */
 export async function bundleCommandLine() {
@@ -25,9 +25,9 @@ export async function bundleCommandLine() {
     },
     logLevel: 'warn',
     // The bundler would leave an unresolved import for run time, where no other packages are installed.
-    onLog(level, log, tell) {
+    onLog(level, log, defaultHandler) {
       if (log.code === 'UNRESOLVED_IMPORT') missing.push(log.message);
-      else tell(level, log);
+      else defaultHandler(level, log);
     },
   });
   const { output } = await bundle.generate({
@@ -43,12 +43,12 @@ export async function bundleCommandLine() {
     .filter((id) => existsSync(id))
     .map((id) => relative(root, id));
   mkdirSync(target, { recursive: true });
-  replace('cg.js', inOneFile(output), 0o755);
-  for (const name of ['package.json', 'README.md']) replace(name, readFileSync(join(source, name)));
-  replace('LICENSE', readFileSync(join(root, 'LICENSE')));
-  replace('LICENSES.txt', licencesOf(files));
-  const own = files.filter((path) => !path.startsWith(`node_modules${sep}`));
-  replace('made-from.json', JSON.stringify(hashesOf([...own, ...always]), null, 1));
+  writeAtomically('cg.js', joinChunks(output), 0o755);
+  for (const name of ['package.json', 'README.md']) writeAtomically(name, readFileSync(join(source, name)));
+  writeAtomically('LICENSE', readFileSync(join(root, 'LICENSE')));
+  writeAtomically('LICENSES.txt', licencesOf(files));
+  const ownFiles = files.filter((path) => !path.startsWith(`node_modules${sep}`));
+  writeAtomically('made-from.json', JSON.stringify(hashesOf([...ownFiles, ...commonInputs]), null, 1));
 }
 
 /**
@@ -56,7 +56,7 @@ export async function bundleCommandLine() {
  * only a third of the code and of Node's modules. Characters outside Latin-1 are escaped, because they would double the
  * source's memory use.
  */
-function inOneFile(parts) {
+function joinChunks(parts) {
   const functions = parts.map(
     ({ fileName, code }) => `${JSON.stringify(`./${fileName}`)}(require, module, exports) {\n${code}\n}`,
   );
@@ -78,11 +78,11 @@ load(${JSON.stringify(`./${parts.find(({ isEntry }) => isEntry).fileName}`)});
 }
 
 /** Inputs of every bundle. The lock file covers dependency changes. */
-const always = ['package-lock.json', 'scripts/bundle-cli.mjs', 'apps/cli/package.json', 'apps/cli/README.md'];
+const commonInputs = ['package-lock.json', 'scripts/bundle-cli.mjs', 'apps/cli/package.json', 'apps/cli/README.md'];
 
 function isCurrent() {
   try {
-    const before = JSON.parse(readFileSync(made, 'utf8'));
+    const before = JSON.parse(readFileSync(manifestPath, 'utf8'));
     const now = hashesOf(Object.keys(before));
     return existsSync(join(target, 'cg.js')) && Object.keys(before).every((path) => before[path] === now[path]);
   } catch {
@@ -100,22 +100,25 @@ const hashesOf = (paths) =>
     ]),
   );
 
-function replace(name, content, mode = 0o644) {
-  const own = join(target, `${name}.${process.pid}.new`);
-  writeFileSync(own, content, { mode });
-  renameSync(own, join(target, name));
+function writeAtomically(name, content, mode = 0o644) {
+  const ownFiles = join(target, `${name}.${process.pid}.new`);
+  writeFileSync(ownFiles, content, { mode });
+  renameSync(ownFiles, join(target, name));
 }
 
 /** Collects the licences of the bundled packages, which require attribution. */
 function licencesOf(files) {
   const folders = new Set(files.map((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0]).filter(Boolean));
+  // oxlint-disable-next-line typescript/require-array-sort-compare -- The folders are strings.
   return [...folders]
     .sort()
     .map((folder) => {
-      const at = join(root, folder);
-      const { name, version, license, author, homepage } = JSON.parse(readFileSync(join(at, 'package.json'), 'utf8'));
-      const file = readdirSync(at).find((each) => /^licen[cs]e/i.test(each));
-      const text = file ? readFileSync(join(at, file), 'utf8').trim() : `${license}, ${author}, ${homepage}`;
+      const directory = join(root, folder);
+      const { name, version, license, author, homepage } = JSON.parse(
+        readFileSync(join(directory, 'package.json'), 'utf8'),
+      );
+      const file = readdirSync(directory).find((entry) => /^licen[cs]e/i.test(entry));
+      const text = file ? readFileSync(join(directory, file), 'utf8').trim() : `${license}, ${author}, ${homepage}`;
       return `${name} ${version}\n\n${text}\n`;
     })
     .join(`\n${'-'.repeat(80)}\n\n`);

@@ -10,8 +10,8 @@ import { LocalNode } from './cluster/local-node.mjs';
 import { membersIn } from './cluster/members.mjs';
 import { replicasIn } from './cluster/replicas.mjs';
 
-const options = given();
-const founders = [1, 2, 3];
+const options = parseOptions();
+const initialNodes = [1, 2, 3];
 const root = fileURLToPath(new URL('..', import.meta.url));
 const entry = join(root, 'dist', 'apps', 'server', 'src', 'main.js');
 const help = `Commands:
@@ -23,12 +23,12 @@ const help = `Commands:
   quit       stop all nodes (same as Ctrl-C)
 `;
 
-const kind = options.database
+const topology = options.database
   ? await replicasIn(join(root, 'data', 'replicas'), root)
-  : membersIn(join(root, 'data', 'cluster'), founders);
-const nodes = new Map(founders.map((number) => [number, new LocalNode(number, entry, kind)]));
+  : membersIn(join(root, 'data', 'cluster'), initialNodes);
+const nodes = new Map(initialNodes.map((number) => [number, new LocalNode(number, entry, topology)]));
 
-function given() {
+function parseOptions() {
   try {
     return parseArgs({ options: { database: { type: 'boolean', default: false } } }).values;
   } catch (error) {
@@ -41,7 +41,7 @@ function given() {
 function nodeOf(text) {
   const number = Number(/^(?:node-)?([1-9])$/.exec(text ?? '')?.[1]);
   if (Number.isNaN(number)) return undefined;
-  const node = nodes.get(number) ?? new LocalNode(number, entry, kind);
+  const node = nodes.get(number) ?? new LocalNode(number, entry, topology);
   nodes.set(number, node);
   return node;
 }
@@ -53,15 +53,15 @@ function stopAll() {
   if (stopping) return running.forEach((node) => void node.end('SIGKILL'));
   console.log('stopping all nodes ...');
   stopping = Promise.all(running.map((node) => node.end('SIGTERM')))
-    .then(() => kind.stop())
+    .then(() => topology.stop())
     .then(() => process.exit(0));
 }
 
-async function obey(line) {
+async function runCommand(line) {
   const [verb = '', name] = line.trim().split(/\s+/);
   const node = nodeOf(name);
   if (verb === '') return;
-  if (verb === 'status') for (const one of nodes.values()) one.say(await one.status());
+  if (verb === 'status') for (const each of nodes.values()) each.say(await each.status());
   else if (verb === 'quit' || verb === 'exit') stopAll();
   else if (verb === 'start' && node) node.start();
   else if (verb === 'stop' && node) await node.end('SIGTERM');
@@ -69,13 +69,15 @@ async function obey(line) {
   else console.log(help);
 }
 
-async function tellHowToLogIn() {
+async function printLoginHint() {
   while (!stopping && (await Promise.all([...nodes.values()].map((node) => node.status()))).some(notReady))
     await wait(500);
   if (stopping) return;
-  const file = kind.passwordFile([...nodes.values()]);
-  const password = process.env.ADMIN_PASSWORD ? 'the password in ADMIN_PASSWORD' : `the password in ${shown(file)}`;
-  const urls = founders.map((number) => nodes.get(number).url).join('  ');
+  const file = topology.passwordFile([...nodes.values()]);
+  const password = process.env.ADMIN_PASSWORD
+    ? 'the password in ADMIN_PASSWORD'
+    : `the password in ${formatPath(file)}`;
+  const urls = initialNodes.map((number) => nodes.get(number).url).join('  ');
   console.log(`
 The cluster is ready  ${urls}
 API docs              ${nodes.get(1).url}/docs
@@ -84,11 +86,11 @@ Log in as             ${process.env.ADMIN_EMAIL ?? 'admin@example.com'} with ${p
 ${help}`);
 }
 const notReady = (status) => !status.startsWith('ready');
-const shown = (file) => (file ? relative(process.cwd(), file) : 'the admin-password file of the first leader');
+const formatPath = (file) => (file ? relative(process.cwd(), file) : 'the admin-password file of the first leader');
 
 process.on('SIGINT', stopAll);
 process.on('SIGTERM', stopAll);
 process.on('exit', () => nodes.forEach((node) => node.isRunning && void node.end('SIGKILL')));
 for (const node of nodes.values()) node.start();
-createInterface({ input: process.stdin }).on('line', (line) => void obey(line));
-void tellHowToLogIn();
+createInterface({ input: process.stdin }).on('line', (line) => void runCommand(line));
+void printLoginHint();

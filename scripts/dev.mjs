@@ -9,7 +9,7 @@ import { build, sourceFolders } from './build.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 /** Debounce, because editors and git write several files in a row. */
-const settleMs = 100;
+const debounceMs = 100;
 let node;
 let changed = true;
 let wake = () => undefined;
@@ -20,14 +20,15 @@ for (const folder of sourceFolders)
     wake();
   });
 for (const signal of ['SIGINT', 'SIGTERM'])
+  // oxlint-disable-next-line typescript/no-misused-promises -- An unhandled rejection exits the script, which is stopping anyway.
   process.once(signal, async () => {
-    await stopped();
+    await stopNode();
     process.exit(0);
   });
 
 for (;;) {
   if (!changed) await new Promise((resolve) => (wake = resolve));
-  await wait(settleMs);
+  await wait(debounceMs);
   changed = false;
   try {
     if ((await build()) === 0 && node) continue;
@@ -35,11 +36,11 @@ for (;;) {
     console.error(error.message);
     continue;
   }
-  await stopped();
+  await stopNode();
   node = spawn(process.execPath, [join(root, 'dist/apps/server/src/main.js')], { stdio: 'inherit' });
 }
 
-async function stopped() {
+async function stopNode() {
   if (!node || node.exitCode !== null || node.signalCode !== null) return;
   const ended = once(node, 'exit');
   node.kill('SIGTERM');

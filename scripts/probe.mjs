@@ -12,7 +12,7 @@ const path = process.argv[2] ?? '/health';
 try {
   const scheme = TLS_CERT || TLS_CERT_FILE ? 'https' : 'http';
   const url = `${scheme}://${host.includes(':') ? `[${host}]` : host}:${PORT || '8080'}${path}`;
-  const { status, text } = await ask(url);
+  const { status, text } = await fetchText(url);
   console.log(status, text);
   process.exitCode = status === 200 ? 0 : 1;
 } catch (error) {
@@ -21,15 +21,15 @@ try {
 }
 
 /** Skips certificate verification: this calls the local machine, at an address that the certificate may not cover. */
-function ask(url) {
+function fetchText(url) {
   const options = { signal: AbortSignal.timeout(3_000), agent: false, rejectUnauthorized: false };
   return new Promise((resolve, reject) => {
-    const asked = (url.startsWith('https:') ? getOverTls : get)(url, options, (answer) => {
+    const request = (url.startsWith('https:') ? getOverTls : get)(url, options, (response) => {
       let text = '';
-      answer.setEncoding('utf8').on('data', (chunk) => (text += chunk));
-      answer.on('end', () => resolve({ status: answer.statusCode, text }));
-      answer.on('error', reject);
+      response.setEncoding('utf8').on('data', (chunk) => (text += chunk));
+      response.on('end', () => resolve({ status: response.statusCode, text }));
+      response.on('error', reject);
     });
-    asked.on('error', reject);
+    request.on('error', reject);
   });
 }

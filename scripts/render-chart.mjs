@@ -12,21 +12,21 @@ import { parse } from 'yaml';
 const root = join(import.meta.dirname, '..');
 const chart = join(root, 'helm', 'config-guardian');
 const read = (...path) => readFileSync(join(chart, ...path), 'utf8');
-const texts = (folder) =>
+const readFolder = (folder) =>
   Object.fromEntries(readdirSync(join(chart, folder)).map((name) => [`${folder}/${name}`, read(folder, name)]));
 const isMap = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Merges like Helm: maps are merged, and everything else is replaced. */
-function merged(base, over) {
-  if (!isMap(base) || !isMap(over)) return over;
+function mergeValues(base, overrides) {
+  if (!isMap(base) || !isMap(overrides)) return overrides;
   return {
     ...base,
-    ...Object.fromEntries(Object.entries(over).map(([key, value]) => [key, merged(base[key], value)])),
+    ...Object.fromEntries(Object.entries(overrides).map(([key, value]) => [key, mergeValues(base[key], value)])),
   };
 }
 
 /** Builds the renderer once, because `go run` would compile it on every call. */
-function renderer() {
+function buildRenderer() {
   const folder = mkdtempSync(join(tmpdir(), 'config-guardian-render-'));
   const program = join(folder, 'render');
   const env = { ...process.env, GO111MODULE: 'off', GOPATH: process.env.GOPATH ?? '/usr/share/gocode', GOFLAGS: '' };
@@ -34,14 +34,14 @@ function renderer() {
   return { program, remove: () => rmSync(folder, { recursive: true, force: true }) };
 }
 
-function rendered(program, values) {
+function render(program, values) {
   const { name, version, appVersion } = parse(read('Chart.yaml'));
   const input = {
-    values: merged(parse(read('values.yaml')), values),
+    values: mergeValues(parse(read('values.yaml')), values),
     release: { Name: 'config-guardian', Namespace: 'config', Service: 'Helm' },
     chart: { Name: name, Version: version, AppVersion: appVersion },
-    templates: texts('templates'),
-    files: { ...texts('rules'), ...texts('dashboards') },
+    templates: readFolder('templates'),
+    files: { ...readFolder('rules'), ...readFolder('dashboards') },
   };
   const output = execFileSync(program, { input: JSON.stringify(input), encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 });
   return Object.entries(JSON.parse(output))
@@ -52,12 +52,12 @@ function rendered(program, values) {
     .join('');
 }
 
-const [, , target = join(root, 'helm', 'rendered'), sets = join(chart, 'ci')] = process.argv;
+const [, , target = join(root, 'helm', 'rendered'), valuesFolder = join(chart, 'ci')] = process.argv;
 mkdirSync(target, { recursive: true });
-const { program, remove } = renderer();
+const { program, remove } = buildRenderer();
 try {
-  for (const file of readdirSync(sets))
-    writeFileSync(join(target, basename(file)), rendered(program, parse(readFileSync(join(sets, file), 'utf8'))));
+  for (const file of readdirSync(valuesFolder))
+    writeFileSync(join(target, basename(file)), render(program, parse(readFileSync(join(valuesFolder, file), 'utf8'))));
 } finally {
   remove();
 }

@@ -5,17 +5,17 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 const path = (relative) => fileURLToPath(new URL(`../${relative}`, import.meta.url));
-const [document, own, target] = [
+const [document, script, target] = [
   'openapi/openapi.yaml',
   'scripts/write-api-types.mjs',
   'apps/console/src/api/api-types.ts',
 ];
 const hash = createHash('sha256')
   .update(readFileSync(path(document)))
-  .update(readFileSync(path(own)));
-const mark = `// From ${hash.digest('hex')}\n`;
+  .update(readFileSync(path(script)));
+const marker = `// From ${hash.digest('hex')}\n`;
 
-if (!existsSync(path(target)) || !readFileSync(path(target), 'utf8').startsWith(mark)) {
+if (!existsSync(path(target)) || !readFileSync(path(target), 'utf8').startsWith(marker)) {
   const { default: openapi, astToString } = await import('openapi-typescript');
   const { default: typescript } = await import('typescript');
   const types = await openapi(new URL(`../${document}`, import.meta.url), {
@@ -25,5 +25,5 @@ if (!existsSync(path(target)) || !readFileSync(path(target), 'utf8').startsWith(
     transform: ({ anyOf }) =>
       anyOf?.length === 5 ? typescript.factory.createTypeReferenceNode('JsonText') : undefined,
   });
-  writeFileSync(path(target), `${mark}import type { JsonText } from '../json/json-text';\n\n${astToString(types)}`);
+  writeFileSync(path(target), `${marker}import type { JsonText } from '../json/json-text';\n\n${astToString(types)}`);
 }

@@ -4,9 +4,9 @@ import { createRequire } from 'node:module';
 
 const require = createRequire(import.meta.url);
 require('../test/sim/register.cjs');
-const { completedProgram } = require('../apps/cli/src/program.later.ts');
+const { createProgramWithCompletion } = require('../apps/cli/src/program.later.ts');
 const { renderReference } = require('../apps/cli/src/reference/cli-reference.ts');
 
-const reference = renderReference(await completedProgram([]));
+const reference = renderReference(await createProgramWithCompletion([]));
 if (process.argv.includes('--stdout')) process.stdout.write(reference);
 else writeFileSync(new URL('../docs/reference/cli.md', import.meta.url), reference);

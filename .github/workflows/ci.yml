@@ -32,7 +32,7 @@ jobs:
         with:
           node-version: '20.19'
           cache: npm
-      - run: .ci/install && npm ci --no-audit --no-fund && npm run test:cluster:gate
+      - run: .ci/install && npm ci --no-audit --no-fund && npm run test:cluster:short
   image:
     runs-on: ubuntu-latest
     timeout-minutes: 30

@@ -45,8 +45,8 @@ jobs:
           sudo apt-get update
           sudo apt-get install --yes --no-install-recommends golang-go golang-github-masterminds-sprig-dev golang-gopkg-yaml.v3-dev
           npm ci
-          npm run openapi
-          npm run helm:render
+          npm run generate -- openapi
+          npm run generate -- helm
           git config user.name 'github-actions[bot]'
           git config user.email '41898282+github-actions[bot]@users.noreply.github.com'
           git diff --quiet || git commit --all --message 'chore: write the version into all files that have it'

@@ -2,11 +2,11 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export const isGiven = (name) => Boolean(process.env[name] || process.env[`${name}_FILE`]);
+export const isSet = (name) => Boolean(process.env[name] || process.env[`${name}_FILE`]);
 
 /** One encryption key for all nodes, unless the shell sets SECRETS_KEYS. */
 export const encryptionKeyIn = (directory) =>
-  isGiven('SECRETS_KEYS') ? {} : { SECRETS_KEYS_FILE: ensureSecret(directory, 'secrets-keys', 'local:') };
+  isSet('SECRETS_KEYS') ? {} : { SECRETS_KEYS_FILE: ensureSecret(directory, 'secrets-keys', 'local:') };
 
 /** Returns the path of a secret file, generating it on the first run. */
 export function ensureSecret(directory, name, prefix = '') {

@@ -3,11 +3,11 @@ import { spawn } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { eachLine, label, readable } from './log-line.mjs';
+import { eachLine, label, formatLine } from './log-line.mjs';
 
 /** Per-node variables, which must not be inherited from the shell. */
-const ownVariables = ['NODE_ID', 'PORT', 'HOST', 'DATA_DIR', 'DATABASE_URL', 'CLUSTER_PEERS', 'CLUSTER_JOIN'];
-const ownOfCluster = ['CONSENSUS', 'RAFT_LISTEN', 'RAFT_ADVERTISE', 'API_ADVERTISE', 'CLUSTER_SECRET'];
+const nodeVariables = ['NODE_ID', 'PORT', 'HOST', 'DATA_DIR', 'DATABASE_URL', 'CLUSTER_PEERS', 'CLUSTER_JOIN'];
+const clusterVariables = ['CONSENSUS', 'RAFT_LISTEN', 'RAFT_ADVERTISE', 'API_ADVERTISE', 'CLUSTER_SECRET'];
 
 /** Each node's startup banner is suppressed, because the cluster prints one for all. */
 const banner = /^(Config Guardian|API docs|Data in|Log in as) {2}/;
@@ -40,7 +40,7 @@ export class LocalNode {
     this.#child = child;
     this.say(`starting at ${this.url} (process ${child.pid})`);
     for (const stream of [child.stdout, child.stderr])
-      eachLine(stream, (line) => banner.test(line) || this.say(readable(line)));
+      eachLine(stream, (line) => banner.test(line) || this.say(formatLine(line)));
     child.once('exit', (code, signal) => this.say(`exited (${signal ?? `exit code ${code}`})`));
   }
 
@@ -56,8 +56,8 @@ export class LocalNode {
   async status() {
     if (!this.isRunning) return 'not running';
     try {
-      const answer = await fetch(`${this.url}/ready`, { signal: AbortSignal.timeout(2_000) });
-      const { status, checks } = await answer.json();
+      const response = await fetch(`${this.url}/ready`, { signal: AbortSignal.timeout(2_000) });
+      const { status, checks } = await response.json();
       return `${status === 'ok' ? 'ready' : 'not ready'}: ${checks.raft.detail}`;
     } catch {
       return 'running, but not responding yet';
@@ -70,7 +70,8 @@ export class LocalNode {
 
   #environment() {
     const inherited = Object.entries(process.env).filter(
-      ([name]) => ![...ownVariables, ...ownOfCluster].some((own) => name === own || name === `${own}_FILE`),
+      ([name]) =>
+        ![...nodeVariables, ...clusterVariables].some((reserved) => name === reserved || name === `${reserved}_FILE`),
     );
     return {
       ...Object.fromEntries(inherited),

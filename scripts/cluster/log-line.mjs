@@ -8,7 +8,7 @@ export function label(number) {
   return paint(colours[(number - 1) % colours.length], `node-${number} |`);
 }
 
-export function readable(line) {
+export function formatLine(line) {
   let entry;
   try {
     entry = JSON.parse(line);
@@ -24,11 +24,11 @@ export function readable(line) {
 }
 
 /** Calls back with each complete line of the stream. */
-export function eachLine(stream, take) {
+export function eachLine(stream, onLine) {
   let rest = '';
   stream.setEncoding('utf8').on('data', (text) => {
     const lines = (rest + text).split('\n');
     rest = lines.pop() ?? '';
-    for (const line of lines) if (line !== '') take(line);
+    for (const line of lines) if (line !== '') onLine(line);
   });
 }

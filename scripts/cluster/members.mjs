@@ -5,17 +5,17 @@ import { encryptionKeyIn, ensureSecret } from './ensure-secret.mjs';
 
 const raftAddress = (number) => `127.0.0.1:${7400 + number}`;
 
-export function membersIn(directory, founders) {
+export function membersIn(directory, initialNodes) {
   const secretFile = ensureSecret(directory, 'secret');
-  const first = founders.map((number) => `node-${number}=${raftAddress(number)}`).join();
-  const addresses = founders.map(raftAddress).join();
+  const peers = initialNodes.map((number) => `node-${number}=${raftAddress(number)}`).join();
+  const addresses = initialNodes.map(raftAddress).join();
   return {
     directory,
     variablesOf: (number) => ({
       RAFT_LISTEN: raftAddress(number),
       CLUSTER_SECRET_FILE: secretFile,
       ...encryptionKeyIn(directory),
-      ...(founders.includes(number) ? { CLUSTER_PEERS: first } : { CLUSTER_JOIN: addresses }),
+      ...(initialNodes.includes(number) ? { CLUSTER_PEERS: peers } : { CLUSTER_JOIN: addresses }),
     }),
     /** Written by the node that was the leader when the first administrator was created. */
     passwordFile: (nodes) => nodes.map(({ dataDir }) => join(dataDir, 'admin-password')).find(existsSync),

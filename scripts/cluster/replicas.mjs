@@ -2,7 +2,7 @@
 // started by this process; in production you would use a highly available one.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { encryptionKeyIn, ensureSecret, isGiven } from './ensure-secret.mjs';
+import { encryptionKeyIn, ensureSecret, isSet } from './ensure-secret.mjs';
 
 export async function replicasIn(directory, root) {
   const [jwtSecrets, password] = [
@@ -20,8 +20,8 @@ export async function replicasIn(directory, root) {
       CONSENSUS: 'database',
       DATABASE_URL: postgres.connectionUrl,
       ...encryptionKeyIn(directory),
-      ...(!isGiven('JWT_SECRETS') && { JWT_SECRETS_FILE: jwtSecrets }),
-      ...(!isGiven('ADMIN_PASSWORD') && { ADMIN_PASSWORD_FILE: password }),
+      ...(!isSet('JWT_SECRETS') && { JWT_SECRETS_FILE: jwtSecrets }),
+      ...(!isSet('ADMIN_PASSWORD') && { ADMIN_PASSWORD_FILE: password }),
     }),
     passwordFile: () => password,
     stop: () => postgres.stop(),

@@ -1,15 +1,15 @@
 // The operators' dashboard: cluster health, client traffic, replication, external services and resources.
 import {
-  asked,
+  clientRoutes,
   errors,
   graph,
   node,
-  ofTheCluster,
+  clusterLabels,
   rate,
   requests,
   series,
-  slowest,
-  slowestOnEach,
+  latencyQuantile,
+  p99PerNode,
   stat,
 } from './selectors.mjs';
 
@@ -20,7 +20,7 @@ export const operators = {
     {
       title: 'Health',
       panels: [
-        stat('Nodes up', `sum(up{${ofTheCluster}})`),
+        stat('Nodes up', `sum(up{${clusterLabels}})`),
         stat('Leaders', `sum(${series('raft_is_leader')})`, { worst: { below: 1 } }),
         stat('Diverged nodes', `max(${series('state_members_apart')})`, { worst: { from: 1 } }),
         stat('Databases connected', `sum(${series('persister_connected')})`),
@@ -32,14 +32,14 @@ export const operators = {
       title: 'Client traffic',
       panels: [
         graph('Requests by status', 'reqps', {
-          expr: `sum by (status) (${rate(series(`${requests}_count`, asked))})`,
+          expr: `sum by (status) (${rate(series(`${requests}_count`, clientRoutes))})`,
           legend: '{{status}}',
         }),
         graph(
           'Read latency',
           's',
           ...[0.5, 0.99, 0.999].map((q) => ({
-            expr: slowest(q, 'method="GET",route=~"/v1/read[^?]*"'),
+            expr: latencyQuantile(q, 'method="GET",route=~"/v1/read[^?]*"'),
             legend: `${q * 100} %`,
           })),
         ),
@@ -47,7 +47,7 @@ export const operators = {
           'Write latency',
           's',
           ...[0.5, 0.99].map((q) => ({
-            expr: slowest(q, 'method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+"'),
+            expr: latencyQuantile(q, 'method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+"'),
             legend: `${q * 100} %`,
           })),
         ),
@@ -88,12 +88,12 @@ export const operators = {
         }),
         // With a shared PostgreSQL, the read round measures its commits, and the nodes have no fsync of their own.
         graph('Read round latency (p99)', 's', {
-          expr: slowestOnEach('read_round_duration_seconds'),
+          expr: p99PerNode('read_round_duration_seconds'),
           legend: '{{instance}}',
         }),
-        graph('fsync latency (p99)', 's', { expr: slowestOnEach('log_sync_duration_seconds'), legend: '{{instance}}' }),
+        graph('fsync latency (p99)', 's', { expr: p99PerNode('log_sync_duration_seconds'), legend: '{{instance}}' }),
         graph('PostgreSQL batch latency (p99)', 's', {
-          expr: slowestOnEach('persister_batch_duration_seconds'),
+          expr: p99PerNode('persister_batch_duration_seconds'),
           legend: '{{instance}}',
         }),
       ],

@@ -1,4 +1,4 @@
-import { errors, graph, rate, record, requests, series, slowest, stat } from './selectors.mjs';
+import { errors, graph, rate, record, requests, series, latencyQuantile, stat } from './selectors.mjs';
 
 const reads = 'method="GET",route=~"/v1/read[^?]*"';
 const changes = 'method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+"';
@@ -36,7 +36,7 @@ export const owners = {
         graph(
           'Read latency',
           's',
-          ...[0.5, 0.95, 0.999].map((q) => ({ expr: slowest(q, reads), legend: `${q * 100} %` })),
+          ...[0.5, 0.95, 0.999].map((q) => ({ expr: latencyQuantile(q, reads), legend: `${q * 100} %` })),
         ),
         graph('Watchers', 'short', {
           expr: `sum by (kind) (${series('watchers')})`,
@@ -59,7 +59,11 @@ export const owners = {
           expr: total('http_problems_total', 'code="content-invalid"'),
           legend: 'content-invalid',
         }),
-        graph('Write latency', 's', ...[0.5, 0.95].map((q) => ({ expr: slowest(q, changes), legend: `${q * 100} %` }))),
+        graph(
+          'Write latency',
+          's',
+          ...[0.5, 0.95].map((q) => ({ expr: latencyQuantile(q, changes), legend: `${q * 100} %` })),
+        ),
         graph('Errors by code', 'reqps', {
           expr: `sum by (code) (${rate(series('http_problems_total'))})`,
           legend: '{{code}}',

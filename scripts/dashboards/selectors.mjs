@@ -1,14 +1,14 @@
 // Label matchers for the cluster that is selected in the dashboard.
-export const ofTheCluster = 'job="config-guardian",namespace="$namespace",service="$service"';
-export const series = (name, more = '') => `config_guardian_${name}{${ofTheCluster}${more && `,${more}`}}`;
-export const node = (name) => `${name}{${ofTheCluster}}`;
+export const clusterLabels = 'job="config-guardian",namespace="$namespace",service="$service"';
+export const series = (name, more = '') => `config_guardian_${name}{${clusterLabels}${more && `,${more}`}}`;
+export const node = (name) => `${name}{${clusterLabels}}`;
 export const requests = 'http_request_duration_seconds';
-export const asked = 'route!~"/health|/ready|/metrics|/v1/watch.*"';
+export const clientRoutes = 'route!~"/health|/ready|/metrics|/v1/watch.*"';
 export const rate = (selector) => `rate(${selector}[$__rate_interval])`;
-export const slowest = (q, more) =>
+export const latencyQuantile = (q, more) =>
   `histogram_quantile(${q}, sum by (le) (${rate(series(`${requests}_bucket`, more))}))`;
 /** The p99 of a histogram, per node. */
-export const slowestOnEach = (name) =>
+export const p99PerNode = (name) =>
   `histogram_quantile(0.99, sum by (instance, le) (${rate(series(`${name}_bucket`))}))`;
 
 export const stat = (title, expr, more = {}) => ({
@@ -21,8 +21,8 @@ export const stat = (title, expr, more = {}) => ({
 });
 export const graph = (title, unit, ...queries) => ({ title, type: 'timeseries', unit, width: 8, height: 8, queries });
 
-const ofTheService = '{namespace="$namespace",service="$service"}';
+const serviceLabels = '{namespace="$namespace",service="$service"}';
 /** Selects a recording rule's series for the cluster. */
-export const record = (name) => `service:config_guardian_${name}${ofTheService}`;
+export const record = (name) => `service:config_guardian_${name}${serviceLabels}`;
 /** The fraction of client requests that failed with a 5xx. */
 export const errors = `${record('http_errors:rate5m')} / (${record('http_requests:rate5m')} > 0)`;

@@ -1,7 +1,7 @@
 import { startIndexOf } from '@config-guardian/raft-node';
-import { backupOf, restoreOn } from './clients/backups';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { takeBackup, restoreBackup } from './clients/backups';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
@@ -15,25 +15,25 @@ async function contentsOf(cluster: ClusterOfProcesses, projectId: string): Promi
 describe('a backup of a three-node cluster', () => {
   it('is taken from a follower under load, is rejected by a non-empty cluster, and restores into a new cluster that can grow', () =>
     withCluster({ size: 3 }, async (source) => {
-      const place = await aPlace(source.admin, 'kept', ['one', 'two']);
-      const writers = await startedWriters(source.admin, place, () => source.nodes.map(({ url }) => url));
+      const place = await createProject(source.admin, 'kept', ['one', 'two']);
+      const writers = await startWriters(source.admin, place, () => source.nodes.map(({ url }) => url));
       const [follower] = (await source.followers()) as [ClusterNode];
       await Promise.all(writers.map((writer) => writer.next()));
-      await backupOf(source, follower);
-      expect(await verifiedWriters(writers)).toEqual([]);
+      await takeBackup(source, follower);
+      expect(await stopAndVerify(writers)).toEqual([]);
       const [status] = await source.converged();
-      const backup = await backupOf(source, follower);
+      const backup = await takeBackup(source, follower);
       expect(backup).toMatchObject({ index: status?.appliedIndex, stateHash: status?.stateHash });
       const before = await contentsOf(source, place.projectId);
       for (const node of source.nodes) {
-        const refused = await restoreOn(source, node, backup.bytes);
-        expect(refused).toMatchObject({ status: 409, body: { code: 'cluster-not-empty' } });
+        const response = await restoreBackup(source, node, backup.bytes);
+        expect(response).toMatchObject({ status: 409, body: { code: 'cluster-not-empty' } });
       }
       expect(await contentsOf(source, place.projectId)).toEqual(before);
 
       await withCluster({ size: 1 }, async (target) => {
         const [first] = target.nodes as [ClusterNode];
-        const restored = await restoreOn(target, first, backup.bytes);
+        const restored = await restoreBackup(target, first, backup.bytes);
         expect(restored).toMatchObject({
           status: 200,
           body: { stateHash: backup.stateHash },
@@ -46,11 +46,11 @@ describe('a backup of a three-node cluster', () => {
         expect(await contentsOf(target, place.projectId)).toEqual(before);
 
         for (const id of ['node-2', 'node-3']) await (await target.join(id)).start();
-        const again = await startedWriters(target.admin, { ...place, keys: ['three', 'four'] }, () =>
+        const newWriters = await startWriters(target.admin, { ...place, keys: ['three', 'four'] }, () =>
           target.nodes.map(({ url }) => url),
         );
-        await Promise.all(again.map((writer) => writer.next()));
-        expect(await verifiedWriters(again)).toEqual([]);
+        await Promise.all(newWriters.map((writer) => writer.next()));
+        expect(await stopAndVerify(newWriters)).toEqual([]);
         await target.converged();
         const [rows, ...others] = await Promise.all(target.nodes.map((node) => storedRows(node)));
         for (const other of others) expect(other).toEqual(rows);
@@ -59,9 +59,9 @@ describe('a backup of a three-node cluster', () => {
 
   it('cannot be restored into a multi-node cluster, even an empty one', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const { bytes } = await backupOf(cluster, await cluster.leader());
-      const refused = await restoreOn(cluster, await cluster.leader(), bytes);
-      expect(refused).toMatchObject({ status: 409, body: { code: 'cluster-not-empty' } });
-      expect(String(refused.body['detail'])).toContain('3 members');
+      const { bytes } = await takeBackup(cluster, await cluster.leader());
+      const response = await restoreBackup(cluster, await cluster.leader(), bytes);
+      expect(response).toMatchObject({ status: 409, body: { code: 'cluster-not-empty' } });
+      expect(String(response.body['detail'])).toContain('3 members');
     }));
 });

@@ -1,49 +1,53 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Chance } from '../sim/chance';
+import { Random } from '../sim/random';
 import { eventually } from '../support/eventually';
 import type { Administrator } from './clients/administrator';
-import { backupOf, restoreOn } from './clients/backups';
-import type { ConfigPlace } from './clients/config-client';
-import { LibraryService } from './clients/library-service';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { takeBackup, restoreBackup } from './clients/backups';
+import type { TestedProject } from './clients/config-client';
+import { SdkService } from './clients/sdk-service';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 
 /** How often each fault is injected per run. Only the order is random. */
-const times = { kill: 20, cut: 3, restart: 3, 'replace the key': 1, 'revoke the key': 1 };
-type Fault = keyof typeof times;
+const faultCounts = { kill: 20, cut: 3, restart: 3, 'replace the key': 1, 'revoke the key': 1 };
+type Fault = keyof typeof faultCounts;
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 const services = 20;
 /** Longer than an election takes. */
-const cutMs = 3_000;
+const partitionMs = 3_000;
 const graceSeconds = 5;
 
 const shuffledFaults = (): readonly Fault[] =>
-  new Chance(seed).shuffled(
-    (Object.keys(times) as Fault[]).flatMap((fault) => Array.from({ length: times[fault] }, () => fault)),
+  new Random(seed).shuffle(
+    (Object.keys(faultCounts) as Fault[]).flatMap((fault) => Array.from({ length: faultCounts[fault] }, () => fault)),
   );
 
-async function strikeLeader(cluster: ClusterOfProcesses, fault: 'kill' | 'cut' | 'restart'): Promise<void> {
+async function injectLeaderFault(cluster: ClusterOfProcesses, fault: 'kill' | 'cut' | 'restart'): Promise<void> {
   const leader = await cluster.leader();
   if (fault === 'cut') {
     cluster.links.partition([leader.id]);
-    await wait(cutMs);
+    await wait(partitionMs);
     return cluster.links.healAll();
   }
   await (fault === 'kill' ? leader.kill() : leader.stop());
   await leader.start();
 }
 
-async function newKey(admin: Administrator, { projectId }: ConfigPlace, gracePeriodSeconds: number): Promise<string> {
-  const answer = await admin.do('POST', `/v1/projects/${projectId}/api-key/regenerate`, { gracePeriodSeconds });
-  return String(answer['apiKey']);
+async function rotateKey(
+  admin: Administrator,
+  { projectId }: TestedProject,
+  gracePeriodSeconds: number,
+): Promise<string> {
+  const response = await admin.do('POST', `/v1/projects/${projectId}/api-key/regenerate`, { gracePeriodSeconds });
+  return String(response['apiKey']);
 }
 
 /** Updates each config to contain its current version number, as the writers do. */
-async function write(admin: Administrator, { projectId, keys }: ConfigPlace, versions: readonly number[]) {
+async function write(admin: Administrator, { projectId, keys }: TestedProject, versions: readonly number[]) {
   for (const [n, key] of keys.entries()) {
     const body = { content: { n: versions[n] }, expectedVersion: versions[n] };
     await admin.do('PUT', `/v1/projects/${projectId}/configs/${key}`, body);
@@ -51,9 +55,9 @@ async function write(admin: Administrator, { projectId, keys }: ConfigPlace, ver
 }
 
 /** Waits until all services have these values, and asserts that none has recorded a failure. */
-async function haveArrived(
-  all: readonly LibraryService[],
-  { keys }: ConfigPlace,
+async function waitForValues(
+  all: readonly SdkService[],
+  { keys }: TestedProject,
   numbers: readonly number[],
 ): Promise<void> {
   for (const service of all)
@@ -65,60 +69,60 @@ async function haveArrived(
 }
 
 const sum = <Key extends string>(all: readonly Readonly<Record<Key, number>>[], key: Key): number =>
-  all.reduce((total, one) => total + one[key], 0);
+  all.reduce((total, item) => total + item[key], 0);
 
-it(`${services} SDK clients receive every change once and in order across ${times.kill} killed leaders, partitions, restarts, API key rotation and revocation, and a restore`, () =>
+it(`${services} SDK clients receive every change once and in order across ${faultCounts.kill} killed leaders, partitions, restarts, API key rotation and revocation, and a restore`, () =>
   withCluster({ size: 3 }, (cluster) =>
     withCluster({ size: 1 }, async (spare) => {
       const [spareNode] = spare.nodes as [ClusterNode];
       // The services are configured with this node's address from the start, but it only runs after the restore.
       await spareNode.stop();
-      const place = await aPlace(cluster.admin, 'services', ['one', 'two']);
+      const project = await createProject(cluster.admin, 'services', ['one', 'two']);
       const urls = cluster.nodes.map(({ url }) => url);
-      const writers = await startedWriters(cluster.admin, place, () => urls, { paceMs: 20 });
-      let { apiKey } = place;
+      const writers = await startWriters(cluster.admin, project, () => urls, { paceMs: 20 });
+      let { apiKey } = project;
       const running = await Promise.all(
         Array.from({ length: services }, (_, n) =>
-          LibraryService.start(`service-${n}`, [...urls, spareNode.url], () => apiKey, place.keys),
+          SdkService.start(`service-${n}`, [...urls, spareNode.url], () => apiKey, project.keys),
         ),
       );
       for (const fault of shuffledFaults()) {
         await Promise.all(writers.map((writer) => writer.next()));
-        if (fault === 'replace the key') apiKey = await newKey(cluster.admin, place, graceSeconds);
-        else if (fault === 'revoke the key') apiKey = await newKey(cluster.admin, place, 0);
-        else await strikeLeader(cluster, fault);
+        if (fault === 'replace the key') apiKey = await rotateKey(cluster.admin, project, graceSeconds);
+        else if (fault === 'revoke the key') apiKey = await rotateKey(cluster.admin, project, 0);
+        else await injectLeaderFault(cluster, fault);
       }
       await Promise.all(writers.map((writer) => writer.next()));
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       const written = writers.map(({ acknowledged }) => acknowledged);
-      await haveArrived(running, place, written);
-      const [told, leftOut, reconnects] = [
+      await waitForValues(running, project, written);
+      const [received, skipped, reconnects] = [
         sum(running, 'changes'),
-        sum(running, 'leftOut'),
+        sum(running, 'skipped'),
         sum(running, 'reconnects'),
       ];
       console.log(
-        `seed ${seed}: ${JSON.stringify(times)}, ${sum(writers, 'acknowledged')} changes; ${services} services ` +
-          `received ${told} and skipped ${leftOut} after ${reconnects} reconnects`,
+        `seed ${seed}: ${JSON.stringify(faultCounts)}, ${sum(writers, 'acknowledged')} changes; ${services} services ` +
+          `received ${received} and skipped ${skipped} after ${reconnects} reconnects`,
       );
-      expect(reconnects).toBeGreaterThan(times.kill);
-      expect(Math.max(...running.map(({ mostStreams }) => mostStreams))).toBe(1);
-      expect(told).toBeGreaterThan(leftOut);
+      expect(reconnects).toBeGreaterThan(faultCounts.kill);
+      expect(Math.max(...running.map(({ maxConcurrentStreams }) => maxConcurrentStreams))).toBe(1);
+      expect(received).toBeGreaterThan(skipped);
 
-      const { bytes } = await backupOf(cluster, await cluster.leader());
+      const { bytes } = await takeBackup(cluster, await cluster.leader());
       const versions = written.map((n) => n + 1);
-      await write(cluster.admin, place, versions);
-      await haveArrived(running, place, versions);
+      await write(cluster.admin, project, versions);
+      await waitForValues(running, project, versions);
       await spareNode.start();
       await spare.admin.logIn();
-      expect((await restoreOn(spare, spareNode, bytes)).status).toBe(200);
+      expect((await restoreBackup(spare, spareNode, bytes)).status).toBe(200);
       await spareNode.untilReady();
       await spare.admin.logIn();
-      for (const service of running) service.awaitOtherHistory();
+      for (const service of running) service.expectRestore();
       await Promise.all(cluster.nodes.map((node) => node.kill()));
-      await haveArrived(running, place, written);
-      await write(spare.admin, place, versions);
-      await haveArrived(running, place, versions);
+      await waitForValues(running, project, written);
+      await write(spare.admin, project, versions);
+      await waitForValues(running, project, versions);
       expect(await running[0]?.confirmed('one')).toBe(versions[0]);
       await Promise.all(running.map((service) => service.stop()));
     }),

@@ -1,13 +1,14 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { send } from './clients/request';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 
-const live = (node: ClusterNode, timeoutMs = 500) => send(node.url, { method: 'GET', path: '/health', timeoutMs });
+const checkHealth = (node: ClusterNode, timeoutMs = 500) =>
+  send(node.url, { method: 'GET', path: '/health', timeoutMs });
 
 describe.each(['shared', 'own'] as const)('a node in its own process (%s database)', (databases) => {
   const directories: string[] = [];
@@ -34,25 +35,25 @@ describe.each(['shared', 'own'] as const)('a node in its own process (%s databas
 
   it('does not respond while paused, and then resumes', async () => {
     node.pause();
-    expect(await live(node)).toMatchObject({ type: 'lost' });
+    expect(await checkHealth(node)).toMatchObject({ type: 'lost' });
     expect(cluster.running).toEqual([]);
     node.resume();
     await node.untilReady();
-    expect(await live(node, 5_000)).toMatchObject({ status: 200 });
+    expect(await checkHealth(node, 5_000)).toMatchObject({ status: 200 });
   });
 
   it('restarts after kill -9 at the same address with its data', async () => {
-    const place = await aPlace(cluster.admin, 'kept', ['one', 'two']);
-    const writers = await startedWriters(cluster.admin, place, () => [node.url]);
+    const place = await createProject(cluster.admin, 'kept', ['one', 'two']);
+    const writers = await startWriters(cluster.admin, place, () => [node.url]);
     for (let kill = 0; kill < 2; kill += 1) {
       await Promise.all(writers.map((writer) => writer.next()));
       await node.kill();
-      expect(await live(node)).toEqual({ type: 'refused' });
+      expect(await checkHealth(node)).toEqual({ type: 'refused' });
       await node.start();
     }
-    await node.strikeDatabase();
+    await node.killDatabase();
     await Promise.all(writers.map((writer) => writer.next()));
-    expect(await verifiedWriters(writers)).toEqual([]);
+    expect(await stopAndVerify(writers)).toEqual([]);
     await node.untilReady();
     const rows = await storedRows(node);
     expect(rows['configs']).toMatchObject({ rows: 2 });

@@ -1,20 +1,20 @@
 import { eventually } from '../support/eventually';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import { withCluster } from './processes/cluster-of-processes';
 import { refusedConnections } from './processes/refused-connections';
 
-const [old, fresh] = ['the first secret of this cluster', 'the secret that comes after it'];
+const [old, next] = ['the first secret of this cluster', 'the secret that comes after it'];
 
 /** First all nodes accept the new secret, then all connect with it, and only then is the old one removed. */
-const steps = [`${old},${fresh}`, `${fresh},${old}`, fresh];
+const steps = [`${old},${next}`, `${next},${old}`, next];
 
 describe('the cluster secret', () => {
   it('can be rotated node by node without downtime, after which the old one is rejected', () =>
     withCluster({ size: 3, variables: { CLUSTER_SECRET: old } }, async (cluster) => {
-      const place = await aPlace(cluster.admin, 'secrets', ['one', 'two', 'three']);
+      const place = await createProject(cluster.admin, 'secrets', ['one', 'two', 'three']);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-      const writers = await startedWriters(cluster.admin, place, urls);
+      const writers = await startWriters(cluster.admin, place, urls);
       for (const secrets of steps) {
         for (const node of cluster.nodes) {
           await Promise.all(writers.map((writer) => writer.next()));
@@ -26,7 +26,7 @@ describe('the cluster secret', () => {
         await cluster.admin.logIn();
       }
       await Promise.all(writers.map((writer) => writer.next()));
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged();
       const refused = await Promise.all(cluster.nodes.map((node) => refusedConnections(node)));
       expect(refused.map(({ secret = 0 }) => secret)).toEqual([0, 0, 0]);

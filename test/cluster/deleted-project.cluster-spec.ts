@@ -5,13 +5,16 @@ import { withCluster } from './processes/cluster-of-processes';
 
 const clockAhead = join(__dirname, '..', 'support', 'clock-ahead.cjs');
 const aDayLater = { CLOCK_AHEAD_MS: String(25 * 3_600_000) };
-const configsOfEach = 2_000;
+const configsPerProject = 2_000;
 
 /** Creates a project and an environment, each with many configs. */
 async function aLargeProject({ admin }: ClusterOfProcesses): Promise<{ readonly id: string; readonly live: string }> {
   const { id } = await admin.do('POST', '/v1/projects', { name: 'large' });
   const { id: live } = await admin.do('POST', `/v1/projects/${String(id)}/environments`, { name: 'live' });
-  const configs = Array.from({ length: configsOfEach }, (_, n) => [`key-${n}`, { schema: 'any', content: n }] as const);
+  const configs = Array.from(
+    { length: configsPerProject },
+    (_, n) => [`key-${n}`, { schema: 'any', content: n }] as const,
+  );
   const file = { format: 1, schemas: { any: true }, configs: Object.fromEntries(configs) };
   for (const project of [id, live]) await admin.do('POST', `/v1/projects/${String(project)}/import`, file);
   return { id: String(id), live: String(live) };
@@ -25,13 +28,13 @@ describe('a deleted project on three nodes', () => {
     withCluster({ size: 3, variables: { CLOCK_AHEAD_MS: '0' }, entryOf: () => clockAhead }, async (cluster) => {
       const { admin, nodes } = cluster;
       const { id, live } = await aLargeProject(cluster);
-      const last = `/v1/projects/${live}/configs/key-${configsOfEach - 1}`;
+      const last = `/v1/projects/${live}/configs/key-${configsPerProject - 1}`;
       await admin.do('DELETE', `/v1/projects/${id}?include=environments`);
-      const lost = await cluster.leader();
-      await lost.kill();
+      const oldLeader = await cluster.leader();
+      await oldLeader.kill();
       await admin.do('POST', `/v1/projects/${id}/restore`, {});
-      expect(await admin.do('GET', last)).toMatchObject({ content: configsOfEach - 1, version: 1 });
-      await lost.start();
+      expect(await admin.do('GET', last)).toMatchObject({ content: configsPerProject - 1, version: 1 });
+      await oldLeader.start();
       await cluster.converged();
 
       await admin.do('DELETE', `/v1/projects/${id}?include=environments`);

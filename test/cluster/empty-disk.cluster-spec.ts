@@ -2,34 +2,34 @@ import { eventually } from '../support/eventually';
 import { withCluster } from './processes/cluster-of-processes';
 
 /** The settings of a node that started standalone and gained peers later. */
-const alone = { CLUSTER_PEERS: undefined, CLUSTER_JOIN: undefined, LOG_LEVEL: 'info' };
+const standalone = { CLUSTER_PEERS: undefined, CLUSTER_JOIN: undefined, LOG_LEVEL: 'info' };
 
 describe('a cluster node that restarts with an empty disk and no CLUSTER_PEERS', () => {
   it('is not ready while its former peers contact it, regardless of start order', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const [lost, ...others] = cluster.nodes as [(typeof cluster.nodes)[0], ...typeof cluster.nodes];
-      const saysWhy = async (): Promise<true | undefined> => {
-        const answer = await fetch(`${lost.url}/ready`).catch(() => undefined);
-        return answer?.status === 503 &&
-          (await answer.text()).includes('is trying to reach this node, which has no data')
+      const [wiped, ...others] = cluster.nodes as [(typeof cluster.nodes)[0], ...typeof cluster.nodes];
+      const reportsReason = async (): Promise<true | undefined> => {
+        const response = await fetch(`${wiped.url}/ready`).catch(() => undefined);
+        return response?.status === 503 &&
+          (await response.text()).includes('is trying to reach this node, which has no data')
           ? true
           : undefined;
       };
-      const emptied = async (): Promise<void> => {
-        await lost.stop();
-        await lost.wipe();
+      const stopAndWipe = async (): Promise<void> => {
+        await wiped.stop();
+        await wiped.wipe();
       };
 
-      await emptied();
-      await lost.spawn(alone);
-      await eventually('it reports why it is not ready', saysWhy);
-      expect(await lost.isReady()).toBe(false);
+      await stopAndWipe();
+      await wiped.spawn(standalone);
+      await eventually('it reports why it is not ready', reportsReason);
+      expect(await wiped.isReady()).toBe(false);
 
-      await emptied();
+      await stopAndWipe();
       await Promise.all(others.map((node) => node.stop()));
-      await lost.start(alone);
+      await wiped.start(standalone);
       await Promise.all(others.map((node) => node.spawn()));
-      await eventually('it becomes unready and reports why', saysWhy);
+      await eventually('it becomes unready and reports why', reportsReason);
       for (const node of others) await node.untilReady();
     }));
 });

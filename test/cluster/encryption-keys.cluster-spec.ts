@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '../../libs/client/src';
 import { eventually } from '../support/eventually';
-import { itUnless } from '../support/lacking';
+import { itUnless } from '../support/skip-reasons';
 import { fastDirectory } from '../support/postgres-directory';
 import { buildRelease, withoutRelease } from './builds/released-build';
 import { withReplicas } from './database-engine/with-replicas';
@@ -40,36 +40,39 @@ describe.each(Object.entries(engines))('SECRETS_KEYS with CONSENSUS=%s', (_engin
   it('a node with a mistyped key reports it, and neither breaks nor blocks the others', () =>
     run({ variables, variablesOf: (id) => ({ READ_WORKERS: id === 'node-3' ? '1' : '0' }) }, async (cluster) => {
       const project = await SecretProject.create(cluster);
-      const [one, two, wrong] = threeOf(cluster);
-      await restart(wrong, mistyped);
-      expect(await project.put(wrong, 'poison')).toMatchObject({ status: 503, body: { code: 'secrets-key-missing' } });
+      const [one, two, misconfigured] = threeOf(cluster);
+      await restart(misconfigured, mistyped);
+      expect(await project.put(misconfigured, 'poison')).toMatchObject({
+        status: 503,
+        body: { code: 'secrets-key-missing' },
+      });
       expect(await project.put(one, 'second')).toMatchObject({ status: 200 });
-      const reads = await Promise.all([one, two, wrong].map((node) => project.read(node)));
+      const reads = await Promise.all([one, two, misconfigured].map((node) => project.read(node)));
       expect(reads).toEqual(['second', 'second', 'secrets-key-missing']);
 
       const problem = 'Cannot decrypt 1 secret (key "a" has a different value)';
-      await eventually('it is unready', async () => (await untilKeyCheck(wrong, problem)) === 503);
-      await cluster.logged(wrong, /"level":(50|"error").*Cannot decrypt 1 secret/);
-      expect(await metricsOf(wrong)).toMatch(/^config_guardian_undecryptable_values 1$/m);
+      await eventually('it is unready', async () => (await untilKeyCheck(misconfigured, problem)) === 503);
+      await cluster.logged(misconfigured, /"level":(50|"error").*Cannot decrypt 1 secret/);
+      expect(await metricsOf(misconfigured)).toMatch(/^config_guardian_undecryptable_values 1$/m);
       await eventually('a healthy node reports it', async (seen) => {
         const { members = [] } = (await cluster.status(one)) ?? {};
-        const shown = seen(JSON.stringify(members.find(({ id }) => id === wrong.id) ?? null));
-        return shown.includes('"status":"cannot-decrypt"');
+        const memberStatus = seen(JSON.stringify(members.find(({ id }) => id === misconfigured.id) ?? null));
+        return memberStatus.includes('"status":"cannot-decrypt"');
       });
       expect(await untilKeyCheck(one, 'Keys in use: "a"')).toBe(200);
 
       // Only the leader sends webhooks and checks SSO accounts, which also need the key.
-      await cluster.admin.send(one.url, 'POST', '/v1/cluster/leader/transfer', { body: { to: wrong.id } });
-      await cluster.logged(wrong, 'transferring leadership to');
-      await eventually('a healthy node is the leader', async () => (await cluster.leader()) !== wrong);
+      await cluster.admin.send(one.url, 'POST', '/v1/cluster/leader/transfer', { body: { to: misconfigured.id } });
+      await cluster.logged(misconfigured, 'transferring leadership to');
+      await eventually('a healthy node is the leader', async () => (await cluster.leader()) !== misconfigured);
 
       const warnings: string[] = [];
       const options = { apiKey: project.apiKey, app: 'shop', warn: (message: string) => void warnings.push(message) };
-      const service = await connect({ ...options, urls: [wrong.url], keys: ['db', 'flags'] });
+      const service = await connect({ ...options, urls: [misconfigured.url], keys: ['db', 'flags'] });
       await cluster.admin.do('PUT', `/v1/projects/${project.id}/configs/flags`, { content: 2, expectedVersion: 1 });
       await eventually('its client receives changes to the other config', () => service.get('flags') === 2);
       expect([service.status.unavailable, warnings[0]]).toEqual([['db'], expect.stringContaining('cannot serve db')]);
-      await restart(wrong, a);
+      await restart(misconfigured, a);
       await eventually('the client recovers', () => service.has('db') && service.get('db') === 'second');
       await service.close();
     }));
@@ -125,12 +128,12 @@ itUnless(withoutRelease('0.3.0'), 'a rolling upgrade from 0.3.0 keeps secrets re
     await withCluster({ size: 3, variables, entryOf: () => entry }, async (cluster) => {
       const project = await SecretProject.create(cluster);
       const [first] = threeOf(cluster);
-      first.runs(undefined);
+      first.useBuild(undefined);
       await restart(first, mistyped);
       await untilKeyCheck(first, 'Cannot decrypt 1 secret');
       expect(await project.put(first, 'poison')).toMatchObject({ status: 503 });
       for (const node of cluster.nodes) {
-        node.runs(undefined);
+        node.useBuild(undefined);
         await restart(node, `${b},${a}`);
         await node.untilReady();
         expect(await project.put(node, node.id)).toMatchObject({ status: 200 });

@@ -1,9 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Chance } from '../sim/chance';
+import { Random } from '../sim/random';
 import { stalledMs } from '../support/stalled';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import type { RetryingWriter } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { createProject } from './clients/workload';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
@@ -11,59 +11,59 @@ import { storedRows } from './processes/stored-rows';
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 /** Set `CLUSTER_KILLS` to shorten the run. */
 const kills = { timed: Number(process.env.CLUSTER_KILLS ?? 20), loaded: Number(process.env.CLUSTER_KILLS ?? 30) };
-const worstMs = 2_500;
-const medianMs = 1_500;
-const enoughForMedian = 20;
+const maxFailoverMs = 2_500;
+const maxMedianMs = 1_500;
+const minSamplesForMedian = 20;
 
 interface Failover {
   /** From the kill until a write that started after it was acknowledged. */
   readonly tookMs: number;
   /** The same, excluding time lost to other processes on the machine. */
-  readonly ownMs: number;
+  readonly adjustedMs: number;
 }
 
 /** Kills the leader, measures the failover, and restarts the node. */
 async function failover(cluster: ClusterOfProcesses, writer: RetryingWriter): Promise<Failover> {
   const leader = await cluster.leader();
   await writer.next();
-  const [began, stalled] = [performance.now(), stalledMs()];
+  const [startedAt, stalled] = [performance.now(), stalledMs()];
   await leader.kill();
   await writer.next();
-  const tookMs = Math.round(writer.acknowledgedAt - began);
-  const ownMs = Math.max(0, Math.round(tookMs - (stalledMs() - stalled)));
+  const tookMs = Math.round(writer.acknowledgedAt - startedAt);
+  const adjustedMs = Math.max(0, Math.round(tookMs - (stalledMs() - stalled)));
   await leader.start();
   await cluster.caughtUp([leader]);
-  return { tookMs, ownMs };
+  return { tookMs, adjustedMs };
 }
 
 describe('killing the leader of three nodes', () => {
-  it(`resumes writes within ${worstMs} ms, and within a median of ${medianMs} ms over ${kills.timed} kills`, () =>
+  it(`resumes writes within ${maxFailoverMs} ms, and within a median of ${maxMedianMs} ms over ${kills.timed} kills`, () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await aPlace(cluster.admin, 'failover', ['timed']);
+      const place = await createProject(cluster.admin, 'failover', ['timed']);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-      const writers = await startedWriters(cluster.admin, place, urls, { paceMs: 2, requestMs: 500 });
+      const writers = await startWriters(cluster.admin, place, urls, { paceMs: 2, requestMs: 500 });
       const times: Failover[] = [];
       while (times.length < kills.timed) times.push(await failover(cluster, writers[0] as RetryingWriter));
-      expect(await verifiedWriters(writers)).toEqual([]);
-      const sorted = times.map(({ ownMs }) => ownMs).sort((a, b) => a - b);
+      expect(await stopAndVerify(writers)).toEqual([]);
+      const sorted = times.map(({ adjustedMs }) => adjustedMs).sort((a, b) => a - b);
       const median = sorted[sorted.length >> 1] as number;
-      const each = times.map(({ tookMs, ownMs }) => `${tookMs} (${ownMs})`).join(', ');
+      const timings = times.map(({ tookMs, adjustedMs }) => `${tookMs} (${adjustedMs})`).join(', ');
       console.log(
-        `${kills.timed} leader kills, in ms (excluding CPU stalls): ${each}; median ${median}, worst ${sorted.at(-1)}`,
+        `${kills.timed} leader kills, in ms (excluding CPU stalls): ${timings}; median ${median}, worst ${sorted.at(-1)}`,
       );
-      expect(sorted.at(-1)).toBeLessThanOrEqual(worstMs);
+      expect(sorted.at(-1)).toBeLessThanOrEqual(maxFailoverMs);
       // Election timeouts are random and a quarter of elections take longer, so the median of a small sample is
       // meaningless.
-      if (times.length >= enoughForMedian) expect(median).toBeLessThanOrEqual(medianMs);
+      if (times.length >= minSamplesForMedian) expect(median).toBeLessThanOrEqual(maxMedianMs);
     }));
 
   it(`loses no acknowledged write in ${kills.loaded} kills under load`, () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const chance = new Chance(seed);
+      const chance = new Random(seed);
       const keys = Array.from({ length: 8 }, (_, n) => `loaded-${n}`);
-      const place = await aPlace(cluster.admin, 'loaded', keys);
-      const urls = (): readonly string[] => chance.shuffled(cluster.nodes.map(({ url }) => url));
-      const writers = await startedWriters(cluster.admin, place, urls);
+      const place = await createProject(cluster.admin, 'loaded', keys);
+      const urls = (): readonly string[] => chance.shuffle(cluster.nodes.map(({ url }) => url));
+      const writers = await startWriters(cluster.admin, place, urls);
       for (let kill = 0; kill < kills.loaded; kill += 1) {
         await wait(chance.below(500));
         const leader = await cluster.leader();
@@ -71,7 +71,7 @@ describe('killing the leader of three nodes', () => {
         await Promise.all(writers.map((writer) => writer.next()));
         await leader.start();
       }
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged();
       const [first, ...others] = await Promise.all(cluster.nodes.map((node) => storedRows(node)));
       for (const other of others) expect(other).toEqual(first);

@@ -1,46 +1,46 @@
 import { eventually } from '../support/eventually';
 import type { Administrator } from './clients/administrator';
 import { codeOf, replyText } from './clients/request';
-import type { Answer } from './clients/request';
+import type { NodeResponse } from './clients/request';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import type { ClusterStatus } from './processes/cluster-status';
 
-async function ask(
+async function send(
   admin: Administrator,
   node: ClusterNode,
   method: string,
   path: string,
   body?: unknown,
-): Promise<Answer> {
+): Promise<NodeResponse> {
   const reply = await admin.send(node.url, method, path, { body, timeoutMs: 15_000 });
   if (reply.type !== 'answer') throw new Error(`${node.id}: ${method} ${path}: ${replyText(reply)}`);
   return reply;
 }
 
 /** Writes through each node, and expects every node to see all writes. */
-async function writesAndReads(cluster: ClusterOfProcesses, round: string, names: string[]): Promise<void> {
+async function expectWritesReplicate(cluster: ClusterOfProcesses, round: string, names: string[]): Promise<void> {
   for (const node of cluster.running) {
     const name = `${round} on ${node.id}`;
-    expect(await ask(cluster.admin, node, 'POST', '/v1/projects', { name })).toMatchObject({ status: 201 });
+    expect(await send(cluster.admin, node, 'POST', '/v1/projects', { name })).toMatchObject({ status: 201 });
     names.push(name);
   }
   for (const node of cluster.running) {
-    const { body } = await ask(cluster.admin, node, 'GET', '/v1/projects?limit=200');
+    const { body } = await send(cluster.admin, node, 'GET', '/v1/projects?limit=200');
     const found = (body['items'] as { name: string }[]).map((project) => project.name);
     expect({ at: node.id, found: found.sort() }).toEqual({ at: node.id, found: [...names].sort() });
   }
 }
 
 const membersAt = async (cluster: ClusterOfProcesses, node: ClusterNode): Promise<readonly string[]> => {
-  const { members } = (await ask(cluster.admin, node, 'GET', '/v1/cluster')).body as unknown as ClusterStatus;
+  const { members } = (await send(cluster.admin, node, 'GET', '/v1/cluster')).body as unknown as ClusterStatus;
   return members.map(({ id, role }) => `${id} ${role}`).sort();
 };
 
 /** Returns the membership and leadership changes that administrators made, from the audit log, newest first. */
-async function changesAskedFor(cluster: ClusterOfProcesses, node: ClusterNode): Promise<readonly string[]> {
-  const { body } = await ask(cluster.admin, node, 'GET', '/v1/audit?limit=200');
+async function adminChanges(cluster: ClusterOfProcesses, node: ClusterNode): Promise<readonly string[]> {
+  const { body } = await send(cluster.admin, node, 'GET', '/v1/audit?limit=200');
   const records = body['items'] as { command: string; actorId: string | null; outcome: string }[];
   return records
     .filter(({ command, actorId }) => /^(member|leadership)\./.test(command) && actorId !== null)
@@ -52,34 +52,34 @@ it('three nodes form a cluster, survive losing the leader, add a fourth node and
     const names: string[] = [];
     const [one] = cluster.nodes as [ClusterNode];
     expect(await membersAt(cluster, one)).toEqual(['node-1 voter', 'node-2 voter', 'node-3 voter']);
-    await writesAndReads(cluster, 'first', names);
+    await expectWritesReplicate(cluster, 'first', names);
 
     const leader = await cluster.leader();
     await leader.kill();
     await eventually('there is a new leader', async () => ((await cluster.leaderNow()) ?? leader) !== leader);
-    await writesAndReads(cluster, 'second', names);
+    await expectWritesReplicate(cluster, 'second', names);
     await leader.start();
-    await writesAndReads(cluster, 'third', names);
+    await expectWritesReplicate(cluster, 'third', names);
 
     const fourth = await cluster.join('node-4');
     await fourth.start();
     await eventually('the fourth node is a voter', async () =>
       (await membersAt(cluster, fourth)).includes('node-4 voter'),
     );
-    await writesAndReads(cluster, 'fourth', names);
+    await expectWritesReplicate(cluster, 'fourth', names);
 
-    const [gone] = (await cluster.followers()) as [ClusterNode];
-    const answer = await ask(cluster.admin, fourth, 'DELETE', `/v1/cluster/members/${gone.id}`);
-    expect((answer.body['members'] as { id: string }[]).map(({ id }) => id)).not.toContain(gone.id);
-    const refused = await eventually(`${gone.id} stops serving`, async () => {
-      const reply = await cluster.admin.send(gone.url, 'GET', '/v1/projects?consistency=local');
+    const [removedNode] = (await cluster.followers()) as [ClusterNode];
+    const response = await send(cluster.admin, fourth, 'DELETE', `/v1/cluster/members/${removedNode.id}`);
+    expect((response.body['members'] as { id: string }[]).map(({ id }) => id)).not.toContain(removedNode.id);
+    const rejection = await eventually(`${removedNode.id} stops serving`, async () => {
+      const reply = await cluster.admin.send(removedNode.url, 'GET', '/v1/projects?consistency=local');
       return reply.type === 'answer' && reply.status === 503 ? reply : undefined;
     });
-    expect(codeOf(refused)).toBe('not-ready');
-    expect(await gone.isReady()).toBe(false);
-    await gone.stop();
-    await writesAndReads(cluster, 'last', names);
-    await cluster.converged(cluster.nodes.filter((node) => node !== gone));
+    expect(codeOf(rejection)).toBe('not-ready');
+    expect(await removedNode.isReady()).toBe(false);
+    await removedNode.stop();
+    await expectWritesReplicate(cluster, 'last', names);
+    await cluster.converged(cluster.nodes.filter((node) => node !== removedNode));
   }));
 
 it('an administrator can add a node that does not know its peers, and transfer leadership to it', () =>
@@ -94,25 +94,25 @@ it('an administrator can add a node that does not know its peers, and transfer l
         reply.type === 'answer' && /waiting to be added|not added to the cluster yet/.test(JSON.stringify(reply.body))
       );
     });
-    expect((await ask(cluster.admin, second, 'GET', '/health')).status).toBe(200);
-    expect((await ask(cluster.admin, second, 'GET', '/v1/projects')).status).toBe(503);
+    expect((await send(cluster.admin, second, 'GET', '/health')).status).toBe(200);
+    expect((await send(cluster.admin, second, 'GET', '/v1/projects')).status).toBe(503);
     const dto = { id: 'node-2', raftAddress: second.raftAddress, apiAddress: second.url };
-    const wrong = await ask(cluster.admin, one, 'POST', '/v1/cluster/members', { ...dto, id: 'node-3' });
-    expect([wrong.status, codeOf(wrong)]).toEqual([409, 'node-not-joinable']);
-    expect((await ask(cluster.admin, one, 'POST', '/v1/cluster/members', dto)).status).toBe(200);
+    const wrongId = await send(cluster.admin, one, 'POST', '/v1/cluster/members', { ...dto, id: 'node-3' });
+    expect([wrongId.status, codeOf(wrongId)]).toEqual([409, 'node-not-joinable']);
+    expect((await send(cluster.admin, one, 'POST', '/v1/cluster/members', dto)).status).toBe(200);
     await second.untilReady();
-    expect((await ask(cluster.admin, one, 'POST', '/v1/cluster/members', dto)).status).toBe(200);
+    expect((await send(cluster.admin, one, 'POST', '/v1/cluster/members', dto)).status).toBe(200);
     await eventually('it is a voter', async () => (await membersAt(cluster, second)).includes('node-2 voter'));
-    const moved = await ask(cluster.admin, one, 'POST', '/v1/cluster/leader/transfer', { to: 'node-2' });
+    const moved = await send(cluster.admin, one, 'POST', '/v1/cluster/leader/transfer', { to: 'node-2' });
     expect(moved).toMatchObject({ status: 200, body: { leaderId: 'node-2' } });
-    await writesAndReads(cluster, 'both', []);
+    await expectWritesReplicate(cluster, 'both', []);
     // Even the leader can be removed, and the other node continues.
-    const removed = await ask(cluster.admin, second, 'DELETE', '/v1/cluster/members/node-2');
+    const removed = await send(cluster.admin, second, 'DELETE', '/v1/cluster/members/node-2');
     expect(removed.status).toBe(200);
     expect(await membersAt(cluster, one)).toEqual(['node-1 voter']);
-    const last = await ask(cluster.admin, one, 'DELETE', '/v1/cluster/members/node-1');
+    const last = await send(cluster.admin, one, 'DELETE', '/v1/cluster/members/node-1');
     expect([last.status, codeOf(last)]).toEqual([409, 'last-voter']);
-    expect(await changesAskedFor(cluster, one)).toEqual([
+    expect(await adminChanges(cluster, one)).toEqual([
       'member.remove@1 applied',
       'leadership.transfer@1 applied',
       'member.add@1 applied',
@@ -126,7 +126,7 @@ it('a standalone node grows into a cluster and keeps its data', () =>
     await one.stop();
     await one.start({ CLUSTER_SECRET: undefined, RAFT_LISTEN: undefined, RAFT_ADVERTISE: undefined });
     await cluster.admin.logIn();
-    await writesAndReads(cluster, 'alone', names);
+    await expectWritesReplicate(cluster, 'alone', names);
     await one.stop();
     await one.start();
     await cluster.admin.logIn();
@@ -137,7 +137,7 @@ it('a standalone node grows into a cluster and keeps its data', () =>
     );
     await one.kill();
     await eventually('there is a new leader', async () => ((await cluster.leaderNow()) ?? one) !== one);
-    await writesAndReads(cluster, 'without it', names);
+    await expectWritesReplicate(cluster, 'without it', names);
     await one.start();
     await cluster.converged();
   }));

@@ -18,10 +18,10 @@ async function anOpenRequest({ url }: ClusterNode): Promise<Socket> {
 }
 
 /** Uses a new connection, as a new client would. */
-function isAnswered({ url }: ClusterNode): Promise<boolean> {
+function acceptsRequests({ url }: ClusterNode): Promise<boolean> {
   return new Promise((resolve) => {
-    get(`${url}/health`, { agent: false }, (answer) => {
-      answer.resume();
+    get(`${url}/health`, { agent: false }, (response) => {
+      response.resume();
       resolve(true);
     }).on('error', () => resolve(false));
   });
@@ -33,9 +33,9 @@ it('a leader transfers leadership on SIGTERM before it stops accepting requests'
     const before = await cluster.status(leader);
     const others = cluster.nodes.filter((node) => node !== leader);
     const open = await anOpenRequest(leader);
-    expect(await isAnswered(leader)).toBe(true);
+    expect(await acceptsRequests(leader)).toBe(true);
     const stopped = leader.stop();
-    while (await isAnswered(leader));
+    while (await acceptsRequests(leader));
     // The old leader is still waiting for the open request and refuses new ones, but there is already a new leader.
     expect(leader.isRunning).toBe(true);
     const after = await cluster.statuses(others);

@@ -1,22 +1,22 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Chance } from '../sim/chance';
+import { Random } from '../sim/random';
 import { eventually } from '../support/eventually';
-import { aPlace, Workload } from './clients/workload';
+import { createProject, Workload } from './clients/workload';
 import { Nemesis } from './nemesis/nemesis';
 import type { Fault } from './nemesis/schedule';
-import { schedule, strikeText } from './nemesis/schedule';
+import { schedule, formatScheduledFault } from './nemesis/schedule';
 import type { ClusterOfProcesses, ClusterOptions } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
-import { workerAnswers } from './processes/worker-answers';
+import { countWorkerReads } from './processes/worker-reads';
 
 /** Read workers per node: two in every third run, unless `CLUSTER_READ_WORKERS` is set. */
 const readWorkersOf = (seed: number): string => process.env.CLUSTER_READ_WORKERS ?? (seed % 3 === 0 ? '2' : '0');
 const clients = Number(process.env.CLUSTER_CLIENTS ?? 10);
 const keys = ['alpha', 'beta', 'gamma', 'delta', 'epsilon'];
 /** A run at least this long includes every kind of fault. */
-const wholeMs = 60_000;
-const least = { writes: 200, reads: 200, changesets: 1, wholeReads: 1 };
+const fullRunMs = 60_000;
+const minCounts = { writes: 200, reads: 200, changesets: 1, wholeReads: 1 };
 
 /** `CLUSTER_SEED` reproduces a run's schedule and random choices, but not the machine's timing. */
 export const firstSeed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
@@ -33,13 +33,13 @@ export async function runHistory({ seed, lengthMs, faults, ...options }: Run): P
   const strikes = schedule(seed, { nodes: options.size, lengthMs, faults });
   const variables = { REQUEST_TIMEOUT: '5s', READ_WORKERS: readWorkers, ...options.variables };
   await withCluster({ ...options, variables }, async (cluster) => {
-    const place = await aPlace(cluster.admin, `linearizability ${seed}`, keys);
-    const workload = new Workload(place, () => cluster.nodes, cluster.admin, new Chance(seed).fork(), clients);
+    const place = await createProject(cluster.admin, `linearizability ${seed}`, keys);
+    const workload = new Workload(place, () => cluster.nodes, cluster.admin, new Random(seed).fork(), clients);
     const nemesis = new Nemesis(cluster);
     workload.start();
-    const began = performance.now();
+    const startedAt = performance.now();
     await nemesis.run(strikes);
-    await wait(Math.max(0, lengthMs - (performance.now() - began)));
+    await wait(Math.max(0, lengthMs - (performance.now() - startedAt)));
     await cluster.heal();
     await cluster.leader();
     // On a slow machine, faults that need a leader may not have found one in time. Inject them now, while the clients
@@ -50,32 +50,32 @@ export async function runHistory({ seed, lengthMs, faults, ...options }: Run): P
         await cluster.heal();
         await cluster.leader();
       }
-      return seen(nemesis.missed(strikes).map(strikeText)).length === 0;
+      return seen(nemesis.missed(strikes).map(formatScheduledFault)).length === 0;
     });
     // On a slow machine, the clients need extra time to complete enough operations.
-    const wanted = { ...least, ownWritesRead: options.size > 1 ? 1 : 0 };
-    const lacking = (): readonly string[] =>
-      (Object.keys(wanted) as (keyof typeof wanted)[]).filter((kind) => workload.counts[kind] < wanted[kind]);
-    await eventually('there are enough operations of every kind', (seen) => seen(lacking()).length === 0);
+    const required = { ...minCounts, ownWritesRead: options.size > 1 ? 1 : 0 };
+    const missingKinds = (): readonly string[] =>
+      (Object.keys(required) as (keyof typeof required)[]).filter((kind) => workload.counts[kind] < required[kind]);
+    await eventually('there are enough operations of every kind', (seen) => seen(missingKinds()).length === 0);
     if (readWorkers !== '0')
-      await eventually('read workers have served requests', async () => (await workerAnswers(cluster.nodes)) > 0);
+      await eventually('read workers have served requests', async () => (await countWorkerReads(cluster.nodes)) > 0);
     const report = await workload.stop();
     await cluster.converged();
     const { failures, ...counts } = report;
-    const struck = [...nemesis.struck].map(([fault, count]) => `${count} ${fault}`).join(', ');
+    const injected = [...nemesis.injected].map(([fault, count]) => `${count} ${fault}`).join(', ');
     console.log(
-      `${options.size} nodes, seed ${seed}, ${lengthMs / 1000} s, ${readWorkers} read workers: ${JSON.stringify(counts)}; ${struck}; ${failures.length} violations`,
+      `${options.size} nodes, seed ${seed}, ${lengthMs / 1000} s, ${readWorkers} read workers: ${JSON.stringify(counts)}; ${injected}; ${failures.length} violations`,
     );
-    const wrong = [...failures, ...nemesis.faults];
-    if (wrong.length > 0)
+    const violations = [...failures, ...nemesis.unexpectedResponses];
+    if (violations.length > 0)
       throw new Error(
-        `CLUSTER_SEED=${seed}\n${strikes.map(strikeText).join('\n')}\n${wrong.slice(0, 10).join('\n\n')}`,
+        `CLUSTER_SEED=${seed}\n${strikes.map(formatScheduledFault).join('\n')}\n${violations.slice(0, 10).join('\n\n')}`,
       );
-    await expectStoredAlike(cluster);
+    await expectSameData(cluster);
     // Every scheduled fault must have been injected. A short run has no time for every kind.
     const scheduled = new Set(strikes.map(({ fault }) => fault));
-    expect(new Set(nemesis.struck.keys())).toEqual(scheduled);
-    if (lengthMs >= wholeMs) expect(scheduled).toEqual(new Set(faults));
+    expect(new Set(nemesis.injected.keys())).toEqual(scheduled);
+    if (lengthMs >= fullRunMs) expect(scheduled).toEqual(new Set(faults));
   });
 }
 
@@ -83,7 +83,7 @@ export async function runHistory({ seed, lengthMs, faults, ...options }: Run): P
  * Checks that all nodes stored the same data. With a shared database, a restarted node must reach the same state as the
  * others.
  */
-async function expectStoredAlike(cluster: ClusterOfProcesses): Promise<void> {
+async function expectSameData(cluster: ClusterOfProcesses): Promise<void> {
   const [first, ...others] = cluster.nodes;
   if (first === undefined) return;
   if (cluster.pair !== undefined) {

@@ -1,44 +1,47 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Tap } from '../../libs/raft-node/test/a-tap';
-import { Chance } from '../sim/chance';
+import { Random } from '../sim/random';
 import { eventually } from '../support/eventually';
 import type { RetryingWriter } from './clients/retrying-writer';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { clusterSecret } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import { refusedConnections } from './processes/refused-connections';
-import { dialAs, FRAME_HEADER_BYTES, header, Stranger } from './strangers/stranger';
+import { dialAs, FRAME_HEADER_BYTES, header, UntrustedClient } from './strangers/untrusted-client';
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 const hello = 1;
 /** Longer than a leader election takes. */
-const calmMs = 2_000;
+const settleMs = 2_000;
 
-interface Scene {
+interface Scenario {
   readonly cluster: ClusterOfProcesses;
   readonly target: ClusterNode;
   readonly writers: readonly RetryingWriter[];
 }
 
 /** Runs `act`, and waits until the node has rejected at least `minCount` more connections for this reason. */
-async function refuses({ target }: Scene, reason: string, least: number, act: () => Promise<void>) {
+async function expectRejections({ target }: Scenario, reason: string, minCount: number, act: () => Promise<void>) {
   const count = async (): Promise<number> => (await refusedConnections(target))[reason] ?? 0;
   const before = await count();
   await act();
-  await eventually(`${least} more connections are rejected: ${reason}`, async () => (await count()) >= before + least);
+  await eventually(
+    `${minCount} more connections are rejected: ${reason}`,
+    async () => (await count()) >= before + minCount,
+  );
 }
 
-async function randomBytes({ target }: Scene): Promise<void> {
-  const chance = new Chance(seed);
+async function randomBytes({ target }: Scenario): Promise<void> {
+  const chance = new Random(seed);
   const before = total(await refusedConnections(target));
   for (let n = 0; n < 60; n += 1) {
     const bytes = Buffer.from(Array.from({ length: chance.between(8, 6_000) }, () => chance.below(256)));
     // Half of the frames have a valid header.
     if (n % 2 === 0) header(chance.between(1, 4), Math.min(bytes.length - FRAME_HEADER_BYTES, 4_000)).copy(bytes);
-    new Stranger(target.raftAddress).end(bytes);
+    new UntrustedClient(target.raftAddress).end(bytes);
   }
   await eventually(
     'nearly all of them are rejected',
@@ -47,52 +50,52 @@ async function randomBytes({ target }: Scene): Promise<void> {
 }
 
 /** Sends bytes so slowly that the frame never completes, on many connections at once. */
-async function slowLoris(scene: Scene): Promise<void> {
-  const strangers = Array.from({ length: 20 }, () => new Stranger(scene.target.raftAddress));
-  for (const stranger of strangers) stranger.write(header(hello, 4_000));
+async function slowLoris(scenario: Scenario): Promise<void> {
+  const attackers = Array.from({ length: 20 }, () => new UntrustedClient(scenario.target.raftAddress));
+  for (const attacker of attackers) attacker.write(header(hello, 4_000));
   const drip = setInterval(() => {
-    for (const stranger of strangers) stranger.write(Buffer.from([0x20]));
+    for (const attacker of attackers) attacker.write(Buffer.from([0x20]));
   }, 200);
-  await refuses(scene, 'slow', strangers.length, async () => undefined);
+  await expectRejections(scenario, 'slow', attackers.length, async () => undefined);
   clearInterval(drip);
-  await eventually('all are closed', () => strangers.every(({ isGone }) => isGone));
+  await eventually('all are closed', () => attackers.every(({ isClosed }) => isClosed));
 }
 
-const oversized = (scene: Scene): Promise<void> =>
-  refuses(scene, 'frame-too-large', 1, async () => {
-    const stranger = new Stranger(scene.target.raftAddress);
-    stranger.write(header(hello, 0x7fff_ffff));
-    await eventually('it is closed after the header', () => stranger.isGone);
+const oversized = (scenario: Scenario): Promise<void> =>
+  expectRejections(scenario, 'frame-too-large', 1, async () => {
+    const attacker = new UntrustedClient(scenario.target.raftAddress);
+    attacker.write(header(hello, 0x7fff_ffff));
+    await eventually('it is closed after the header', () => attacker.isClosed);
   });
 
-const wrongSecret = (scene: Scene): Promise<void> =>
-  refuses(scene, 'secret', 1, async () => {
-    const refused = dialAs({ secret: 'not the secret of this cluster', clusterId: null }, scene.target.raftAddress);
-    await expect(refused).rejects.toMatchObject({ code: 'refused' });
+const wrongSecret = (scenario: Scenario): Promise<void> =>
+  expectRejections(scenario, 'secret', 1, async () => {
+    const dial = dialAs({ secret: 'not the secret of this cluster', clusterId: null }, scenario.target.raftAddress);
+    await expect(dial).rejects.toMatchObject({ code: 'refused' });
   });
 
-const wrongCluster = (scene: Scene): Promise<void> =>
-  refuses(scene, 'cluster', 1, async () => {
-    const refused = dialAs({ secret: clusterSecret, clusterId: 'another-cluster' }, scene.target.raftAddress);
-    await expect(refused).rejects.toMatchObject({ code: 'refused' });
+const wrongCluster = (scenario: Scenario): Promise<void> =>
+  expectRejections(scenario, 'cluster', 1, async () => {
+    const dial = dialAs({ secret: clusterSecret, clusterId: 'another-cluster' }, scenario.target.raftAddress);
+    await expect(dial).rejects.toMatchObject({ code: 'refused' });
   });
 
 /** Replays the exact bytes that a peer sent over an authenticated connection. */
-async function replayed(scene: Scene): Promise<void> {
-  const { target, writers } = scene;
+async function replayed(scenario: Scenario): Promise<void> {
+  const { target, writers } = scenario;
   const tap = await new Tap(target.raftAddress).open();
   await target.stop();
   await target.start({ RAFT_ADVERTISE: tap.address });
-  const said = await eventually('the tap has recorded traffic from a peer', () =>
+  const tapped = await eventually('the tap has recorded traffic from a peer', () =>
     tap.connections.find(({ fromDialler }) => Buffer.concat(fromDialler).length > 20_000),
   );
   await Promise.all(writers.map((writer) => writer.next()));
-  const recorded = Buffer.concat(said.fromDialler);
+  const recorded = Buffer.concat(tapped.fromDialler);
   for (let round = 0; round < 3; round += 1)
-    await refuses(scene, 'secret', 1, async () => {
-      const stranger = new Stranger(target.raftAddress);
-      stranger.write(recorded);
-      await eventually('it is closed', () => stranger.isGone);
+    await expectRejections(scenario, 'secret', 1, async () => {
+      const attacker = new UntrustedClient(target.raftAddress);
+      attacker.write(recorded);
+      await eventually('it is closed', () => attacker.isClosed);
     });
   // Move the node back to its own address before closing the tap.
   await target.stop();
@@ -106,22 +109,22 @@ const total = (counts: Readonly<Record<string, number>>): number =>
 describe("a node's peer port under attack", () => {
   it('rejects and counts invalid and replayed traffic, without affecting the cluster', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await aPlace(cluster.admin, 'strangers', ['one', 'two']);
-      const writers = await startedWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
+      const place = await createProject(cluster.admin, 'strangers', ['one', 'two']);
+      const writers = await startWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
       const leader = await cluster.leader();
       const before = await cluster.status(leader);
       // An attack on the leader would do the most harm.
-      const scene = { cluster, target: leader, writers };
-      for (const attack of [randomBytes, slowLoris, oversized, wrongSecret, wrongCluster]) await attack(scene);
-      await wait(calmMs);
+      const scenario = { cluster, target: leader, writers };
+      for (const attack of [randomBytes, slowLoris, oversized, wrongSecret, wrongCluster]) await attack(scenario);
+      await wait(settleMs);
       await Promise.all(writers.map((writer) => writer.next()));
       const after = await cluster.status(leader);
       expect([after?.term, after?.leaderId]).toEqual([before?.term, leader.id]);
       console.log(`seed ${seed}: rejected by the leader ${JSON.stringify(await refusedConnections(leader))}`);
 
       const [follower] = (await cluster.followers()) as [ClusterNode];
-      await replayed({ ...scene, target: follower });
-      expect(await verifiedWriters(writers)).toEqual([]);
+      await replayed({ ...scenario, target: follower });
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged();
       const { members } = await cluster.admin.do('GET', '/v1/cluster');
       expect(members).toHaveLength(3);

@@ -2,14 +2,14 @@ import type { InstancesDto } from '../../apps/server/src/instances/instances.dto
 import { connect } from '../../libs/client/src';
 import { EventStream } from '../support/event-stream';
 import { eventually } from '../support/eventually';
-import { aPlace } from './clients/workload';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 
 it('every node lists the instances of all nodes, wherever their reports arrive, and reports unreachable nodes', () =>
   withCluster({ size: 3 }, async (cluster) => {
     const { admin, nodes } = cluster;
-    const place = await aPlace(admin, 'instances', ['app']);
+    const place = await createProject(admin, 'instances', ['app']);
     const configs = `/v1/projects/${place.projectId}/configs`;
     await admin.do('POST', configs, { key: 'app', schemaId: place.schemaId, content: { n: 1 } });
     const listAt = async (node: ClusterNode): Promise<InstancesDto> => {
@@ -22,7 +22,7 @@ it('every node lists the instances of all nodes, wherever their reports arrive, 
     for (const node of nodes)
       await eventually(`${node.id} lists all`, async () => {
         const { items } = await listAt(node);
-        return items.every((one) => one.node === one.instance && !one.lost) && items.length === 3;
+        return items.every((item) => item.node === item.instance && !item.lost) && items.length === 3;
       });
     const { modIndex } = await admin.do('PUT', `${configs}/app`, { content: { n: 2 }, expectedVersion: 1 });
     await eventually('all instances have applied the change', async () => {
@@ -34,8 +34,8 @@ it('every node lists the instances of all nodes, wherever their reports arrive, 
     const headers = { 'X-API-Key': place.apiKey, 'X-Config-App': 'far', 'X-Config-Instance': 'one' };
     const stream = await EventStream.open(`${first.url}/v1/watch`, { headers, lastEventId: '0' });
     await stream.first(1);
-    const far = async () => (await listAt(third)).items.filter(({ app }) => app === 'far');
-    expect(await far()).toMatchObject([{ node: first.id, appliedIndex: 0 }]);
+    const listFar = async () => (await listAt(third)).items.filter(({ app }) => app === 'far');
+    expect(await listFar()).toMatchObject([{ node: first.id, appliedIndex: 0 }]);
     const report = { app: 'far', instance: 'one', index: Number(stream.lastEventId) };
     const sent = await fetch(`${second.url}/v1/watch/applied`, {
       method: 'POST',
@@ -43,15 +43,15 @@ it('every node lists the instances of all nodes, wherever their reports arrive, 
       body: JSON.stringify(report),
     });
     expect(sent.status).toBe(204);
-    const [only, ...others] = await far();
+    const [only, ...others] = await listFar();
     expect([only?.node, others]).toEqual([first.id, []]);
     expect(only?.appliedIndex).toBeGreaterThanOrEqual(report.index);
     stream.close();
     const follower = (await cluster.followers())[0] as ClusterNode;
     await follower.kill();
-    const asked = nodes.find((node) => node !== follower) ?? first;
+    const survivor = nodes.find((node) => node !== follower) ?? first;
     await eventually('the dead node is reported as unreachable', async () => {
-      return (await listAt(asked)).unreachableNodes.join() === follower.id;
+      return (await listAt(survivor)).unreachableNodes.join() === follower.id;
     });
     await Promise.all(clients.map((client) => client.close()));
   }));

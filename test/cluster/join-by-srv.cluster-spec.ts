@@ -1,24 +1,25 @@
 import { eventually } from '../support/eventually';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import { SrvServer } from './names/srv-server';
 import { withCluster } from './processes/cluster-of-processes';
 
 const name = '_raft._tcp.config.test';
 
 describe('a node that joins through SRV records', () => {
-  let names: SrvServer;
-  beforeAll(async () => void (names = await SrvServer.open()));
-  afterAll(() => names.close());
+  let dns: SrvServer;
+  beforeAll(async () => void (dns = await SrvServer.open()));
+  afterAll(() => dns.close());
 
   it('keeps querying until a record points to a cluster node', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await aPlace(cluster.admin, 'names', ['one', 'two']);
-      const writers = await startedWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
+      const place = await createProject(cluster.admin, 'names', ['one', 'two']);
+      const writers = await startWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
       const { NODE_OPTIONS } = cluster.links.variablesOf('node-4');
       const fourth = await cluster.add('node-4', {
-        ...{ CLUSTER_JOIN: `srv:${name}`, LOG_LEVEL: 'info' },
-        ...names.variables(NODE_OPTIONS),
+        CLUSTER_JOIN: `srv:${name}`,
+        LOG_LEVEL: 'info',
+        ...dns.variables(NODE_OPTIONS),
       });
       await fourth.spawn();
       await eventually('it logs that there are no records', () =>
@@ -28,14 +29,14 @@ describe('a node that joins through SRV records', () => {
 
       const leader = await cluster.leader();
       const targets = [{ name: 'localhost', port: 1 }, ...cluster.nodes.slice(0, 3).map(targetOf)];
-      names.set(name, targets);
+      dns.set(name, targets);
       await fourth.untilReady();
       await eventually('it is a voter', async () => {
         const members = (await cluster.status(leader))?.members ?? [];
         return members.some(({ id, role }) => id === 'node-4' && role === 'voter');
       });
-      expect(names.asked.filter((asked) => asked === name).length).toBeGreaterThan(1);
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(dns.queries.filter((query) => query === name).length).toBeGreaterThan(1);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged();
     }));
 });

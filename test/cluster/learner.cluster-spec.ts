@@ -1,16 +1,16 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually';
-import { FollowingWatcher } from './clients/following-watcher';
+import { ResumingWatcher } from './clients/resuming-watcher';
 import { RetryingReader } from './clients/retrying-reader';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterStatus } from './processes/cluster-status';
 
 /** Long enough to detect a promotion, because a joining voter is promoted within a second of catching up. */
-const calmMs = 5_000;
+const settleMs = 5_000;
 
 async function aLearner(cluster: ClusterOfProcesses): Promise<ClusterNode> {
   const CLUSTER_JOIN = cluster.running.map(({ raftAddress }) => raftAddress).join();
@@ -27,25 +27,25 @@ const withLearner = { 'node-1': 'voter', 'node-2': 'voter', 'node-3': 'voter', '
 describe('a node that joins as a learner', () => {
   it('serves reads and watches, accepts writes, and becomes a voter only when an administrator promotes it', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await aPlace(cluster.admin, 'learner', ['one', 'two']);
-      const formed = cluster.nodes.map(({ url }) => url);
-      const writers = await startedWriters(cluster.admin, place, () => formed, { paceMs: 5 });
+      const place = await createProject(cluster.admin, 'learner', ['one', 'two']);
+      const voterUrls = cluster.nodes.map(({ url }) => url);
+      const writers = await startWriters(cluster.admin, place, () => voterUrls, { paceMs: 5 });
       const learner = await aLearner(cluster);
       await learner.start();
-      const atLearner = () => [learner.url];
+      const learnerUrls = () => [learner.url];
       const readers = writers.flatMap((writer) =>
-        (['linearizable', 'own index'] as const).map((kind) => new RetryingReader(kind, place, writer, atLearner)),
+        (['linearizable', 'own index'] as const).map((kind) => new RetryingReader(kind, place, writer, learnerUrls)),
       );
-      const watcher = new FollowingWatcher(place, atLearner, 0);
+      const watcher = new ResumingWatcher(place, learnerUrls, 0);
       for (const client of [...readers, watcher]) client.start();
       await Promise.all([...readers, ...writers].map((client) => client.next()));
-      await wait(calmMs);
+      await wait(settleMs);
       expect(await rolesIn(cluster)).toEqual(withLearner);
       expect(await cluster.status(learner)).toMatchObject({ role: 'learner' });
       await Promise.all([...readers, ...writers].map((client) => client.next()));
       await Promise.all(readers.map((reader) => reader.stop()));
       expect(readers.flatMap(({ failures }) => failures)).toEqual([]);
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await eventually('the watcher is up to date', () => {
         watcher.readEvents();
         return writers.every(({ key, acknowledged }) => watcher.versions.get(key) === acknowledged + 1);
@@ -62,18 +62,18 @@ describe('a node that joins as a learner', () => {
       // CLUSTER_ROLE matters only when a node joins, so the promoted node stays a voter.
       await learner.stop();
       await learner.start();
-      await wait(calmMs);
+      await wait(settleMs);
       expect(await rolesIn(cluster)).toEqual({ ...withLearner, 'node-4': 'voter' });
       await cluster.converged();
     }));
 
   it('does not count toward the quorum, and is still a learner after a restart', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await aPlace(cluster.admin, 'counted', ['one']);
+      const place = await createProject(cluster.admin, 'counted', ['one']);
       const learner = await aLearner(cluster);
       await learner.start();
       expect(await rolesIn(cluster)).toEqual(withLearner);
-      const writers = await startedWriters(cluster.admin, place, () => cluster.running.map(({ url }) => url));
+      const writers = await startWriters(cluster.admin, place, () => cluster.running.map(({ url }) => url));
       await learner.kill();
       const killed = await cluster.leader();
       await killed.kill();
@@ -81,15 +81,15 @@ describe('a node that joins as a learner', () => {
       await Promise.all(writers.map((writer) => writer.next()));
       expect(await rolesIn(cluster)).toEqual(withLearner);
       await Promise.all([learner, killed].map((node) => node.start()));
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged();
       expect(await rolesIn(cluster)).toEqual(withLearner);
       // A learner cannot replace a voter: together with one of three voters, there is no quorum.
-      const [kept, ...lost] = cluster.nodes.filter((node) => node !== learner) as [ClusterNode, ...ClusterNode[]];
+      const [survivor, ...lost] = cluster.nodes.filter((node) => node !== learner) as [ClusterNode, ...ClusterNode[]];
       await Promise.all(lost.map((node) => node.kill()));
       await eventually('there is no leader', async () => (await cluster.status(learner))?.leaderId === null);
-      await wait(calmMs);
-      const statuses = await cluster.statuses([kept, learner]);
+      await wait(settleMs);
+      const statuses = await cluster.statuses([survivor, learner]);
       expect(statuses.filter(({ role }) => role === 'leader')).toEqual([]);
       const read = await fetch(`${learner.url}/v1/read/${place.apiKey}/one?consistency=local`);
       expect(read.status).toBe(200);

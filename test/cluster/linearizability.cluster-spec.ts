@@ -1,5 +1,5 @@
 import { firstSeed, runHistory } from './history-run';
-import { everyFault, faultsOfOne } from './nemesis/schedule';
+import { allFaults, singleNodeFaults } from './nemesis/schedule';
 
 /** By default, five-node runs are shorter and there are more three-node runs. */
 const lengthOf = (size: number): number => Number(process.env.CLUSTER_SECONDS ?? (size === 5 ? 15 : 30));
@@ -9,7 +9,7 @@ const runsOf = (size: number): number => Number(process.env.CLUSTER_RUNS ?? (siz
 const sizes = (process.env.CLUSTER_SIZES ?? '1,3,5').split(',').map(Number);
 
 describe.each(sizes)('the client history of %i nodes under faults', (size) => {
-  const faults = size === 1 ? faultsOfOne : everyFault;
+  const faults = size === 1 ? singleNodeFaults : allFaults;
   const lengthMs = lengthOf(size) * 1_000;
   const seeds = Array.from({ length: runsOf(size) }, (_, n) => firstSeed + n);
 

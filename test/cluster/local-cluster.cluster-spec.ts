@@ -21,11 +21,11 @@ async function isFree(port: number): Promise<boolean> {
 
 const isReady = (number: number): Promise<boolean> =>
   fetch(`http://127.0.0.1:${8080 + number}/ready`, { signal: AbortSignal.timeout(2_000) }).then(
-    (answer) => answer.ok,
+    (response) => response.ok,
     () => false,
   );
 
-const lives = (processId: number): boolean => runningProcess(processId)?.zombie === false;
+const isAlive = (processId: number): boolean => runningProcess(processId)?.zombie === false;
 
 /** Runs `npm run cluster` in its own directory and process group, as a shell would. */
 class LocalCluster {
@@ -34,9 +34,9 @@ class LocalCluster {
 
   constructor(
     private readonly directory: string,
-    given: readonly string[],
+    args: readonly string[],
   ) {
-    this.#child = spawn(process.execPath, [join(directory, 'scripts', 'cluster.mjs'), ...given], {
+    this.#child = spawn(process.execPath, [join(directory, 'scripts', 'cluster.mjs'), ...args], {
       cwd: directory,
       detached: true,
       stdio: ['pipe', 'pipe', 'pipe'],
@@ -51,9 +51,9 @@ class LocalCluster {
   }
 
   get postgresIds(): readonly number[] {
-    const places = [...numbers.map((number) => join('cluster', `node-${number}`)), 'replicas'];
-    return places.flatMap((place) =>
-      postgresProcessesOf(join(this.directory, 'data', place, 'postgres', 'cluster'), undefined),
+    const directories = [...numbers.map((number) => join('cluster', `node-${number}`)), 'replicas'];
+    return directories.flatMap((subdirectory) =>
+      postgresProcessesOf(join(this.directory, 'data', subdirectory, 'postgres', 'cluster'), undefined),
     );
   }
 
@@ -61,7 +61,7 @@ class LocalCluster {
     this.#child.stdin?.write(`${line}\n`);
   }
 
-  says(text: string | RegExp): Promise<true> {
+  waitForOutput(text: string | RegExp): Promise<true> {
     return eventually(`it prints ${String(text)}`, (seen) => seen(this.output).search(text) >= 0, startMs);
   }
 
@@ -74,18 +74,18 @@ class LocalCluster {
 
   end(): void {
     for (const id of [this.#child.pid ?? 0, ...this.nodeIds, ...this.postgresIds])
-      if (lives(id)) process.kill(id, 'SIGKILL');
+      if (isAlive(id)) process.kill(id, 'SIGKILL');
   }
 }
 
 describe.each([
-  { command: 'npm run cluster', given: [], passwordFile: /\S*data\/cluster\/node-[123]\/admin-password/ },
+  { command: 'npm run cluster', args: [], passwordFile: /\S*data\/cluster\/node-[123]\/admin-password/ },
   {
     command: 'npm run cluster -- --database',
-    given: ['--database'],
+    args: ['--database'],
     passwordFile: /\S*data\/replicas\/admin-password/,
   },
-])('$command', ({ given, passwordFile }) => {
+])('$command', ({ args, passwordFile }) => {
   let directory: string;
   let cluster: LocalCluster;
 
@@ -95,7 +95,7 @@ describe.each([
     directory = mkdtempSync(join(fastDirectory(), 'config-guardian-local-cluster-'));
     cpSync(join(process.cwd(), 'scripts'), join(directory, 'scripts'), { recursive: true });
     symlinkSync(join(process.cwd(), 'dist'), join(directory, 'dist'));
-    cluster = new LocalCluster(directory, given);
+    cluster = new LocalCluster(directory, args);
   });
   afterAll(() => {
     cluster.end();
@@ -103,7 +103,7 @@ describe.each([
   });
 
   it('starts three nodes and prefixes each output line with its source', async () => {
-    await cluster.says('The cluster is ready');
+    await cluster.waitForOutput('The cluster is ready');
     expect(await Promise.all(numbers.map(isReady))).toEqual([true, true, true]);
     expect(cluster.nodeIds).toHaveLength(3);
     const [logged = ''] = cluster.output.split('\nThe cluster is ready');
@@ -117,12 +117,14 @@ describe.each([
 
   it('gives all nodes the same encryption key', async () => {
     for (const number of numbers)
-      await cluster.says(new RegExp(`^node-${number} \\| info +encryption keys: No stored value is encrypted`, 'm'));
+      await cluster.waitForOutput(
+        new RegExp(`^node-${number} \\| info +encryption keys: No stored value is encrypted`, 'm'),
+      );
   });
 
   it('kills and starts a node by number', async () => {
     cluster.type('kill 2');
-    await cluster.says(/^node-2 \| exited \(SIGKILL\)$/m);
+    await cluster.waitForOutput(/^node-2 \| exited \(SIGKILL\)$/m);
     expect(await isReady(2)).toBe(false);
     cluster.type('start 2');
     const hasStarted = (seen: (output: string) => string): Promise<boolean> => {
@@ -139,7 +141,7 @@ describe.each([
     // A node that does not stop in time exits with 1.
     for (const number of numbers)
       expect(cluster.output).toMatch(new RegExp(`^node-${number} \\| exited \\(exit code 0\\)$`, 'm'));
-    expect(cluster.nodeIds.filter(lives)).toEqual([]);
+    expect(cluster.nodeIds.filter(isAlive)).toEqual([]);
     expect(cluster.postgresIds).toEqual([]);
   });
 });

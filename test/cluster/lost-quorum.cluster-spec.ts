@@ -3,21 +3,21 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../support/eventually';
 import { OperatorCommand } from '../support/operator-command';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { replyText } from './clients/request';
-import { aPlace } from './clients/workload';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterStatus } from './processes/cluster-status';
 
 /** Runs the `recover` command with the node's environment. */
-const recover = async (node: ClusterNode, ...given: readonly string[]) =>
-  new OperatorCommand('recover', given, await node.environment()).ended;
+const recover = async (node: ClusterNode, ...args: readonly string[]) =>
+  new OperatorCommand('recover', args, await node.environment()).ended;
 
 const sha256 = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('hex');
 
 /** Captures everything that the command could change: the log files, and the database's owner and position. */
-async function whatItHolds(node: ClusterNode): Promise<object> {
+async function captureData(node: ClusterNode): Promise<object> {
   const log = join(node.dataDir, 'log');
   const files = readdirSync(node.dataDir).sort();
   const segments = readdirSync(log)
@@ -29,63 +29,63 @@ async function whatItHolds(node: ClusterNode): Promise<object> {
 }
 
 /** The warnings that an operator needs in order to decide. */
-const warnings = (kept: string, lost: readonly string[], lastIndex: number): readonly string[] => [
+const warnings = (survivor: string, lost: readonly string[], lastIndex: number): readonly string[] => [
   'If you can restart enough nodes, do that instead: it loses nothing.',
   'What may be lost:',
-  `writes after index ${lastIndex}: other nodes may have acknowledged writes that ${kept} never received`,
+  `writes after index ${lastIndex}: other nodes may have acknowledged writes that ${survivor} never received`,
   'any other write that this node never stored',
   'Run this on the node with the highest last term and, among those, the highest last index.',
   'What may appear:',
-  `entries that ${kept} stored but that never reached a quorum are kept`,
+  `entries that ${survivor} stored but that never reached a quorum are kept`,
   `${lost.join(', ')}: do not restart these nodes with their old data.`,
 ];
-const howToGoOn = 'Nothing was changed. To proceed, run: npm run recover -- --yes';
+const confirmationHint = 'Nothing was changed. To proceed, run: npm run recover -- --yes';
 
 describe('a lost quorum', () => {
   it('is recovered with an explicit command on the surviving node, and the cluster can grow again', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await aPlace(cluster.admin, 'quorum', ['one', 'two']);
-      const writers = await startedWriters(cluster.admin, place, () => cluster.running.map(({ url }) => url));
+      const place = await createProject(cluster.admin, 'quorum', ['one', 'two']);
+      const writers = await startWriters(cluster.admin, place, () => cluster.running.map(({ url }) => url));
       await Promise.all(writers.map((writer) => writer.next()));
       await Promise.all(writers.map((writer) => writer.pause()));
       await cluster.converged();
       const acknowledged = Math.max(...writers.map(({ acknowledgedIndex }) => acknowledgedIndex));
-      const [kept, ...lost] = cluster.nodes as [ClusterNode, ...ClusterNode[]];
+      const [survivor, ...lost] = cluster.nodes as [ClusterNode, ...ClusterNode[]];
       for (const node of lost) {
         await node.kill();
         await node.wipe();
       }
-      const reply = await cluster.admin.send(kept.url, 'GET', '/v1/projects', { timeoutMs: 15_000 });
+      const reply = await cluster.admin.send(survivor.url, 'GET', '/v1/projects', { timeoutMs: 15_000 });
       expect(reply.type === 'answer' ? reply.status : replyText(reply)).toBe(503);
-      await kept.kill();
-      const before = await whatItHolds(kept);
-      const looked = await recover(kept);
-      const lastIndex = Number(/last index +(\d+)/.exec(looked.output)?.[1]);
-      const warned = warnings(
-        kept.id,
+      await survivor.kill();
+      const before = await captureData(survivor);
+      const dryRun = await recover(survivor);
+      const lastIndex = Number(/last index +(\d+)/.exec(dryRun.output)?.[1]);
+      const expectedWarnings = warnings(
+        survivor.id,
         lost.map(({ id }) => id),
         lastIndex,
       );
-      const unsaidIn = (output: string) => warned.filter((warning) => !output.includes(warning));
-      expect({ code: looked.code, missing: unsaidIn(looked.output) }).toEqual({ code: 0, missing: [] });
-      expect(looked.output).toContain(howToGoOn);
-      expect(looked.output).not.toContain('Done.');
+      const missingWarningsIn = (output: string) => expectedWarnings.filter((warning) => !output.includes(warning));
+      expect({ code: dryRun.code, missing: missingWarningsIn(dryRun.output) }).toEqual({ code: 0, missing: [] });
+      expect(dryRun.output).toContain(confirmationHint);
+      expect(dryRun.output).not.toContain('Done.');
       expect(lastIndex).toBeGreaterThanOrEqual(acknowledged);
-      expect(await whatItHolds(kept)).toEqual(before);
-      const done = await recover(kept, '--yes');
-      expect({ code: done.code, missing: unsaidIn(done.output) }).toEqual({ code: 0, missing: [] });
-      expect(done.output).toContain(`Done. ${kept.id} is the only voter of the new cluster`);
-      expect(await whatItHolds(kept)).not.toEqual(before);
-      await kept.start();
+      expect(await captureData(survivor)).toEqual(before);
+      const done = await recover(survivor, '--yes');
+      expect({ code: done.code, missing: missingWarningsIn(done.output) }).toEqual({ code: 0, missing: [] });
+      expect(done.output).toContain(`Done. ${survivor.id} is the only voter of the new cluster`);
+      expect(await captureData(survivor)).not.toEqual(before);
+      await survivor.start();
       const { members } = (await cluster.admin.do('GET', '/v1/cluster')) as unknown as ClusterStatus;
-      expect(members.map(({ id, role }) => [id, role])).toEqual([[kept.id, 'voter']]);
+      expect(members.map(({ id, role }) => [id, role])).toEqual([[survivor.id, 'voter']]);
       for (const writer of writers) writer.start();
       for (const id of ['node-4', 'node-5']) await (await cluster.join(id)).start();
       await eventually('there are three voters', async () => {
         const status = (await cluster.admin.do('GET', '/v1/cluster')) as unknown as ClusterStatus;
         return status.members.filter(({ role }) => role === 'voter').length === 3;
       });
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged(cluster.running);
     }));
 });

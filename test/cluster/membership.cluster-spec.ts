@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually';
 import type { RetryingWriter } from './clients/retrying-writer';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import { replyText } from './clients/request';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
@@ -12,11 +12,11 @@ import { membersOf } from './processes/members-of';
 import { storedRows } from './processes/stored-rows';
 
 /** Several election timeouts: long enough for a disruptive node to cause an election. */
-const calmMs = 5_000;
+const settleMs = 5_000;
 
 async function writersOn(cluster: ClusterOfProcesses, nodes = cluster.nodes): Promise<readonly RetryingWriter[]> {
-  const place = await aPlace(cluster.admin, 'membership', ['one', 'two']);
-  return startedWriters(cluster.admin, place, () => nodes.map(({ url }) => url));
+  const place = await createProject(cluster.admin, 'membership', ['one', 'two']);
+  return startWriters(cluster.admin, place, () => nodes.map(({ url }) => url));
 }
 
 async function leadership(cluster: ClusterOfProcesses): Promise<Pick<ClusterStatus, 'term' | 'leaderId'>> {
@@ -25,18 +25,26 @@ async function leadership(cluster: ClusterOfProcesses): Promise<Pick<ClusterStat
 }
 
 /** Returns the audit records about a node, newest first, and checks that all nodes agree on them. */
-async function recorded(cluster: ClusterOfProcesses, nodes: readonly ClusterNode[], id: string): Promise<unknown> {
-  const trailOf = async ({ url }: ClusterNode, command: string): Promise<readonly AuditRecord[]> => {
+async function auditRecordsOf(
+  cluster: ClusterOfProcesses,
+  nodes: readonly ClusterNode[],
+  id: string,
+): Promise<unknown> {
+  const recordsOf = async ({ url }: ClusterNode, command: string): Promise<readonly AuditRecord[]> => {
     const reply = await cluster.admin.send(url, 'GET', `/v1/audit?command=member.${command}`);
     if (reply.type !== 'answer' || reply.status !== 200) throw new Error(replyText(reply));
     return (reply.body['items'] as readonly AuditRecord[]).filter(({ subject }) => subject.id === id);
   };
   const commands = ['remove', 'promote', 'demote', 'add', 'announce'];
-  const trails = await Promise.all(
-    nodes.map(async (node) => (await Promise.all(commands.map((command) => trailOf(node, command)))).flat()),
+  const recordsByNode = await Promise.all(
+    nodes.map(async (node) => (await Promise.all(commands.map((command) => recordsOf(node, command)))).flat()),
   );
-  for (const other of trails.slice(1)) expect(other).toEqual(trails[0]);
-  return trails[0]?.map(({ command, outcome, actorId }) => [command, outcome, actorId === null ? 'node' : 'user']);
+  for (const other of recordsByNode.slice(1)) expect(other).toEqual(recordsByNode[0]);
+  return recordsByNode[0]?.map(({ command, outcome, actorId }) => [
+    command,
+    outcome,
+    actorId === null ? 'node' : 'user',
+  ]);
 }
 
 interface AuditRecord {
@@ -46,7 +54,7 @@ interface AuditRecord {
   readonly subject: { readonly id: string };
 }
 
-const theFollower = async (cluster: ClusterOfProcesses): Promise<ClusterNode> =>
+const lastFollower = async (cluster: ClusterOfProcesses): Promise<ClusterNode> =>
   (await cluster.followers()).at(-1) as ClusterNode;
 
 const without = (cluster: ClusterOfProcesses, node: ClusterNode): readonly ClusterNode[] =>
@@ -55,56 +63,59 @@ const without = (cluster: ClusterOfProcesses, node: ClusterNode): readonly Clust
 describe('membership', () => {
   it('a removed node does not disrupt the cluster, even after restarting with its old data', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const removed = await theFollower(cluster);
+      const removed = await lastFollower(cluster);
       const others = without(cluster, removed);
       const writers = await writersOn(cluster, others);
       await cluster.admin.do('DELETE', `/v1/cluster/members/${removed.id}`);
       expect(Object.keys(await membersOf(cluster))).toEqual(others.map(({ id }) => id));
       const before = await leadership(cluster);
-      await wait(calmMs);
+      await wait(settleMs);
       expect(await leadership(cluster)).toEqual(before);
       await removed.kill();
       await removed.spawn();
-      await wait(calmMs);
+      await wait(settleMs);
       expect(await leadership(cluster)).toEqual(before);
       expect(await removed.isReady()).toBe(false);
       const reply = await cluster.admin.send(removed.url, 'GET', '/v1/projects');
       expect(reply.type === 'answer' ? reply.status : 503).toBe(503);
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged(others);
     }));
 
   it('a node that was removed while down learns of it and does not disrupt the cluster', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const removed = await theFollower(cluster);
+      const removed = await lastFollower(cluster);
       const others = without(cluster, removed);
       const writers = await writersOn(cluster, others);
       const leader = await cluster.leader();
       const other = others.find((node) => node !== leader) as ClusterNode;
       await removed.kill();
-      await wait(calmMs); // Let the leader notice that the node is down.
-      const needed = await cluster.admin.send(leader.url, 'DELETE', `/v1/cluster/members/${other.id}`);
-      expect(needed).toMatchObject({ status: 409, body: { code: 'quorum-at-risk' } });
+      await wait(settleMs); // Let the leader notice that the node is down.
+      const removalReply = await cluster.admin.send(leader.url, 'DELETE', `/v1/cluster/members/${other.id}`);
+      expect(removalReply).toMatchObject({ status: 409, body: { code: 'quorum-at-risk' } });
       const transfer = { body: { to: removed.id } };
-      const vain = await cluster.admin.send(leader.url, 'POST', '/v1/cluster/leader/transfer', transfer);
-      expect(vain).toMatchObject({ status: 503, body: { detail: expect.stringContaining('cannot be reached') } });
+      const transferReply = await cluster.admin.send(leader.url, 'POST', '/v1/cluster/leader/transfer', transfer);
+      expect(transferReply).toMatchObject({
+        status: 503,
+        body: { detail: expect.stringContaining('cannot be reached') },
+      });
       await cluster.admin.do('DELETE', `/v1/cluster/members/${removed.id}`);
       const before = await leadership(cluster);
       await removed.spawn();
       await eventually('it logs its removal', () =>
         removed.log.includes(`Node ${removed.id} was removed from its cluster and has stopped serving.`),
       );
-      await wait(calmMs);
+      await wait(settleMs);
       expect(await leadership(cluster)).toEqual(before);
       expect(await removed.isReady()).toBe(false);
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged(others);
     }));
 
   it('a wiped node that still has CLUSTER_PEERS neither forms a cluster nor votes', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const wiped = await theFollower(cluster);
-      const [kept, down] = without(cluster, wiped) as [ClusterNode, ClusterNode];
+      const wiped = await lastFollower(cluster);
+      const [survivor, down] = without(cluster, wiped) as [ClusterNode, ClusterNode];
       await wiped.kill();
       await wiped.wipe();
       await wiped.spawn();
@@ -113,23 +124,23 @@ describe('membership', () => {
       // If the wiped node voted, the remaining node would have a majority.
       await down.kill();
       if (!wiped.isRunning) await wiped.spawn();
-      const statuses = async (): Promise<readonly ClusterStatus[]> => cluster.statuses([kept, wiped]);
+      const statuses = async (): Promise<readonly ClusterStatus[]> => cluster.statuses([survivor, wiped]);
       await eventually('the remaining node has no leader', async () =>
-        (await statuses()).some(({ nodeId, leaderId }) => nodeId === kept.id && leaderId === null),
+        (await statuses()).some(({ nodeId, leaderId }) => nodeId === survivor.id && leaderId === null),
       );
-      for (const until = performance.now() + calmMs; performance.now() < until; await wait(100))
+      for (const until = performance.now() + settleMs; performance.now() < until; await wait(100))
         expect((await statuses()).filter(({ role }) => role === 'leader')).toEqual([]);
-      const reply = await cluster.admin.send(kept.url, 'GET', '/v1/projects', { timeoutMs: 15_000 });
+      const reply = await cluster.admin.send(survivor.url, 'GET', '/v1/projects', { timeoutMs: 15_000 });
       expect(reply.type === 'answer' ? reply.status : replyText(reply)).toBe(503);
       await wiped.kill();
       await down.start();
       await cluster.leader();
-      await cluster.converged([kept, down]);
+      await cluster.converged([survivor, down]);
     }));
 
   it('the other nodes find a node that restarts at a new address', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const moved = await theFollower(cluster);
+      const moved = await lastFollower(cluster);
       const writers = await writersOn(cluster, without(cluster, moved));
       const old = moved.raftAddress;
       await moved.stop();
@@ -140,7 +151,7 @@ describe('membership', () => {
         const { members } = (await cluster.admin.do('GET', '/v1/cluster')) as unknown as ClusterStatus;
         return members.find(({ id }) => id === moved.id)?.raftAddress === moved.raftAddress;
       });
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged();
       // It can become the leader, which proves that the others connect to its new address.
       await cluster.admin.do('POST', '/v1/cluster/leader/transfer', { to: moved.id });
@@ -163,53 +174,53 @@ describe('membership', () => {
       });
       for (const writer of writers) writer.start();
       await Promise.all(writers.map((writer) => writer.next()));
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged();
     }));
 
   it('a dead node is replaced by a new one under load', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const dead = await theFollower(cluster);
+      const dead = await lastFollower(cluster);
       const writers = await writersOn(cluster, without(cluster, dead));
       await dead.kill();
       const fresh = await cluster.join('node-4');
       await fresh.start();
       await eventually('the new node is a voter', async () => (await membersOf(cluster))['node-4'] === 'voter');
       await cluster.admin.do('DELETE', `/v1/cluster/members/${dead.id}`);
-      const living = without(cluster, dead);
-      expect(await membersOf(cluster)).toEqual(Object.fromEntries(living.map(({ id }) => [id, 'voter'])));
+      const alive = without(cluster, dead);
+      expect(await membersOf(cluster)).toEqual(Object.fromEntries(alive.map(({ id }) => [id, 'voter'])));
       await cluster.admin.do('POST', '/v1/cluster/members/node-4/demote');
       expect((await membersOf(cluster))['node-4']).toBe('learner');
       await cluster.admin.do('POST', '/v1/cluster/members/node-4/promote');
       expect((await membersOf(cluster))['node-4']).toBe('voter');
-      expect(await recorded(cluster, living, 'node-4')).toEqual([
+      expect(await auditRecordsOf(cluster, alive, 'node-4')).toEqual([
         ['member.promote@1', 'applied', 'user'],
         ['member.demote@1', 'applied', 'user'],
         ['member.announce@1', 'applied', 'node'],
       ]);
-      expect(await recorded(cluster, living, dead.id)).toEqual([
+      expect(await auditRecordsOf(cluster, alive, dead.id)).toEqual([
         ['member.remove@1', 'applied', 'user'],
         ['member.announce@1', 'applied', 'node'],
       ]);
-      expect(await verifiedWriters(writers)).toEqual([]);
-      await cluster.converged(living);
-      const [first, ...others] = await Promise.all(living.map((node) => storedRows(node)));
+      expect(await stopAndVerify(writers)).toEqual([]);
+      await cluster.converged(alive);
+      const [first, ...others] = await Promise.all(alive.map((node) => storedRows(node)));
       for (const other of others) expect(other).toEqual(first);
     }));
 
   it('a machine that lost its disk rejoins at its old address with a new node ID', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const emptied = await theFollower(cluster);
-      const writers = await writersOn(cluster, without(cluster, emptied));
-      const everybody = cluster.nodes.map(({ raftAddress }) => raftAddress).join();
-      await emptied.kill();
-      await emptied.wipe();
-      await emptied.start({ NODE_ID: 'node-2b', CLUSTER_PEERS: undefined, CLUSTER_JOIN: everybody });
+      const wiped = await lastFollower(cluster);
+      const writers = await writersOn(cluster, without(cluster, wiped));
+      const allAddresses = cluster.nodes.map(({ raftAddress }) => raftAddress).join();
+      await wiped.kill();
+      await wiped.wipe();
+      await wiped.start({ NODE_ID: 'node-2b', CLUSTER_PEERS: undefined, CLUSTER_JOIN: allAddresses });
       await eventually('it is a voter', async () => (await membersOf(cluster))['node-2b'] === 'voter');
-      await cluster.admin.do('DELETE', `/v1/cluster/members/${emptied.id}`);
-      const names = [...without(cluster, emptied).map(({ id }) => id), 'node-2b'].sort();
+      await cluster.admin.do('DELETE', `/v1/cluster/members/${wiped.id}`);
+      const names = [...without(cluster, wiped).map(({ id }) => id), 'node-2b'].sort();
       expect(await membersOf(cluster)).toEqual(Object.fromEntries(names.map((id) => [id, 'voter'])));
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged();
     }));
 
@@ -227,11 +238,11 @@ describe('membership', () => {
         expect(leaving.exitCode).toBe(0);
       }
       await Promise.all(writers.map((writer) => writer.next()));
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       const slowest = Math.max(...writers.map(({ slowestMs }) => slowestMs));
       console.log(`a follower and the leader left: 0 failed, slowest write ${Math.round(slowest)} ms`);
-      const stayed = cluster.running;
-      expect(stayed).toHaveLength(2);
-      await cluster.converged(stayed);
+      const remaining = cluster.running;
+      expect(remaining).toHaveLength(2);
+      await cluster.converged(remaining);
     }));
 });

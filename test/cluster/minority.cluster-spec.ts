@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually';
 import { stalledMs } from '../support/stalled';
-import { aPlace } from './clients/workload';
-import type { Answer, Reply } from './clients/request';
+import { createProject } from './clients/workload';
+import type { NodeResponse, Reply } from './clients/request';
 import { codeOf, indexOf, replyText } from './clients/request';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
@@ -12,7 +12,7 @@ import { withCluster } from './processes/cluster-of-processes';
 const timeoutMs = 2_000;
 const boundMs = timeoutMs + 1_500;
 
-interface Side {
+interface Partition {
   readonly cluster: ClusterOfProcesses;
   readonly cutOff: ClusterNode;
   readonly others: readonly ClusterNode[];
@@ -20,57 +20,60 @@ interface Side {
 }
 
 /** Measures the response time, excluding time lost to other processes on the machine. */
-async function timed(ask: Promise<Reply>): Promise<{ answer: Answer; tookMs: number; endedAt: number }> {
-  const [began, stalled] = [performance.now(), stalledMs()];
-  const answer = await ask;
-  if (answer.type !== 'answer') throw new Error(`no response: ${replyText(answer)}`);
+async function timed(send: Promise<Reply>): Promise<{ answer: NodeResponse; tookMs: number; endedAt: number }> {
+  const [startedAt, stalled] = [performance.now(), stalledMs()];
+  const response = await send;
+  if (response.type !== 'answer') throw new Error(`no response: ${replyText(response)}`);
   const endedAt = performance.now();
-  return { answer, tookMs: endedAt - began - (stalledMs() - stalled), endedAt };
+  return { answer: response, tookMs: endedAt - startedAt - (stalledMs() - stalled), endedAt };
 }
 
 /** The state age that the response reports. */
-const ageIn = ({ headers }: Answer): number => Number(headers['x-config-age']);
+const ageIn = ({ headers }: NodeResponse): number => Number(headers['x-config-age']);
 
-const seen = ({ status, body }: Answer): object => ({ status, code: body['code'] });
+const statusAndCode = ({ status, body }: NodeResponse): object => ({ status, code: body['code'] });
 
-async function refusesInTime(ask: Promise<Reply>, codes: readonly string[]): Promise<void> {
-  const { answer, tookMs } = await timed(ask);
-  expect(seen(answer)).toEqual({ status: 503, code: expect.stringMatching(new RegExp(`^(${codes.join('|')})$`)) });
-  expect(Number(answer.headers['retry-after'])).toBeGreaterThanOrEqual(1);
+async function expectTimelyRejection(send: Promise<Reply>, codes: readonly string[]): Promise<void> {
+  const { answer: response, tookMs } = await timed(send);
+  expect(statusAndCode(response)).toEqual({
+    status: 503,
+    code: expect.stringMatching(new RegExp(`^(${codes.join('|')})$`)),
+  });
+  expect(Number(response.headers['retry-after'])).toBeGreaterThanOrEqual(1);
   expect(tookMs).toBeLessThan(boundMs);
 }
 
-async function behavesAsMinority({ cluster, cutOff, others, configs }: Side): Promise<void> {
+async function expectMinorityBehavior({ cluster, cutOff, others, configs }: Partition): Promise<void> {
   const { admin } = cluster;
-  const ask = (node: ClusterNode, method: string, query: string, body?: unknown): Promise<Reply> =>
+  const send = (node: ClusterNode, method: string, query: string, body?: unknown): Promise<Reply> =>
     admin.send(node.url, method, `${configs}/shared${query}`, { body, timeoutMs: 10_000 });
   // Before the node notices the partition, a write may already be in its log, but a read cannot be confirmed.
-  const first = await timed(ask(cutOff, 'PUT', '', { content: { at: 'minority' }, expectedVersion: 1 }));
+  const first = await timed(send(cutOff, 'PUT', '', { content: { at: 'minority' }, expectedVersion: 1 }));
   expect([503, 504]).toContain(first.answer.status);
   expect(first.tookMs).toBeLessThan(boundMs);
   await eventually('it has no leader', async () => (await cluster.status(cutOff))?.leaderId === null);
-  await refusesInTime(ask(cutOff, 'GET', ''), ['no-leader', 'timeout']);
-  await refusesInTime(ask(cutOff, 'PUT', '', { content: {}, expectedVersion: 1 }), ['no-leader', 'timeout']);
+  await expectTimelyRejection(send(cutOff, 'GET', ''), ['no-leader', 'timeout']);
+  await expectTimelyRejection(send(cutOff, 'PUT', '', { content: {}, expectedVersion: 1 }), ['no-leader', 'timeout']);
   expect(await cutOff.isReady()).toBe(false);
   await eventually('the others have a leader', async () => {
     const statuses = await cluster.statuses(others);
     return statuses.some(({ role }) => role === 'leader');
   });
   const [majority] = others as [ClusterNode];
-  const written = await timed(ask(majority, 'PUT', '', { content: { at: 'majority' }, expectedVersion: 1 }));
-  expect(seen(written.answer)).toEqual({ status: 200, code: undefined });
+  const written = await timed(send(majority, 'PUT', '', { content: { at: 'majority' }, expectedVersion: 1 }));
+  expect(statusAndCode(written.answer)).toEqual({ status: 200, code: undefined });
   // The node's state is stale, and the response reports its age.
-  const knownMs = performance.now() - written.endedAt;
-  const local = await timed(ask(cutOff, 'GET', '?consistency=local'));
+  const minAgeMs = performance.now() - written.endedAt;
+  const local = await timed(send(cutOff, 'GET', '?consistency=local'));
   expect(local.answer).toMatchObject({ status: 200, body: { version: 1, content: { at: 'first' } } });
   expect(indexOf(local.answer)).toBeLessThan(indexOf(written.answer));
-  expect(ageIn(local.answer)).toBeGreaterThan(knownMs);
-  const fresh = await timed(ask(majority, 'GET', '?consistency=local'));
+  expect(ageIn(local.answer)).toBeGreaterThan(minAgeMs);
+  const fresh = await timed(send(majority, 'GET', '?consistency=local'));
   expect(ageIn(fresh.answer)).toBeLessThan(ageIn(local.answer));
-  const stale = await timed(ask(cutOff, 'GET', '?consistency=local&maxStaleness=500ms'));
+  const stale = await timed(send(cutOff, 'GET', '?consistency=local&maxStaleness=500ms'));
   expect([stale.answer.status, codeOf(stale.answer)]).toEqual([503, 'too-stale']);
   expect(String(stale.answer.body['detail'])).toMatch(/\d+ ms old/);
-  const future = await timed(ask(cutOff, 'GET', `?consistency=local&minIndex=${indexOf(written.answer)}`));
+  const future = await timed(send(cutOff, 'GET', `?consistency=local&minIndex=${indexOf(written.answer)}`));
   expect([future.answer.status, codeOf(future.answer)]).toEqual([503, 'index-not-reached']);
   expect(future.tookMs).toBeLessThan(boundMs);
 }
@@ -80,7 +83,7 @@ describe('a node partitioned from the other two', () => {
     'rejects requests that need a quorum in bounded time, and converges after healing (%s)',
     (role) =>
       withCluster({ size: 3, variables: { REQUEST_TIMEOUT: `${timeoutMs}ms` } }, async (cluster) => {
-        const place = await aPlace(cluster.admin, 'divided', []);
+        const place = await createProject(cluster.admin, 'divided', []);
         const configs = `/v1/projects/${place.projectId}/configs`;
         await cluster.admin.do('POST', configs, { key: 'shared', schemaId: place.schemaId, content: { at: 'first' } });
         await cluster.converged();
@@ -88,15 +91,15 @@ describe('a node partitioned from the other two', () => {
         const cutOff = role === 'leader' ? leader : ((await cluster.followers())[0] as ClusterNode);
         const others = cluster.nodes.filter((node) => node !== cutOff);
         cluster.links.partition([cutOff.id]);
-        await behavesAsMinority({ cluster, cutOff, others, configs });
+        await expectMinorityBehavior({ cluster, cutOff, others, configs });
         await wait(1_000);
         const terms = (await cluster.statuses(others)).map(({ term }) => term);
         cluster.links.healAll();
         const healed = await cluster.converged();
         // Thanks to PreVote, the elections that it started alone do not disrupt the majority when it returns.
         expect(healed.map(({ term }) => term)).toEqual(Array(3).fill(Math.max(...terms)));
-        const answer = await cluster.admin.send(cutOff.url, 'GET', `${configs}/shared`);
-        expect(answer).toMatchObject({ status: 200, body: { version: 2, content: { at: 'majority' } } });
+        const response = await cluster.admin.send(cutOff.url, 'GET', `${configs}/shared`);
+        expect(response).toMatchObject({ status: 200, body: { version: 2, content: { at: 'majority' } } });
       }),
   );
 });

@@ -3,37 +3,37 @@ import { X509Certificate } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually';
-import { describeUnless } from '../support/lacking';
+import { describeUnless } from '../support/skip-reasons';
 import { processesOf, root, withoutAccounts } from './newcomer/machine';
 import { NewcomerCluster } from './newcomer/newcomer-cluster';
 import type { Server } from './newcomer/server';
 import { Session } from './newcomer/session';
-import { ShownSecrets } from './newcomer/shown-secrets';
+import { LeakScanner } from './newcomer/leak-scanner';
 import { aSecret, Rotation } from './rotation/rotation';
 
-const parts: string[] = [];
-async function timed<T>(what: string, work: () => Promise<T>): Promise<T> {
-  const began = performance.now();
+const timings: string[] = [];
+async function timed<T>(label: string, work: () => Promise<T>): Promise<T> {
+  const start = performance.now();
   const result = await work();
-  parts.push(`${((performance.now() - began) / 1000).toFixed(1).padStart(6)} s  ${what}`);
+  timings.push(`${((performance.now() - start) / 1000).toFixed(1).padStart(6)} s  ${label}`);
   return result;
 }
 
 /** Checks the mode and owner of the server's secret files and directories. */
-async function expectClosed({ files, account, processId }: Server): Promise<void> {
+async function expectPrivateFiles({ files, account, processId }: Server): Promise<void> {
   const etc = `${files}/etc/config-guardian`;
   const shared = ['cluster-secret', 'admin-password', 'jwt-secrets', 'password-peppers', 'secrets-keys'];
-  const handed = `${files}/run/credentials/config-guardian.service`;
-  const wanted = [
+  const credentialsDir = `${files}/run/credentials/config-guardian.service`;
+  const expected = [
     ...shared.map((name) => `400 root ${etc}/${name}`),
-    ...shared.map((name) => `400 ${account} ${handed}/${name}`),
+    ...shared.map((name) => `400 ${account} ${credentialsDir}/${name}`),
     ...['api.key', 'peer.key'].map((name) => `400 ${account} ${etc}/${name}`),
     `700 ${account} ${files}/var/lib/config-guardian`,
-    `500 ${account} ${handed}`,
+    `500 ${account} ${credentialsDir}`,
     `750 root ${etc}`,
   ];
-  const paths = wanted.map((line) => line.split(' ')[2]).join(' ');
-  expect((await root(`stat -c '%a %U %n' ${paths}`)).trim().split('\n')).toEqual(wanted);
+  const paths = expected.map((line) => line.split(' ')[2]).join(' ');
+  expect((await root(`stat -c '%a %U %n' ${paths}`)).trim().split('\n')).toEqual(expected);
   expect(await root(`find ${files}/var/lib/config-guardian -type f -perm /0077`)).toBe('');
   // The node and its PostgreSQL both run as the service account.
   expect(await root(`ps -o uid= -p ${processId} | tr -d ' '`)).toBe(await root(`id -u ${account}`));
@@ -52,14 +52,14 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
   afterAll(() => cluster.close());
 
   /** Checks that no secret is visible to other users. */
-  async function expectNothingShown(): Promise<void> {
-    for (const server of cluster.nodes) await expectClosed(server);
+  async function expectNoLeaks(): Promise<void> {
+    for (const server of cluster.nodes) await expectPrivateFiles(server);
     const folders = [...cluster.nodes.map(({ files }) => files), cluster.machine.home];
     const processes = await Promise.all(cluster.nodes.map(({ account }) => processesOf(account)));
-    expect(await cluster.shown.found(folders, processes.flat())).toEqual([]);
+    expect(await cluster.leakScanner.findLeaks(folders, processes.flat())).toEqual([]);
   }
 
-  async function loseTheSecond(): Promise<void> {
+  async function loseSecondNode(): Promise<void> {
     const [, second] = cluster.nodes;
     await second!.lose();
     cluster.nodes = cluster.nodes.filter((node) => node !== second);
@@ -71,7 +71,7 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
     expect(await session.metric(2, 'config_guardian')).toEqual([]);
     const lag = /^config_guardian_raft_peer_lag_entries\{.*member="node-2".*\} [1-9]/;
     await eventually('the leader reports the lag of node-2', async () => {
-      const lines = [...(await session.metric(1, lagName)), ...(await session.metric(3, lagName))];
+      const lines = [...(await session.metric(1, lagMetric)), ...(await session.metric(3, lagMetric))];
       return lines.some((line) => lag.test(line));
     });
     expect(await session.port(3)).toBe(9002);
@@ -81,9 +81,9 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
     await eventually(`${id} is a voter`, async () => (await session.member(n, id))?.['role'] === 'voter');
   }
 
-  async function replaceIt(): Promise<void> {
-    await session.type('issue 4');
-    const fourth = await cluster.joined(4);
+  async function replaceSecondNode(): Promise<void> {
+    await session.run('issue 4');
+    const fourth = await cluster.joiningServer(4);
     cluster.nodes = [...cluster.nodes, fourth];
     await fourth.start();
     await untilVoter(1, 'node-4');
@@ -109,65 +109,65 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
       'jwt-secrets': `next:${aSecret()}`,
       'password-peppers': `next:${aSecret()}`,
     };
-    cluster.shown.know(...Object.values(next));
+    cluster.leakScanner.register(...Object.values(next));
     const pair = (name: keyof typeof next): readonly [string, string] => [cluster.secret(name), next[name]];
     await rotation.sharedSecrets({
       tokens: pair('jwt-secrets'),
       cluster: pair('cluster-secret'),
       peppers: pair('password-peppers'),
     });
-    for (const [name, secret] of Object.entries(next)) await session.keep(name, secret);
-    await session.type('log_in');
+    for (const [name, secret] of Object.entries(next)) await session.saveSecret(name, secret);
+    await session.run('log_in');
     await session.changePassword();
     // No password hash uses the old pepper any more.
     await rotation.put('password-peppers', next['password-peppers']);
-    await rotation.rolling();
-    await session.type('log_in');
-    cluster.know();
-    session.knowToken();
+    await rotation.rollingRestart();
+    await session.run('log_in');
+    cluster.registerSecrets();
+    session.registerToken();
   }
 
   /** Restores the backup to two new servers while the old cluster keeps running. */
-  async function restoreBeside(hash: string): Promise<readonly [Server, Server]> {
+  async function restoreToNewCluster(hash: string): Promise<readonly [Server, Server]> {
     const history = await session.history(1);
     expect(await session.port(1, 9003)).toBe(9003);
-    await session.type('issue 5; issue 6');
+    await session.run('issue 5; issue 6');
     const fifth = await cluster.server(5, 'MEMBERS=\n');
     expect(await session.restore(fifth)).toBe(hash);
     // The old cluster's access token stays valid here until it expires.
     expect(await session.history(5)).toEqual(history);
-    expect(await session.type('URL=https://10.0.0.5:8443 api /v1/audit/verify | json valid')).toBe('true\n');
+    expect(await session.run('URL=https://10.0.0.5:8443 api /v1/audit/verify | json valid')).toBe('true\n');
     expect(await session.port(5)).toBe(9002);
     expect(await session.port(1)).toBe(9003);
-    await session.type('URL=https://10.0.0.5:8443 log_in');
+    await session.run('URL=https://10.0.0.5:8443 log_in');
     const sixth = await cluster.server(6, 'MEMBERS=CLUSTER_JOIN=10.0.0.5:7400\n');
     await sixth.start();
     expect(await session.port(6)).toBe(9002);
     return [fifth, sixth];
   }
 
-  async function recoverWithout(lost: Server, left: Server): Promise<void> {
-    await untilVoter(left.number, lost.id);
+  async function recoverWithout(lost: Server, survivor: Server): Promise<void> {
+    await untilVoter(survivor.number, lost.id);
     await lost.lose();
-    const [looked, done] = await session.recover(left);
-    expect(looked).toContain('Nothing was changed. To proceed, run:');
-    expect(done).toContain(`Done. ${left.id} is the only voter of the new cluster`);
-    await left.start();
-    expect(await session.port(left.number, 9004)).toBe(9004);
+    const [dryRunOutput, done] = await session.recover(survivor);
+    expect(dryRunOutput).toContain('Nothing was changed. To proceed, run:');
+    expect(done).toContain(`Done. ${survivor.id} is the only voter of the new cluster`);
+    await survivor.start();
+    expect(await session.port(survivor.number, 9004)).toBe(9004);
   }
 
   it('detects a secret in a command line, an environment and a world-readable file', async () => {
     const folder = join(cluster.machine.directory, 'shown');
-    const looking = new ShownSecrets(cluster.machine.directory);
+    const scanner = new LeakScanner(cluster.machine.directory);
     const secret = aSecret();
-    looking.know(secret);
+    scanner.register(secret);
     const child = spawn(process.execPath, ['-e', 'setTimeout(() => 0, 300_000)', secret], { env: { SECRET: secret } });
     await root(`mkdir -m 0755 ${folder}; cat > ${folder}/open; (umask 077; cp ${folder}/open ${folder}/closed)`, {
       input: secret,
     });
     await wait(500);
-    const found = await looking.found([folder], [child.pid!]);
-    looking.close();
+    const found = await scanner.findLeaks([folder], [child.pid!]);
+    scanner.close();
     child.kill();
     expect(found).toEqual([
       expect.stringContaining(`process ${child.pid}: `),
@@ -177,10 +177,10 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
   });
 
   it('installs three nodes, replaces one, rotates every secret, restores a backup and recovers a lost quorum', async () => {
-    const began = performance.now();
+    const start = performance.now();
     await timed('secrets and certificates', async () => {
       await session.makeSecrets();
-      cluster.know();
+      cluster.registerSecrets();
     });
     await timed('three servers installed', async () => {
       cluster.nodes = [await cluster.server(1), await cluster.server(2), await cluster.server(3)];
@@ -191,31 +191,31 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
       await cluster.admin.logIn();
     });
     await timed('project, schema, config, read', async () => {
-      await session.firstSession();
+      await session.runTutorial();
       expect(await session.read()).toBe('{"port":8080}');
       expect(await session.members(2)).toMatch(/^node-2 sees: .*LEADER/);
     });
-    await expectNothingShown();
-    await timed('node-2 lost with its disk', loseTheSecond);
-    await timed('node-2 replaced by node-4', replaceIt);
+    await expectNoLeaks();
+    await timed('node-2 lost with its disk', loseSecondNode);
+    await timed('node-2 replaced by node-4', replaceSecondNode);
     const rotation = new Rotation(cluster, cluster, []);
     await timed('certificates renewed, both CAs changed', () => rotateCertificates(rotation));
     await timed('shared secrets and admin password rotated', () => rotateShared(rotation));
     await timed('API key', async () => {
-      const old = await session.type('cat api-key');
+      const old = await session.run('cat api-key');
       await session.changeApiKey();
-      expect(await session.type('cat api-key')).not.toBe(old);
+      expect(await session.run('cat api-key')).not.toBe(old);
       expect(await session.read()).toBe('{"port":9002}');
     });
-    await expectNothingShown();
+    await expectNoLeaks();
     const hash = await timed('backup', () => session.backUp());
-    const [fifth, sixth] = await timed('backup restored into a new two-node cluster', () => restoreBeside(hash));
+    const [fifth, sixth] = await timed('backup restored into a new two-node cluster', () => restoreToNewCluster(hash));
     await timed('lost quorum recovered', () => recoverWithout(sixth, fifth));
-    await expectNothingShown();
-    expect(cluster.shown.looks).toBeGreaterThan(50);
-    const whole = ((performance.now() - began) / 1000).toFixed(1);
-    console.log(`Timings on six servers:\n${parts.join('\n')}\n${whole.padStart(6)} s  total`);
+    await expectNoLeaks();
+    expect(cluster.leakScanner.scanCount).toBeGreaterThan(50);
+    const totalSeconds = ((performance.now() - start) / 1000).toFixed(1);
+    console.log(`Timings on six servers:\n${timings.join('\n')}\n${totalSeconds.padStart(6)} s  total`);
   });
 });
 
-const lagName = 'config_guardian_raft_peer_lag_entries';
+const lagMetric = 'config_guardian_raft_peer_lag_entries';

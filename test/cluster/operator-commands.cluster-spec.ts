@@ -1,13 +1,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../support/eventually';
-import { itUnless } from '../support/lacking';
+import { itUnless } from '../support/skip-reasons';
 import { OperatorCommand } from '../support/operator-command';
 import { fastDirectory } from '../support/postgres-directory';
 import { buildRelease, withoutRelease } from './builds/released-build';
 import { adminEmail } from './clients/administrator';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import { send } from './clients/request';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
@@ -23,10 +23,10 @@ describe('operator commands on one of three nodes', () => {
     withCluster({ size: 3 }, async (cluster) => {
       const [follower] = await cluster.followers();
       const variables = { DATA_DIR: follower?.dataDir };
-      const chosen = 'a better horse, a better battery';
-      const done = await new OperatorCommand('reset-password', ['--password-stdin'], variables, chosen).ended;
+      const newPassword = 'a better horse, a better battery';
+      const done = await new OperatorCommand('reset-password', ['--password-stdin'], variables, newPassword).ended;
       expect(done).toEqual({ code: 0, output: expect.stringContaining(`Changed the password of ${adminEmail}`) });
-      for (const node of cluster.nodes) expect(await logIn(node, chosen)).toBe(200);
+      for (const node of cluster.nodes) expect(await logIn(node, newPassword)).toBe(200);
     }));
 
   itUnless(
@@ -37,18 +37,18 @@ describe('operator commands on one of three nodes', () => {
       try {
         const first = buildRelease('0.1.0', builds);
         await withCluster({ size: 3, entryOf: () => first }, async (cluster) => {
-          const place = await aPlace(cluster.admin, 'there-and-back', ['one', 'two']);
+          const place = await createProject(cluster.admin, 'there-and-back', ['one', 'two']);
           const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-          const writers = await startedWriters(cluster.admin, place, urls, { paceMs: 20 });
+          const writers = await startWriters(cluster.admin, place, urls, { paceMs: 20 });
           const [node] = await cluster.followers();
           if (!node) throw new Error('there is no follower');
           await node.stop();
-          node.runs(undefined);
+          node.useBuild(undefined);
           await node.start();
           await Promise.all(writers.map((writer) => writer.next()));
           await node.stop();
 
-          node.runs(first);
+          node.useBuild(first);
           await node.spawn();
           await eventually('the first release exits', () => !node.isRunning);
           const [, names = ''] = /migrated by a newer build \(([^)]*)\)/.exec(node.log) ?? [];
@@ -65,7 +65,7 @@ describe('operator commands on one of three nodes', () => {
 
           await node.start();
           await Promise.all(writers.map((writer) => writer.next()));
-          expect(await verifiedWriters(writers)).toEqual([]);
+          expect(await stopAndVerify(writers)).toEqual([]);
           await cluster.converged();
         });
       } finally {

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { Chance } from '../sim/chance';
+import { Random } from '../sim/random';
 import { eventually } from '../support/eventually';
 import { fastDirectory } from '../support/postgres-directory';
 import {
@@ -10,22 +10,22 @@ import {
   unconfirmedFastReads,
   unconfirmedReads,
   unconfirmedWorkers,
-  writePlanted,
+  writeMutatedBuild,
 } from './builds/planted';
-import { checkWholeReads } from './checker/whole-reads';
-import { aPlace, Workload } from './clients/workload';
+import { checkSnapshotReads } from './checker/snapshot-reads';
+import { createProject, Workload } from './clients/workload';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 /** How long the old leader stays partitioned while a new one accepts writes. */
-const dividedMs = 1_200;
+const partitionMs = 1_200;
 const clients = 12;
 
 /** Partitions the leader from the other nodes, and returns all violations that clients saw in the meantime. */
-async function wrongAroundACut(cluster: ClusterOfProcesses, round: number): Promise<readonly string[]> {
-  const place = await aPlace(cluster.admin, `cut ${round}`, ['alpha', 'beta']);
-  const chance = new Chance(seed + round);
+async function violationsDuringPartition(cluster: ClusterOfProcesses, round: number): Promise<readonly string[]> {
+  const place = await createProject(cluster.admin, `cut ${round}`, ['alpha', 'beta']);
+  const chance = new Random(seed + round);
   const workload = new Workload(place, () => cluster.nodes, cluster.admin, chance, clients);
   const leader = await cluster.leader();
   workload.start();
@@ -33,7 +33,7 @@ async function wrongAroundACut(cluster: ClusterOfProcesses, round: number): Prom
   cluster.links.partition([leader.id]);
   // On a busy machine the election takes longer.
   await eventually('there is a new leader', async () => ![undefined, leader].includes(await cluster.leaderNow()));
-  await wait(dividedMs);
+  await wait(partitionMs);
   cluster.links.healAll();
   await cluster.leader();
   const { failures } = await workload.stop();
@@ -50,37 +50,39 @@ describe('the checker, with a partitioned leader,', () => {
     ['skips the confirmation only on the fast path', unconfirmedFastReads, 'not linearizable'],
     ['skips the confirmation only in read workers', unconfirmedWorkers, 'not linearizable'],
     ['ignores maxStaleness', unboundedStaleness, 'older than'],
-  ])('catches a build that %s', (_what, plant, wanted) => {
-    const entry = writePlanted(directory, plant);
-    return withCluster({ size: 3, entryOf: () => entry, variables: plant.variables ?? {} }, async (cluster) => {
+  ])('catches a build that %s', (_label, mutation, expected) => {
+    const entry = writeMutatedBuild(directory, mutation);
+    return withCluster({ size: 3, entryOf: () => entry, variables: mutation.variables ?? {} }, async (cluster) => {
       let found: string | undefined;
       let rounds = 0;
       // Only the expected violation proves that the checker works. A mutated build also rejects some writes, which
       // proves nothing.
       while (found === undefined && rounds < 15) {
-        const wrong = await wrongAroundACut(cluster, (rounds += 1));
-        found = wrong.find((failure) => failure.includes(wanted));
+        const violations = await violationsDuringPartition(cluster, (rounds += 1));
+        found = violations.find((failure) => failure.includes(expected));
       }
-      console.log(`seed ${seed}, ${plant.name}: caught in round ${rounds}\n${found ?? 'nothing'}`);
+      console.log(`seed ${seed}, ${mutation.name}: caught in round ${rounds}\n${found ?? 'nothing'}`);
       expect(found).toBeDefined();
     });
   });
 
   it('catches a build that writes changeset items one at a time, even without a partition', () => {
-    const entry = writePlanted(directory, changesetsItemByItem);
+    const entry = writeMutatedBuild(directory, changesetsItemByItem);
     return withCluster({ size: 3, entryOf: () => entry }, async (cluster) => {
-      const place = await aPlace(cluster.admin, 'item by item', ['alpha', 'beta', 'gamma', 'delta', 'epsilon']);
-      const workload = new Workload(place, () => cluster.nodes, cluster.admin, new Chance(seed), clients);
+      const place = await createProject(cluster.admin, 'item by item', ['alpha', 'beta', 'gamma', 'delta', 'epsilon']);
+      const workload = new Workload(place, () => cluster.nodes, cluster.admin, new Random(seed), clients);
       const { recorder } = workload;
       workload.start();
       for (const operation of ['update', 'create', 'delete']) {
         const found = await eventually(`a read sees part of a changeset's ${operation} items`, () => {
           const { wholeReads, changesets, deletions } = recorder;
-          const alike = changesets.map((changeset) => ({
+          const filtered = changesets.map((changeset) => ({
             ...changeset,
             items: changeset.items.filter((item) => item.operation === operation),
           }));
-          return checkWholeReads(wholeReads, alike, deletions).find((fault) => fault.startsWith('part of'));
+          return checkSnapshotReads(wholeReads, filtered, deletions).find((violation) =>
+            violation.startsWith('part of'),
+          );
         });
         console.log(`seed ${seed}, ${recorder.changesets.length} changesets: ${found}`);
       }
@@ -90,6 +92,6 @@ describe('the checker, with a partitioned leader,', () => {
 
   it('finds no violations in the unmodified build', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      for (let round = 1; round <= 3; round += 1) expect(await wrongAroundACut(cluster, round)).toEqual([]);
+      for (let round = 1; round <= 3; round += 1) expect(await violationsDuringPartition(cluster, round)).toEqual([]);
     }));
 });

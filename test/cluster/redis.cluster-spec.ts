@@ -1,15 +1,15 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Chance } from '../sim/chance';
+import { Random } from '../sim/random';
 import { eventually } from '../support/eventually';
-import { describeUnless } from '../support/lacking';
+import { describeUnless } from '../support/skip-reasons';
 import type { RedisServer } from '../support/redis-server';
 import { withoutRedis } from '../support/redis-server';
-import type { ConfigPlace } from './clients/config-client';
-import { writeMoreThanTheLogKeeps } from './clients/more-than-the-log-keeps';
+import type { TestedProject } from './clients/config-client';
+import { overflowLog } from './clients/overflow-log';
 import { RetryingReader } from './clients/retrying-reader';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace, Workload } from './clients/workload';
-import { configsOf, mirroredOf, mirrorIsWhole } from './mirror/mirror-contents';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject, Workload } from './clients/workload';
+import { configsOf, mirroredOf, waitForMirror } from './mirror/mirror-contents';
 import { MirrorObserver } from './mirror/mirror-observer';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
@@ -21,16 +21,23 @@ const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 const kills = Math.min(10, Number(process.env.CLUSTER_KILLS ?? 10));
 const pauseMs = 3_000;
 
-const shuffledUrls = (cluster: ClusterOfProcesses, chance: Chance) => (): readonly string[] =>
-  chance.shuffled(cluster.nodes.map(({ url }) => url));
+const shuffledUrls = (cluster: ClusterOfProcesses, chance: Random) => (): readonly string[] =>
+  chance.shuffle(cluster.nodes.map(({ url }) => url));
 
 /** Waits until the mirror is up to date, and expects it to match the API for these projects. */
-async function expectEqual(cluster: ClusterOfProcesses, redis: RedisServer, ...ids: readonly string[]): Promise<void> {
-  await mirrorIsWhole(cluster);
+async function expectMirrorMatches(
+  cluster: ClusterOfProcesses,
+  redis: RedisServer,
+  ...ids: readonly string[]
+): Promise<void> {
+  await waitForMirror(cluster);
   for (const id of ids) expect(await mirroredOf(redis.client, id)).toEqual(await configsOf(cluster, id));
 }
 
-async function observed(redis: RedisServer, ...places: readonly ConfigPlace[]): Promise<readonly MirrorObserver[]> {
+async function startObservers(
+  redis: RedisServer,
+  ...places: readonly TestedProject[]
+): Promise<readonly MirrorObserver[]> {
   const observers = places.map(({ projectId, keys }) => new MirrorObserver(redis, projectId, keys));
   for (const observer of observers) await observer.start();
   return observers;
@@ -41,12 +48,12 @@ const sum = (counts: readonly number[]): number => counts.reduce((total, count) 
 describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
   it(`never goes back in time while ${kills} leaders are killed or paused, and ends up matching the nodes`, () =>
     withRedis({ variables: mirror }, async (cluster, redis) => {
-      const chance = new Chance(seed);
-      const own = await aPlace(cluster.admin, 'own', ['own-1', 'own-2', 'own-3', 'own-4']);
-      const shared = await aPlace(cluster.admin, 'shared', ['shared-1', 'shared-2']);
-      const observers = await observed(redis, own, shared);
+      const chance = new Random(seed);
+      const own = await createProject(cluster.admin, 'own', ['own-1', 'own-2', 'own-3', 'own-4']);
+      const shared = await createProject(cluster.admin, 'shared', ['shared-1', 'shared-2']);
+      const observers = await startObservers(redis, own, shared);
       const urls = shuffledUrls(cluster, chance);
-      const writers = await startedWriters(cluster.admin, own, urls, { paceMs: 2 });
+      const writers = await startWriters(cluster.admin, own, urls, { paceMs: 2 });
       const targets = (): readonly ClusterNode[] => cluster.running;
       // These clients create, delete and roll back configs.
       const workload = new Workload(shared, targets, cluster.admin, chance, 3);
@@ -64,10 +71,10 @@ describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
         await cluster.heal();
         await cluster.caughtUp([leader]);
       }
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       expect((await workload.stop()).failures).toEqual([]);
       await cluster.converged();
-      await expectEqual(cluster, redis, own.projectId, shared.projectId);
+      await expectMirrorMatches(cluster, redis, own.projectId, shared.projectId);
       expect(await Promise.all(observers.map((observer) => observer.stop()))).toEqual([[], []]);
       const values = sum(observers.map((observer) => observer.values));
       const notices = sum(observers.map((observer) => observer.notices));
@@ -82,72 +89,72 @@ describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
     }));
 
   it('is correct, including deletions, when the next leader got its state from a snapshot', () =>
-    withRedis({ isKept: true, variables: mirror }, async (cluster, redis) => {
+    withRedis({ isPersistent: true, variables: mirror }, async (cluster, redis) => {
       const { admin } = cluster;
-      const { projectId, schemaId } = await aPlace(admin, 'kept', []);
-      const gone = await aPlace(admin, 'gone', []);
+      const { projectId, schemaId } = await createProject(admin, 'kept', []);
+      const deletedProject = await createProject(admin, 'gone', []);
       const configs = `/v1/projects/${projectId}/configs`;
       const create = (key: string, project = projectId): Promise<unknown> =>
         admin.do('POST', `/v1/projects/${project}/configs`, { key, schemaId, content: { at: 'first' } });
       for (const key of ['same', 'large', 'changed', 'deleted', 'recreated']) await create(key);
-      await create('gone', gone.projectId);
-      await expectEqual(cluster, redis, projectId, gone.projectId);
+      await create('gone', deletedProject.projectId);
+      await expectMirrorMatches(cluster, redis, projectId, deletedProject.projectId);
 
-      const [late] = (await cluster.followers()) as [ClusterNode];
-      await late.kill();
+      const [lagging] = (await cluster.followers()) as [ClusterNode];
+      await lagging.kill();
       // The next leader does not know which changes the previous one was about to write.
       await redis.kill();
-      const version = await writeMoreThanTheLogKeeps(admin, { projectId }, 'large', 1);
+      const version = await overflowLog(admin, { projectId }, 'large', 1);
       await admin.do('PUT', `${configs}/changed`, { content: { at: 'second' }, expectedVersion: 1 });
       for (const key of ['deleted', 'recreated']) await admin.do('DELETE', `${configs}/${key}`);
       for (const key of ['recreated', 'new']) await create(key);
-      await admin.do('DELETE', `/v1/projects/${gone.projectId}`);
+      await admin.do('DELETE', `/v1/projects/${deletedProject.projectId}`);
 
-      await late.start();
+      await lagging.start();
       await cluster.converged();
-      await cluster.logged(late, 'state replaced by a snapshot from the leader');
-      await admin.do('POST', '/v1/cluster/leader/transfer', { to: late.id });
-      await eventually(`${late.id} is the leader`, async () => (await cluster.leaderNow()) === late);
+      await cluster.logged(lagging, 'state replaced by a snapshot from the leader');
+      await admin.do('POST', '/v1/cluster/leader/transfer', { to: lagging.id });
+      await eventually(`${lagging.id} is the leader`, async () => (await cluster.leaderNow()) === lagging);
       await redis.start();
-      await expectEqual(cluster, redis, projectId);
+      await expectMirrorMatches(cluster, redis, projectId);
       expect(Object.keys(await mirroredOf(redis.client, projectId)).sort()).toEqual(
         ['changed', 'large', 'new', 'recreated', 'same'].sort(),
       );
-      expect(await mirroredOf(redis.client, gone.projectId)).toEqual({});
+      expect(await mirroredOf(redis.client, deletedProject.projectId)).toEqual({});
       // It continued from the mirror's position without a rebuild, and wrote only the keys that changed since.
-      const reply = await admin.send(late.url, 'GET', '/v1/cluster/mirror');
+      const reply = await admin.send(lagging.url, 'GET', '/v1/cluster/mirror');
       expect(reply).toMatchObject({ body: { isWriting: true, rebuilds: 0, writtenChanges: 6 } });
 
       await admin.do('PUT', `${configs}/large`, { content: { at: 'last' }, expectedVersion: version });
-      await expectEqual(cluster, redis, projectId);
+      await expectMirrorMatches(cluster, redis, projectId);
     }));
 
   it('recovers from a lost or hung Redis without affecting requests, and can be rebuilt by a follower', () => {
     const limits = { RATE_LIMIT_ADMIN: '1000000', RATE_LIMIT_READ: '1000000' };
     // The long election timeout prevents spurious elections on a busy machine.
     return withRedis({ variables: { ...mirror, ...limits, ELECTION_MS: '4000' } }, async (cluster, redis) => {
-      const place = await aPlace(cluster.admin, 'undisturbed', ['one', 'two', 'three', 'four']);
-      const urls = shuffledUrls(cluster, new Chance(seed));
-      const [observer] = await observed(redis, place);
-      const writers = await startedWriters(cluster.admin, place, urls, { paceMs: 10, requestMs: 5_000 });
+      const place = await createProject(cluster.admin, 'undisturbed', ['one', 'two', 'three', 'four']);
+      const urls = shuffledUrls(cluster, new Random(seed));
+      const [observer] = await startObservers(redis, place);
+      const writers = await startWriters(cluster.admin, place, urls, { paceMs: 10, requestMs: 5_000 });
       const readers = writers.map((writer) => new RetryingReader('linearizable', place, writer, urls));
       for (const reader of readers) reader.start();
-      const goOn = async (): Promise<void> => {
+      const waitForProgress = async (): Promise<void> => {
         await Promise.all([...writers, ...readers].map((client) => client.next()));
       };
       for (let round = 0; round < 3; round += 1) {
         await redis.client.set('kept', 'no');
         await redis.kill();
         await wait(1_500);
-        await goOn();
+        await waitForProgress();
         await redis.start();
         expect(await redis.client.exists('kept')).toBe(0);
-        await mirrorIsWhole(cluster);
+        await waitForMirror(cluster);
         redis.pause();
         await wait(pauseMs);
-        await goOn();
+        await waitForProgress();
         redis.resume();
-        await mirrorIsWhole(cluster);
+        await waitForMirror(cluster);
       }
       expect(await observer?.stop()).toEqual([]);
 
@@ -160,15 +167,15 @@ describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
         const reply = await cluster.admin.send(follower.url, 'GET', '/v1/cluster/mirror');
         return reply.type === 'answer' && reply.body['rebuilds'] === 1;
       });
-      await goOn();
+      await waitForProgress();
       await Promise.all(readers.map((reader) => reader.stop()));
-      expect(await verifiedWriters(writers)).toEqual([]);
-      await expectEqual(cluster, redis, place.projectId);
+      expect(await stopAndVerify(writers)).toEqual([]);
+      await expectMirrorMatches(cluster, redis, place.projectId);
 
       const clients = [...writers, ...readers];
       expect(clients.flatMap(({ failures }) => failures)).toEqual([]);
-      const done = sum([...writers.map((one) => one.acknowledged), ...readers.map((one) => one.answered)]);
-      const slowestMs = Math.max(...clients.map((one) => one.slowestMs));
+      const done = sum([...writers.map((client) => client.acknowledged), ...readers.map((client) => client.answered)]);
+      const slowestMs = Math.max(...clients.map((client) => client.slowestMs));
       console.log(
         `${done} requests while Redis was killed and paused 3 times: no retries, slowest ${Math.round(slowestMs)} ` +
           `ms; ${observer?.values} values read from Redis`,

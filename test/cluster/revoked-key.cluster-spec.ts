@@ -1,42 +1,42 @@
 import { EventStream } from '../support/event-stream';
 import { eventually } from '../support/eventually';
-import type { ConfigPlace } from './clients/config-client';
+import type { TestedProject } from './clients/config-client';
 import { codeOf, isRetryable, replyText, send } from './clients/request';
-import { aPlace } from './clients/workload';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
-import { workerAnswers } from './processes/worker-answers';
+import { countWorkerReads } from './processes/worker-reads';
 
 const timeoutMs = 10_000;
 /** Uses several connections, so that every read worker gets requests. */
-const atOnce = 4;
-const [good, refused] = ['200', 'invalid-api-key'];
+const concurrency = 4;
+const [accepted, rejected] = ['200', 'invalid-api-key'];
 
 /** Reads from a node with this key, and returns the status or problem code. Retries while the node has no quorum. */
-async function answerOf(node: ClusterNode, apiKey: string): Promise<string> {
+async function readResult(node: ClusterNode, apiKey: string): Promise<string> {
   for (const deadline = performance.now() + timeoutMs; ;) {
     const reply = await send(node.url, { method: 'GET', path: `/v1/read/${apiKey}/app`, timeoutMs });
     if (isRetryable(reply) && performance.now() < deadline) continue;
     if (reply.type !== 'answer') return replyText(reply);
-    return reply.status === 200 ? good : codeOf(reply);
+    return reply.status === 200 ? accepted : codeOf(reply);
   }
 }
 
-async function answersOf(nodes: readonly ClusterNode[], apiKey: string): Promise<readonly string[]> {
-  const asked = nodes.flatMap((node) => Array.from({ length: atOnce }, () => answerOf(node, apiKey)));
-  return [...new Set(await Promise.all(asked))];
+async function readResults(nodes: readonly ClusterNode[], apiKey: string): Promise<readonly string[]> {
+  const reads = nodes.flatMap((node) => Array.from({ length: concurrency }, () => readResult(node, apiKey)));
+  return [...new Set(await Promise.all(reads))];
 }
 
-async function aProject({ admin }: ClusterOfProcesses, name: string): Promise<ConfigPlace> {
-  const place = await aPlace(admin, name, ['app']);
+async function aProject({ admin }: ClusterOfProcesses, name: string): Promise<TestedProject> {
+  const place = await createProject(admin, name, ['app']);
   const body = { key: 'app', schemaId: place.schemaId, content: { n: 1 } };
   await admin.do('POST', `/v1/projects/${place.projectId}/configs`, body);
   return place;
 }
 
 /** Rotates the API key through one node, and returns the new key. */
-async function replaceKey({ admin }: ClusterOfProcesses, { url }: ClusterNode, projectId: string, body: object) {
+async function rotateKey({ admin }: ClusterOfProcesses, { url }: ClusterNode, projectId: string, body: object) {
   const reply = await admin.send(url, 'POST', `/v1/projects/${projectId}/api-key/regenerate`, { body, timeoutMs });
   if (reply.type !== 'answer' || reply.status !== 200) throw new Error(replyText(reply));
   return String(reply.body['apiKey']);
@@ -54,25 +54,25 @@ describe('an API key on three nodes, one of them with read workers', () => {
       for (const [round, node] of [...nodes, ...nodes].entries()) {
         const { projectId, apiKey } = await aProject(cluster, `replaced ${round}`);
         const streams = await watchAt(nodes, apiKey);
-        expect(await answersOf(nodes, apiKey)).toEqual([good]);
-        const next = await replaceKey(cluster, node, projectId, {});
-        expect(await answersOf(nodes, apiKey)).toEqual([refused]);
-        expect(await answersOf(nodes, next)).toEqual([good]);
+        expect(await readResults(nodes, apiKey)).toEqual([accepted]);
+        const next = await rotateKey(cluster, node, projectId, {});
+        expect(await readResults(nodes, apiKey)).toEqual([rejected]);
+        expect(await readResults(nodes, next)).toEqual([accepted]);
         await admin.do('PUT', `/v1/projects/${projectId}/configs/app`, { content: { n: 2 }, expectedVersion: 1 });
         for (const stream of streams) await stream.ended();
         expect(streams.flatMap(({ events }) => events)).toEqual([]);
       }
       const { projectId, apiKey } = await aProject(cluster, 'over');
       const streams = await watchAt(nodes, apiKey);
-      await replaceKey(cluster, nodes[0] as ClusterNode, projectId, { gracePeriodSeconds: 5 });
-      expect(await answersOf(nodes, apiKey)).toEqual([good]);
+      await rotateKey(cluster, nodes[0] as ClusterNode, projectId, { gracePeriodSeconds: 5 });
+      expect(await readResults(nodes, apiKey)).toEqual([accepted]);
       let attempt = 0;
       await eventually('one node rejects the key', async () => {
-        const answer = await answerOf(nodes[attempt++ % nodes.length] as ClusterNode, apiKey);
-        return answer === refused;
+        const result = await readResult(nodes[attempt++ % nodes.length] as ClusterNode, apiKey);
+        return result === rejected;
       });
-      expect(await answersOf(nodes, apiKey)).toEqual([refused]);
+      expect(await readResults(nodes, apiKey)).toEqual([rejected]);
       for (const stream of streams) await stream.ended();
-      expect(await workerAnswers([cluster.node('node-3')])).toBeGreaterThan(0);
+      expect(await countWorkerReads([cluster.node('node-3')])).toBeGreaterThan(0);
     }));
 });

@@ -1,6 +1,6 @@
 import { RetryingReader } from './clients/retrying-reader';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import { withCluster } from './processes/cluster-of-processes';
 
 const rounds = 2;
@@ -8,9 +8,9 @@ const rounds = 2;
 describe('a rolling restart of three nodes under load', () => {
   it('causes no errors for clients that retry, and each node stops in time', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await aPlace(cluster.admin, 'rolling', ['one', 'two', 'three', 'four']);
+      const place = await createProject(cluster.admin, 'rolling', ['one', 'two', 'three', 'four']);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-      const writers = await startedWriters(cluster.admin, place, urls);
+      const writers = await startWriters(cluster.admin, place, urls);
       const readers = writers.flatMap((writer) =>
         (['linearizable', 'own index'] as const).map((kind) => new RetryingReader(kind, place, writer, urls)),
       );
@@ -18,9 +18,9 @@ describe('a rolling restart of three nodes under load', () => {
       let slowestStop = 0;
       for (const node of Array.from({ length: rounds }, () => cluster.nodes).flat()) {
         await Promise.all([...writers, ...readers].map((client) => client.next()));
-        const began = performance.now();
+        const startedAt = performance.now();
         await node.stop();
-        slowestStop = Math.max(slowestStop, performance.now() - began);
+        slowestStop = Math.max(slowestStop, performance.now() - startedAt);
         // A node that does not stop in time exits with 1.
         expect(node.exitCode).toBe(0);
         await node.start();
@@ -28,7 +28,7 @@ describe('a rolling restart of three nodes under load', () => {
       }
       await Promise.all(readers.map((reader) => reader.stop()));
       expect(readers.flatMap(({ failures }) => failures)).toEqual([]);
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged();
       const [acknowledged, attempts] = [sum(writers, 'acknowledged'), sum(writers, 'attempts')];
       const slowest = Math.max(...writers.map(({ slowestMs }) => slowestMs));

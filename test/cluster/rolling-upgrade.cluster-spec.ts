@@ -1,17 +1,17 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { newestClusterVersion, release } from '../../apps/server/src/common/release';
-import { openRequest } from '../../apps/server/src/requests/commands/open-request.command';
+import { openChangeRequest } from '../../apps/server/src/change-requests/commands/open-change-request.command';
 import { eventually } from '../support/eventually';
-import { itUnless } from '../support/lacking';
+import { itUnless } from '../support/skip-reasons';
 import { fastDirectory } from '../support/postgres-directory';
 import { writeNextRelease } from './builds/next-release';
 import type { ReleasedBuild } from './builds/released-build';
 import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
-import type { ConfigPlace } from './clients/config-client';
+import type { TestedProject } from './clients/config-client';
 import type { RetryingWriter } from './clients/retrying-writer';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
@@ -51,8 +51,8 @@ async function expectSame(cluster: ClusterOfProcesses, writers: readonly Retryin
   const results = `SELECT count(*)::int AS count, md5(string_agg(outcome, ',' ORDER BY index)) AS digest FROM command_outcomes`;
   // The leader may write a system entry between two queries.
   await eventually('all nodes have the same stored results', async () => {
-    const kept = await Promise.all(cluster.nodes.map((node) => node.query(results)));
-    return new Set(kept.map((rows) => JSON.stringify(rows))).size === 1;
+    const stored = await Promise.all(cluster.nodes.map((node) => node.query(results)));
+    return new Set(stored.map((rows) => JSON.stringify(rows))).size === 1;
   });
   for (const writer of writers) writer.start();
 }
@@ -68,28 +68,29 @@ async function upgrade(
   from: number,
   to: number,
 ): Promise<void> {
-  const place = await aPlace(cluster.admin, 'upgrade', ['one', 'two', 'three', 'four']);
+  const place = await createProject(cluster.admin, 'upgrade', ['one', 'two', 'three', 'four']);
   const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-  const writers = await startedWriters(cluster.admin, place, urls, { paceMs: 20 });
+  const writers = await startWriters(cluster.admin, place, urls, { paceMs: 20 });
   const nodes = await order(cluster);
   for (const node of nodes) {
     await Promise.all(writers.map((writer) => writer.next()));
     expect(await clusterVersion(cluster, node)).toBe(from);
     await node.stop();
     expect(node.exitCode).toBe(0);
-    node.runs(next);
+    node.useBuild(next);
     await node.start();
     await cluster.leader();
     await writeOthers(cluster, `beside-${node.id}`);
     if (node !== nodes.at(-1)) {
       const versions = await memberVersions(cluster, node);
       expect(versions[nodes.at(-1)?.id ?? '']).toBe(releaseAt(from));
-      const isKnown = from >= releasedBuilds['0.2.0'].clusterVersion;
-      const answers = isKnown ? [201, 201, 201] : Array(3).fill('cluster-upgrading');
-      expect(await useSecondRelease(cluster, node, place, `beside-${node.id}`)).toEqual(answers);
-      const isAsked = from >= requestsSince;
+      const isSupported = from >= releasedBuilds['0.2.0'].clusterVersion;
+      const expected = isSupported ? [201, 201, 201] : Array(3).fill('cluster-upgrading');
+      // oxlint-disable-next-line react/rules-of-hooks -- This function calls the API; it is not a React hook.
+      expect(await useSecondReleaseFeatures(cluster, node, place, `beside-${node.id}`)).toEqual(expected);
+      const supportsChangeRequests = from >= requestsSince;
       expect(await leaveRequest(cluster, node, place, `by-asked-beside-${node.id}`)).toBe(
-        isAsked ? 201 : 'cluster-upgrading',
+        supportsChangeRequests ? 201 : 'cluster-upgrading',
       );
     }
     await expectSame(cluster, writers);
@@ -101,10 +102,11 @@ async function upgrade(
   for (const _ of ['writes in flight', 'writes proposed afterwards'])
     await Promise.all(writers.map((writer) => writer.next()));
   await expectSame(cluster, writers);
-  expect(await verifiedWriters(writers)).toEqual([]);
-  await expectUsed(cluster);
+  expect(await stopAndVerify(writers)).toEqual([]);
+  await expectNewCommandUsed(cluster);
   for (const node of cluster.nodes) {
-    expect(await useSecondRelease(cluster, node, place, node.id)).toEqual([201, 201, 201]);
+    // oxlint-disable-next-line react/rules-of-hooks -- This function calls the API; it is not a React hook.
+    expect(await useSecondReleaseFeatures(cluster, node, place, node.id)).toEqual([201, 201, 201]);
     expect(await leaveRequest(cluster, node, place, `by-asked-${node.id}`)).toBe(201);
   }
   await promoteAll(cluster, place);
@@ -114,34 +116,34 @@ async function upgrade(
  * Creates a changeset, an environment and an API token, none of which the first release supports. Returns each
  * response's status or problem code.
  */
-async function useSecondRelease(
+async function useSecondReleaseFeatures(
   { admin }: ClusterOfProcesses,
   node: ClusterNode,
-  { projectId, schemaId }: ConfigPlace,
+  { projectId, schemaId }: TestedProject,
   name: string,
 ): Promise<readonly unknown[]> {
   const { id: userId } = await admin.do('GET', '/v1/auth/me');
   const item = { projectId, schemaId, operation: 'create', key: `by-${name}`, content: {} };
-  const wanted = [
+  const requests = [
     ['/v1/changesets', { title: 'new', items: [item] }],
     [`/v1/projects/${projectId}/environments`, { name }],
     [`/v1/users/${String(userId)}/tokens`, { name }],
   ] as const;
-  const found: unknown[] = [];
-  for (const [path, body] of wanted) {
+  const results: unknown[] = [];
+  for (const [path, body] of requests) {
     const reply = await admin.send(node.url, 'POST', path, { body });
-    found.push(reply.type === 'answer' ? (reply.body['code'] ?? reply.status) : reply.type);
+    results.push(reply.type === 'answer' ? (reply.body['code'] ?? reply.status) : reply.type);
   }
-  return found;
+  return results;
 }
 
-const requestsSince = openRequest.since ?? 1;
+const requestsSince = openChangeRequest.since ?? 1;
 
 /** Opens a change request, and returns the response's status or problem code. */
 async function leaveRequest(
   { admin }: ClusterOfProcesses,
   { url }: ClusterNode,
-  { projectId, schemaId }: ConfigPlace,
+  { projectId, schemaId }: TestedProject,
   key: string,
 ): Promise<unknown> {
   const items = [{ projectId, schemaId, operation: 'create', key, content: {} }];
@@ -150,7 +152,7 @@ async function leaveRequest(
 }
 
 /** Promotes everything to each environment, through a different node each time. */
-async function promoteAll({ admin, nodes }: ClusterOfProcesses, { projectId }: ConfigPlace): Promise<void> {
+async function promoteAll({ admin, nodes }: ClusterOfProcesses, { projectId }: TestedProject): Promise<void> {
   const { items } = await admin.do('GET', `/v1/projects/${projectId}/environments`);
   const environments = items as readonly { readonly id: string; readonly name: string }[];
   expect(environments.map(({ name }) => name)).toEqual(expect.arrayContaining(nodes.map(({ id }) => id)));
@@ -165,7 +167,7 @@ async function promoteAll({ admin, nodes }: ClusterOfProcesses, { projectId }: C
 }
 
 /** Checks that the new command version was used after the cluster version was raised, and not before. */
-async function expectUsed({ nodes: [node] }: ClusterOfProcesses): Promise<void> {
+async function expectNewCommandUsed({ nodes: [node] }: ClusterOfProcesses): Promise<void> {
   if (!node) throw new Error('there is no node');
   const [raised] = await node.query(
     `SELECT max(index) AS index FROM audit_records WHERE command = 'cluster.raise-version@1' AND outcome = 'applied'`,
@@ -205,7 +207,7 @@ describe('a rolling upgrade of three nodes to a build with new columns and a new
       await atVersion(cluster, newestClusterVersion);
       await upgrade(cluster, writeNextRelease(builds), followersFirst, newestClusterVersion, next);
       await expectOldBuildRefused(cluster);
-      await expectNotTakenIn(cluster);
+      await expectJoinRejected(cluster);
     }));
 
   it('works with a shared database, which the first upgraded node migrates', () =>
@@ -214,7 +216,7 @@ describe('a rolling upgrade of three nodes to a build with new columns and a new
       const build = writeNextRelease(builds);
       // A temporary fourth node migrates the database. The old nodes must still be able to restart on it.
       const fourth = await cluster.add('node-4');
-      fourth.runs(build);
+      fourth.useBuild(build);
       await fourth.start();
       const [restarted] = cluster.nodes as [ClusterNode];
       await restarted.stop();
@@ -235,29 +237,29 @@ describe('a rolling upgrade of three nodes to a build with new columns and a new
     });
   };
   for (const release of Object.keys(releasedBuilds) as ReleasedBuild[]) {
-    const lacking = withoutRelease(release);
-    itUnless(lacking, `works from release ${release}, followers first`, () => upgradeFrom(release, followersFirst));
-    itUnless(lacking, `works from release ${release}, leader first`, () => upgradeFrom(release, leaderFirst));
+    const skipReason = withoutRelease(release);
+    itUnless(skipReason, `works from release ${release}, followers first`, () => upgradeFrom(release, followersFirst));
+    itUnless(skipReason, `works from release ${release}, leader first`, () => upgradeFrom(release, leaderFirst));
   }
 });
 
 /** Restarts a node with its old build, which must fail. */
 async function expectOldBuildRefused(cluster: ClusterOfProcesses): Promise<void> {
-  const [back] = await cluster.followers();
-  if (!back) throw new Error('there is no follower');
-  await back.stop();
-  back.runs(undefined);
-  await back.spawn();
-  await eventually(`${back.id} exits`, () => !back.isRunning);
-  expect(back.exitCode).toBe(1);
+  const [downgraded] = await cluster.followers();
+  if (!downgraded) throw new Error('there is no follower');
+  await downgraded.stop();
+  downgraded.useBuild(undefined);
+  await downgraded.spawn();
+  await eventually(`${downgraded.id} exits`, () => !downgraded.isRunning);
+  expect(downgraded.exitCode).toBe(1);
   await cluster.logged(
-    back,
+    downgraded,
     `the cluster runs at cluster version ${newestClusterVersion + 1}, but this build (${release}) supports up to ${newestClusterVersion}`,
   );
 }
 
 /** Tries to join a node with the old build, which must be rejected. */
-async function expectNotTakenIn(cluster: ClusterOfProcesses): Promise<void> {
+async function expectJoinRejected(cluster: ClusterOfProcesses): Promise<void> {
   const joining = await cluster.join('node-4');
   await joining.spawn();
   await eventually('the old build logs why it cannot join', () =>

@@ -3,8 +3,8 @@ import { anAuthority } from '../../libs/raft-node/test/a-certificate';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { trust } from './clients/request';
 import { RetryingReader } from './clients/retrying-reader';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import { PasswordPostgres } from './processes/password-postgres';
@@ -21,21 +21,26 @@ const peppers = [`a:${aSecret()}`, `b:${aSecret()}`] as const;
 const clusterSecrets = [aSecret(), aSecret()] as const;
 
 /** Writes a node's secret files, and returns the variables that point to them. */
-function given(files: SecretFiles, id: string, databaseUrl: string): Readonly<Record<string, string>> {
+function writeSecretFiles(files: SecretFiles, id: string, databaseUrl: string): Readonly<Record<string, string>> {
   const [api, peer] = [oldApi.issue(host), oldPeers.issue(host)];
   const put = (name: string, text: string): string => files.put(id, name, text);
   return {
-    ...{ LOG_LEVEL: 'info', CLUSTER_SECRET: '', CLUSTER_SECRET_FILE: put('cluster-secret', clusterSecrets[0]) },
-    ...{ JWT_SECRETS_FILE: put('jwt-secrets', tokens[0]), DATABASE_URL_FILE: put('database-url', databaseUrl) },
-    ...{ TLS_CERT: put('api.crt', api.cert), TLS_KEY: put('api.key', api.key) },
-    ...{ RAFT_TLS_CERT: put('peer.crt', peer.cert), RAFT_TLS_KEY: put('peer.key', peer.key) },
+    LOG_LEVEL: 'info',
+    CLUSTER_SECRET: '',
+    CLUSTER_SECRET_FILE: put('cluster-secret', clusterSecrets[0]),
+    JWT_SECRETS_FILE: put('jwt-secrets', tokens[0]),
+    DATABASE_URL_FILE: put('database-url', databaseUrl),
+    TLS_CERT: put('api.crt', api.cert),
+    TLS_KEY: put('api.key', api.key),
+    RAFT_TLS_CERT: put('peer.crt', peer.cert),
+    RAFT_TLS_KEY: put('peer.key', peer.key),
     PASSWORD_PEPPERS_FILE: put('password-peppers', peppers[0]),
     RAFT_TLS_CA: put('peer-ca.crt', oldPeers.ca),
   };
 }
 
 /** Log lines about peer connections that were rejected for a bad secret or certificate. */
-const refusals = ({ log }: ClusterNode): readonly string[] =>
+const peerRejections = ({ log }: ClusterNode): readonly string[] =>
   log.match(/Closed a connection with .*(?:\(secret|certificate).*/g) ?? [];
 
 describe('three nodes with HTTPS, mutual TLS and one PostgreSQL each', () => {
@@ -57,20 +62,20 @@ describe('three nodes with HTTPS, mutual TLS and one PostgreSQL each', () => {
   it('rotate every secret as in docs/security/rotation.md without failing any retrying client', () => {
     const files = new SecretFiles(join(directory.path, 'secrets'));
     const variablesOf = (id: string): Readonly<Record<string, string>> =>
-      given(files, id, databases.get(id)!.url('cg_a', password));
+      writeSecretFiles(files, id, databases.get(id)!.url('cg_a', password));
     return withCluster({ size: 3, databases: 'own', isSecure: true, variablesOf }, async (cluster) => {
-      const place = await aPlace(cluster.admin, 'rotation', ['one', 'two', 'three']);
+      const place = await createProject(cluster.admin, 'rotation', ['one', 'two', 'three']);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-      const writers = await startedWriters(cluster.admin, place, urls, { paceMs: 20 });
+      const writers = await startWriters(cluster.admin, place, urls, { paceMs: 20 });
       const readers = writers.map((writer) => new RetryingReader('linearizable', place, writer, urls, { paceMs: 20 }));
       for (const reader of readers) reader.start();
       const rotation = new Rotation(cluster, files, [...writers, ...readers]);
 
-      const took: string[] = [];
-      const timed = async (what: string, work: () => Promise<void>): Promise<void> => {
-        const began = performance.now();
+      const timings: string[] = [];
+      const timed = async (label: string, work: () => Promise<void>): Promise<void> => {
+        const start = performance.now();
         await work();
-        took.push(`${what} ${((performance.now() - began) / 1000).toFixed(1)} s`);
+        timings.push(`${label} ${((performance.now() - start) / 1000).toFixed(1)} s`);
       };
       await timed('API certificates', async () => {
         await rotation.renewApiCertificates(oldApi);
@@ -90,14 +95,14 @@ describe('three nodes with HTTPS, mutual TLS and one PostgreSQL each', () => {
 
       await Promise.all(readers.map((reader) => reader.stop()));
       expect(readers.flatMap(({ failures }) => failures)).toEqual([]);
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged();
-      for (const node of cluster.nodes) expect(refusals(node)).toEqual([]);
+      for (const node of cluster.nodes) expect(peerRejections(node)).toEqual([]);
       const [writes, reads] = [writers, readers].map((clients) =>
         Math.max(...clients.map(({ slowestMs }) => slowestMs)),
       );
       console.log(
-        `${took.join(', ')}; no operation failed, slowest write ${Math.round(writes!)} ms, slowest read ${Math.round(reads!)} ms`,
+        `${timings.join(', ')}; no operation failed, slowest write ${Math.round(writes!)} ms, slowest read ${Math.round(reads!)} ms`,
       );
     });
   });

@@ -3,13 +3,13 @@ import { eventually } from '../support/eventually';
 import { send } from './clients/request';
 import { firstSeed } from './history-run';
 import { Nemesis } from './nemesis/nemesis';
-import { schedule, strikeText } from './nemesis/schedule';
+import { schedule, formatScheduledFault } from './nemesis/schedule';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterNode } from './processes/cluster-node';
 import { SecretFiles } from './processes/secret-files';
-import { workerAnswers } from './processes/worker-answers';
+import { countWorkerReads } from './processes/worker-reads';
 import { temporaryDirectory } from '../support/postgres-directory';
-import { waysToRead } from './secrets/secret-reader';
+import { readModes } from './secrets/secret-reader';
 import { Shop } from './secrets/shop';
 
 const key = (kid: string): string => `${kid}:${kid.repeat(32)}`;
@@ -19,29 +19,29 @@ const faults = ['kill', 'kill-leader', 'cut', 'pause', 'transfer', 'restart-all'
 it(`services see configs and secrets from a consistent snapshot while nodes fail (seed ${firstSeed})`, () =>
   withCluster({ size: 3, variables: { SECRETS_KEYS: key('a'), READ_WORKERS: '2' } }, async (cluster) => {
     const shop = await Shop.open(cluster.admin);
-    const readers = shop.readers(waysToRead, () => cluster.nodes.map(({ url }) => url));
-    const strikes = schedule(firstSeed, { nodes: 3, lengthMs, faults });
+    const readers = shop.readers(readModes, () => cluster.nodes.map(({ url }) => url));
+    const scheduled = schedule(firstSeed, { nodes: 3, lengthMs, faults });
     const nemesis = new Nemesis(cluster);
-    for (const each of [shop, ...readers]) each.start();
-    await nemesis.run(strikes);
+    for (const client of [shop, ...readers]) client.start();
+    await nemesis.run(scheduled);
     await cluster.heal();
     await cluster.leader();
     await eventually('all clients have completed enough operations', (seen) => {
-      const lazy = readers.filter(({ way, seen: { length } }) => way !== 'stream' && length < 50);
-      return seen(shop.leastWritten) >= 10 && seen(lazy.map(({ way }) => way)).length === 0;
+      const behind = readers.filter(({ way, seen: { length } }) => way !== 'stream' && length < 50);
+      return seen(shop.minWriteCount) >= 10 && seen(behind.map(({ way }) => way)).length === 0;
     });
-    await eventually('read workers have served requests', async () => (await workerAnswers(cluster.nodes)) > 0);
+    await eventually('read workers have served requests', async () => (await countWorkerReads(cluster.nodes)) > 0);
     const failures = [...(await shop.stop())];
     await cluster.converged();
     await Promise.all(readers.map((reader) => reader.stop()));
     failures.push(...readers.flatMap((reader) => reader.failures));
     const seen = readers.flatMap((reader) => reader.seen);
     expect(readers.filter((reader) => reader.seen.length === 0)).toEqual([]);
-    failures.push(...(await shop.faultsIn(seen)), ...nemesis.faults);
+    failures.push(...(await shop.findViolations(seen)), ...nemesis.unexpectedResponses);
     console.log(`seed ${firstSeed}: ${seen.length} responses and events, ${failures.length} failures`);
     if (failures.length > 0)
       throw new Error(
-        `CLUSTER_SEED=${firstSeed}\n${strikes.map(strikeText).join('\n')}\n${failures.slice(0, 10).join('\n')}`,
+        `CLUSTER_SEED=${firstSeed}\n${scheduled.map(formatScheduledFault).join('\n')}\n${failures.slice(0, 10).join('\n')}`,
       );
   }));
 
@@ -75,7 +75,7 @@ it('SECRETS_KEYS can be rotated while services read, and clients fail over from 
     await withCluster({ size: 3, variablesOf }, async (cluster) => {
       const shop = await Shop.open(cluster.admin);
       const readers = shop.readers(['one', 'all'], () => cluster.nodes.map(({ url }) => url));
-      for (const each of [shop, ...readers]) each.start();
+      for (const client of [shop, ...readers]) client.start();
       const restart = async (node: ClusterNode, keys: string): Promise<void> => {
         files.put(node.id, 'secrets-keys', keys);
         await node.stop();
@@ -94,23 +94,23 @@ it('SECRETS_KEYS can be rotated while services read, and clients fail over from 
       const failures = [...(await shop.stop())];
       await Promise.all(readers.map((reader) => reader.stop()));
       failures.push(...readers.flatMap((reader) => reader.failures));
-      expect([...failures, ...(await shop.faultsIn(readers.flatMap(({ seen }) => seen)))]).toEqual([]);
+      expect([...failures, ...(await shop.findViolations(readers.flatMap(({ seen }) => seen)))]).toEqual([]);
       console.log(
         `slowest read during nine restarts: ${Math.round(Math.max(...readers.map(({ slowestMs }) => slowestMs)))} ms`,
       );
 
-      const [without, ...others] = cluster.nodes as [ClusterNode, ...ClusterNode[]];
-      await without.stop();
-      await without.spawn({ SECRETS_KEYS_FILE: undefined });
+      const [keyless, ...others] = cluster.nodes as [ClusterNode, ...ClusterNode[]];
+      await keyless.stop();
+      await keyless.spawn({ SECRETS_KEYS_FILE: undefined });
       const [{ apiKey, id }] = shop.places as [(typeof shop.places)[number]];
       // It never becomes ready without the key.
-      const refused = await eventually('the node without the key rejects the read', async () => {
-        const reply = await send(without.url, { method: 'GET', path: `/v1/read/${apiKey}/one`, timeoutMs: 60_000 });
+      const rejection = await eventually('the node without the key rejects the read', async () => {
+        const reply = await send(keyless.url, { method: 'GET', path: `/v1/read/${apiKey}/one`, timeoutMs: 60_000 });
         return reply.type === 'answer' && reply.body['code'] === 'secrets-key-missing' ? reply : undefined;
       });
-      expect(refused.status).toBe(503);
-      expect(JSON.stringify(refused)).toContain('the key \\"b\\"');
-      const urls = [without, ...others].map(({ url }) => url);
+      expect(rejection.status).toBe(503);
+      expect(JSON.stringify(rejection)).toContain('the key \\"b\\"');
+      const urls = [keyless, ...others].map(({ url }) => url);
       const service = await connect<Record<string, { readonly password: string }>>({
         urls,
         apiKey,

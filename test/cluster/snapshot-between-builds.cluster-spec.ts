@@ -3,29 +3,29 @@ import { join } from 'node:path';
 import { people } from '../released/people';
 import { Release } from '../released/release';
 import { eventually } from '../support/eventually';
-import { itUnless } from '../support/lacking';
+import { itUnless } from '../support/skip-reasons';
 import { fastDirectory } from '../support/postgres-directory';
 import { writeNextRelease } from './builds/next-release';
 import type { ReleasedBuild } from './builds/released-build';
 import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
-import { writeMoreThanTheLogKeeps } from './clients/more-than-the-log-keeps';
-import { aPlace } from './clients/workload';
+import { overflowLog } from './clients/overflow-log';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 
-const replaced = 'state replaced by a snapshot from the leader';
+const snapshotLogLine = 'state replaced by a snapshot from the leader';
 
 /** Starts the node and waits until it has the same data as the others. Returns whether it received a snapshot. */
 async function startsBySnapshot(cluster: ClusterOfProcesses, node: ClusterNode): Promise<boolean> {
-  const count = (): number => node.log.split(replaced).length;
+  const count = (): number => node.log.split(snapshotLogLine).length;
   const before = count();
   await node.spawn();
   await cluster.converged(cluster.running);
   await eventually('all nodes have the same rows, including history', async () => {
     const rows = await Promise.all(cluster.running.map((running) => storedRows(running)));
-    return new Set(rows.map((each) => JSON.stringify(each))).size === 1;
+    return new Set(rows.map((nodeRows) => JSON.stringify(nodeRows))).size === 1;
   });
   return count() > before;
 }
@@ -34,7 +34,11 @@ async function startsBySnapshot(cluster: ClusterOfProcesses, node: ClusterNode):
  * Writes until the node needs a snapshot. This may take several attempts, because the leader retains more of its log
  * while it believes that a node is receiving a snapshot.
  */
-async function missTooMuch(cluster: ClusterOfProcesses, node: ClusterNode, write: () => Promise<void>): Promise<void> {
+async function fallBehindCompaction(
+  cluster: ClusterOfProcesses,
+  node: ClusterNode,
+  write: () => Promise<void>,
+): Promise<void> {
   for (let attempt = 0; attempt < 4; attempt++) {
     await write();
     if (await startsBySnapshot(cluster, node)) return;
@@ -56,7 +60,7 @@ describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('the current build
       return withCluster({ size: 1, entryOf: () => old, variables }, async (cluster) => {
         const joining = async (id: string, entry: string | undefined): Promise<ClusterNode> => {
           const node = await cluster.join(id);
-          node.runs(entry);
+          node.useBuild(entry);
           return node;
         };
         const [one] = cluster.nodes as [ClusterNode];
@@ -64,7 +68,7 @@ describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('the current build
         // entries.
         await new Release(release).restoreInto(one.url);
         await cluster.admin.logIn();
-        const place = await aPlace(cluster.admin, 'snapshots', ['large']);
+        const place = await createProject(cluster.admin, 'snapshots', ['large']);
         const config = { key: 'large', schemaId: place.schemaId, content: {} };
         await cluster.admin.do('POST', `/v1/projects/${place.projectId}/configs`, config);
 
@@ -75,21 +79,21 @@ describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('the current build
         expect(await startsBySnapshot(cluster, three)).toBe(true);
         let version = 1;
         const write = async (): Promise<void> => {
-          version = await writeMoreThanTheLogKeeps(cluster.admin, place, 'large', version);
+          version = await overflowLog(cluster.admin, place, 'large', version);
         };
         await three.kill();
-        await missTooMuch(cluster, three, write);
+        await fallBehindCompaction(cluster, three, write);
 
         // Only nodes with the new build can be the leader. It has columns that the release does not know.
         const next = writeNextRelease(builds);
         for (const node of [two, three]) {
           await node.stop();
-          node.runs(next);
+          node.useBuild(next);
           await node.start();
         }
         await cluster.converged();
         await one.kill();
-        await missTooMuch(cluster, one, write);
+        await fallBehindCompaction(cluster, one, write);
         await one.kill();
         expect(await startsBySnapshot(cluster, await joining('node-4', old))).toBe(true);
 

@@ -1,10 +1,10 @@
-import { writeMoreThanTheLogKeeps } from './clients/more-than-the-log-keeps';
-import { aPlace } from './clients/workload';
+import { overflowLog } from './clients/overflow-log';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 
-const replaced = 'state replaced by a snapshot from the leader';
+const snapshotLogLine = 'state replaced by a snapshot from the leader';
 
 async function storedRevision(
   cluster: ClusterOfProcesses,
@@ -19,31 +19,31 @@ async function storedRevision(
 
 it('a node behind the compacted log and a joining node both catch up from a snapshot', () =>
   withCluster({ size: 3, variables: { LOG_LEVEL: 'info' } }, async (cluster) => {
-    const place = await aPlace(cluster.admin, 'snapshots', ['large']);
+    const place = await createProject(cluster.admin, 'snapshots', ['large']);
     const configs = `/v1/projects/${place.projectId}/configs`;
     await cluster.admin.do('POST', configs, { key: 'large', schemaId: place.schemaId, content: {} });
-    const [late] = (await cluster.followers()) as [ClusterNode];
-    await late.kill();
+    const [lagging] = (await cluster.followers()) as [ClusterNode];
+    await lagging.kill();
     const { id: staging } = await cluster.admin.do('POST', `/v1/projects/${place.projectId}/environments`, {
       name: 's',
     });
     const { changesets } = await cluster.admin.do('POST', `/v1/projects/${String(staging)}/promotions`, {});
     expect(changesets).toMatchObject([{ items: [{ projectId: staging, key: 'large' }] }]);
-    const version = await writeMoreThanTheLogKeeps(cluster.admin, place, 'large', 1);
+    const version = await overflowLog(cluster.admin, place, 'large', 1);
     // `start` waits until the node is ready, by which time it has everything that it missed.
-    await late.start();
-    const own = await cluster.admin.send(late.url, 'GET', `${configs}/large?consistency=local`);
-    expect(own).toMatchObject({ status: 200, body: { version } });
+    await lagging.start();
+    const localReply = await cluster.admin.send(lagging.url, 'GET', `${configs}/large?consistency=local`);
+    expect(localReply).toMatchObject({ status: 200, body: { version } });
     await cluster.converged();
-    await cluster.logged(late, replaced);
-    expect(await storedRevision(cluster, late, `${configs}/large`, version - 1)).toBe(version - 1);
+    await cluster.logged(lagging, snapshotLogLine);
+    expect(await storedRevision(cluster, lagging, `${configs}/large`, version - 1)).toBe(version - 1);
 
     const fourth = await cluster.join('node-4');
     await fourth.start();
     await cluster.converged();
-    await cluster.logged(fourth, replaced);
+    await cluster.logged(fourth, snapshotLogLine);
     expect(await storedRevision(cluster, fourth, `${configs}/large`, version - 1)).toBe(version - 1);
-    for (const node of [late, fourth]) {
+    for (const node of [lagging, fourth]) {
       const listed = await cluster.admin.send(node.url, 'GET', `/v1/changesets?projectId=${String(staging)}`);
       expect(listed).toMatchObject({ status: 200, body: { items: changesets } });
     }
@@ -58,7 +58,7 @@ it('a node behind the compacted log and a joining node both catch up from a snap
 
     // After a snapshot the node continues with the log, and its data survives a crash.
     await cluster.admin.do('PUT', `${configs}/large`, { content: { n: 1 }, expectedVersion: version });
-    for (const node of [late, fourth]) {
+    for (const node of [lagging, fourth]) {
       await node.kill();
       await node.start();
     }

@@ -1,25 +1,25 @@
 import { anAuthority } from '../../libs/raft-node/test/a-certificate';
 import { eventually } from '../support/eventually';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import { refusedConnections } from './processes/refused-connections';
 
-const authority = anAuthority('the cluster');
+const clusterCa = anAuthority('the cluster');
 const host = '127.0.0.1';
 
 /** Returns the settings for a certificate and its key. `RAFT_TLS_CA` is the CA that the node trusts. */
-function certified({ issue } = authority): Readonly<Record<string, string>> {
+function tlsVariables({ issue } = clusterCa): Readonly<Record<string, string>> {
   const { cert, key } = issue(host);
-  return { RAFT_TLS_CERT: cert, RAFT_TLS_KEY: key, RAFT_TLS_CA: authority.ca };
+  return { RAFT_TLS_CERT: cert, RAFT_TLS_KEY: key, RAFT_TLS_CA: clusterCa.ca };
 }
 
 describe('nodes with mutual TLS', () => {
   it('form a cluster, admit a node with a trusted certificate, and reject nodes with none or an untrusted one', () =>
-    withCluster({ size: 3, variablesOf: () => certified() }, async (cluster) => {
-      const place = await aPlace(cluster.admin, 'certified', ['one', 'two']);
-      const writers = await startedWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
+    withCluster({ size: 3, variablesOf: () => tlsVariables() }, async (cluster) => {
+      const place = await createProject(cluster.admin, 'certified', ['one', 'two']);
+      const writers = await startWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
       await (await cluster.leader()).kill();
       await cluster.heal();
       await cluster.leader();
@@ -27,28 +27,28 @@ describe('nodes with mutual TLS', () => {
       await fourth.start();
 
       const members = cluster.nodes;
-      const tlsRefusals = async (): Promise<number> => {
+      const countTlsRejections = async (): Promise<number> => {
         const counts = await Promise.all(members.map((node) => refusedConnections(node)));
         return counts.reduce((sum, { tls = 0 }) => sum + tls, 0);
       };
-      const strangers: readonly (readonly [string, Readonly<Record<string, string | undefined>>])[] = [
+      const untrustedNodes: readonly (readonly [string, Readonly<Record<string, string | undefined>>])[] = [
         ['node-5', { RAFT_TLS_CERT: undefined, RAFT_TLS_KEY: undefined, RAFT_TLS_CA: undefined }],
-        ['node-6', certified(anAuthority('somebody else'))],
+        ['node-6', tlsVariables(anAuthority('somebody else'))],
       ];
-      for (const [id, variables] of strangers) {
-        const before = await tlsRefusals();
-        const stranger: ClusterNode = await cluster.join(id);
+      for (const [id, variables] of untrustedNodes) {
+        const before = await countTlsRejections();
+        const untrusted: ClusterNode = await cluster.join(id);
         // The untrusted node does know the cluster secret.
-        await stranger.spawn(variables);
-        await eventually(`${id} fails to join`, () => stranger.log.includes('not added to the cluster yet'));
-        await eventually(`${id} is counted`, async () => (await tlsRefusals()) > before);
-        expect(await stranger.isReady()).toBe(false);
-        await stranger.kill();
+        await untrusted.spawn(variables);
+        await eventually(`${id} fails to join`, () => untrusted.log.includes('not added to the cluster yet'));
+        await eventually(`${id} is counted`, async () => (await countTlsRejections()) > before);
+        expect(await untrusted.isReady()).toBe(false);
+        await untrusted.kill();
       }
       const status = await cluster.admin.do('GET', '/v1/cluster');
       const ids = (status['members'] as { id: string }[]).map(({ id }) => id).sort();
       expect(ids).toEqual(['node-1', 'node-2', 'node-3', 'node-4']);
-      expect(await verifiedWriters(writers)).toEqual([]);
+      expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged(members);
     }));
 });

@@ -22,17 +22,17 @@ describe('a PUT to a follower', () => {
           .set('traceparent', `00-${trace}-${parent}-01`)
           .send({ content: { port: 8081 }, expectedVersion: 1 })
           .expect(200);
-        const everywhere = cluster.nodes.flatMap(({ id }) =>
+        const perNodeSpans = cluster.nodes.flatMap(({ id }) =>
           ['sync', 'apply', 'persist'].map((name) => `${id} ${name}`),
         );
-        const names = [`${follower.id} propose`, `${leader.id} replicate`, ...everywhere];
+        const names = [`${follower.id} propose`, `${leader.id} replicate`, ...perNodeSpans];
         const spans = await receiver.trace(trace, names);
         const propose = spans.find(({ name }) => name === 'propose');
         const request = spans.find(({ name }) => name === 'PUT /v1/projects/:projectId/configs/:key');
         expect(request).toMatchObject({ node: follower.id, parent });
         expect(propose).toMatchObject({ node: follower.id, parent: request?.id });
-        const ofTheEntry = spans.filter(({ name }) => ['sync', 'apply', 'persist', 'replicate'].includes(name));
-        expect(new Set(ofTheEntry.map((span) => span.parent))).toEqual(new Set([propose?.id]));
+        const entrySpans = spans.filter(({ name }) => ['sync', 'apply', 'persist', 'replicate'].includes(name));
+        expect(new Set(entrySpans.map((span) => span.parent))).toEqual(new Set([propose?.id]));
         expect(spans.filter(({ name }) => name === 'replicate').map(({ node }) => node)).toEqual([leader.id]);
       });
     } finally {

@@ -1,13 +1,13 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Chance } from '../sim/chance';
+import { Random } from '../sim/random';
 import { EventStream } from '../support/event-stream';
 import { eventually } from '../support/eventually';
 import { Administrator } from './clients/administrator';
-import { ComingAndGoing } from './clients/coming-and-going';
-import { FollowingWatcher } from './clients/following-watcher';
-import { writeMoreThanTheLogKeeps } from './clients/more-than-the-log-keeps';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { ChurningConfig } from './clients/churning-config';
+import { ResumingWatcher } from './clients/resuming-watcher';
+import { overflowLog } from './clients/overflow-log';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
@@ -21,9 +21,9 @@ const cutMs = 3_000;
 const variables = { READ_WORKERS: process.env.CLUSTER_READ_WORKERS ?? '0' };
 
 /** Kills and restarts the leader, or partitions it for longer than an election takes. */
-async function strikeLeader(cluster: ClusterOfProcesses, cuts: boolean): Promise<void> {
+async function disruptLeader(cluster: ClusterOfProcesses, isPartition: boolean): Promise<void> {
   const leader = await cluster.leader();
-  if (cuts) {
+  if (isPartition) {
     cluster.links.partition([leader.id]);
     await wait(cutMs);
     return cluster.links.healAll();
@@ -34,39 +34,39 @@ async function strikeLeader(cluster: ClusterOfProcesses, cuts: boolean): Promise
 }
 
 const sum = <Key extends string>(all: readonly Readonly<Record<Key, number>>[], key: Key): number =>
-  all.reduce((total, one) => total + one[key], 0);
+  all.reduce((total, item) => total + item[key], 0);
 
 it(`${clients} clients watching three nodes get every change exactly once while ${faults} leaders are killed or partitioned`, () =>
   withCluster({ size: 3, variables }, async (cluster) => {
-    const chance = new Chance(seed);
-    const place = await aPlace(cluster.admin, 'watched', ['one', 'two', 'three', 'four']);
+    const chance = new Random(seed);
+    const place = await createProject(cluster.admin, 'watched', ['one', 'two', 'three', 'four']);
     const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-    const guest = new ComingAndGoing(cluster.admin, place, 'guest');
+    const transient = new ChurningConfig(cluster.admin, place, 'guest');
     // Every fourth watcher selects only some of the configs.
-    const some = ['one', 'three', guest.key];
+    const selectedKeys = ['one', 'three', transient.key];
     const watchers = Array.from(
       { length: clients },
-      (_, n) => new FollowingWatcher(place, urls, n, n % 4 === 0 ? some : []),
+      (_, n) => new ResumingWatcher(place, urls, n, n % 4 === 0 ? selectedKeys : []),
     );
     for (const watcher of watchers) watcher.start();
-    const writers = await startedWriters(cluster.admin, place, urls, { paceMs: 10 });
-    guest.start();
+    const writers = await startWriters(cluster.admin, place, urls, { paceMs: 10 });
+    transient.start();
     for (let fault = 0; fault < faults; fault += 1) {
       await Promise.all(writers.map((writer) => writer.next()));
-      await strikeLeader(cluster, chance.below(3) === 0);
+      await disruptLeader(cluster, chance.below(3) === 0);
       await wait(chance.below(500));
     }
     await Promise.all(writers.map((writer) => writer.next()));
-    expect(await verifiedWriters(writers)).toEqual([]);
-    await guest.stop();
-    expect(guest.failures).toEqual([]);
+    expect(await stopAndVerify(writers)).toEqual([]);
+    await transient.stop();
+    expect(transient.failures).toEqual([]);
     const last = new Map(place.keys.map((key, n) => [key, (writers[n]?.acknowledged ?? 0) + 1]));
-    last.set(guest.key, guest.version);
+    last.set(transient.key, transient.version);
     for (const watcher of watchers)
       await eventually('the client is up to date', (seen) => {
         watcher.readEvents();
         const { received } = seen({ received: watcher.versions, last });
-        return watcher.wanted([...last.keys()]).every((key) => received.get(key) === last.get(key));
+        return watcher.filterWatched([...last.keys()]).every((key) => received.get(key) === last.get(key));
       });
     await Promise.all(watchers.map((watcher) => watcher.stop()));
     expect(watchers.flatMap(({ failures }) => failures)).toEqual([]);
@@ -76,9 +76,9 @@ it(`${clients} clients watching three nodes get every change exactly once while 
       sum(watchers, 'resyncs'),
     ];
     const versions = (keys: readonly string[]): number => keys.reduce((total, key) => total + (last.get(key) ?? 0), 0);
-    const due = watchers.reduce((total, watcher) => total + versions(watcher.wanted([...last.keys()])), 0);
+    const due = watchers.reduce((total, watcher) => total + versions(watcher.filterWatched([...last.keys()])), 0);
     console.log(
-      `seed ${seed}: ${faults} faults, ${sum(writers, 'acknowledged')} writes, ${guest.version} creations and ` +
+      `seed ${seed}: ${faults} faults, ${sum(writers, 'acknowledged')} writes, ${transient.version} creations and ` +
         `deletions; ${clients} clients received ${changes} of ${due} changes, with ${reconnects} reconnects and ` +
         `${resyncs} resyncs`,
     );
@@ -89,7 +89,7 @@ it(`${clients} clients watching three nodes get every change exactly once while 
 
 it('a node ends its streams when it stops, and resyncs clients with older positions after it restarts', () =>
   withCluster({ size: 3 }, async (cluster) => {
-    const place = await aPlace(cluster.admin, 'restarted', ['app']);
+    const place = await createProject(cluster.admin, 'restarted', ['app']);
     const configs = `/v1/projects/${place.projectId}/configs`;
     const body = { key: 'app', schemaId: place.schemaId, content: { n: 1 } };
     const created = await cluster.admin.do('POST', configs, body);
@@ -99,10 +99,10 @@ it('a node ends its streams when it stops, and resyncs clients with older positi
       EventStream.open(`${url}/v1/watch/${place.apiKey}`, lastEventId === undefined ? {} : { lastEventId });
     const stream = await watch(node.url, before);
     expect(await stream.first(1)).toMatchObject([{ event: 'change', data: { key: 'app', version: 1 } }]);
-    const began = performance.now();
+    const startedAt = performance.now();
     await node.stop();
     await stream.ended();
-    console.log(`a node with a stream stopped within ${Math.round(performance.now() - began)} ms`);
+    console.log(`a node with a stream stopped within ${Math.round(performance.now() - startedAt)} ms`);
     expect(node.exitCode).toBe(0);
     expect(node.log).not.toContain('requests did not finish within');
     await cluster.admin.do('PUT', `${configs}/app`, { content: { n: 2 }, expectedVersion: 1 });
@@ -112,67 +112,66 @@ it('a node ends its streams when it stops, and resyncs clients with older positi
       { event: 'resync', data: { items: [{ key: 'app', version: 2, content: { n: 2 } }] } },
     ]);
     expect(await resumed.first(2)).toMatchObject([{ data: { version: 1 } }, { data: { version: 2 } }]);
-    for (const each of [resynced, resumed]) each.close();
+    for (const openStream of [resynced, resumed]) openStream.close();
   }));
 
 it('a stream on a node that installs a snapshot is resynced and continues, without affecting other nodes', () =>
   withCluster({ size: 3, variables: { ...variables, LOG_LEVEL: 'info' } }, async (cluster) => {
-    const place = await aPlace(cluster.admin, 'watched', ['app']);
+    const place = await createProject(cluster.admin, 'watched', ['app']);
     const app = `/v1/projects/${place.projectId}/configs/app`;
     const body = { key: 'app', schemaId: place.schemaId, content: { n: 1 } };
     await cluster.admin.do('POST', `/v1/projects/${place.projectId}/configs`, body);
-    const [late, other] = (await cluster.followers()) as [ClusterNode, ClusterNode];
+    const [lagging, other] = (await cluster.followers()) as [ClusterNode, ClusterNode];
     // Avoid the partitioned node, which would delay every write.
-    const admin = new Administrator(() => cluster.nodes.filter((node) => node !== late).map(({ url }) => url));
+    const admin = new Administrator(() => cluster.nodes.filter((node) => node !== lagging).map(({ url }) => url));
     await admin.logIn();
     const update = (version: number) => admin.do('PUT', app, { content: { n: version + 1 }, expectedVersion: version });
-    const [atLate, atOther] = [late, other].map(({ url }) => new FollowingWatcher(place, () => [url], 0)) as [
-      FollowingWatcher,
-      FollowingWatcher,
-    ];
-    const waitForVersion = (watcher: FollowingWatcher, version: number) =>
+    const [laggingWatcher, otherWatcher] = [lagging, other].map(
+      ({ url }) => new ResumingWatcher(place, () => [url], 0),
+    ) as [ResumingWatcher, ResumingWatcher];
+    const waitForVersion = (watcher: ResumingWatcher, version: number) =>
       eventually(`version ${version} has arrived`, () => {
         watcher.readEvents();
         return watcher.versions.get('app') === version;
       });
-    for (const watcher of [atLate, atOther]) watcher.start();
-    for (const watcher of [atLate, atOther]) await waitForVersion(watcher, 1);
-    cluster.links.partition([late.id]);
+    for (const watcher of [laggingWatcher, otherWatcher]) watcher.start();
+    for (const watcher of [laggingWatcher, otherWatcher]) await waitForVersion(watcher, 1);
+    cluster.links.partition([lagging.id]);
     await update(1);
-    const large = await aPlace(admin, 'large', ['large']);
+    const large = await createProject(admin, 'large', ['large']);
     const largeBody = { key: 'large', schemaId: large.schemaId, content: {} };
     await admin.do('POST', `/v1/projects/${large.projectId}/configs`, largeBody);
-    await writeMoreThanTheLogKeeps(admin, large, 'large', 1);
+    await overflowLog(admin, large, 'large', 1);
     await update(2);
     cluster.links.healAll();
-    await cluster.logged(late, 'state replaced by a snapshot from the leader');
-    await waitForVersion(atLate, 3);
+    await cluster.logged(lagging, 'state replaced by a snapshot from the leader');
+    await waitForVersion(laggingWatcher, 3);
     await update(3);
-    for (const watcher of [atLate, atOther]) await waitForVersion(watcher, 4);
-    await Promise.all([atLate, atOther].map((watcher) => watcher.stop()));
-    expect([...atLate.failures, ...atOther.failures]).toEqual([]);
+    for (const watcher of [laggingWatcher, otherWatcher]) await waitForVersion(watcher, 4);
+    await Promise.all([laggingWatcher, otherWatcher].map((watcher) => watcher.stop()));
+    expect([...laggingWatcher.failures, ...otherWatcher.failures]).toEqual([]);
     // Each watcher started with a resync.
-    expect([atLate.resyncs, atOther.resyncs]).toEqual([2, 1]);
-    expect(atOther.changes).toBe(3);
+    expect([laggingWatcher.resyncs, otherWatcher.resyncs]).toEqual([2, 1]);
+    expect(otherWatcher.changes).toBe(3);
     // The snapshot may have been taken just before the third change.
-    expect([1, 2]).toContain(atLate.changes);
-    expect([atLate.reconnects, atOther.reconnects]).toEqual([0, 0]);
+    expect([1, 2]).toContain(laggingWatcher.changes);
+    expect([laggingWatcher.reconnects, otherWatcher.reconnects]).toEqual([0, 0]);
   }));
 
 it("a lagging node resumes a client from another node's position, and resyncs a client from another cluster", () =>
   withCluster({ size: 3 }, async (cluster) => {
-    const place = await aPlace(cluster.admin, 'behind', ['app']);
+    const place = await createProject(cluster.admin, 'behind', ['app']);
     const configs = `/v1/projects/${place.projectId}/configs`;
     await cluster.admin.do('POST', configs, { key: 'app', schemaId: place.schemaId, content: { n: 1 } });
-    const [late] = (await cluster.followers()) as [ClusterNode];
-    const admin = new Administrator(() => cluster.nodes.filter((node) => node !== late).map(({ url }) => url));
+    const [lagging] = (await cluster.followers()) as [ClusterNode];
+    const admin = new Administrator(() => cluster.nodes.filter((node) => node !== lagging).map(({ url }) => url));
     await admin.logIn();
     const update = (version: number) =>
       admin.do('PUT', `${configs}/app`, { content: { n: version + 1 }, expectedVersion: version });
-    cluster.links.partition([late.id]);
+    cluster.links.partition([lagging.id]);
     const newest = Number((await update(1))['modIndex']);
     const watch = (lastEventId: number) =>
-      EventStream.open(`${late.url}/v1/watch/${place.apiKey}?consistency=local`, { lastEventId: `${lastEventId}` });
+      EventStream.open(`${lagging.url}/v1/watch/${place.apiKey}?consistency=local`, { lastEventId: `${lastEventId}` });
     const [own, foreign] = [await watch(newest), await watch(newest + 1_000_000)];
     expect([own.events, foreign.events]).toEqual([[], []]);
     cluster.links.healAll();

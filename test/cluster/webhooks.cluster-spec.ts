@@ -1,20 +1,20 @@
 import { eventually } from '../support/eventually';
-import type { Received } from '../support/webhook-receiver';
-import { verified, WebhookReceiver } from '../support/webhook-receiver';
+import type { ReceivedDelivery } from '../support/webhook-receiver';
+import { verifyDelivery, WebhookReceiver } from '../support/webhook-receiver';
 import type { RetryingWriter } from './clients/retrying-writer';
-import { startedWriters, verifiedWriters } from './clients/retrying-writer';
-import { aPlace } from './clients/workload';
+import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { createProject } from './clients/workload';
 import { withCluster } from './processes/cluster-of-processes';
 
 /** Set `CLUSTER_KILLS` to shorten the run. */
 const kills = Number(process.env.CLUSTER_KILLS ?? 20);
 const changesPerKill = 100;
 /** Long enough for a third attempt, which comes after up to six minutes. */
-const arriveMs = 600_000;
+const deliveryTimeoutMs = 600_000;
 
 const written = (writers: readonly RetryingWriter[]): number =>
   writers.reduce((sum, { acknowledged }) => sum + acknowledged + 1, 0);
-const changesIn = ({ event }: Received): readonly string[] =>
+const changesIn = ({ event }: ReceivedDelivery): readonly string[] =>
   (event.data.changes ?? []).map(({ key, version }) => `${key} ${version}`);
 
 describe('a webhook on three nodes', () => {
@@ -24,35 +24,35 @@ describe('a webhook on three nodes', () => {
       withCluster({ size: 3, variables: { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' } }, async (cluster) => {
         const receiver = await WebhookReceiver.start();
         try {
-          const place = await aPlace(cluster.admin, 'told', ['a', 'b', 'c', 'd']);
+          const place = await createProject(cluster.admin, 'told', ['a', 'b', 'c', 'd']);
           const path = `/v1/projects/${place.projectId}/webhooks`;
           const { secret } = await cluster.admin.do('POST', path, { url: receiver.url });
           // Verify each message on arrival, because a signature is valid for only five minutes.
-          const forged: string[] = [];
+          const invalidSignatures: string[] = [];
           const accept: WebhookReceiver['answer'] = (response, received) => {
             try {
-              verified(String(secret), received);
+              verifyDelivery(String(secret), received);
             } catch (error) {
-              forged.push(`${received.id}: ${String(error)}`);
+              invalidSignatures.push(`${received.id}: ${String(error)}`);
             }
             response.writeHead(204).end();
           };
           receiver.answer = accept;
           const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-          const writers = await startedWriters(cluster.admin, place, urls, { paceMs: 20 });
+          const writers = await startWriters(cluster.admin, place, urls, { paceMs: 20 });
           const untilWritten = (count: number) =>
-            eventually(`${count} changes`, () => written(writers) >= count, arriveMs);
-          const wanted = (): readonly string[] =>
+            eventually(`${count} changes`, () => written(writers) >= count, deliveryTimeoutMs);
+          const expectedChanges = (): readonly string[] =>
             writers.flatMap(({ key, acknowledged }) =>
               Array.from({ length: acknowledged + 1 }, (_, n) => `${key} ${n + 1}`),
             );
           const missing = (): readonly string[] => {
-            const told = new Set(receiver.received.flatMap(changesIn));
-            return wanted().filter((change) => !told.has(change));
+            const delivered = new Set(receiver.received.flatMap(changesIn));
+            return expectedChanges().filter((change) => !delivered.has(change));
           };
           const untilAllArrived = async (): Promise<void> => {
-            expect(await verifiedWriters(writers)).toEqual([]);
-            await eventually('all changes have arrived', (seen) => seen(missing()).length === 0, arriveMs);
+            expect(await stopAndVerify(writers)).toEqual([]);
+            await eventually('all changes have arrived', (seen) => seen(missing()).length === 0, deliveryTimeoutMs);
           };
           for (let kill = 1; kill <= kills; kill += 1) {
             await untilWritten(kill * changesPerKill);
@@ -75,18 +75,18 @@ describe('a webhook on three nodes', () => {
           await Promise.all(cluster.nodes.map((node) => node.start()));
           await untilAllArrived();
 
-          const first = new Map<string, Received>();
+          const first = new Map<string, ReceivedDelivery>();
           for (const received of receiver.received) {
-            const known = first.get(received.id);
-            if (known) expect(received.body).toBe(known.body);
+            const original = first.get(received.id);
+            if (original) expect(received.body).toBe(original.body);
             else first.set(received.id, received);
           }
-          expect(forged).toEqual([]);
+          expect(invalidSignatures).toEqual([]);
           const indexes = [...first.values()].map(({ event }) => event.data.index);
           expect(indexes).toEqual([...indexes].sort((a, b) => a - b));
-          expect([new Set(indexes).size, first.size]).toEqual([wanted().length, wanted().length]);
+          expect([new Set(indexes).size, first.size]).toEqual([expectedChanges().length, expectedChanges().length]);
           console.log(
-            `${kills} leader kills: all ${wanted().length} changes arrived, ${waiting} of them after a full ` +
+            `${kills} leader kills: all ${expectedChanges().length} changes arrived, ${waiting} of them after a full ` +
               `cluster restart; ${receiver.received.length - first.size} duplicates`,
           );
         } finally {

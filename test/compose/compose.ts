@@ -24,16 +24,16 @@ export interface Compose {
   readonly volumes: Readonly<Record<string, unknown>>;
 }
 
-export const fileOf = (path: string): unknown => parse(readFileSync(join(root, path), 'utf8'), { merge: true });
+export const readYaml = (path: string): unknown => parse(readFileSync(join(root, path), 'utf8'), { merge: true });
 
 /** Expands ${NAME}, ${NAME:-default} and ${NAME:?message} as Compose does. */
-export function interpolated(text: string, variables: Readonly<Record<string, string>>): string {
-  return text.replaceAll(/\$\{(\w+)(?::-([^}]*)|:\?[^}]*)?\}/g, (_, name: string, otherwise?: string) => {
-    const value = variables[name] ?? otherwise;
+export function interpolate(text: string, variables: Readonly<Record<string, string>>): string {
+  return text.replaceAll(/\$\{(\w+)(?::-([^}]*)|:\?[^}]*)?\}/g, (_, name: string, fallback?: string) => {
+    const value = variables[name] ?? fallback;
     if (value === undefined) throw new Error(`${name} is not set`);
     return value;
   });
 }
 
-export const compose = fileOf('docker-compose.yml') as Compose;
+export const compose = readYaml('docker-compose.yml') as Compose;
 export const nodes = Object.entries(compose.services).filter(([name]) => name.startsWith('node-'));

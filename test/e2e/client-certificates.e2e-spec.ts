@@ -8,52 +8,65 @@ import { anAuthority } from '../../libs/raft-node/test/a-certificate';
 import { eventually } from '../support/eventually';
 import { NodeProcess } from '../support/node-process';
 import { temporaryDirectory } from '../support/postgres-directory';
-import { answerOf } from '../support/raw-http';
+import { readResponse } from '../support/raw-http';
 import { adminEmail, adminPassword } from '../support/remote-world';
 
-const [servers, people, others] = [anAuthority('servers'), anAuthority('people'), anAuthority('others')];
-const certified = (authority = people, name = 'laptop') => {
+const [servers, users, others] = [anAuthority('servers'), anAuthority('people'), anAuthority('others')];
+const issueCertificate = (authority = users, name = 'laptop') => {
   const { cert, key } = authority.issue(name);
   return { cert, key };
 };
 const directory = temporaryDirectory();
-const authorities = join(directory.path, 'people.crt');
+const caFile = join(directory.path, 'people.crt');
 let node: NodeProcess;
 let port: number;
 
-interface Answer {
+interface JsonResponse {
   readonly status: number;
   readonly body: Readonly<Record<string, unknown>>;
 }
 
-function ask(path: string, { body, ...options }: RequestOptions & { readonly body?: object } = {}): Promise<Answer> {
+function send(
+  path: string,
+  { body, ...options }: RequestOptions & { readonly body?: object } = {},
+): Promise<JsonResponse> {
   return new Promise((resolve, reject) => {
     const headers = { ...(body && { 'Content-Type': 'application/json' }), ...options.headers };
-    const how = { host: '127.0.0.1', port, path, method: body ? 'POST' : 'GET', ca: servers.ca, agent: false } as const;
-    const asked = request({ ...how, ...options, headers }, (answer) => {
+    const defaults = {
+      host: '127.0.0.1',
+      port,
+      path,
+      method: body ? 'POST' : 'GET',
+      ca: servers.ca,
+      agent: false,
+    } as const;
+    const outgoing = request({ ...defaults, ...options, headers }, (response) => {
       let text = '';
-      answer.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
-      answer.on('end', () =>
-        resolve({ status: answer.statusCode ?? 0, body: (text.startsWith('{') ? JSON.parse(text) : {}) as never }),
+      response.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
+      response.on('end', () =>
+        resolve({ status: response.statusCode ?? 0, body: (text.startsWith('{') ? JSON.parse(text) : {}) as never }),
       );
     });
-    asked.on('error', reject);
-    asked.end(body && JSON.stringify(body));
+    outgoing.on('error', reject);
+    outgoing.end(body && JSON.stringify(body));
   });
 }
 
 const credentials = { email: adminEmail, password: adminPassword };
-const login = (options: RequestOptions, path = '/v1/auth/login') => ask(path, { ...options, body: credentials });
+const login = (options: RequestOptions, path = '/v1/auth/login') => send(path, { ...options, body: credentials });
 const refused = { status: 403, body: { code: 'client-certificate-required' } };
 
-const isReady = async () => (await ask('/ready').catch(() => undefined))?.status === 200 || undefined;
+const isReady = async () => (await send('/ready').catch(() => undefined))?.status === 200 || undefined;
 
 beforeAll(async () => {
-  writeFileSync(authorities, people.ca);
+  writeFileSync(caFile, users.ca);
   const { cert, key } = servers.issue('127.0.0.1');
   node = await NodeProcess.onTestServer(join(directory.path, 'data'), {
-    ...{ ADMIN_PASSWORD: adminPassword, LOG_LEVEL: 'info' },
-    ...{ TLS_CERT: cert, TLS_KEY: key, ADMIN_TLS_CA: authorities },
+    ADMIN_PASSWORD: adminPassword,
+    LOG_LEVEL: 'info',
+    TLS_CERT: cert,
+    TLS_KEY: key,
+    ADMIN_TLS_CA: caFile,
   });
   port = Number(new URL(node.url).port);
   node.launch();
@@ -65,10 +78,10 @@ afterAll(async () => {
 });
 
 it('requires both a client certificate and the password', async () => {
-  expect((await login(certified())).status).toBe(200);
+  expect((await login(issueCertificate())).status).toBe(200);
   expect(await login({})).toMatchObject(refused);
-  expect(await login(certified(others))).toMatchObject(refused);
-  const wrong = await ask('/v1/auth/login', { ...certified(), body: { ...credentials, password: 'another' } });
+  expect(await login(issueCertificate(others))).toMatchObject(refused);
+  const wrong = await send('/v1/auth/login', { ...issueCertificate(), body: { ...credentials, password: 'another' } });
   expect(wrong).toMatchObject({ status: 401, body: { code: 'invalid-credentials' } });
 });
 
@@ -83,40 +96,46 @@ it.each([
 });
 
 it('requires a certificate with an access token or API token too', async () => {
-  const { body } = await login(certified());
+  const { body } = await login(issueCertificate());
   const headers = { Authorization: `Bearer ${String(body['accessToken'])}` };
-  expect((await ask('/v1/auth/me', { ...certified(), headers })).status).toBe(200);
-  expect(await ask('/v1/auth/me', { headers })).toMatchObject(refused);
-  const { id } = (await ask('/v1/auth/me', { ...certified(), headers })).body;
-  const made = await ask(`/v1/users/${String(id)}/tokens`, { ...certified(), headers, body: { name: 'ci' } });
-  const ofProgram = { Authorization: `Bearer ${String(made.body['token'])}` };
-  expect((await ask('/v1/projects', { ...certified(), headers: ofProgram })).status).toBe(200);
-  expect(await ask('/v1/projects', { headers: ofProgram })).toMatchObject(refused);
+  expect((await send('/v1/auth/me', { ...issueCertificate(), headers })).status).toBe(200);
+  expect(await send('/v1/auth/me', { headers })).toMatchObject(refused);
+  const { id } = (await send('/v1/auth/me', { ...issueCertificate(), headers })).body;
+  const created = await send(`/v1/users/${String(id)}/tokens`, {
+    ...issueCertificate(),
+    headers,
+    body: { name: 'ci' },
+  });
+  const tokenHeaders = { Authorization: `Bearer ${String(created.body['token'])}` };
+  expect((await send('/v1/projects', { ...issueCertificate(), headers: tokenHeaders })).status).toBe(200);
+  expect(await send('/v1/projects', { headers: tokenHeaders })).toMatchObject(refused);
 });
 
 it('accepts a certificate that names a user only for that user', async () => {
-  const { body } = await login(certified(people, adminEmail));
+  const { body } = await login(issueCertificate(users, adminEmail));
   const headers = { Authorization: `Bearer ${String(body['accessToken'])}` };
-  const ofAnother = certified(people, 'somebody@example.com');
-  expect(await login(ofAnother)).toMatchObject(refused);
-  expect(await ask('/v1/auth/me', { ...ofAnother, headers })).toMatchObject(refused);
+  const otherUser = issueCertificate(users, 'somebody@example.com');
+  expect(await login(otherUser)).toMatchObject(refused);
+  expect(await send('/v1/auth/me', { ...otherUser, headers })).toMatchObject(refused);
   const refreshToken = { refreshToken: body['refreshToken'] };
-  expect(await ask('/v1/auth/refresh', { ...ofAnother, body: refreshToken })).toMatchObject(refused);
-  expect((await ask('/v1/auth/refresh', { ...certified(people, adminEmail), body: refreshToken })).status).toBe(200);
+  expect(await send('/v1/auth/refresh', { ...otherUser, body: refreshToken })).toMatchObject(refused);
+  expect((await send('/v1/auth/refresh', { ...issueCertificate(users, adminEmail), body: refreshToken })).status).toBe(
+    200,
+  );
 });
 
 it('does not require a certificate for services and probes', async () => {
-  const { body } = await login(certified());
+  const { body } = await login(issueCertificate());
   const headers = { Authorization: `Bearer ${String(body['accessToken'])}` };
-  const made = await ask('/v1/projects', { ...certified(), headers, body: { name: 'read by services' } });
-  const key = { 'X-API-Key': String(made.body['apiKey']) };
-  expect((await ask('/v1/read', { headers: key })).status).toBe(200);
-  expect((await ask('/v1/read/app', { headers: key })).status).toBe(404);
+  const created = await send('/v1/projects', { ...issueCertificate(), headers, body: { name: 'read by services' } });
+  const key = { 'X-API-Key': String(created.body['apiKey']) };
+  expect((await send('/v1/read', { headers: key })).status).toBe(200);
+  expect((await send('/v1/read/app', { headers: key })).status).toBe(404);
   await eventually('it is ready', isReady);
   for (const path of ['/health', '/metrics', '/docs', '/openapi.json', '/problems/forbidden', '/console'])
-    expect([path, (await ask(path)).status]).toEqual([path, 200]);
+    expect([path, (await send(path)).status]).toEqual([path, 200]);
   // The console's pages need no certificate, but its session does.
-  expect(await ask('/console/session')).toMatchObject(refused);
+  expect(await send('/console/session')).toMatchObject(refused);
 });
 
 it('keeps the certificate status of a resumed TLS session', async () => {
@@ -129,21 +148,21 @@ it('keeps the certificate status of a resumed TLS session', async () => {
     socket.once('secureConnect', () => (reused = socket.isSessionReused()));
     socket.on('session', (ticket) => (session = ticket));
     socket.write('GET /v1/auth/me HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n');
-    const { status } = await answerOf(socket);
+    const { status } = await readResponse(socket);
     return { session, status, reused };
   };
-  const stranger = await raw({});
-  expect(stranger.status).toBe(403);
-  expect(await raw({ session: stranger.session })).toMatchObject({ reused: true, status: 403 });
-  const person = await raw(certified());
-  expect(person.status).toBe(401);
-  expect(await raw({ session: person.session })).toMatchObject({ reused: true, status: 401 });
+  const anonymous = await raw({});
+  expect(anonymous.status).toBe(403);
+  expect(await raw({ session: anonymous.session })).toMatchObject({ reused: true, status: 403 });
+  const certifiedUser = await raw(issueCertificate());
+  expect(certifiedUser.status).toBe(401);
+  expect(await raw({ session: certifiedUser.session })).toMatchObject({ reused: true, status: 401 });
 });
 
 it('reloads the CA file when it is replaced', async () => {
-  const [old, current] = [certified(), certified(others)];
-  writeFileSync(`${authorities}.new`, others.ca);
-  renameSync(`${authorities}.new`, authorities);
+  const [old, current] = [issueCertificate(), issueCertificate(others)];
+  writeFileSync(`${caFile}.new`, others.ca);
+  renameSync(`${caFile}.new`, caFile);
   await eventually('the new CA is trusted', async () => (await login(current)).status === 200);
   expect(await login(old)).toMatchObject(refused);
 });

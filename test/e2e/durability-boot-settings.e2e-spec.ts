@@ -2,18 +2,20 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
 import { dirname, join } from 'node:path';
-import { settings } from '../../apps/server/src/common/settings/env';
+import { settingDefinitions } from '../../apps/server/src/common/settings/settings';
 import type { Setting } from '../../apps/server/src/common/settings/setting';
 import { temporaryDirectory } from '../support/postgres-directory';
-import type { RefusedBoot } from '../support/refused-boot';
-import { refusedBoot, refusedSettings } from '../support/refused-boot';
+import type { FailedStart } from '../support/failed-start';
+import { startAndFail, startWithInvalidSettings } from '../support/failed-start';
 
 /** Excludes the OpenTelemetry variables, whose invalid values are ignored. */
-const all = (Object.values(settings) as readonly Setting<unknown>[]).filter(({ isLenient }) => !isLenient);
+const strictSettings = (Object.values(settingDefinitions) as readonly Setting<unknown>[]).filter(
+  ({ isLenient }) => !isLenient,
+);
 const hidden = 'hidden';
 
 /** One invalid value for each variable that the node reads. Secrets contain a word that must not be echoed. */
-const wrongValues: Readonly<Record<string, string>> = {
+const invalidValues: Readonly<Record<string, string>> = {
   PORT: '65536',
   HOST: 'not a host',
   DATA_DIR: `${'x'.repeat(4096)}y`,
@@ -81,11 +83,11 @@ const wrongValues: Readonly<Record<string, string>> = {
   REDIS_MIRROR: 'yes',
 };
 
-interface Refusal {
+interface InvalidCase {
   readonly what: string;
   readonly variables: () => Readonly<Record<string, string>>;
   /** Strings that the one-line error must contain. */
-  readonly says: () => readonly string[];
+  readonly expectedOutput: () => readonly string[];
 }
 
 const directory = temporaryDirectory();
@@ -93,15 +95,15 @@ const path = (name: string): string => join(directory.path, name);
 const inUse: Server = createServer();
 afterAll(() => directory.remove());
 
-function wrongValue({ name, expected, secret }: Setting<unknown>): Refusal {
-  const value = wrongValues[name] ?? '';
+function invalidValueCase({ name, expected, secret }: Setting<unknown>): InvalidCase {
+  const value = invalidValues[name] ?? '';
   // A long value is described by its length, because it could be a secret.
   const plain = value.length > 200 ? `a string of ${value.length} characters` : JSON.stringify(value);
   const got = secret ? 'an invalid secret value' : plain;
   return {
     what: name,
     variables: () => ({ [name]: value }),
-    says: () => [`${name}: got ${got}; expected ${expected}`],
+    expectedOutput: () => [`${name}: got ${got}; expected ${expected}`],
   };
 }
 
@@ -113,63 +115,72 @@ const provider = {
 };
 
 /** Errors that depend on the machine or on other variables, and values read from files. */
-const circumstances: readonly Refusal[] = [
+const otherCases: readonly InvalidCase[] = [
   {
     what: 'DATA_DIR in an unwritable directory',
     variables: () => ({ DATA_DIR: '/proc/nope' }),
-    says: () => ['DATA_DIR: got "/proc/nope" (E', 'expected a directory that this user can create and write to'],
+    expectedOutput: () => [
+      'DATA_DIR: got "/proc/nope" (E',
+      'expected a directory that this user can create and write to',
+    ],
   },
   {
     what: 'DATA_DIR that is a file',
     variables: () => ({ DATA_DIR: path('file') }),
-    says: () => [`DATA_DIR: got "${path('file')}" (ENOTDIR`, 'expected a directory'],
+    expectedOutput: () => [`DATA_DIR: got "${path('file')}" (ENOTDIR`, 'expected a directory'],
   },
   {
     what: 'HOST of another machine',
     variables: () => ({ HOST: '192.0.2.1' }),
-    says: () => ['HOST: got "192.0.2.1"; expected an address of this machine'],
+    expectedOutput: () => ['HOST: got "192.0.2.1"; expected an address of this machine'],
   },
   {
     what: 'HOST that does not resolve',
     variables: () => ({ HOST: 'nobody.invalid' }),
-    says: () => ['HOST: got "nobody.invalid"; expected an address of this machine'],
+    expectedOutput: () => ['HOST: got "nobody.invalid"; expected an address of this machine'],
   },
   {
     what: 'a request limit that is too small for the content limit',
     variables: () => ({ MAX_CONTENT_BYTES: '2MiB' }),
-    says: () => ['MAX_REQUEST_BYTES: got 2097152 bytes; expected more than MAX_CONTENT_BYTES (2097152 bytes)'],
+    expectedOutput: () => [
+      'MAX_REQUEST_BYTES: got 2097152 bytes; expected more than MAX_CONTENT_BYTES (2097152 bytes)',
+    ],
   },
   {
     what: 'peers without a secret',
     variables: () => ({ CLUSTER_PEERS: 'node-1=10.0.0.1:7400' }),
-    says: () => ['CLUSTER_SECRET: got no value, but CLUSTER_PEERS is set; expected a secret of at least 16 characters'],
+    expectedOutput: () => [
+      'CLUSTER_SECRET: got no value, but CLUSTER_PEERS is set; expected a secret of at least 16 characters',
+    ],
   },
   {
     what: 'two mutually exclusive variables',
     variables: () => ({ CLUSTER_PEERS: 'node-1=127.0.0.1:7400', CLUSTER_JOIN: '127.0.0.1:7401' }),
-    says: () => ['CLUSTER_JOIN: got a value, but CLUSTER_PEERS is also set; expected only one of them'],
+    expectedOutput: () => ['CLUSTER_JOIN: got a value, but CLUSTER_PEERS is also set; expected only one of them'],
   },
   {
     what: 'a learner without CLUSTER_JOIN',
     variables: () => ({ CLUSTER_ROLE: 'learner' }),
-    says: () => ['CLUSTER_ROLE: got "learner" without CLUSTER_JOIN; expected learner only when joining a cluster'],
+    expectedOutput: () => [
+      'CLUSTER_ROLE: got "learner" without CLUSTER_JOIN; expected learner only when joining a cluster',
+    ],
   },
   {
     what: 'SSO without a client ID',
     variables: () => ({ OIDC_ISSUER: 'https://login.example.com' }),
-    says: () => ['OIDC_CLIENT_ID: got no value; expected a value, because OIDC_ISSUER is set'],
+    expectedOutput: () => ['OIDC_CLIENT_ID: got no value; expected a value, because OIDC_ISSUER is set'],
   },
   {
     what: 'SSO with a plain HTTP PUBLIC_URL',
     variables: () => ({ ...provider, PUBLIC_URL: 'http://config.example.com' }),
-    says: () => [
+    expectedOutput: () => [
       'PUBLIC_URL: got "http://config.example.com"; expected an https URL without a path, because OIDC_ISSUER is set',
     ],
   },
   {
     what: 'a public issuer without a required claim',
     variables: () => ({ ...provider, OIDC_ISSUER: 'https://accounts.google.com' }),
-    says: () => [
+    expectedOutput: () => [
       'OIDC_REQUIRE: got no value; expected a claim such as hd=example.com, because anyone can create an account ' +
         'at https://accounts.google.com',
     ],
@@ -177,67 +188,69 @@ const circumstances: readonly Refusal[] = [
   {
     what: 'administrator-only passwords without SSO',
     variables: () => ({ PASSWORD_LOGIN: 'administrators' }),
-    says: () => [
+    expectedOutput: () => [
       'PASSWORD_LOGIN: got "administrators" without OIDC_ISSUER; expected administrators only when SSO is configured',
     ],
   },
   {
     what: 'two inconsistent variables',
     variables: () => ({ HEARTBEAT_MS: '1000', ELECTION_MS: '2000' }),
-    says: () => ['ELECTION_MS: got "2000"; expected at least three times HEARTBEAT_MS'],
+    expectedOutput: () => ['ELECTION_MS: got "2000"; expected at least three times HEARTBEAT_MS'],
   },
   {
     what: 'an invalid value in a file',
     variables: () => ({ MAX_DEPTH_FILE: path('deep') }),
-    says: () => ['MAX_DEPTH: got "deep"; expected an integer from 1 to 1000'],
+    expectedOutput: () => ['MAX_DEPTH: got "deep"; expected an integer from 1 to 1000'],
   },
   {
     what: 'an invalid secret in a file',
     variables: () => ({ JWT_SECRETS_FILE: path('secret') }),
-    says: () => ['JWT_SECRETS: got an invalid secret value; expected kid:secret'],
+    expectedOutput: () => ['JWT_SECRETS: got an invalid secret value; expected kid:secret'],
   },
   {
     what: 'a missing file',
     variables: () => ({ ADMIN_PASSWORD_FILE: path('missing') }),
-    says: () => [`ADMIN_PASSWORD_FILE: got "${path('missing')}" (ENOENT); expected the path of a readable file`],
+    expectedOutput: () => [
+      `ADMIN_PASSWORD_FILE: got "${path('missing')}" (ENOENT); expected the path of a readable file`,
+    ],
   },
   {
     what: 'both a value and a file',
     variables: () => ({ MAX_DEPTH: '7', MAX_DEPTH_FILE: path('deep') }),
-    says: () => ['MAX_DEPTH_FILE: got a value, but MAX_DEPTH is also set; expected only one of them'],
+    expectedOutput: () => ['MAX_DEPTH_FILE: got a value, but MAX_DEPTH is also set; expected only one of them'],
   },
 ];
 
-const table = [...all.map(wrongValue), ...circumstances];
+const table = [...strictSettings.map(invalidValueCase), ...otherCases];
 
 describe('a node with an invalid setting exits with a one-line error', () => {
-  let ends: readonly RefusedBoot[];
+  let results: readonly FailedStart[];
 
   beforeAll(async () => {
     mkdirSync(directory.path, { recursive: true });
     writeFileSync(path('file'), '');
     writeFileSync(path('deep'), 'deep\n');
     writeFileSync(path('secret'), `2026:${hidden}\n`);
-    ends = await refusedSettings(
+    results = await startWithInvalidSettings(
       path('data'),
-      table.map((refusal) => refusal.variables()),
+      table.map((testCase) => testCase.variables()),
     );
   });
 
   it('has a case for every variable', () => {
-    expect(Object.keys(wrongValues).sort()).toEqual(all.map(({ name }) => name).sort());
+    expect(Object.keys(invalidValues).sort()).toEqual(strictSettings.map(({ name }) => name).sort());
   });
 
-  it.each(table.map((refusal, place) => [refusal.what, refusal, place] as const))('%s', (_what, refusal, place) => {
-    const { code, stderr } = ends[place] as RefusedBoot;
+  it.each(table.map((testCase, index) => [testCase.what, testCase, index] as const))('%s', (_what, testCase, index) => {
+    const { code, stderr } = results[index] as FailedStart;
     expect({ code, stderr, lines: stderr.split('\n').length }).toEqual({ code: 2, stderr, lines: 2 });
-    for (const part of refusal.says()) expect(stderr).toContain(part);
+    for (const part of testCase.expectedOutput()) expect(stderr).toContain(part);
     expect(stderr).not.toContain(hidden);
   });
 });
 
 describe('creating a node', () => {
-  const made = (name: string, text: string): string => {
+  const createFile = (name: string, text: string): string => {
     const file = path(name);
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, text);
@@ -245,23 +258,23 @@ describe('creating a node', () => {
   };
 
   it('fails in a directory with unrelated logs or an interrupted restore', async () => {
-    const log = dirname(made('var/log/syslog', 'x'));
-    const mark = made('half/restoring', '/backups/today.gz\n');
-    const foreign = refusedBoot(dirname(log), {});
-    const half = refusedBoot(dirname(mark), {});
+    const log = dirname(createFile('var/log/syslog', 'x'));
+    const marker = createFile('half/restoring', '/backups/today.gz\n');
+    const foreign = startAndFail(dirname(log), {});
+    const interrupted = startAndFail(dirname(marker), {});
     expect(await foreign).toMatchObject({ code: 2, stderr: expect.stringContaining(`${log} contains syslog`) });
-    expect(await half).toMatchObject({
+    expect(await interrupted).toMatchObject({
       code: 1,
       stderr: expect.stringContaining(
         'Run it again with the same variables: config-guardian restore /backups/today.gz\n',
       ),
     });
-    expect([...readdirSync(dirname(log)), ...readdirSync(dirname(mark))]).toEqual(['log', 'restoring']);
+    expect([...readdirSync(dirname(log)), ...readdirSync(dirname(marker))]).toEqual(['log', 'restoring']);
   });
 });
 
 it('a node warns that it ignores arguments', async () => {
-  const { stderr } = await refusedBoot(path('arguments'), { PORT: 'none' }, ['--port', '9000']);
+  const { stderr } = await startAndFail(path('arguments'), { PORT: 'none' }, ['--port', '9000']);
   expect(stderr).toMatch(/^A node takes no arguments; ignoring --port 9000\. .* PORT=9000 npm start\.\n/);
 });
 
@@ -272,7 +285,7 @@ describe('a port that is in use', () => {
     await new Promise<void>((resolve) => inUse.listen(0, '127.0.0.1', resolve));
     const { port } = inUse.address() as AddressInfo;
     const dataDir = path('no-port');
-    const { code, stderr } = await refusedBoot(dataDir, { PORT: String(port) });
+    const { code, stderr } = await startAndFail(dataDir, { PORT: String(port) });
     expect({ code, stderr }).toEqual({
       code: 2,
       stderr: `PORT: got "${port}"; expected a free port on 127.0.0.1 (try PORT=9000)\n`,

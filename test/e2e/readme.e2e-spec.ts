@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { documentedUrl, sessionOf } from '../support/documented-session';
 import { freePort } from '../support/free-port';
 import { GuideReader, readGuide, shellStep } from '../support/guide-reader';
-import { describeUnless, itUnless, withoutTools } from '../support/lacking';
+import { describeUnless, itUnless, withoutTools } from '../support/skip-reasons';
 import { NodeProcess } from '../support/node-process';
 
 const root = join(__dirname, '..', '..');
@@ -64,11 +64,14 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the manual, followed page b
     rmSync(directory, { recursive: true, force: true });
   });
 
-  it.each(guides)('$path shows the actual output (update it with npm run docs:sessions)', async ({ path, before }) => {
-    const { actual, documented } = await reader.follow(path, { before, ports: { 9000: await freePort() } });
-    expect(documented).not.toEqual([]);
-    expect(actual).toEqual(documented);
-  });
+  it.each(guides)(
+    '$path shows the actual output (update it with npm run generate -- sessions)',
+    async ({ path, before }) => {
+      const { actual, documented } = await reader.follow(path, { before, ports: { 9000: await freePort() } });
+      expect(documented).not.toEqual([]);
+      expect(actual).toEqual(documented);
+    },
+  );
 
   it('installs cg with the same command in the README and the guides', () => {
     for (const path of [quickstart, 'docs/guides/command-line.md']) expect(readGuide(path)).toContain(installCommand);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import request from 'supertest';
 import { NodeProcess } from '../support/node-process';
-import { problemIn } from '../support/problem';
+import { expectProblem } from '../support/problem';
 import { adminEmail, adminPassword } from '../support/remote-world';
 
 describe('a node that requires HTTPS, behind a proxy', () => {
@@ -12,22 +12,22 @@ describe('a node that requires HTTPS, behind a proxy', () => {
   let node: NodeProcess;
   let apiKey: string;
 
-  const ask = (method: 'get' | 'post', path: string, headers = {}) => request(node.url)[method](path).set(headers);
+  const send = (method: 'get' | 'post', path: string, headers = {}) => request(node.url)[method](path).set(headers);
 
   beforeAll(async () => {
     const variables = { ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword, LOG_LEVEL: 'warn' };
     node = await NodeProcess.onTestServer(directory, { ...variables, REQUIRE_HTTPS: 'true', TRUST_PROXY: 'loopback' });
     await node.start();
     const credentials = { email: adminEmail, password: adminPassword };
-    const { body: session } = await ask('post', '/v1/auth/login', viaHttps).send(credentials).expect(200);
+    const { body: session } = await send('post', '/v1/auth/login', viaHttps).send(credentials).expect(200);
     const authorized = { ...viaHttps, Authorization: `Bearer ${session.accessToken}` };
-    const { body: project } = await ask('post', '/v1/projects', authorized).send({ name: 'project' }).expect(201);
+    const { body: project } = await send('post', '/v1/projects', authorized).send({ name: 'project' }).expect(201);
     apiKey = project.apiKey;
-    const { body: schema } = await ask('post', '/v1/schemas', authorized)
+    const { body: schema } = await send('post', '/v1/schemas', authorized)
       .send({ name: 'all', content: {} })
       .expect(201);
     const config = { key: 'app', schemaId: schema.id, content: { port: 1 } };
-    await ask('post', `/v1/projects/${project.id}/configs`, authorized).send(config).expect(201);
+    await send('post', `/v1/projects/${project.id}/configs`, authorized).send(config).expect(201);
   });
   afterAll(async () => {
     await node.stop();
@@ -39,16 +39,16 @@ describe('a node that requires HTTPS, behind a proxy', () => {
     async (headers) => {
       const reads = [`/v1/read/${apiKey}/app`, `/v1/read/${apiKey}`, `/v1/read/${apiKey}/app?waitIndex=1`];
       for (const path of [...reads, `/v1/watch/${apiKey}?keys=app`, '/v1/projects', '/nowhere']) {
-        const answer = await ask('get', path, headers);
-        problemIn(answer, 403, 'https-required');
-        expect(answer.headers['connection']).toBe('close');
+        const response = await send('get', path, headers);
+        expectProblem(response, 403, 'https-required');
+        expect(response.headers['connection']).toBe('close');
       }
     },
   );
 
   it('serves requests that reached the proxy over HTTPS, and probes over either', async () => {
-    expect((await ask('get', `/v1/read/${apiKey}/app`, viaHttps).expect(200)).body.content).toEqual({ port: 1 });
-    for (const path of ['/health', '/metrics']) await ask('get', path).expect(200);
+    expect((await send('get', `/v1/read/${apiKey}/app`, viaHttps).expect(200)).body.content).toEqual({ port: 1 });
+    for (const path of ['/health', '/metrics']) await send('get', path).expect(200);
     await node.untilReady();
   });
 });

@@ -19,20 +19,20 @@ describe('with a provider that never issues refresh tokens', () => {
   it('retries once with a consent prompt, then warns administrators', async () => {
     const warn = jest.spyOn(PinoLogger.prototype, 'warn');
     const browser = new PlainBrowser();
-    const { login } = sso.company.aPerson({ groups: ['operators'] });
-    await sso.company.signIn(browser, login);
-    await sso.company.signIn(browser, login);
+    const { login } = sso.sso.anAccount({ groups: ['operators'] });
+    await sso.sso.signIn(browser, login);
+    await sso.sso.signIn(browser, login);
     expect(sso.provider.authorizations.map((request) => request.get('prompt'))).toEqual([null, 'consent', null]);
     expect(warn).toHaveBeenCalledWith(expect.anything(), expect.stringContaining('no refresh token'));
-    expect(await sso.company.sessionOf(browser)).toMatchObject({ shortSessions: 1, renewIn: expect.any(Number) });
-    expect(await sso.company.loginOf(sso.company.aPerson().login)).not.toHaveProperty('shortSessions');
+    expect(await sso.sso.sessionOf(browser)).toMatchObject({ shortSessions: 1, renewIn: expect.any(Number) });
+    expect(await sso.sso.newSession(sso.sso.anAccount().login)).not.toHaveProperty('shortSessions');
   });
 
   it('ends a session within 20 minutes unless the user signs in again', async () => {
     const [leaver, stayer] = [await sso.aUser(), await sso.aUser()];
-    await sso.pass(12);
-    await sso.company.loginOf(stayer.login);
-    await sso.pass(8);
+    await sso.advanceClock(12);
+    await sso.sso.newSession(stayer.login);
+    await sso.advanceClock(8);
     expect([await sso.accessOf(leaver), await sso.accessOf(stayer)]).toEqual([noAccess, fullAccess]);
   });
 });
@@ -44,15 +44,15 @@ describe('with Entra', () => {
     const { login, email, ...user } = await sso.aUser({ roles: ['user'], groups: ['operators'] });
     const groups = ['operators', ...Array.from({ length: 200 }, (_, index) => `group-${index}`)];
     sso.provider.accounts.set(login, { email, roles: ['user'], groups });
-    await sso.pass(20);
-    await sso.company.loginOf(login);
+    await sso.advanceClock(20);
+    await sso.sso.newSession(login);
     expect(await sso.isAdmin({ login, email, ...user })).toBe(true);
   });
 
   it('suspends a user whose required claim is no longer sent', async () => {
     const user = await sso.aUser({ roles: ['user'] });
     sso.provider.accounts.set(user.login, { email: user.email });
-    await sso.pass(20);
+    await sso.advanceClock(20);
     expect((await sso.accessOf(user)).console).toBe(401);
   });
 });
@@ -64,7 +64,7 @@ describe('with a provider that accepts the client secret only by HTTP Basic', ()
   it('follows the discovery document, and requests the scopes of OIDC_SCOPES', async () => {
     const user = await sso.aUser();
     expect(sso.provider.authorizations[0]?.get('scope')).toBe('openid email offline_access');
-    await sso.pass(20, 5);
+    await sso.advanceClock(20, 5);
     expect(await sso.accessOf(user)).toEqual(fullAccess);
   });
 });
@@ -74,9 +74,9 @@ describe('with a scope that the provider rejects', () => {
 
   it('shows the error code, and logs the description', async () => {
     const warn = jest.spyOn(PinoLogger.prototype, 'warn');
-    const place = await sso.company.signIn(new PlainBrowser(), sso.company.aPerson().login);
-    expect(place.searchParams.get('why')).toMatch(/invalid_scope.*OIDC_SCOPES/);
-    expect(place.href).not.toContain('Unknown');
+    const redirect = await sso.sso.signIn(new PlainBrowser(), sso.sso.anAccount().login);
+    expect(redirect.searchParams.get('why')).toMatch(/invalid_scope.*OIDC_SCOPES/);
+    expect(redirect.href).not.toContain('Unknown');
     const logged = expect.objectContaining({ error: 'invalid_scope', description: 'Unknown: offline_access' });
     expect(warn).toHaveBeenCalledWith(logged, expect.any(String));
   });

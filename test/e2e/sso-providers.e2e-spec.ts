@@ -1,4 +1,4 @@
-import type { TestProvider } from '../support/company-accounts';
+import type { TestProvider } from '../support/sso-setup';
 import { IdentityProvider } from '../support/identity-provider';
 import { MockProvider } from '../support/mock-provider';
 import { providerProfiles } from '../support/provider-profiles';
@@ -27,9 +27,9 @@ describe.each(cases)('SSO with $name', ({ start, hasGroups }) => {
   it('revokes all access of a removed user within 20 minutes, without affecting other users', async () => {
     const [leaver, stayer] = [await sso.aUser({ groups: ['operators'] }), await sso.aUser({ groups: ['operators'] })];
     sso.provider.accounts.delete(leaver.login);
-    await sso.pass(20);
+    await sso.advanceClock(20);
     expect(await sso.accessOf(leaver)).toEqual(noAccess);
-    await sso.pass(40, 5);
+    await sso.advanceClock(40, 5);
     expect(await sso.accessOf(leaver)).toEqual(noAccess);
     expect(await sso.accessOf(stayer)).toEqual(fullAccess);
     expect(await sso.isAdmin(stayer)).toBe(hasGroups);
@@ -40,9 +40,9 @@ describe.each(cases)('SSO with $name', ({ start, hasGroups }) => {
   it("removes the roles of a user's last group within 20 minutes, or at the next sign-in", async () => {
     const [idle, active] = [await sso.aUser({ groups: ['operators'] }), await sso.aUser({ groups: ['operators'] })];
     for (const { login, email } of [idle, active]) sso.provider.accounts.set(login, { email });
-    await sso.company.loginOf(active.login);
+    await sso.sso.newSession(active.login);
     expect([await sso.isAdmin(idle), await sso.isAdmin(active)]).toEqual([true, false]);
-    await sso.pass(20);
+    await sso.advanceClock(20);
     expect(await sso.isAdmin(idle)).toBe(false);
     expect(await sso.accessOf(idle)).toEqual(fullAccess);
   });

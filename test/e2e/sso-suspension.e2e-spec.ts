@@ -1,19 +1,19 @@
 import { ModuleRef } from '@nestjs/core';
 import { PinoLogger } from 'nestjs-pino';
 import { createHash, randomBytes } from 'node:crypto';
-import { AccountCheck } from '../../apps/server/src/accounts/account-check';
-import { AccountRenewals } from '../../apps/server/src/accounts/account-renewals';
-import { AccountsModule } from '../../apps/server/src/accounts/accounts.module';
-import { AccountsService } from '../../apps/server/src/accounts/accounts.service';
-import { refuseAccount } from '../../apps/server/src/accounts/commands/refuse-account.command';
-import { signIn } from '../../apps/server/src/accounts/commands/sign-in.command';
-import { providerSessions } from '../../apps/server/src/accounts/provider-sessions.table';
+import { AccountCheck } from '../../apps/server/src/sso/account-check';
+import { AccountCheckScheduler } from '../../apps/server/src/sso/account-check-scheduler';
+import { SsoModule } from '../../apps/server/src/sso/sso.module';
+import { SsoService } from '../../apps/server/src/sso/sso.service';
+import { refuseAccount } from '../../apps/server/src/sso/commands/refuse-account.command';
+import { signIn } from '../../apps/server/src/sso/commands/sign-in.command';
+import { providerSessions } from '../../apps/server/src/sso/provider-sessions.table';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
 import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
 import { eventually } from '../support/eventually';
 import { Mailer } from '../support/mailer';
 import { MockProvider } from '../support/mock-provider';
-import { problemIn } from '../support/problem';
+import { expectProblem } from '../support/problem';
 import type { OAuthError, ProviderProfile } from '../support/provider-profiles';
 import { providerProfiles } from '../support/provider-profiles';
 import type { SsoUser } from '../support/sso-world';
@@ -53,15 +53,15 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
   it('suspends the API tokens of a user whose refresh token expired, until the next sign-in', async () => {
     const user = await sso.aUser({ groups: ['operators'] });
     sso.provider.expireRefreshTokens(user.login);
-    await sso.pass(20);
-    const refused = problemIn(await sso.world.as(user.apiToken, 'get', '/v1/projects'), 401, 'unauthenticated');
-    expect(refused.detail).toContain('sign in with SSO again');
-    const shown = await sso.world.asAdmin('get', `/v1/users/${user.id}`).expect(200);
-    expect(shown.body.suspendedAt).toEqual(expect.any(String));
-    expect(await mailer.heard(user.id, 1)).toMatchObject([{ kind: 'account-suspended', email: user.email }]);
+    await sso.advanceClock(20);
+    const rejection = expectProblem(await sso.world.as(user.apiToken, 'get', '/v1/projects'), 401, 'unauthenticated');
+    expect(rejection.detail).toContain('sign in with SSO again');
+    const response = await sso.world.asAdmin('get', `/v1/users/${user.id}`).expect(200);
+    expect(response.body.suspendedAt).toEqual(expect.any(String));
+    expect(await mailer.waitForNotices(user.id, 1)).toMatchObject([{ kind: 'account-suspended', email: user.email }]);
 
-    await sso.pass(30 * 24 * 60, 10 * 24 * 60);
-    await sso.company.loginOf(user.login);
+    await sso.advanceClock(30 * 24 * 60, 10 * 24 * 60);
+    await sso.sso.newSession(user.login);
     expect(await sso.accessOf(user)).toEqual({ ...noAccess, apiToken: 200 });
     expect(await sso.isAdmin(user)).toBe(true);
   });
@@ -70,10 +70,10 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     const user = await sso.aUser({ groups: ['operators'] });
     for (let faults = 0; faults < 2; faults++) {
       failFor([user], 'userinfo', unavailable);
-      await sso.pass(12);
+      await sso.advanceClock(12);
       expect([await sso.accessOf(user), await sso.isAdmin(user)]).toEqual([fullAccess, true]);
       sso.provider.fault = () => undefined;
-      await sso.pass(1);
+      await sso.advanceClock(1);
     }
   });
 
@@ -81,11 +81,11 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     const [removed, stayer] = [await sso.aUser({ groups: ['operators'] }), await sso.aUser({ groups: ['operators'] })];
     sso.provider.accounts.set(removed.login, { email: removed.email });
     failFor([removed, stayer], 'userinfo', unavailable);
-    await sso.pass(17);
+    await sso.advanceClock(17);
     for (const user of [removed, stayer])
       expect([await sso.accessOf(user), await sso.isAdmin(user)]).toEqual([fullAccess, false]);
     sso.provider.fault = () => undefined;
-    await sso.pass(2);
+    await sso.advanceClock(2);
     expect([await sso.isAdmin(removed), await sso.isAdmin(stayer)]).toEqual([false, true]);
   });
 
@@ -98,14 +98,14 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
       hasFailed = true;
       return Promise.reject(new Rejected('no-leader'));
     });
-    await sso.pass(40);
+    await sso.advanceClock(40);
     expect([hasFailed, await sso.accessOf(user)]).toEqual([true, fullAccess]);
   });
 
   it('suspends a user whom only userinfo rejects', async () => {
     const user = await sso.aUser();
     failFor([user], 'userinfo', { status: 401, error: 'invalid_token' });
-    await sso.pass(20);
+    await sso.advanceClock(20);
     expect(await sso.accessOf(user)).toEqual(noAccess);
   });
 
@@ -114,9 +114,9 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     async (error) => {
       const user = await sso.aUser();
       sso.provider.fault = () => error;
-      await sso.pass(120, 10);
+      await sso.advanceClock(120, 10);
       sso.provider.fault = () => undefined;
-      await sso.pass(2);
+      await sso.advanceClock(2);
       expect(await sso.accessOf(user)).toEqual(fullAccess);
     },
   );
@@ -125,12 +125,12 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     const [brief, long] = [await sso.aUser(), await sso.aUser()];
     const error = { status: 401, error: 'invalid_client' };
     failFor([brief, long], 'token', error);
-    await sso.pass(13);
+    await sso.advanceClock(13);
     failFor([long], 'token', error);
-    await sso.pass(7);
+    await sso.advanceClock(7);
     expect([await sso.accessOf(brief), await sso.accessOf(long)]).toEqual([fullAccess, noAccess]);
     sso.provider.fault = () => undefined;
-    await sso.pass(11);
+    await sso.advanceClock(11);
     expect(await sso.accessOf(long)).toEqual({ ...noAccess, apiToken: 200 });
   });
 
@@ -138,29 +138,29 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     const user = await sso.aUser();
     const storedToken = (): string | undefined => consensus.state.of(providerSessions).get(user.id)?.token;
     failFor([user], 'token', providerProfiles.dex.expired);
-    await sso.pass(20);
+    await sso.advanceClock(20);
     expect(storedToken()).not.toBe('');
-    await sso.pass(8 * 24 * 60, 4 * 24 * 60);
+    await sso.advanceClock(8 * 24 * 60, 4 * 24 * 60);
     expect([storedToken(), await sso.accessOf(user)]).toEqual(['', noAccess]);
   });
 
   it('suspends a user whose refresh token cannot be decrypted, until the key is back', async () => {
     const user = await sso.aUser();
     const warn = jest.spyOn(PinoLogger.prototype, 'warn');
-    const open = jest.spyOn(AccountsService.prototype, 'openToken').mockReturnValue(undefined);
-    await sso.pass(20);
+    const open = jest.spyOn(SsoService.prototype, 'decryptToken').mockReturnValue(undefined);
+    await sso.advanceClock(20);
     expect(await sso.accessOf(user)).toEqual(noAccess);
     expect(JSON.stringify(warn.mock.calls)).toContain('SECRETS_KEYS');
     open.mockRestore();
-    await sso.pass(11);
+    await sso.advanceClock(11);
     expect((await sso.accessOf(user)).apiToken).toBe(200);
   });
 
   it('does not suspend a user whose refresh token cannot be decrypted during an outage', async () => {
     const user = await sso.aUser();
-    jest.spyOn(AccountsService.prototype, 'openToken').mockReturnValue(undefined);
+    jest.spyOn(SsoService.prototype, 'decryptToken').mockReturnValue(undefined);
     sso.provider.outage = unavailable;
-    await sso.pass(30, 5);
+    await sso.advanceClock(30, 5);
     expect(await sso.accessOf(user)).toEqual(fullAccess);
   });
 
@@ -176,31 +176,31 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
       return (await world.as(author.console, 'post', '/v1/requests').send(request).expect(201)).body;
     };
     const read = async ({ id }: { id: string }) => (await world.asAdmin('get', `/v1/requests/${id}`).expect(200)).body;
-    const [ofLeaver, ofStayer] = [await schedule(leaver, 21), await schedule(stayer, 21)];
+    const [leaverRequest, stayerRequest] = [await schedule(leaver, 21), await schedule(stayer, 21)];
     const approved = await schedule(stayer, 600);
     const approval = { hash: approved.hash };
     await world.as(leaver.console, 'post', `/v1/requests/${approved.id}/approve`).send(approval).expect(200);
     const { approvals: before } = await read(approved);
 
     sso.provider.accounts.delete(leaver.login);
-    await sso.pass(22);
+    await sso.advanceClock(22);
     const isSettled = async (request: { id: string }): Promise<boolean> =>
       ['published', 'failed'].includes((await read(request)).state);
-    await eventually(async () => (await isSettled(ofLeaver)) && isSettled(ofStayer));
-    expect(await read(ofLeaver)).toMatchObject({ state: 'failed', problem: expect.stringContaining('suspended') });
-    expect(await read(ofStayer)).toMatchObject({ state: 'published' });
+    await eventually(async () => (await isSettled(leaverRequest)) && isSettled(stayerRequest));
+    expect(await read(leaverRequest)).toMatchObject({ state: 'failed', problem: expect.stringContaining('suspended') });
+    expect(await read(stayerRequest)).toMatchObject({ state: 'published' });
     expect([before.length, (await read(approved)).approvals.length]).toEqual([1, 0]);
   });
 
   it('does not let cg redeem a login that was granted just before the suspension', async () => {
     const user = await sso.aUser();
     sso.provider.accounts.delete(user.login);
-    await sso.pass(9);
+    await sso.advanceClock(9);
     const secret = randomBytes(32).toString('base64url');
     const code = createHash('sha256').update(secret).digest('hex').slice(0, 15);
     await sso.world.as(user.console, 'post', '/v1/auth/grants').send({ code, machine: 'laptop' }).expect(200);
-    await sso.pass(2);
-    problemIn(await sso.world.http('post', '/v1/auth/exchange').send({ secret }), 403, 'login-not-granted');
+    await sso.advanceClock(2);
+    expectProblem(await sso.world.http('post', '/v1/auth/exchange').send({ secret }), 403, 'login-not-granted');
   });
 
   describe('state from 0.3.0, or from a backup', () => {
@@ -208,10 +208,10 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
       const user = await sso.aUser();
       const askedAt = consensus.state.of(providerSessions).get(user.id)?.askedAt ?? '';
       await consensus.executeAsSystem(refuseAccount, { userId: user.id, askedAt, withTokens: false });
-      await sso.pass(20);
+      await sso.advanceClock(20);
       expect(await sso.accessOf(user)).toEqual(noAccess);
-      await sso.pass(8 * 24 * 60, 4 * 24 * 60);
-      await sso.company.loginOf(user.login);
+      await sso.advanceClock(8 * 24 * 60, 4 * 24 * 60);
+      await sso.sso.newSession(user.login);
       expect((await sso.accessOf(user)).apiToken).toBe(200);
     });
 
@@ -229,20 +229,20 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
 
     it('suspends an account without a stored refresh token only after an outage is over', async () => {
       const user = await aUserWithoutRefreshToken();
-      await sso.pass(2);
+      await sso.advanceClock(2);
       sso.provider.outage = unavailable;
-      await sso.pass(60, 10);
+      await sso.advanceClock(60, 10);
       expect(await sso.accessOf(user)).toEqual(fullAccess);
       sso.provider.outage = undefined;
-      await sso.pass(2);
+      await sso.advanceClock(2);
       expect(await sso.accessOf(user)).toEqual(noAccess);
     });
 
     it('gives an account without a stored refresh token a short session', async () => {
       const user = await aUserWithoutRefreshToken();
-      await sso.pass(10);
+      await sso.advanceClock(10);
       expect(await sso.accessOf(user)).toEqual(fullAccess);
-      await sso.pass(10);
+      await sso.advanceClock(10);
       expect(await sso.accessOf(user)).toEqual(noAccess);
     });
 
@@ -251,10 +251,10 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
       const [removed, failing, stayer] = [await sso.aUser(), await sso.aUser(), await sso.aUser()];
       sso.provider.accounts.delete(removed.login);
       failFor([failing], 'token', providerProfiles.dex.expired);
-      await sso.pass(20);
+      await sso.advanceClock(20);
       for (const user of [removed, failing]) expect(await sso.accessOf(user)).toEqual({ ...noAccess, apiToken: 200 });
       version.mockRestore();
-      await sso.pass(20);
+      await sso.advanceClock(20);
       for (const user of [removed, failing]) expect(await sso.accessOf(user)).toEqual(noAccess);
       expect(await sso.accessOf(stayer)).toEqual(fullAccess);
     });
@@ -263,14 +263,14 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
   it('checks the other accounts on time while 60 keep failing', async () => {
     const failing = new Set<string>();
     for (let count = 0; count < 60; count++) {
-      const { login } = sso.company.aPerson();
+      const { login } = sso.sso.anAccount();
       failing.add(login);
-      await sso.company.loginOf(login);
+      await sso.sso.newSession(login);
     }
     const leavers = [await sso.aUser(), await sso.aUser(), await sso.aUser()];
     sso.provider.fault = (_endpoint, subject) => (failing.has(subject) ? unavailable : undefined);
     for (const { login } of leavers) sso.provider.accounts.delete(login);
-    await sso.pass(20, 2);
+    await sso.advanceClock(20, 2);
     for (const leaver of leavers) expect((await sso.accessOf(leaver)).console).toBe(401);
   });
 });
@@ -281,25 +281,27 @@ describe('at the worst timing', () => {
   it('suspends an account that alone keeps getting 503 within 20 minutes', async () => {
     // The other account has just been confirmed when the failures begin.
     const healthy = await sso.aUser();
-    await sso.pass(1);
+    await sso.advanceClock(1);
     const failing = await sso.aUser();
     failFor([failing], 'token', unavailable);
-    await sso.pass(20);
+    await sso.advanceClock(20);
     expect([await sso.accessOf(failing), await sso.accessOf(healthy)]).toEqual([noAccess, fullAccess]);
   });
 
   it('removes unreadable groups within 20 minutes although the leader changes', async () => {
     const user = await sso.aUser({ groups: ['operators'] });
     failFor([user], 'userinfo', unavailable);
-    await sso.pass(14);
+    await sso.advanceClock(14);
     expect(await sso.isAdmin(user)).toBe(true);
     // A new leader has the replicated state, and nothing that the old one kept in memory.
     const { app } = sso.world;
-    const module = app.select(AccountsModule).get(ModuleRef, { strict: true });
-    const [check, renewals] = [await module.create(AccountCheck), await module.create(AccountRenewals)];
+    const module = app.select(SsoModule).get(ModuleRef, { strict: true });
+    const [check, renewals] = [await module.create(AccountCheck), await module.create(AccountCheckScheduler)];
     jest.spyOn(app.get(AccountCheck), 'run').mockImplementation(check.run.bind(check));
-    jest.spyOn(app.get(AccountRenewals), 'checkDueAccounts').mockImplementation(() => renewals.checkDueAccounts());
-    await sso.pass(6);
+    jest
+      .spyOn(app.get(AccountCheckScheduler), 'checkDueAccounts')
+      .mockImplementation(() => renewals.checkDueAccounts());
+    await sso.advanceClock(6);
     expect([await sso.accessOf(user), await sso.isAdmin(user)]).toEqual([fullAccess, false]);
   });
 });

@@ -1,12 +1,12 @@
-import { changeGroups } from '../../apps/server/src/accounts/commands/change-groups.command';
-import { grantLogin } from '../../apps/server/src/accounts/commands/grant-login.command';
-import { linkAccount } from '../../apps/server/src/accounts/commands/link-account.command';
-import { nameAccount } from '../../apps/server/src/accounts/commands/name-account.command';
-import { refuseAccount } from '../../apps/server/src/accounts/commands/refuse-account.command';
-import { renewAccount } from '../../apps/server/src/accounts/commands/renew-account.command';
-import type { SignIn } from '../../apps/server/src/accounts/commands/sign-in.command';
-import { signIn } from '../../apps/server/src/accounts/commands/sign-in.command';
-import { takeLogin } from '../../apps/server/src/accounts/commands/take-login.command';
+import { changeGroups } from '../../apps/server/src/sso/commands/change-groups.command';
+import { grantLogin } from '../../apps/server/src/cli-login/commands/grant-login.command';
+import { linkAccount } from '../../apps/server/src/sso/commands/link-account.command';
+import { setAccountName } from '../../apps/server/src/sso/commands/name-account.command';
+import { refuseAccount } from '../../apps/server/src/sso/commands/refuse-account.command';
+import { renewAccount } from '../../apps/server/src/sso/commands/renew-account.command';
+import type { SignIn } from '../../apps/server/src/sso/commands/sign-in.command';
+import { signIn } from '../../apps/server/src/sso/commands/sign-in.command';
+import { redeemLoginGrant } from '../../apps/server/src/cli-login/commands/redeem-login-grant.command';
 import { createEnvironment } from '../../apps/server/src/environments/commands/create-environment.command';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { revokeGroupRole } from '../../apps/server/src/projects/commands/revoke-group-role.command';
@@ -19,17 +19,28 @@ import { step } from './golden-step';
 
 const issuer = 'https://login.example.com';
 const login = (familyId: string) => ({ familyId, tokenHash: `token of ${familyId}`, ttlMs: 60_000 });
-const signedIn = (subject: string, familyId: string, more: Partial<SignIn> = {}): SignIn => ({
-  ...{ issuer, subject, email: `${subject}@example.com`, name: `The "${subject}"`, ...login(familyId) },
-  ...{ groups: ['shop/developers'], adminGroup: 'operators', token: `sealed of ${familyId}` },
-  ...{ newUserId: `id of ${subject}`, newPasswordHash: '-', ...more },
+const signedIn = (subject: string, familyId: string, overrides: Partial<SignIn> = {}): SignIn => ({
+  issuer,
+  subject,
+  email: `${subject}@example.com`,
+  name: `The "${subject}"`,
+  ...login(familyId),
+  groups: ['shop/developers'],
+  adminGroup: 'operators',
+  token: `sealed of ${familyId}`,
+  newUserId: `id of ${subject}`,
+  newPasswordHash: '-',
+  ...overrides,
 });
 const linked = {
-  ...{ issuer, subject: 'mia', userId: 'mia' },
-  ...{ checkedPasswordHash: 'hash of mia', nextPasswordHash: 'of nobody' },
+  issuer,
+  subject: 'mia',
+  userId: 'mia',
+  checkedPasswordHash: 'hash of mia',
+  nextPasswordHash: 'of nobody',
 };
 
-const people: readonly GoldenStep[] = [
+const signInSteps: readonly GoldenStep[] = [
   step('account-new', signIn, signedIn('kim', 'kim-1')),
   step('account-known', signIn, signedIn('kim', 'kim-2', { groups: ['operators'], newPasswordHash: null })),
   step('account-without-groups', signIn, signedIn('kim', 'kim-3', { groups: null, token: null })),
@@ -48,7 +59,7 @@ const people: readonly GoldenStep[] = [
 
 const plant = { projectId: 'plant', group: 'shop/developers' };
 const key = (name: string) => ({ apiKeyHash: `key of ${name}`, apiKeyHint: 'Hint' });
-const roles: readonly GoldenStep[] = [
+const groupRoleSteps: readonly GoldenStep[] = [
   step(
     'group-project',
     createProject,
@@ -75,38 +86,39 @@ const roles: readonly GoldenStep[] = [
 ];
 
 const answer = { answerHash: 'hash of the answer' };
-const programs: readonly GoldenStep[] = [
+const cliLoginSteps: readonly GoldenStep[] = [
   step('login-grant', grantLogin, { code: 'f00d', machine: 'a "laptop"', ...answer }, 'mia'),
   step('login-grant-again', grantLogin, { code: 'f00d', machine: 'another', answerHash: null }, 'id of kim'),
-  step('login-grant-take-without-answer', takeLogin, { code: 'f00d', answerHash: null, ...login('program-1') }),
-  step('login-grant-take', takeLogin, { code: 'f00d', ...answer, ...login('program-2') }),
-  step('login-grant-take-again', takeLogin, { code: 'f00d', ...answer, ...login('program-3') }),
+  step('login-grant-take-without-answer', redeemLoginGrant, { code: 'f00d', answerHash: null, ...login('program-1') }),
+  step('login-grant-take', redeemLoginGrant, { code: 'f00d', ...answer, ...login('program-2') }),
+  step('login-grant-take-again', redeemLoginGrant, { code: 'f00d', ...answer, ...login('program-3') }),
   step('login-grant-typed', grantLogin, { code: 'beef', machine: 'server', answerHash: null }, 'mia'),
   step('login-grant-other', grantLogin, { code: 'cafe', machine: 'server', answerHash: null }, 'mia'),
-  step('login-grant-take-displaced', takeLogin, { code: 'beef', answerHash: null, ...login('program-4') }),
+  step('login-grant-take-displaced', redeemLoginGrant, { code: 'beef', answerHash: null, ...login('program-4') }),
 ];
 
 /** Later than all earlier entries. */
-const asked = Date.parse('2027-04-01T00:00:00.000Z');
-const minutesLater = (minutes: number) => ({ at: asked + minutes * 60_000 });
+const startMs = Date.parse('2027-04-01T00:00:00.000Z');
+const minutesLater = (minutes: number) => ({ at: startMs + minutes * 60_000 });
 const session = (minutes: number) => ({
-  ...{ userId: 'id of kim', askedAt: new Date(asked + minutes * 60_000).toISOString() },
+  userId: 'id of kim',
+  askedAt: new Date(startMs + minutes * 60_000).toISOString(),
 });
-const others = { groups: ['shop/developers', 'payments'], adminGroup: 'operators' };
-const renewals: readonly GoldenStep[] = [
+const groupFields = { groups: ['shop/developers', 'payments'], adminGroup: 'operators' };
+const renewalSteps: readonly GoldenStep[] = [
   step('account-to-renew', signIn, signedIn('kim', 'kim-4', { newPasswordHash: null }), minutesLater(0)),
   step('account-renew', renewAccount, { ...session(0), token: 'sealed again' }, minutesLater(15)),
   step('account-renew-late', renewAccount, { ...session(0), token: 'sealed late' }, minutesLater(16)),
-  step('account-groups', changeGroups, { ...session(15), ...others }),
-  step('account-groups-late', changeGroups, { ...session(0), ...others, groups: [] }),
-  step('account-groups-missing', changeGroups, { ...session(15), ...others, groups: null }),
+  step('account-groups', changeGroups, { ...session(15), ...groupFields }),
+  step('account-groups-late', changeGroups, { ...session(0), ...groupFields, groups: [] }),
+  step('account-groups-missing', changeGroups, { ...session(15), ...groupFields, groups: null }),
   step('account-refuse-late', refuseAccount, { ...session(0), withTokens: false }),
   step('account-refuse', refuseAccount, { ...session(15), withTokens: false }, minutesLater(30)),
   step('account-refuse-for-a-week', refuseAccount, { ...session(30), withTokens: true }),
   step('account-refuse-again', refuseAccount, { ...session(30), withTokens: true }),
 ];
 
-const endings: readonly GoldenStep[] = [
+const cleanupSteps: readonly GoldenStep[] = [
   step('group-role-revoke', revokeGroupRole, plant, 'root'),
   step('group-role-revoke-again', revokeGroupRole, plant, 'root'),
   step('account-delete', deleteUser, { userId: 'mia', ifMatch: null }, 'root'),
@@ -116,11 +128,17 @@ const endings: readonly GoldenStep[] = [
 const kim = { issuer, subject: 'kim' };
 /** Kept separate because they were appended to the log after `accountSteps`. */
 export const accountNameSteps: readonly GoldenStep[] = [
-  step('account-name', nameAccount, { ...kim, name: 'Kim "Ω"' }),
-  step('account-name-gone', nameAccount, { ...kim, name: null }),
-  step('account-name-again', nameAccount, { ...kim, name: 'Kim' }),
-  step('account-name-of-nobody', nameAccount, { issuer, subject: 'nobody', name: 'Nobody' }),
+  step('account-name', setAccountName, { ...kim, name: 'Kim "Ω"' }),
+  step('account-name-gone', setAccountName, { ...kim, name: null }),
+  step('account-name-again', setAccountName, { ...kim, name: 'Kim' }),
+  step('account-name-of-nobody', setAccountName, { issuer, subject: 'nobody', name: 'Nobody' }),
 ];
 
 /** `kim` is a new SSO user and `mia` an existing user. Both are in a group that is granted a role. */
-export const accountSteps: readonly GoldenStep[] = [...people, ...roles, ...programs, ...renewals, ...endings];
+export const accountSteps: readonly GoldenStep[] = [
+  ...signInSteps,
+  ...groupRoleSteps,
+  ...cliLoginSteps,
+  ...renewalSteps,
+  ...cleanupSteps,
+];

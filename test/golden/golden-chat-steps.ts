@@ -5,13 +5,13 @@ import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 
 const chat = { projectId: 'shop', webhookId: 'chat' };
-const about = { url: 'https://chat.example.com/', description: null, events: ['request.opened'], secret: 'chat' };
+const fields = { url: 'https://chat.example.com/', description: null, events: ['request.opened'], secret: 'chat' };
 const change = { ...chat, ifMatch: null };
 
 export const chatSteps: readonly GoldenStep[] = [
-  step('chat', createWebhook, { ...chat, ...about, format: 'slack' }, 'root'),
-  step('chat-plain', createWebhook, { ...chat, ...about, webhookId: 'no-chat' }, 'root'),
-  step('chat-of-no-project', createWebhook, { ...chat, ...about, projectId: 'gone' }, 'root'),
+  step('chat', createWebhook, { ...chat, ...fields, format: 'slack' }, 'root'),
+  step('chat-plain', createWebhook, { ...chat, ...fields, webhookId: 'no-chat' }, 'root'),
+  step('chat-of-no-project', createWebhook, { ...chat, ...fields, projectId: 'gone' }, 'root'),
   step('chat-other-events', updateWebhook, { ...change, events: ['request.opened', 'request.approved'] }, 'root'),
   step('chat-no-more', updateWebhook, { ...change, format: 'standard' }, 'root'),
   step('chat-stale', updateWebhook, { ...change, format: 'slack', ifMatch: 1 }, 'root'),

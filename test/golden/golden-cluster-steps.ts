@@ -10,7 +10,8 @@ import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 
 const node = (nodeId: string, incarnation = 'first') => ({
-  ...{ nodeId, incarnation },
+  nodeId,
+  incarnation,
   raftAddress: `${nodeId}.example:7400`,
   apiAddress: `http://${nodeId}.example:8080`,
   version: '1.0.0',

@@ -5,7 +5,7 @@ import { deleteConfig } from '../../apps/server/src/configs/commands/delete-conf
 import { rollbackConfig } from '../../apps/server/src/configs/commands/rollback-config.command';
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { createEnvironment } from '../../apps/server/src/environments/commands/create-environment.command';
-import { deleteProjectAtOnce } from '../../apps/server/src/projects/commands/delete-project-at-once.command';
+import { hardDeleteProject } from '../../apps/server/src/projects/commands/hard-delete-project.command';
 import { updateProject } from '../../apps/server/src/projects/commands/update-project.command';
 import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
 import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
@@ -13,21 +13,32 @@ import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 
 const environment = (environmentId: string, name = environmentId, projectId = 'shop') => ({
-  ...{ projectId, environmentId, name, description: 'Ω' },
-  ...{ apiKeyHash: `key of ${environmentId}`, apiKeyHint: 'Hint' },
+  projectId,
+  environmentId,
+  name,
+  description: 'Ω',
+  apiKeyHash: `key of ${environmentId}`,
+  apiKeyHint: 'Hint',
 });
-const place = { projectId: 'production', key: 'http.port' };
-const checked = (content: string) => ({
-  ...{ ...place, content, schemaId: 'port', closure: [{ schemaId: 'port', version: 2 }] },
+const target = { projectId: 'production', key: 'http.port' };
+const validated = (content: string) => ({
+  ...target,
+  content,
+  schemaId: 'port',
+  closure: [{ schemaId: 'port', version: 2 }],
 });
 const expecting = (expectedVersion: number | null) => ({ expectedVersion, ifMatch: null });
 const promotion = (changesetId: string, item: object): ApplyChangeset => ({
-  ...{ changesetId, title: 'Promotion', note: null, reverts: null, reads: ['shop'] },
+  changesetId,
+  title: 'Promotion',
+  note: null,
+  reverts: null,
+  reads: ['shop'],
   items: [item] as unknown as ApplyChangeset['items'],
 });
-const brought = { ...checked('8'), operation: 'create', expectedVersion: null, baseVersion: 7 };
-const moved = { ...checked('9'), operation: 'update', ...expecting(2), namesSchema: false, baseVersion: 8 };
-const followed = { ...place, operation: 'delete', ...expecting(4), baseVersion: 9 };
+const promotedCreate = { ...validated('8'), operation: 'create', expectedVersion: null, baseVersion: 7 };
+const promotedUpdate = { ...validated('9'), operation: 'update', ...expecting(2), namesSchema: false, baseVersion: 8 };
+const promotedDelete = { ...target, operation: 'delete', ...expecting(4), baseVersion: 9 };
 
 export const environmentSteps: readonly GoldenStep[] = [
   step('role-before-environments', grantRole, { projectId: 'shop', userId: 'bob', role: 'editor' }, 'root'),
@@ -38,21 +49,21 @@ export const environmentSteps: readonly GoldenStep[] = [
   step('environment-in-environment', createEnvironment, environment('other', 'other', 'staging'), 'root'),
   step('environment-rename', updateProject, { projectId: 'staging', name: 'Test Ω', ifMatch: null }, 'root'),
   step('environment-name-taken', updateProject, { projectId: 'staging', name: 'production', ifMatch: null }, 'root'),
-  step('promotion', applyChangeset, promotion('first', brought), 'root'),
-  step('environment-config', updateConfig, { ...checked('7'), ...expecting(1), namesSchema: false }, 'bob'),
-  step('promotion-again', applyChangeset, promotion('second', moved), 'bob'),
+  step('promotion', applyChangeset, promotion('first', promotedCreate), 'root'),
+  step('environment-config', updateConfig, { ...validated('7'), ...expecting(1), namesSchema: false }, 'bob'),
+  step('promotion-again', applyChangeset, promotion('second', promotedUpdate), 'bob'),
   step(
     'environment-rollback',
     rollbackConfig,
-    { ...checked('8'), ...expecting(3), targetVersion: 1, baseVersion: 7 },
+    { ...validated('8'), ...expecting(3), targetVersion: 1, baseVersion: 7 },
     'root',
   ),
-  step('promotion-of-deletion', applyChangeset, promotion('third', followed), 'root'),
-  step('environment-config-own', createConfig, { ...checked('6'), baseVersion: null }, 'root'),
-  step('environment-config-delete', deleteConfig, { ...place, ...expecting(6) }, 'root'),
-  step('parent-delete', deleteProjectAtOnce, { projectId: 'shop', ifMatch: null }, 'root'),
+  step('promotion-of-deletion', applyChangeset, promotion('third', promotedDelete), 'root'),
+  step('environment-config-own', createConfig, { ...validated('6'), baseVersion: null }, 'root'),
+  step('environment-config-delete', deleteConfig, { ...target, ...expecting(6) }, 'root'),
+  step('parent-delete', hardDeleteProject, { projectId: 'shop', ifMatch: null }, 'root'),
   step('revoke-everywhere', revokeRole, { projectId: 'shop', userId: 'bob', ifMatch: null }, 'root'),
-  step('promotion-unseen', applyChangeset, promotion('fourth', followed), 'bob'),
-  step('environment-delete-unseen', deleteProjectAtOnce, { projectId: 'staging', ifMatch: null }, 'bob'),
-  step('environment-delete', deleteProjectAtOnce, { projectId: 'staging', ifMatch: null }, 'root'),
+  step('promotion-unseen', applyChangeset, promotion('fourth', promotedDelete), 'bob'),
+  step('environment-delete-unseen', hardDeleteProject, { projectId: 'staging', ifMatch: null }, 'bob'),
+  step('environment-delete', hardDeleteProject, { projectId: 'staging', ifMatch: null }, 'root'),
 ];

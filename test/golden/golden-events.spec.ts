@@ -20,21 +20,21 @@ async function definedEvents(): Promise<readonly string[]> {
 describe('domain events', () => {
   it('are documented for every command, including those that emit none', () => {
     const registered = createRegistry().commands.map(({ type }) => type);
-    const written = [...Object.keys(eventsOfCommands), ...commandsWithoutEvents];
-    expect([...written].sort()).toEqual([...new Set(registered)].sort());
+    const documented = [...Object.keys(eventsOfCommands), ...commandsWithoutEvents];
+    expect([...documented].sort()).toEqual([...new Set(registered)].sort());
   });
 
   it('match the documentation for each command in the golden log, which emits every event type', async () => {
     const machine = new StateMachine(createRegistry());
-    const told = new Set<string>();
+    const emitted = new Set<string>();
     for (const entry of entries) {
       const envelope = envelopeOf(entry);
       const applied = machine.apply({ ...entry, data: bytesOf(entry) });
       expect(envelope ? eventDifferences(envelope, applied) : applied.events).toEqual([]);
-      for (const { type } of applied.events) told.add(type);
+      for (const { type } of applied.events) emitted.add(type);
     }
     const defined = await definedEvents();
     expect(defined.length).toBeGreaterThan(20);
-    expect([...told].sort()).toEqual([...defined].sort());
+    expect([...emitted].sort()).toEqual([...defined].sort());
   });
 });

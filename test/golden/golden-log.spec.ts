@@ -54,29 +54,27 @@ describe('the golden log', () => {
   });
 
   it('covers every registered command, both applied and rejected where possible', () => {
-    const held = outcomes();
-    const wanted = createRegistry().commands.map(({ type, version }) => commandName(type, version));
-    for (const name of wanted) {
+    const recorded = outcomes();
+    const registered = createRegistry().commands.map(({ type, version }) => commandName(type, version));
+    for (const name of registered) {
       const expected = neverRejected.has(name) ? ['applied'] : ['applied', 'rejected'];
-      expect({ name, outcomes: [...(held.get(name) ?? [])].sort() }).toEqual({ name, outcomes: expected });
+      expect({ name, outcomes: [...(recorded.get(name) ?? [])].sort() }).toEqual({ name, outcomes: expected });
     }
-    expect([...held.keys()].sort()).toEqual(wanted.sort());
+    expect([...recorded.keys()].sort()).toEqual(registered.sort());
   });
 
   it('uses a registry that contains the commands of every feature folder', async () => {
     const sources = join(__dirname, '..', '..', 'apps', 'server', 'src');
     const registry = createRegistry();
-    const folders = readdirSync(sources, { withFileTypes: true }).filter((folder) => folder.isDirectory());
+    const files = readdirSync(sources, { recursive: true, encoding: 'utf8' });
     let found = 0;
-    for (const { name } of folders) {
-      for (const file of readdirSync(join(sources, name)).filter((file) => file.endsWith('.feature.ts'))) {
-        const features = Object.values((await import(join(sources, name, file))) as Record<string, Feature>);
-        for (const { type, version } of features.flatMap(
-          ({ commands = [] }) => commands as { type: string; version: number }[],
-        )) {
-          found += 1;
-          expect(registry.command(type, version)).toBeDefined();
-        }
+    for (const file of files.filter((name) => name.endsWith('.feature.ts'))) {
+      const features = Object.values((await import(join(sources, file))) as Record<string, Feature>);
+      for (const { type, version } of features.flatMap(
+        ({ commands = [] }) => commands as { type: string; version: number }[],
+      )) {
+        found += 1;
+        expect(registry.command(type, version)).toBeDefined();
       }
     }
     expect(found).toBe(registry.commands.length);
@@ -90,14 +88,16 @@ describe('the golden log', () => {
   });
 
   it('contains every defined step', () => {
-    const held = new Set(entries.map((entry) => envelopeOf(entry)?.requestId));
-    expect(goldenSteps.filter(({ name, command }) => command && !held.has(`step ${name}`))).toEqual([]);
+    const recorded = new Set(entries.map((entry) => envelopeOf(entry)?.requestId));
+    expect(goldenSteps.filter(({ name, command }) => command && !recorded.has(`step ${name}`))).toEqual([]);
   });
 
   it('detects a changed encoding, rule or row', () => {
-    const at = entries.findIndex((entry) => envelopeOf(entry)?.requestId === 'step user');
+    const position = entries.findIndex((entry) => envelopeOf(entry)?.requestId === 'step user');
     const changed = (change: (entry: GoldenEntry) => Partial<GoldenEntry>) =>
-      replayGolden(lines.map((line) => (line === entries[at] ? { ...line, ...change(line as GoldenEntry) } : line)));
+      replayGolden(
+        lines.map((line) => (line === entries[position] ? { ...line, ...change(line as GoldenEntry) } : line)),
+      );
     const renamed = (from: string, to: string) => (entry: GoldenEntry) => ({
       data: Buffer.from(String(bytesOf(entry)).replace(from, to)).toString('base64'),
     });

@@ -58,11 +58,11 @@ export function replayGolden(lines: readonly GoldenLine[]): GoldenReplay {
     if (isEntry(line)) {
       const { index, term, at, outcome, duplicate } = line;
       const applied = machine.apply({ index, term, at, data: bytesOf(line) });
-      const [expected, found] = [
+      const [expected, actual] = [
         { outcome, duplicate },
         { outcome: applied.outcome, duplicate: applied.duplicate },
       ].map((result) => JSON.stringify(result));
-      if (expected !== found) differences.push(`entry ${index}: ${found} instead of ${expected}`);
+      if (expected !== actual) differences.push(`entry ${index}: ${actual} instead of ${expected}`);
     } else if (machine.position.index !== line.hashAt || machine.hash !== line.stateHash) {
       differences.push(`state hash at ${machine.position.index}: ${machine.hash} instead of ${line.stateHash}`);
     }

@@ -3,7 +3,7 @@ import { updateSchema } from '../../apps/server/src/configs/commands/update-sche
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
 import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
-import { createSchemaCircle } from '../../apps/server/src/schemas/commands/create-schema-circle.command';
+import { createSchemaCycle } from '../../apps/server/src/schemas/commands/create-schema-cycle.command';
 import { restoreSchema } from '../../apps/server/src/schemas/commands/restore-schema.command';
 import { createUser } from '../../apps/server/src/users/commands/create-user.command';
 import type { GoldenStep } from './golden-step';
@@ -17,26 +17,26 @@ const baker = {
   passwordHash: 'hash of baker',
   isAdmin: false,
 };
-const found = { schemaUri: null, references: [], closure: [] };
-const checked = { content: '{}', draft: '2020-12', ...found };
-const schema = (schemaId: string) => ({ schemaId, name: `schema ${schemaId}`, description: null, ...checked });
-const place = { projectId: 'bakery' };
+const inspection = { schemaUri: null, references: [], closure: [] };
+const validated = { content: '{}', draft: '2020-12', ...inspection };
+const schema = (schemaId: string) => ({ schemaId, name: `schema ${schemaId}`, description: null, ...validated });
+const owner = { projectId: 'bakery' };
 const anyVersion = { expectedVersion: null, ifMatch: null };
 /** `checkedIndex` is beyond the end of the log, so the validation is never stale. */
-const change = { schemaId: 'bread', ...checked, checkedIndex: 1_000_000, ...anyVersion };
+const change = { schemaId: 'bread', ...validated, checkedIndex: 1_000_000, ...anyVersion };
 
 /** The baker is an admin of the project `bakery`, which owns the schema `bread`. */
 export const schemaOwnerSteps: readonly GoldenStep[] = [
   step('bakery', createProject, project, 'root'),
   step('baker', createUser, baker, 'root'),
-  step('baker-role', grantRole, { ...place, userId: 'baker', role: 'admin' }, 'root'),
-  step('bread', createSchema, { ...schema('bread'), ...place }, 'baker'),
+  step('baker-role', grantRole, { ...owner, userId: 'baker', role: 'admin' }, 'root'),
+  step('bread', createSchema, { ...schema('bread'), ...owner }, 'baker'),
   step('bread-of-nobody', createSchema, schema('toast'), 'baker'),
-  step('bread-circle', createSchemaCircle, { schemas: [schema('flour'), schema('water')], ...place }, 'baker'),
+  step('bread-circle', createSchemaCycle, { schemas: [schema('flour'), schema('water')], ...owner }, 'baker'),
   step('bread-update', updateSchema, change, 'baker'),
   step('bread-leave', updateSchema, { ...change, projectId: null }, 'baker'),
   step('bread-delete', deleteSchema, { schemaId: 'bread', ...anyVersion }, 'baker'),
-  step('bread-restore', restoreSchema, { schemaId: 'bread', version: 2, ...found }, 'baker'),
+  step('bread-restore', restoreSchema, { schemaId: 'bread', version: 2, ...inspection }, 'baker'),
   step('bread-taken', updateSchema, { ...change, projectId: null }, 'root'),
   step('bread-update-late', updateSchema, change, 'baker'),
 ];

@@ -1,29 +1,43 @@
 import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
 import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
-import { deleteSecret } from '../../apps/server/src/configs/commands/delete-secret.command';
-import { putSecret } from '../../apps/server/src/configs/commands/put-secret.command';
+import { deleteSecret } from '../../apps/server/src/secrets/commands/delete-secret.command';
+import { putSecret } from '../../apps/server/src/secrets/commands/put-secret.command';
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
-import { resealSecrets } from '../../apps/server/src/secrets/commands/reseal-secrets.command';
+import { reencryptSecrets } from '../../apps/server/src/secrets/core/commands/reencrypt-secrets.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 
 const key = { apiKeyHash: 'key of vault', apiKeyHint: 'Hint' };
 const schema = {
-  ...{ schemaId: 'any-login', name: 'any login', description: null, content: 'true' },
-  ...{ draft: '2020-12', schemaUri: null, references: [], closure: [] },
+  schemaId: 'any-login',
+  name: 'any login',
+  description: null,
+  content: 'true',
+  draft: '2020-12',
+  schemaUri: null,
+  references: [],
+  closure: [],
 };
-const place = { projectId: 'vault', name: 'db' };
+const secret = { projectId: 'vault', name: 'db' };
 /** Beyond the end of the log, so the validation is never stale. */
 const checkedIndex = 1_000_000;
-const put = (version: number, more: object = {}) => ({
-  ...{ ...place, version, sealed: `a~value ${version}`, expectedVersion: null, checkedIndex },
-  ...more,
+const put = (version: number, overrides: object = {}) => ({
+  ...secret,
+  version,
+  sealed: `a~value ${version}`,
+  expectedVersion: null,
+  checkedIndex,
+  ...overrides,
 });
 const config = (version: number) => ({
-  ...{ projectId: 'vault', key: 'login', schemaId: 'any-login', closure: [{ schemaId: 'any-login', version: 1 }] },
-  ...{ content: '{"password":{"$secret":"db"}}', secrets: JSON.stringify({ db: version }) },
+  projectId: 'vault',
+  key: 'login',
+  schemaId: 'any-login',
+  closure: [{ schemaId: 'any-login', version: 1 }],
+  content: '{"password":{"$secret":"db"}}',
+  secrets: JSON.stringify({ db: version }),
 });
 const expecting = (expectedVersion: number) => ({ expectedVersion, ifMatch: null });
 
@@ -34,14 +48,14 @@ export const secretSteps: readonly GoldenStep[] = [
   step('secret-expected', putSecret, put(2, { expectedVersion: 7 }), 'root'),
   step('secret-used', createConfig, config(1), 'root'),
   step('secret-used-outdated', updateConfig, { ...config(9), ...expecting(1), namesSchema: false }, 'root'),
-  step('secret-in-use', deleteSecret, { ...place, expectedVersion: null }, 'root'),
+  step('secret-in-use', deleteSecret, { ...secret, expectedVersion: null }, 'root'),
   step('secret-anew', putSecret, put(2, { expectedVersion: 1 }), 'root'),
   step('secret-checked-too-early', putSecret, put(3, { checkedIndex: 1 }), 'root'),
-  step('secret-resealed', resealSecrets, { items: [{ ...place, version: 2, sealed: 'b~value 2' }] }),
-  step('secret-resealed-late', resealSecrets, { items: [{ ...place, version: 1, sealed: 'b~value 1' }] }),
+  step('secret-resealed', reencryptSecrets, { items: [{ ...secret, version: 2, sealed: 'b~value 2' }] }),
+  step('secret-resealed-late', reencryptSecrets, { items: [{ ...secret, version: 1, sealed: 'b~value 1' }] }),
   step('secret-config-known', updateConfig, { ...config(2), ...expecting(1), namesSchema: false }, 'root'),
   step('secret-config-gone', deleteConfig, { projectId: 'vault', key: 'login', ...expecting(3) }, 'root'),
-  step('secret-gone', deleteSecret, { ...place, expectedVersion: 2 }, 'root'),
-  step('secret-gone-twice', deleteSecret, { ...place, expectedVersion: null }, 'root'),
+  step('secret-gone', deleteSecret, { ...secret, expectedVersion: 2 }, 'root'),
+  step('secret-gone-twice', deleteSecret, { ...secret, expectedVersion: null }, 'root'),
   step('secret-back', putSecret, put(4), 'root'),
 ];

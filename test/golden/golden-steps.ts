@@ -3,16 +3,16 @@ import { endSession } from '../../apps/server/src/auth/commands/end-session.comm
 import { purgeExpiredSessions } from '../../apps/server/src/auth/commands/purge-expired-sessions.command';
 import { renewSession } from '../../apps/server/src/auth/commands/renew-session.command';
 import type { ApplyChangeset } from '../../apps/server/src/changesets/changeset-payload';
-import { applyChangeset, applyEachItem } from '../../apps/server/src/changesets/commands/apply-changeset.command';
+import { applyChangeset, applyChangesetV1 } from '../../apps/server/src/changesets/commands/apply-changeset.command';
 import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
 import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
-import { deleteSchemaAtOnce } from '../../apps/server/src/configs/commands/delete-schema-at-once.command';
+import { hardDeleteSchema } from '../../apps/server/src/configs/commands/hard-delete-schema.command';
 import { rollbackConfig } from '../../apps/server/src/configs/commands/rollback-config.command';
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { updateSchema } from '../../apps/server/src/configs/commands/update-schema.command';
 import { withNote } from '../../apps/server/src/consensus/command-note';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { deleteProjectAtOnce } from '../../apps/server/src/projects/commands/delete-project-at-once.command';
+import { hardDeleteProject } from '../../apps/server/src/projects/commands/hard-delete-project.command';
 import { expireApiKeys } from '../../apps/server/src/projects/commands/expire-api-keys.command';
 import { regenerateApiKey } from '../../apps/server/src/projects/commands/regenerate-api-key.command';
 import { updateProject } from '../../apps/server/src/projects/commands/update-project.command';
@@ -20,11 +20,11 @@ import { changeRole } from '../../apps/server/src/roles/commands/change-role.com
 import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
 import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
 import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
-import { createSchemaCircle } from '../../apps/server/src/schemas/commands/create-schema-circle.command';
+import { createSchemaCycle } from '../../apps/server/src/schemas/commands/create-schema-cycle.command';
 import { holdSchema } from '../../apps/server/src/schemas/commands/hold-schema.command';
 import { createFirstAdmin } from '../../apps/server/src/users/commands/create-first-admin.command';
 import { createUser } from '../../apps/server/src/users/commands/create-user.command';
-import { deleteUserAtOnce } from '../../apps/server/src/users/commands/delete-user-at-once.command';
+import { hardDeleteUser } from '../../apps/server/src/users/commands/hard-delete-user.command';
 import { resetPassword } from '../../apps/server/src/users/commands/reset-password.command';
 import { updateUser } from '../../apps/server/src/users/commands/update-user.command';
 import { accountNameSteps, accountSteps } from './golden-account-steps';
@@ -33,8 +33,8 @@ import { clusterSteps } from './golden-cluster-steps';
 import { deletionSteps } from './golden-deletion-steps';
 import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
-import { requestSteps } from './golden-request-steps';
-import { schemaReturnSteps, userReturnSteps, webhookReturnSteps } from './golden-return-steps';
+import { changeRequestSteps } from './golden-change-request-steps';
+import { schemaRestoreSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
 import { suspensionSteps } from './golden-suspension-steps';
 import { tokenSteps } from './golden-token-steps';
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
@@ -43,18 +43,23 @@ import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 
 const user = (userId: string, email = `${userId}@example.com`, isAdmin = false) => ({
-  ...{ userId, email, isAdmin },
+  userId,
+  email,
+  isAdmin,
   name: `The ${userId}`,
   passwordHash: `hash of ${userId}`,
 });
 const project = (projectId: string, name = projectId) => ({
-  ...{ projectId, name },
+  projectId,
+  name,
   description: 'Ω "quoted" \\ \u2028',
   apiKeyHash: `key of ${projectId}`,
   apiKeyHint: 'Hint',
 });
 const schema = (schemaId: string, schemaUri: string | null, references: readonly string[] = []) => ({
-  ...{ schemaId, schemaUri, references },
+  schemaId,
+  schemaUri,
+  references,
   name: `schema ${schemaId}`,
   description: null,
   content: '{"type":"object"}',
@@ -62,19 +67,22 @@ const schema = (schemaId: string, schemaUri: string | null, references: readonly
   closure: references.map((id) => ({ schemaId: id, version: 1 })),
 });
 const config = (key: string, content: string, version = 1) => ({
-  ...{ key, content },
+  key,
+  content,
   projectId: 'shop',
   schemaId: 'port',
   closure: [{ schemaId: 'port', version }],
 });
 const expecting = (expectedVersion: number | null, ifMatch: number | null = null) => ({ expectedVersion, ifMatch });
 const session = (familyId: string, userId: string, checkedPasswordHash = `hash of ${userId}`) => ({
-  ...{ familyId, userId, checkedPasswordHash },
+  familyId,
+  userId,
+  checkedPasswordHash,
   tokenHash: `token of ${familyId}`,
   ttlMs: 60_000,
 });
 
-const people: readonly GoldenStep[] = [
+const userSteps: readonly GoldenStep[] = [
   { name: 'no command', command: null, payload: {} },
   step('first-admin', createFirstAdmin, { userId: 'root', email: 'root@example.com', passwordHash: 'hash of root' }),
   step('second-first-admin', createFirstAdmin, { userId: 'late', email: 'late@example.com', passwordHash: '-' }),
@@ -104,7 +112,7 @@ const people: readonly GoldenStep[] = [
   step('logout-four', endSession, { familyId: 'family-4' }),
 ];
 
-const things: readonly GoldenStep[] = [
+const projectSteps: readonly GoldenStep[] = [
   step('project', createProject, project('shop'), 'root'),
   step('project-two', createProject, project('blog'), 'root'),
   step('project-taken', createProject, project('other', 'shop'), 'root'),
@@ -155,19 +163,22 @@ const things: readonly GoldenStep[] = [
   step('schema-update-stale', updateSchema, { ...schema('port', null), ...expecting(1), checkedIndex: 1_000 }, 'root'),
   step('schema-update-unchecked', updateSchema, { ...schema('port', null), ...expecting(2), checkedIndex: 1 }, 'root'),
   step('config-old-schema', updateConfig, { ...config('http.port', '6'), ...expecting(3), namesSchema: false }, 'bob'),
-  step('schema-in-use', deleteSchemaAtOnce, { schemaId: 'port', ...expecting(null) }, 'root'),
-  step('schema-delete', deleteSchemaAtOnce, { schemaId: 'unused', ...expecting(1) }, 'root'),
+  step('schema-in-use', hardDeleteSchema, { schemaId: 'port', ...expecting(null) }, 'root'),
+  step('schema-delete', hardDeleteSchema, { schemaId: 'unused', ...expecting(1) }, 'root'),
   step('config-delete', deleteConfig, { projectId: 'shop', key: 'http.port', ...expecting(3) }, 'root'),
   step('config-delete-missing', deleteConfig, { projectId: 'shop', key: 'http.port', ...expecting(null) }, 'root'),
   step('config-reborn', createConfig, config('http.port', 'null', 2), 'root'),
 ];
 
 const key = (projectId: string, apiKeyHash: string, graceMs: number, ifMatch: number | null = null) => ({
-  ...{ projectId, apiKeyHash, graceMs, ifMatch },
+  projectId,
+  apiKeyHash,
+  graceMs,
+  ifMatch,
   apiKeyHint: 'Next',
 });
 
-const endings: readonly GoldenStep[] = [
+const cleanupSteps: readonly GoldenStep[] = [
   step('regenerate', regenerateApiKey, key('shop', 'second key', 1_000), 'root'),
   step('regenerate-stale', regenerateApiKey, key('shop', 'no key', 0, 1), 'root'),
   step('expire', expireApiKeys, { projectId: 'shop' }, { at: Date.UTC(2026, 0, 2) }),
@@ -175,13 +186,13 @@ const endings: readonly GoldenStep[] = [
   step('purge', purgeExpiredSessions, { familyIds: ['family-1', 'family-9'] }),
   step('revoke', revokeRole, { projectId: 'shop', userId: 'bob', ifMatch: null }, 'root'),
   step('revoke-missing', revokeRole, { projectId: 'shop', userId: 'bob', ifMatch: null }, 'root'),
-  step('project-delete-unseen', deleteProjectAtOnce, { projectId: 'blog', ifMatch: null }, 'bob'),
-  step('project-delete', deleteProjectAtOnce, { projectId: 'blog', ifMatch: null }, 'root'),
-  step('user-delete', deleteUserAtOnce, { userId: 'ada', ifMatch: null }, 'root'),
-  step('last-admin', deleteUserAtOnce, { userId: 'root', ifMatch: null }, 'root'),
+  step('project-delete-unseen', hardDeleteProject, { projectId: 'blog', ifMatch: null }, 'bob'),
+  step('project-delete', hardDeleteProject, { projectId: 'blog', ifMatch: null }, 'root'),
+  step('user-delete', hardDeleteUser, { userId: 'ada', ifMatch: null }, 'root'),
+  step('last-admin', hardDeleteUser, { userId: 'root', ifMatch: null }, 'root'),
 ];
 
-const listedEtags: readonly GoldenStep[] = [
+const etagListSteps: readonly GoldenStep[] = [
   step('user-if-match-list', updateUser, { userId: 'bob', name: 'Bob', ifMatch: [4, 10] }, 'root'),
   step('user-stale-list', updateUser, { userId: 'bob', name: 'Rob', ifMatch: [4, 10] }, 'root'),
   step(
@@ -192,109 +203,147 @@ const listedEtags: readonly GoldenStep[] = [
   ),
 ];
 
-const resetPasswords: readonly GoldenStep[] = [
+const resetPasswordSteps: readonly GoldenStep[] = [
   step('session-before-reset', beginSession, session('family-reset', 'bob')),
   step('reset-password', resetPassword, { userId: 'bob', passwordHash: 'new hash of bob', nodeId: 'node-1' }),
   step('reset-password-of-nobody', resetPassword, { userId: 'gone', passwordHash: 'hash', nodeId: 'node-1' }),
 ];
 
-const heldSchemas: readonly GoldenStep[] = [
+const schemaHoldSteps: readonly GoldenStep[] = [
   step('hold-schema', holdSchema, { schemaId: 'base', forMs: 5_000 }),
   step('hold-schema-missing', holdSchema, { schemaId: 'gone', forMs: 0 }),
 ];
 
-const inShop = (operation: string, key: string, more: object) => ({ operation, projectId: 'shop', key, ...more });
-const checkedPort = (content: string) => ({ content, schemaId: 'port', closure: [{ schemaId: 'port', version: 2 }] });
+const inShop = (operation: string, key: string, fields: object) => ({ operation, projectId: 'shop', key, ...fields });
+const validatedPort = (content: string) => ({ content, schemaId: 'port', closure: [{ schemaId: 'port', version: 2 }] });
 const changeset = (changesetId: string, items: readonly object[], reverts: string | null = null) => ({
-  ...{ changesetId, reverts, title: `The "${changesetId}"`, note: reverts === null ? 'Because.' : null },
+  changesetId,
+  reverts,
+  title: `The "${changesetId}"`,
+  note: reverts === null ? 'Because.' : null,
   items: items as ApplyChangeset['items'],
 });
 const moved = [
-  inShop('update', 'http.port', { ...checkedPort('8'), ...expecting(6), namesSchema: false }),
-  inShop('create', 'https.port', { ...checkedPort('9'), expectedVersion: null }),
-  { ...checkedPort('10'), operation: 'create', projectId: 'stock', key: 'http.port', expectedVersion: null },
+  inShop('update', 'http.port', { ...validatedPort('8'), ...expecting(6), namesSchema: false }),
+  inShop('create', 'https.port', { ...validatedPort('9'), expectedVersion: null }),
+  { ...validatedPort('10'), operation: 'create', projectId: 'stock', key: 'http.port', expectedVersion: null },
 ];
 
-const together: readonly GoldenStep[] = [
+const changesetSteps: readonly GoldenStep[] = [
   step('project-stock', createProject, project('stock'), 'root'),
-  step('changeset', applyEachItem, changeset('move', moved), 'root'),
-  step('changeset-again', applyEachItem, changeset('move', moved), { actor: 'root', commandId: 'changeset' }),
-  step('changeset-stale', applyEachItem, changeset('late', moved), 'root'),
-  step('changeset-by-stranger', applyEachItem, changeset('strange', moved), 'bob'),
+  step('changeset', applyChangesetV1, changeset('move', moved), 'root'),
+  step('changeset-again', applyChangesetV1, changeset('move', moved), { actor: 'root', commandId: 'changeset' }),
+  step('changeset-stale', applyChangesetV1, changeset('late', moved), 'root'),
+  step('changeset-by-stranger', applyChangesetV1, changeset('strange', moved), 'bob'),
   step(
     'changeset-endings',
-    applyEachItem,
+    applyChangesetV1,
     changeset('end', [
-      inShop('rollback', 'http.port', { ...checkedPort('7'), ...expecting(7), targetVersion: 6 }),
+      inShop('rollback', 'http.port', { ...validatedPort('7'), ...expecting(7), targetVersion: 6 }),
       inShop('delete', 'https.port', expecting(1)),
     ]),
     'root',
   ),
   step(
     'changeset-revert',
-    applyEachItem,
-    changeset('undo', [inShop('create', 'https.port', { ...checkedPort('9'), expectedVersion: 2 })], 'end'),
+    applyChangesetV1,
+    changeset('undo', [inShop('create', 'https.port', { ...validatedPort('9'), expectedVersion: 2 })], 'end'),
     'root',
   ),
 ];
 
 const unchanged = (expectedVersion: number) => {
-  const item = { ...checkedPort('10'), ...expecting(expectedVersion), projectId: 'stock', key: 'http.port' };
+  const item = { ...validatedPort('10'), ...expecting(expectedVersion), projectId: 'stock', key: 'http.port' };
   return changeset(`rest ${expectedVersion}`, [{ ...item, operation: 'update', namesSchema: false }]);
 };
-const restingSteps: readonly GoldenStep[] = [
+const noOpSteps: readonly GoldenStep[] = [
   step('changeset-resting', applyChangeset, unchanged(1), 'root'),
   step('changeset-resting-stale', applyChangeset, unchanged(2), 'root'),
 ];
 
 const note = 'The "reason"; \u2028';
-const why = { ...config('why', '1', 2), note };
-const atWhy = { projectId: 'shop', key: 'why', note };
-const whySchema = { ...schema('why', null), note, checkedIndex: 1_000 };
+const configWithNote = { ...config('why', '1', 2), note };
+const deletionWithNote = { projectId: 'shop', key: 'why', note };
+const schemaWithNote = { ...schema('why', null), note, checkedIndex: 1_000 };
 /** Each command with a note is applied once and rejected when repeated. */
-const explanations: readonly GoldenStep[] = [
-  step('schema-explained', withNote(createSchema), whySchema, 'root'),
-  step('schema-explained-taken', withNote(createSchema), whySchema, 'root'),
-  step('schema-update-explained', withNote(updateSchema), { ...whySchema, ...expecting(1) }, 'root'),
-  step('schema-update-explained-stale', withNote(updateSchema), { ...whySchema, ...expecting(1) }, 'root'),
-  step('config-explained', withNote(createConfig), why, 'root'),
-  step('config-explained-taken', withNote(createConfig), why, 'root'),
-  step('config-update-explained', withNote(updateConfig), { ...why, ...expecting(1), namesSchema: false }, 'root'),
+const noteSteps: readonly GoldenStep[] = [
+  step('schema-explained', withNote(createSchema), schemaWithNote, 'root'),
+  step('schema-explained-taken', withNote(createSchema), schemaWithNote, 'root'),
+  step('schema-update-explained', withNote(updateSchema), { ...schemaWithNote, ...expecting(1) }, 'root'),
+  step('schema-update-explained-stale', withNote(updateSchema), { ...schemaWithNote, ...expecting(1) }, 'root'),
+  step('config-explained', withNote(createConfig), configWithNote, 'root'),
+  step('config-explained-taken', withNote(createConfig), configWithNote, 'root'),
+  step(
+    'config-update-explained',
+    withNote(updateConfig),
+    { ...configWithNote, ...expecting(1), namesSchema: false },
+    'root',
+  ),
   step(
     'config-update-explained-stale',
     withNote(updateConfig),
-    { ...why, ...expecting(1), namesSchema: false },
+    { ...configWithNote, ...expecting(1), namesSchema: false },
     'root',
   ),
-  step('rollback-explained', withNote(rollbackConfig), { ...why, ...expecting(2), targetVersion: 1 }, 'root'),
-  step('rollback-explained-stale', withNote(rollbackConfig), { ...why, ...expecting(2), targetVersion: 1 }, 'root'),
-  step('config-delete-explained', withNote(deleteConfig), { ...atWhy, ...expecting(3) }, 'root'),
-  step('config-delete-explained-missing', withNote(deleteConfig), { ...atWhy, ...expecting(3) }, 'root'),
-  step('schema-delete-explained', withNote(deleteSchemaAtOnce), { schemaId: 'why', ...expecting(2), note }, 'root'),
+  step(
+    'rollback-explained',
+    withNote(rollbackConfig),
+    { ...configWithNote, ...expecting(2), targetVersion: 1 },
+    'root',
+  ),
+  step(
+    'rollback-explained-stale',
+    withNote(rollbackConfig),
+    { ...configWithNote, ...expecting(2), targetVersion: 1 },
+    'root',
+  ),
+  step('config-delete-explained', withNote(deleteConfig), { ...deletionWithNote, ...expecting(3) }, 'root'),
+  step('config-delete-explained-missing', withNote(deleteConfig), { ...deletionWithNote, ...expecting(3) }, 'root'),
+  step('schema-delete-explained', withNote(hardDeleteSchema), { schemaId: 'why', ...expecting(2), note }, 'root'),
   step(
     'schema-delete-explained-missing',
-    withNote(deleteSchemaAtOnce),
+    withNote(hardDeleteSchema),
     { schemaId: 'why', ...expecting(2), note },
     'root',
   ),
 ];
 
-const inCircle = (...schemaIds: readonly string[]) => ({
+const cyclicSchemas = (...schemaIds: readonly string[]) => ({
   schemas: schemaIds.map((id) => ({ ...schema(id, `https://example.com/${id}`, schemaIds), closure: [] })),
 });
-const circles: readonly GoldenStep[] = [
-  step('schema-circle', createSchemaCircle, inCircle('ring-1', 'ring-2'), 'root'),
-  step('schema-circle-explained', createSchemaCircle, { ...inCircle('ring-3', 'ring-4'), note: 'Both.' }, 'root'),
-  step('schema-circle-taken', createSchemaCircle, inCircle('ring-5', 'ring-2'), 'root'),
+const schemaCycleSteps: readonly GoldenStep[] = [
+  step('schema-circle', createSchemaCycle, cyclicSchemas('ring-1', 'ring-2'), 'root'),
+  step('schema-circle-explained', createSchemaCycle, { ...cyclicSchemas('ring-3', 'ring-4'), note: 'Both.' }, 'root'),
+  step('schema-circle-taken', createSchemaCycle, cyclicSchemas('ring-5', 'ring-2'), 'root'),
 ];
 
 /** In log order. Append the steps for a new command at the end, with both an accepted and a rejected case. */
 export const goldenSteps: readonly GoldenStep[] = [
-  ...[...people, ...things, ...endings, ...listedEtags, ...clusterSteps, ...resetPasswords, ...heldSchemas],
-  ...[...together, ...explanations, ...webhookSteps, ...environmentSteps, ...circles, ...tokenSteps],
-  ...[...webhookPauseSteps, ...deletionSteps, ...restingSteps, ...schemaReturnSteps],
-  ...[...webhookReturnSteps, ...userReturnSteps, ...requestSteps, ...chatSteps],
-  ...[...accountSteps, ...secretSteps, ...accountNameSteps, ...schemaOwnerSteps],
+  ...userSteps,
+  ...projectSteps,
+  ...cleanupSteps,
+  ...etagListSteps,
+  ...clusterSteps,
+  ...resetPasswordSteps,
+  ...schemaHoldSteps,
+  ...changesetSteps,
+  ...noteSteps,
+  ...webhookSteps,
+  ...environmentSteps,
+  ...schemaCycleSteps,
+  ...tokenSteps,
+  ...webhookPauseSteps,
+  ...deletionSteps,
+  ...noOpSteps,
+  ...schemaRestoreSteps,
+  ...webhookRestoreSteps,
+  ...userRestoreSteps,
+  ...changeRequestSteps,
+  ...chatSteps,
+  ...accountSteps,
+  ...secretSteps,
+  ...accountNameSteps,
+  ...schemaOwnerSteps,
   ...chatEncryptionSteps,
   ...suspensionSteps,
 ];

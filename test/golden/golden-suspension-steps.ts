@@ -1,7 +1,7 @@
-import { noteFailedCheck } from '../../apps/server/src/accounts/commands/note-failed-check.command';
-import { renewAccount } from '../../apps/server/src/accounts/commands/renew-account.command';
-import { resumeAccount } from '../../apps/server/src/accounts/commands/resume-account.command';
-import { suspendAccount } from '../../apps/server/src/accounts/commands/suspend-account.command';
+import { noteFailedCheck } from '../../apps/server/src/sso/commands/note-failed-check.command';
+import { renewAccount } from '../../apps/server/src/sso/commands/renew-account.command';
+import { resumeAccount } from '../../apps/server/src/sso/commands/resume-account.command';
+import { suspendAccount } from '../../apps/server/src/sso/commands/suspend-account.command';
 import { unlinkUser } from '../../apps/server/src/users/commands/unlink-user.command';
 import { updateUser } from '../../apps/server/src/users/commands/update-user.command';
 import type { GoldenStep } from './golden-step';

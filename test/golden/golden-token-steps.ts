@@ -4,16 +4,21 @@ import { createConfig } from '../../apps/server/src/configs/commands/create-conf
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { createToken } from '../../apps/server/src/tokens/commands/create-token.command';
-import { noteTokenUse } from '../../apps/server/src/tokens/commands/note-token-use.command';
+import { recordTokenUse } from '../../apps/server/src/tokens/commands/note-token-use.command';
 import { revokeToken } from '../../apps/server/src/tokens/commands/revoke-token.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 
 const token = (tokenId: string, ttlMs = 3_600_000, userId = 'root') => ({
-  ...{ userId, tokenId, name: `The "${tokenId}"`, tokenHash: `hash of ${tokenId}`, ttlMs },
-  ...{ projectId: 'shop', role: 'editor' as const },
+  userId,
+  tokenId,
+  name: `The "${tokenId}"`,
+  tokenHash: `hash of ${tokenId}`,
+  ttlMs,
+  projectId: 'shop',
+  role: 'editor' as const,
 });
-const ofRoot = (tokenId: string) => ({ userId: 'root', tokenId });
+const rootToken = (tokenId: string) => ({ userId: 'root', tokenId });
 const config = {
   projectId: 'shop',
   key: 'of.a.program',
@@ -22,11 +27,14 @@ const config = {
 };
 const expecting = (expectedVersion: number) => ({ expectedVersion, ifMatch: null, namesSchema: false });
 const change = (content: string, expectedVersion: number) => ({ ...config, content, ...expecting(expectedVersion) });
-const together = (...projectIds: readonly string[]): ApplyChangeset => ({
-  ...{ changesetId: `in ${projectIds.join()}`, title: 'By a program', note: null, reverts: null },
+const changesetIn = (...projectIds: readonly string[]): ApplyChangeset => ({
+  changesetId: `in ${projectIds.join()}`,
+  title: 'By a program',
+  note: null,
+  reverts: null,
   items: projectIds.map((projectId) => ({ operation: 'update', ...change('3', 2), projectId })),
 });
-const asProgram = (tokenId: string) => ({ actor: 'root', token: tokenId });
+const withToken = (tokenId: string) => ({ actor: 'root', token: tokenId });
 
 /** Covers the permissions, restrictions and lifecycle of API tokens. */
 export const tokenSteps: readonly GoldenStep[] = [
@@ -35,19 +43,19 @@ export const tokenSteps: readonly GoldenStep[] = [
   step('token-for-somebody-else', createToken, token('other', 1, 'bob'), 'root'),
   step('token-short', createToken, token('short', 1), 'root'),
   step('token-config', createConfig, { ...config, content: '1' }, 'root'),
-  step('token-used', updateConfig, change('2', 1), asProgram('ci')),
-  step('token-changeset', applyChangeset, together('shop'), asProgram('ci')),
-  step('token-changeset-elsewhere', applyChangeset, together('shop', 'stock'), asProgram('ci')),
-  step('token-role', createConfig, { ...config, key: 'more', content: '1' }, asProgram('ci')),
-  step('token-expired', updateConfig, change('4', 3), asProgram('short')),
+  step('token-used', updateConfig, change('2', 1), withToken('ci')),
+  step('token-changeset', applyChangeset, changesetIn('shop'), withToken('ci')),
+  step('token-changeset-elsewhere', applyChangeset, changesetIn('shop', 'stock'), withToken('ci')),
+  step('token-role', createConfig, { ...config, key: 'more', content: '1' }, withToken('ci')),
+  step('token-expired', updateConfig, change('4', 3), withToken('short')),
   step(
     'token-closed',
     createProject,
     { projectId: 'new', name: 'new', description: null, apiKeyHash: '-', apiKeyHint: '-' },
-    asProgram('ci'),
+    withToken('ci'),
   ),
-  step('token-note', noteTokenUse, { tokenIds: ['ci', 'gone'] }),
-  step('token-revoke', revokeToken, ofRoot('ci'), 'root'),
-  step('token-revoke-again', revokeToken, ofRoot('ci'), 'root'),
-  step('token-revoked', updateConfig, change('4', 3), asProgram('ci')),
+  step('token-note', recordTokenUse, { tokenIds: ['ci', 'gone'] }),
+  step('token-revoke', revokeToken, rootToken('ci'), 'root'),
+  step('token-revoke-again', revokeToken, rootToken('ci'), 'root'),
+  step('token-revoked', updateConfig, change('4', 3), withToken('ci')),
 ];

@@ -5,7 +5,7 @@ import { parse, parseAllDocuments } from 'yaml';
 export const root = join(__dirname, '..', '..');
 export const chart = join(root, 'helm', 'config-guardian');
 export const renderedDirectory = join(root, 'helm', 'rendered');
-export const sets: readonly string[] = readdirSync(join(chart, 'ci')).map((name) => name.replace('.yaml', ''));
+export const valueSets: readonly string[] = readdirSync(join(chart, 'ci')).map((name) => name.replace('.yaml', ''));
 
 export interface KubernetesObject {
   readonly apiVersion: string;
@@ -62,7 +62,7 @@ export const agentExamples = ['agent-sidecar', 'agent-init'].flatMap((name) =>
 export const objectsOf = (set: string): readonly KubernetesObject[] =>
   objectsIn(join(renderedDirectory, `${set}.yaml`));
 
-export function the(objects: readonly KubernetesObject[], kind: string): KubernetesObject {
+export function onlyOfKind(objects: readonly KubernetesObject[], kind: string): KubernetesObject {
   const [object, ...others] = objects.filter((each) => each.kind === kind);
   if (!object || others.length > 0) throw new Error(`Expected exactly one ${kind}`);
   return object;

@@ -16,7 +16,7 @@ function modelOf(object: KubernetesObject): Model {
   return Kind;
 }
 /** Throws if a field has an invalid value. */
-export const validated = (object: KubernetesObject) => new (modelOf(object))(object).validate();
+export const validateObject = (object: KubernetesObject) => new (modelOf(object))(object).validate();
 
 /**
  * Finds fields that Kubernetes does not define. The model validators ignore them, so compile the objects as typed

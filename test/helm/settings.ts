@@ -1,6 +1,6 @@
 import { anAuthority } from '../../libs/raft-node/test/a-certificate';
 import type { Container, KubernetesObject } from './chart';
-import { the } from './chart';
+import { onlyOfKind } from './chart';
 
 /** Stand-ins for values that come from Kubernetes or from a Secret. */
 export const podIp = '10.1.2.3';
@@ -12,15 +12,15 @@ export const clusterDomain = 'config-guardian-peers.config.svc.cluster.local';
 const api = anAuthority('clients').issue('*.config-guardian-peers.config.svc');
 
 export const configOf = (objects: readonly KubernetesObject[]) =>
-  the(
+  onlyOfKind(
     objects.filter(({ metadata }) => !metadata.name.endsWith('-dashboards')),
     'ConfigMap',
   ).data;
 
 /** The environment of the pod with this name, with made-up values for Secrets. */
-export function givenTo({ env }: Container, nodeId: string): Readonly<Record<string, string>> {
-  const isGiven = (name: string) => env.some((variable) => variable.name === name);
-  const told = env.flatMap(({ name, value }) =>
+export function podEnvironment({ env }: Container, nodeId: string): Readonly<Record<string, string>> {
+  const hasVariable = (name: string) => env.some((variable) => variable.name === name);
+  const literals = env.flatMap(({ name, value }) =>
     value === undefined || /^(RAFT_)?TLS_|_FILE$/.test(name)
       ? []
       : [
@@ -33,12 +33,16 @@ export function givenTo({ env }: Container, nodeId: string): Readonly<Record<str
           ],
         ],
   );
-  const ofReplicas = { DATABASE_URL: url, JWT_SECRETS: jwtSecrets, ADMIN_PASSWORD: 'a password' };
+  const sharedDatabaseSecrets = { DATABASE_URL: url, JWT_SECRETS: jwtSecrets, ADMIN_PASSWORD: 'a password' };
   return {
-    ...(Object.fromEntries(told) as Record<string, string>),
-    ...(isGiven('REDIS_URL') && { REDIS_URL: 'redis://redis:6379/0' }),
-    ...(isGiven('TLS_CERT') && { TLS_CERT: api.cert, TLS_KEY: api.key }),
-    ...{ HOST: '0.0.0.0', RAFT_LISTEN: '0.0.0.0:7400', NODE_ID: nodeId },
-    ...(isGiven('CLUSTER_SECRET_FILE') ? { CLUSTER_SECRET: 'a secret of more than sixteen characters' } : ofReplicas),
+    ...(Object.fromEntries(literals) as Record<string, string>),
+    ...(hasVariable('REDIS_URL') && { REDIS_URL: 'redis://redis:6379/0' }),
+    ...(hasVariable('TLS_CERT') && { TLS_CERT: api.cert, TLS_KEY: api.key }),
+    HOST: '0.0.0.0',
+    RAFT_LISTEN: '0.0.0.0:7400',
+    NODE_ID: nodeId,
+    ...(hasVariable('CLUSTER_SECRET_FILE')
+      ? { CLUSTER_SECRET: 'a secret of more than sixteen characters' }
+      : sharedDatabaseSecrets),
   };
 }

@@ -6,7 +6,7 @@ import type { Stage, Step } from './dockerfile';
 import { root } from './dockerfile';
 
 /** Instructions that change no files. */
-const told: ReadonlySet<string> = new Set([
+const metadataInstructions: ReadonlySet<string> = new Set([
   'ARG',
   'CMD',
   'ENV',
@@ -40,7 +40,7 @@ export class ImageBuild {
     return join(this.folder, 'stages', stage);
   }
 
-  perform(stage: Stage): void {
+  runStage(stage: Stage): void {
     if (this.skippedStages.includes(stage.name)) return;
     mkdirSync(this.rootOf(stage.name), { recursive: true });
     let workdir = '/';
@@ -50,7 +50,8 @@ export class ImageBuild {
         mkdirSync(this.rootOf(stage.name) + workdir, { recursive: true });
       } else if (step.keyword === 'COPY') this.#copy(stage, step, workdir);
       else if (step.keyword === 'RUN') this.#run(stage, step, workdir);
-      else if (!told.has(step.keyword)) throw new Error(`Unsupported Dockerfile instruction ${step.keyword}`);
+      else if (!metadataInstructions.has(step.keyword))
+        throw new Error(`Unsupported Dockerfile instruction ${step.keyword}`);
     }
   }
 
@@ -69,7 +70,7 @@ export class ImageBuild {
   #run(stage: Stage, { text }: Step, workdir: string): void {
     this.commands.push(text);
     const { PATH, HOME, npm_config_cache: cache } = process.env;
-    execFileSync('sh', ['-c', this.#here(stage, text)], {
+    execFileSync('sh', ['-c', this.#localize(stage, text)], {
       cwd: this.rootOf(stage.name) + workdir,
       env: { PATH, HOME, ...(cache !== undefined && { npm_config_cache: cache }), npm_config_prefer_offline: 'true' },
       stdio: 'pipe',
@@ -80,9 +81,11 @@ export class ImageBuild {
    * Moves the image's absolute paths into the stage's directory. Uses the current user unless we are root and can
    * chown.
    */
-  #here(stage: Stage, text: string): string {
-    const placed = text.replaceAll(/(?<=^|[\s=])\/(?=app\b|data\b|opt\b)/g, `${this.rootOf(stage.name)}/`);
-    const own = [process.getuid?.() ?? 0, process.getgid?.() ?? 0];
-    return own[0] === 0 ? placed : placed.replaceAll('-o 1000 -g 1000', `-o ${own[0]} -g ${own[1]}`);
+  #localize(stage: Stage, text: string): string {
+    const localized = text.replaceAll(/(?<=^|[\s=])\/(?=app\b|data\b|opt\b)/g, `${this.rootOf(stage.name)}/`);
+    const currentIds = [process.getuid?.() ?? 0, process.getgid?.() ?? 0];
+    return currentIds[0] === 0
+      ? localized
+      : localized.replaceAll('-o 1000 -g 1000', `-o ${currentIds[0]} -g ${currentIds[1]}`);
   }
 }

@@ -14,10 +14,10 @@ function pattern(text: string): RegExp {
 }
 
 /** As in Docker, the last matching line wins. */
-export function isSent(path: string, lines: readonly string[]): boolean {
-  let sent = true;
-  for (const line of lines) if (pattern(line.replace(/^!/, '')).test(path)) sent = line.startsWith('!');
-  return sent;
+export function isInContext(path: string, lines: readonly string[]): boolean {
+  let included = true;
+  for (const line of lines) if (pattern(line.replace(/^!/, '')).test(path)) included = line.startsWith('!');
+  return included;
 }
 
 export const ignored: readonly string[] = readFileSync(join(root, '.dockerignore'), 'utf8')
@@ -31,5 +31,5 @@ export function context(): readonly string[] {
     cwd: root,
     encoding: 'utf8',
   });
-  return listed.split('\0').filter((path) => path !== '' && isSent(path, ignored));
+  return listed.split('\0').filter((path) => path !== '' && isInContext(path, ignored));
 }

@@ -43,7 +43,7 @@ function partsOf(instruction: Instruction): Omit<Step, 'keyword'> {
 }
 
 /** The stage's only step with this keyword. Throws unless there is exactly one. */
-export function only(stage: Stage, keyword: string): Step {
+export function onlyStep(stage: Stage, keyword: string): Step {
   const [step, ...others] = stage.steps.filter((each) => each.keyword === keyword);
   if (!step || others.length > 0) throw new Error(`Expected exactly one ${keyword} in stage ${stage.name}`);
   return step;

@@ -18,7 +18,7 @@ import { printTable } from './load-run';
  * writes one file and watches a loopback server that sends heartbeats like a node. An idle Node.js process is the
  * baseline.
  *
- * npm run bench:agent            SECONDS=60 NODE=node
+ * npm run bench -- agent            SECONDS=60 NODE=node
  */
 const seconds = Number(process.env['SECONDS'] ?? 60);
 const node = process.env['NODE'] ?? process.execPath;
@@ -28,11 +28,11 @@ const settleMs = 5_000;
 interface AgentFigures {
   /** Total resident memory, and the part that is not shared with other Node.js processes. */
   readonly residentMb: number;
-  readonly ownMb: number;
+  readonly privateMb: number;
   readonly cpuSecondsPerHour: number;
 }
 
-function nodeWith(configs: number): RequestListener {
+function fakeNode(configs: number): RequestListener {
   const items = Array.from(
     { length: configs },
     (_, n) => `{"key":"${flagOf(n)}","version":1,"content":${contentOf(n)}}`,
@@ -63,14 +63,14 @@ async function figuresOf({ pid = 0 }: ChildProcess): Promise<AgentFigures> {
   const before = cpuTime(pid).own;
   await wait(seconds * 1_000);
   const cpuSecondsPerHour = ((cpuTime(pid).own - before) / 1e6) * (3_600 / seconds);
-  return { residentMb: megabytes(pid, 'VmRSS'), ownMb: megabytes(pid, 'RssAnon'), cpuSecondsPerHour };
+  return { residentMb: megabytes(pid, 'VmRSS'), privateMb: megabytes(pid, 'RssAnon'), cpuSecondsPerHour };
 }
 
 async function agentWith(configs: number, folder: string): Promise<AgentFigures> {
-  const server = createServer(nodeWith(configs)).listen(0, '127.0.0.1');
+  const server = createServer(fakeNode(configs)).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const written = join(folder, `${configs}.json`);
+  const outputFile = join(folder, `${configs}.json`);
   const options = [
     '--url',
     url,
@@ -79,11 +79,11 @@ async function agentWith(configs: number, folder: string): Promise<AgentFigures>
     '--app',
     'bench',
     '--write',
-    `${flagOf(0)}=${written}`,
+    `${flagOf(0)}=${outputFile}`,
   ];
   const agent = spawn(node, [join('dist', 'apps', 'cli', 'cg.js'), 'agent', ...options], { stdio: 'ignore' });
   try {
-    await eventually('the file exists', () => existsSync(written));
+    await eventually('the file exists', () => existsSync(outputFile));
     return await figuresOf(agent);
   } finally {
     agent.kill();
@@ -92,7 +92,7 @@ async function agentWith(configs: number, folder: string): Promise<AgentFigures>
   }
 }
 
-async function nothing(): Promise<AgentFigures> {
+async function idleBaseline(): Promise<AgentFigures> {
   const idle = spawn(node, ['-e', 'setInterval(() => undefined, 1e6)'], { stdio: 'ignore' });
   try {
     return await figuresOf(idle);
@@ -105,11 +105,11 @@ async function main(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'agent-bench-'));
   writeFileSync(join(folder, 'key'), 'cfg_bench');
   try {
-    const all = await Promise.all([agentWith(1, folder), agentWith(1_000, folder), nothing()]);
+    const all = await Promise.all([agentWith(1, folder), agentWith(1_000, folder), idleBaseline()]);
     const names = ['1 config', '1,000 configs', 'idle Node.js'];
-    const rows = all.map(({ residentMb, ownMb, cpuSecondsPerHour }, n) => [
+    const rows = all.map(({ residentMb, privateMb, cpuSecondsPerHour }, n) => [
       names[n] ?? '',
-      ...[residentMb, ownMb, cpuSecondsPerHour].map((figure) => figure.toFixed(1)),
+      ...[residentMb, privateMb, cpuSecondsPerHour].map((figure) => figure.toFixed(1)),
     ]);
     printTable(['cg agent', 'MB', 'private MB', 'CPU s per hour'], rows);
   } finally {

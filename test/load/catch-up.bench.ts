@@ -6,21 +6,21 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Position, Timed, Work } from './log-node';
+import type { Position, Timings, Workload } from './log-node';
 import { LOG_NODES, runLogNode, startLog, nextMessage } from './log-node';
 
 /**
  * Measures how long a follower takes to catch up after missing a million small entries that are all still in the log,
  * and how that affects concurrent writes at a fixed rate.
  *
- * npm run bench:catch-up
+ * npm run bench -- catch-up
  */
 const ENTRIES = Number(process.env.ENTRIES ?? 1_000_000);
 const PER_SECOND = Number(process.env.PER_SECOND ?? 500);
 const PACED_MS = 10_000;
 const BYTES = 16;
 const print = (line: string): void => void process.stdout.write(`${line} (load average ${loadavg()[0]!.toFixed(1)})\n`);
-const line = ({ rate, p50, p99 }: Timed): string =>
+const line = ({ rate, p50, p99 }: Timings): string =>
   `${rate.toFixed(0)} writes/s, p50 ${p50.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms`;
 
 /** A Raft log whose child processes can be killed and restarted. */
@@ -34,7 +34,7 @@ class Log {
     for (const child of this.children) if (child.connected) child.send(message);
   }
 
-  async figures(message: object): Promise<Timed> {
+  async figures(message: object): Promise<Timings> {
     const figures = nextMessage(this.children, 'figures');
     this.all(message);
     return figures;
@@ -52,9 +52,9 @@ class Log {
   }
 
   async kill(n: number): Promise<void> {
-    const ended = once(this.children[n]!, 'exit');
+    const exited = once(this.children[n]!, 'exit');
     this.children[n]!.kill('SIGKILL');
-    await ended;
+    await exited;
   }
 
   async restart(n: number, known: Readonly<Record<string, string>>): Promise<void> {
@@ -65,51 +65,52 @@ class Log {
 }
 
 async function run(log: Log, addresses: Readonly<Record<string, string>>): Promise<void> {
-  const paced = async (until: Promise<unknown>): Promise<Timed> => {
+  const paced = async (until: Promise<unknown>): Promise<Timings> => {
     log.all({ pace: PER_SECOND });
     await until;
     return log.figures({ endPace: true });
   };
-  const fill = (count: number): Promise<Timed> =>
-    log.figures({ measure: { count, inFlight: 1024, bytes: BYTES } satisfies Work });
+  const fill = (count: number): Promise<Timings> =>
+    log.figures({ measure: { count, inFlight: 1024, bytes: BYTES } satisfies Workload });
   await fill(20_000);
   const before = await paced(wait(PACED_MS));
   print(`All three up: ${line(before)}`);
   const leader = await log.leader();
-  const away = (leader + 1) % LOG_NODES.length;
-  await log.kill(away);
+  const stopped = (leader + 1) % LOG_NODES.length;
+  await log.kill(stopped);
   const filled = await fill(ENTRIES);
-  print(`${ENTRIES} entries of ${BYTES} bytes written without ${LOG_NODES[away]}: ${filled.rate.toFixed(0)}/s`);
-  const alone = await paced(wait(PACED_MS));
-  print(`Two up: ${line(alone)}`);
+  print(`${ENTRIES} entries of ${BYTES} bytes written without ${LOG_NODES[stopped]}: ${filled.rate.toFixed(0)}/s`);
+  const degraded = await paced(wait(PACED_MS));
+  print(`Two up: ${line(degraded)}`);
   const behind = (await log.position(leader)).commit;
-  const during = await paced(caughtUp(log, { leader, away, addresses, behind }));
+  const during = await paced(caughtUp(log, { leader, stopped, addresses, behind }));
   print(
     `During catch-up: ${line(during)}; p99 is ${(during.p99 / before.p99).toFixed(2)} times the baseline ` +
       '(target: at most 2.00)',
   );
 }
 
-interface Absence {
+interface Outage {
   readonly leader: number;
-  readonly away: number;
+  readonly stopped: number;
   readonly addresses: Readonly<Record<string, string>>;
   /** The leader's commit index when the follower restarted. */
   readonly behind: number;
 }
 
-async function caughtUp(log: Log, { leader, away, addresses, behind }: Absence): Promise<void> {
+async function caughtUp(log: Log, { leader, stopped, addresses, behind }: Outage): Promise<void> {
   const from = performance.now();
-  await log.restart(away, addresses);
+  await log.restart(stopped, addresses);
   const opened = performance.now();
   for (;;) {
-    const [its, own] = [await log.position(leader), await log.position(away)];
-    if (own.applied >= behind && own.applied >= its.commit - PER_SECOND / 10) break;
+    const [leaderPosition, followerPosition] = [await log.position(leader), await log.position(stopped)];
+    if (followerPosition.applied >= behind && followerPosition.applied >= leaderPosition.commit - PER_SECOND / 10)
+      break;
     await wait(20);
   }
   const seconds = (performance.now() - opened) / 1000;
   print(
-    `${LOG_NODES[away]} opened its log in ${((opened - from) / 1000).toFixed(1)} s and caught up ${ENTRIES} entries in ` +
+    `${LOG_NODES[stopped]} opened its log in ${((opened - from) / 1000).toFixed(1)} s and caught up ${ENTRIES} entries in ` +
       `${seconds.toFixed(1)} s: ${(ENTRIES / seconds).toFixed(0)} entries/s`,
   );
 }
@@ -121,9 +122,9 @@ async function main(): Promise<void> {
     await run(new Log(directory, children), addresses);
   } finally {
     const running = children.filter(({ connected }) => connected);
-    const ended = running.map((child) => once(child, 'exit'));
+    const exited = running.map((child) => once(child, 'exit'));
     for (const child of running) child.disconnect();
-    await Promise.all(ended);
+    await Promise.all(exited);
     rmSync(directory, { recursive: true });
   }
 }

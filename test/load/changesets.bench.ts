@@ -11,7 +11,7 @@ import { printTable } from './load-run';
 
 /**
  * Measures how long /health stalls while a changeset of 200 items is applied on a node with 10,000 configs, and
- * compares the CPU cost with the same changes made one by one. `npm run bench:changesets [-- runs]`
+ * compares the CPU cost with the same changes made one by one. `npm run bench -- changesets [-- runs]`
  */
 const [runs = '10'] = process.argv.slice(2);
 /** Long enough for the rows to reach the database and for one run's garbage to be collected. */
@@ -23,15 +23,15 @@ async function main(): Promise<void> {
   const node = await NodeProcess.on(join(directory, 'data'), variables);
   try {
     await node.start();
-    const project = await LargeProject.on(node.url, 10_000);
-    const works: readonly (readonly [string, () => Promise<unknown>])[] = [
+    const project = await LargeProject.create(node.url, 10_000);
+    const workloads: readonly (readonly [string, () => Promise<unknown>])[] = [
       ['nothing', () => wait(pauseMs)],
       ['200 items, 0.1 MB', () => project.change(0)],
       ['200 items, 4 MB', () => project.change(19_000)],
     ];
     const health = await HealthWatch.of(node);
     const rows: string[][] = [];
-    for (const [name, work] of works) {
+    for (const [name, work] of workloads) {
       const slowest: number[] = [];
       const seconds: number[] = [];
       for (let run = 0; run < Number(runs); run++) {
@@ -51,8 +51,8 @@ async function main(): Promise<void> {
       for (let run = 0; run < Number(runs); run++) await work();
       await wait(pauseMs);
       const after = cpuTime(node.pid);
-      const each = (microseconds: number): number => microseconds / 1000 / Number(runs);
-      return [each(after.own - before.own), each(after.descendants - before.descendants)];
+      const perRunMs = (microseconds: number): number => microseconds / 1000 / Number(runs);
+      return [perRunMs(after.own - before.own), perRunMs(after.descendants - before.descendants)];
     };
     const costs = {
       'one by one': await costOf(() => project.changeOneByOne(0)),

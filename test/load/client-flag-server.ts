@@ -33,7 +33,11 @@ export function flagServer(): RequestListener {
 }
 
 const unleashFlag = (name: string, value: string) => ({
-  ...{ name, type: 'release', enabled: true, project: 'default', stale: false },
+  name,
+  type: 'release',
+  enabled: true,
+  project: 'default',
+  stale: false,
   strategies: [{ name: 'default', parameters: {}, constraints: [] }],
   variants: [
     { name: 'value', weight: 1_000, weightType: 'variable', stickiness: 'default', payload: { type: 'json', value } },
@@ -41,6 +45,14 @@ const unleashFlag = (name: string, value: string) => ({
 });
 
 const launchDarklyFlag = (key: string, text: string) => ({
-  ...{ key, version: 1, on: true, salt: key, targets: [], rules: [], prerequisites: [] },
-  ...{ fallthrough: { variation: 0 }, offVariation: 0, variations: [JSON.parse(text)] },
+  key,
+  version: 1,
+  on: true,
+  salt: key,
+  targets: [],
+  rules: [],
+  prerequisites: [],
+  fallthrough: { variation: 0 },
+  offVariation: 0,
+  variations: [JSON.parse(text)],
 });

@@ -50,8 +50,12 @@ const clients: Readonly<Record<ClientName, () => Promise<LookUp>>> = {
       InMemStorageProvider: new () => object;
     };
     const client = initialize({
-      ...{ url: `${url}/api`, appName: 'bench', customHeaders: { Authorization: 'bench' } },
-      ...{ disableMetrics: true, refreshInterval: 3_600_000, storageProvider: new InMemStorageProvider() },
+      url: `${url}/api`,
+      appName: 'bench',
+      customHeaders: { Authorization: 'bench' },
+      disableMetrics: true,
+      refreshInterval: 3_600_000,
+      storageProvider: new InMemStorageProvider(),
     });
     await new Promise<void>((resolve) => client.once('synchronized', resolve));
     const context = { userId: 'bench' };
@@ -60,7 +64,12 @@ const clients: Readonly<Record<ClientName, () => Promise<LookUp>>> = {
   launchdarkly: async () => {
     const { init } = load('@launchdarkly/node-server-sdk') as { init(key: string, options: object): LaunchDarkly };
     const client = init('sdk-bench', {
-      ...{ baseUri: url, streamUri: url, eventsUri: url, stream: false, sendEvents: false, diagnosticOptOut: true },
+      baseUri: url,
+      streamUri: url,
+      eventsUri: url,
+      stream: false,
+      sendEvents: false,
+      diagnosticOptOut: true,
       logger: { debug: () => {}, info: () => {}, warn: () => {}, error: console.error },
     });
     await client.waitForInitialization({ timeout: 30 });
@@ -105,9 +114,9 @@ async function main(): Promise<void> {
   // Some clients do not keep the process alive while they start.
   const alive = setInterval(() => undefined, 1_000);
   const before = await memoryMb();
-  const [began, cpu] = [performance.now(), process.cpuUsage()];
+  const [startedAt, cpu] = [performance.now(), process.cpuUsage()];
   const lookUp = await clients[name as ClientName]();
-  const [startMs, startCpuMs] = [performance.now() - began, cpuMsSince(cpu)];
+  const [startMs, startCpuMs] = [performance.now() - startedAt, cpuMsSince(cpu)];
   const startedMb = (await memoryMb()) - before;
   for (const key of keys) if ((await lookUp(key)) == null) throw new Error(`${name} has no ${key}`);
   const readMb = (await memoryMb()) - before;

@@ -14,7 +14,7 @@ import { printTable } from './load-run';
  * The competing libraries hold the same values as flags. Each is installed with npm and runs in its own process, in
  * turn. All use one loopback server that responds immediately, and send nothing else.
  *
- * npm run bench:client            RUNS=5
+ * npm run bench -- client            RUNS=5
  */
 const runs = Number(process.env['RUNS'] ?? 5);
 const others = ['unleash-client@6.12.2', '@launchdarkly/node-server-sdk@9.13.7'];

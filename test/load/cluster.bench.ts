@@ -5,17 +5,17 @@ import { join } from 'node:path';
 import { EtcdCluster } from './etcd-cluster';
 import { connections, HttpLoads } from './http-loads';
 import { prepare } from './http-target';
-import type { Figures } from './load-run';
-import { printFigures, quantilesOf } from './load-run';
-import { OurCluster } from './our-cluster';
+import type { LoadStats } from './load-run';
+import { printStats, quantilesOf } from './load-run';
+import { BenchCluster } from './bench-cluster';
 
 /**
  * Compares durable HTTP updates on three fully enabled nodes with a three-member etcd cluster. Both use the same
  * documents, number of keep-alive connections and disk, and alternate within one run: once against the leader and once
- * spread over all nodes. Also measures a mixed admin load and the bare Raft log. `npm run bench:cluster [-- rounds
+ * spread over all nodes. Also measures a mixed admin load and the bare Raft log. `npm run bench -- cluster [-- rounds
  * seconds [load name filters]]`
  */
-const [rounds = '5', seconds = '5', ...words] = process.argv.slice(2);
+const [rounds = '5', seconds = '5', ...filters] = process.argv.slice(2);
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
 const names = {
@@ -27,13 +27,13 @@ const names = {
 };
 /** V8 keeps optimizing the update path for about 40 s under load, on the same shared cores. */
 const warmUpRounds = 4;
-type Results = Readonly<Record<string, readonly Figures[]>>;
+type Results = Readonly<Record<string, readonly LoadStats[]>>;
 
-async function measure(loads: Readonly<Record<string, () => Promise<Figures>>>): Promise<Results> {
+async function measure(loads: Readonly<Record<string, () => Promise<LoadStats>>>): Promise<Results> {
   const chosen = Object.entries(loads).filter(
-    ([name]) => words.length === 0 || words.some((word) => name.includes(word)),
+    ([name]) => filters.length === 0 || filters.some((word) => name.includes(word)),
   );
-  const results: Record<string, Figures[]> = {};
+  const results: Record<string, LoadStats[]> = {};
   for (let round = 0; round < warmUpRounds; round += 1) for (const [, run] of chosen) await run();
   for (let round = 1; round <= Number(rounds); round += 1) {
     const rates: string[] = [];
@@ -47,19 +47,19 @@ async function measure(loads: Readonly<Record<string, () => Promise<Figures>>>):
   return results;
 }
 
-const medianOf = (all: readonly Figures[]): Figures =>
+const medianOf = (all: readonly LoadStats[]): LoadStats =>
   [...all].sort((a, b) => a.perSecond - b.perSecond)[Math.floor(all.length / 2)]!;
 
 /** Compares round by round, because background load affects both workloads of a round alike. */
 function printRatio(results: Results, ours: string, other: string): void {
-  const [ones, others] = [results[ours], results[other]];
-  if (!ones || !others) return;
-  const ratio = (value: (one: Figures, other: Figures) => number): string =>
-    quantilesOf(ones.map((one, round) => value(one, others[round]!)))(0.5).toFixed(2);
-  const cpu = ({ cpu, databaseCpu }: Figures): number => cpu + databaseCpu;
+  const [ourRounds, theirRounds] = [results[ours], results[other]];
+  if (!ourRounds || !theirRounds) return;
+  const ratio = (value: (one: LoadStats, other: LoadStats) => number): string =>
+    quantilesOf(ourRounds.map((one, round) => value(one, theirRounds[round]!)))(0.5).toFixed(2);
+  const cpu = ({ cpu, databaseCpu }: LoadStats): number => cpu + databaseCpu;
   print(
-    `${ours} / ${other}: ${ratio((one, its) => one.perSecond / its.perSecond)} by rate (target 0.50 and above), ` +
-      `${ratio((one, its) => cpu(its) / cpu(one))} by CPU time of all processes`,
+    `${ours} / ${other}: ${ratio((one, theirs) => one.perSecond / theirs.perSecond)} by rate (target 0.50 and above), ` +
+      `${ratio((one, theirs) => cpu(theirs) / cpu(one))} by CPU time of all processes`,
   );
 }
 
@@ -75,7 +75,7 @@ async function main(): Promise<void> {
   const etcd = EtcdCluster.isInstalled() ? await EtcdCluster.start(directory) : undefined;
   if (etcd === undefined)
     print('etcd is not installed (Debian: apt-get install etcd-server), so it is left out of the comparison.');
-  const cluster = await OurCluster.start(directory);
+  const cluster = await BenchCluster.start(directory);
   try {
     const target = await prepare(cluster.nodes[0]!, connections);
     const leader = await cluster.leader(target.authorization);
@@ -89,7 +89,7 @@ async function main(): Promise<void> {
       ...(etcd && { [names.etcdSpread]: () => etcd.puts(Number(seconds), etcd.urls) }),
       [names.mixed]: () => loads.mixed(),
     });
-    printFigures(Object.fromEntries(Object.entries(results).map(([name, all]) => [name, medianOf(all)])));
+    printStats(Object.fromEntries(Object.entries(results).map(([name, all]) => [name, medianOf(all)])));
     printRatio(results, names.atLeader, names.etcdAtLeader);
     printRatio(results, names.spread, names.etcdSpread);
     const p95 = results[names.mixed]?.map((figures) => figures.p95);
@@ -98,7 +98,7 @@ async function main(): Promise<void> {
     await Promise.all([cluster.stop(), etcd?.stop()]);
     rmSync(directory, { recursive: true, force: true });
   }
-  if (words.length === 0) printBareLog();
+  if (filters.length === 0) printBareLog();
 }
 
 main().catch((error: unknown) => {

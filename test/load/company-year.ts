@@ -8,18 +8,45 @@ import { logIn } from '../support/remote-world';
  * npm run fill -- http://127.0.0.1:8080 'password of admin@example.com'
  */
 const names = [
-  ...['Webshop', 'Payments', 'Search', 'Mobile app', 'Warehouse', 'Billing'],
-  ...['Customer care', 'Notifications', 'Identity', 'Recommendations', '倉庫管理', 'متجر الكتب'],
+  'Webshop',
+  'Payments',
+  'Search',
+  'Mobile app',
+  'Warehouse',
+  'Billing',
+  'Customer care',
+  'Notifications',
+  'Identity',
+  'Recommendations',
+  '倉庫管理',
+  'متجر الكتب',
 ] as const;
 const people = [
-  ...['ada.lovelace', 'grace.hopper', 'alan.turing', 'edsger.dijkstra', 'barbara.liskov', 'donald.knuth'],
-  ...['frances.allen', 'ken.thompson', 'margaret.hamilton', 'niklaus.wirth', 'radia.perlman', 'tony.hoare'],
-  ...['leslie.lamport', 'hedy.lamarr', 'john.backus'],
+  'ada.lovelace',
+  'grace.hopper',
+  'alan.turing',
+  'edsger.dijkstra',
+  'barbara.liskov',
+  'donald.knuth',
+  'frances.allen',
+  'ken.thompson',
+  'margaret.hamilton',
+  'niklaus.wirth',
+  'radia.perlman',
+  'tony.hoare',
+  'leslie.lamport',
+  'hedy.lamarr',
+  'john.backus',
 ] as const;
 const areas = ['cart', 'catalog', 'checkout', 'delivery', 'images', 'login', 'mail', 'prices', 'reviews', 'stock'];
 const reasons = [
-  ...['Customers waited too long.', 'Black Friday', 'The provider asked for it.', 'One-week experiment'],
-  ...['決済が遅いため', 'بطلب من فريق الدعم', 'Revert the last change'],
+  'Customers waited too long.',
+  'Black Friday',
+  'The provider asked for it.',
+  'One-week experiment',
+  '決済が遅いため',
+  'بطلب من فريق الدعم',
+  'Revert the last change',
 ] as const;
 const oldHost = 'db-old.internal';
 const versions = 40;
@@ -47,44 +74,44 @@ const contentOf = (n: number, host = 'db.internal') => ({
   greeting: ['Welcome back', 'お帰りなさい', 'أهلا بعودتك'][n % 3],
 });
 
-interface Made {
+interface Created {
   readonly id: string;
 }
 
-export interface CompanyProject extends Made {
+export interface CompanyProject extends Created {
   readonly name: string;
-  readonly staging: Made;
-  readonly production: Made;
+  readonly staging: Created;
+  readonly production: Created;
 }
 
-type Ask = <Answer = Made>(method: string, path: string, body: object, who?: string) => Promise<Answer>;
+type ApiCall = <Body = Created>(method: string, path: string, body: object, actor?: string) => Promise<Body>;
 
-const from = <Item>(items: readonly Item[], n: number): Item => items[n % items.length] as Item;
+const cycle = <Item>(items: readonly Item[], n: number): Item => items[n % items.length] as Item;
 
-async function aProject(ask: Ask, name: string, n: number): Promise<CompanyProject> {
-  const project = await ask('POST', '/v1/projects', { name, description: `Runtime configuration for ${name}` });
+async function aProject(call: ApiCall, name: string, n: number): Promise<CompanyProject> {
+  const project = await call('POST', '/v1/projects', { name, description: `Runtime configuration for ${name}` });
   const path = `/v1/projects/${project.id}`;
-  for (const [place, email] of people.entries())
-    if (n === 0 || (place + n) % 3 === 0)
-      await ask('POST', `${path}/roles`, { email: `${email}@example.com`, role: place === n ? 'admin' : 'editor' });
+  for (const [index, email] of people.entries())
+    if (n === 0 || (index + n) % 3 === 0)
+      await call('POST', `${path}/roles`, { email: `${email}@example.com`, role: index === n ? 'admin' : 'editor' });
   const [staging, production] = [
-    await ask('POST', `${path}/environments`, { name: 'staging' }),
-    await ask('POST', `${path}/environments`, { name: 'production' }),
+    await call('POST', `${path}/environments`, { name: 'staging' }),
+    await call('POST', `${path}/environments`, { name: 'production' }),
   ];
-  const keys = Array.from({ length: n === 0 ? 300 : 6 + n }, (_, place) =>
-    place < areas.length ? from(areas, place) : `${from(areas, place)}.part-${Math.floor(place / areas.length)}`,
+  const keys = Array.from({ length: n === 0 ? 300 : 6 + n }, (_, index) =>
+    index < areas.length ? cycle(areas, index) : `${cycle(areas, index)}.part-${Math.floor(index / areas.length)}`,
   );
-  const configs = keys.map((key, place) => [
+  const configs = keys.map((key, index) => [
     key,
-    { schema: 'service', content: contentOf(place, n < 5 && place % 7 === 0 ? oldHost : undefined) },
+    { schema: 'service', content: contentOf(index, n < 5 && index % 7 === 0 ? oldHost : undefined) },
   ]);
   const file = { format: 1, schemas: { service: schema }, configs: Object.fromEntries(configs) as object };
-  await ask('POST', `${path}/import?onConflict=replace`, file);
-  for (const { id } of [staging, production]) await ask('POST', `/v1/projects/${id}/promotions`, {});
+  await call('POST', `${path}/import?onConflict=replace`, file);
+  for (const { id } of [staging, production]) await call('POST', `/v1/projects/${id}/promotions`, {});
   return { ...project, name, staging, production };
 }
 
-interface Held {
+interface CurrentConfig {
   readonly version: number;
   readonly content: ReturnType<typeof contentOf>;
 }
@@ -93,55 +120,64 @@ interface Held {
 export async function fillYear(url: string, password: string): Promise<readonly CompanyProject[]> {
   const admin = await logIn(url, 'admin@example.com', password);
   const tokens = new Map<string | undefined, string>([[undefined, admin.accessToken]]);
-  const ask: Ask = async <Answer>(method: string, path: string, body: object, who?: string): Promise<Answer> => {
-    const answer = await fetch(url + path, {
+  const call: ApiCall = async <Body>(method: string, path: string, body: object, actor?: string): Promise<Body> => {
+    const response = await fetch(url + path, {
       method,
-      headers: { 'content-type': 'application/json', authorization: `Bearer ${tokens.get(who)}` },
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${tokens.get(actor)}` },
       ...(method !== 'GET' && { body: JSON.stringify(body) }),
     });
-    if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`);
-    return (await answer.json()) as Answer;
+    if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${await response.text()}`);
+    return (await response.json()) as Body;
   };
-  const own = 'a password of a year';
-  for (const name of people) await ask('POST', '/v1/users', { email: `${name}@example.com`, password: own });
+  const userPassword = 'a password of a year';
+  for (const name of people) await call('POST', '/v1/users', { email: `${name}@example.com`, password: userPassword });
   // Only a few users make changes, because each login takes a quarter of a second.
-  const busy = people.slice(0, 4);
-  for (const name of busy) tokens.set(name, (await logIn(url, `${name}@example.com`, own)).accessToken);
+  const activeUsers = people.slice(0, 4);
+  for (const name of activeUsers) tokens.set(name, (await logIn(url, `${name}@example.com`, userPassword)).accessToken);
 
   const projects: CompanyProject[] = [];
-  for (const [n, name] of names.entries()) projects.push(await aProject(ask, name, n));
+  for (const [n, name] of names.entries()) projects.push(await aProject(call, name, n));
   const [shop, payments] = projects as [CompanyProject, CompanyProject];
 
-  const change = async ({ id }: Made, key: string, next: object, n: number): Promise<void> => {
+  const change = async ({ id }: Created, key: string, next: object, n: number): Promise<void> => {
     const path = `/v1/projects/${id}/configs/${key}`;
-    const { version, content } = await ask<Held>('GET', path, {});
-    const body = { content: { ...content, ...next }, expectedVersion: version, note: from(reasons, n) };
-    await ask('PUT', path, body, from(busy, n));
+    const { version, content } = await call<CurrentConfig>('GET', path, {});
+    const body = { content: { ...content, ...next }, expectedVersion: version, note: cycle(reasons, n) };
+    await call('PUT', path, body, cycle(activeUsers, n));
   };
   for (let n = 1; n < versions; n++) await change(shop.production, 'catalog', { timeoutMs: 1_000 + n * 250 }, n);
   for (const [n, key] of areas.entries()) {
-    await change(shop, key, { timeoutMs: 2_000 + n, greeting: from(['Hello', 'こんにちは', 'مرحبا'], n) }, n);
+    await change(shop, key, { timeoutMs: 2_000 + n, greeting: cycle(['Hello', 'こんにちは', 'مرحبا'], n) }, n);
     if (n % 3 === 0) await change(shop.staging, key, { database: { host: 'db.staging', pool: 2 } }, n);
     if (n % 4 === 0) await change(shop.production, key, { retries: 7 }, n);
   }
-  await ask('POST', `/v1/projects/${shop.staging.id}/promotions`, { note: 'The next release' }, busy[1]);
+  await call('POST', `/v1/projects/${shop.staging.id}/promotions`, { note: 'The next release' }, activeUsers[1]);
   const items = await Promise.all(
     areas.slice(0, 6).map(async (key) => {
-      const { version, content } = await ask<Held>('GET', `/v1/projects/${shop.production.id}/configs/${key}`, {});
+      const { version, content } = await call<CurrentConfig>(
+        'GET',
+        `/v1/projects/${shop.production.id}/configs/${key}`,
+        {},
+      );
       const flags = { ...content.flags, fastCheckout: true };
       const about = { projectId: shop.production.id, key, operation: 'update', expectedVersion: version };
       return { ...about, content: { ...content, flags } };
     }),
   );
-  await ask('POST', '/v1/changesets', { title: 'Enable fast checkout for everyone', note: reasons[1], items }, busy[0]);
-  await ask('PUT', `/v1/projects/${payments.production.id}/protection`, { approvals: 1 });
+  await call(
+    'POST',
+    '/v1/changesets',
+    { title: 'Enable fast checkout for everyone', note: reasons[1], items },
+    activeUsers[0],
+  );
+  await call('PUT', `/v1/projects/${payments.production.id}/protection`, { approvals: 1 });
   await change(shop.production, 'checkout', { timeoutMs: 150 }, 0);
   return projects;
 }
 
 if (require.main === module) {
   const [url = 'http://127.0.0.1:8080', password = ''] = process.argv.slice(2);
-  void fillYear(url, password).then((made) =>
-    process.stdout.write(`${made.map(({ id, name }) => `${id} ${name}`).join('\n')}\n`),
+  void fillYear(url, password).then((created) =>
+    process.stdout.write(`${created.map(({ id, name }) => `${id} ${name}`).join('\n')}\n`),
   );
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { CDPSession } from 'playwright-core';
-import { consoleWeight, mostWeight } from '../support/console-files';
+import { consoleBundleSize, maxBundleSize } from '../support/console-files';
 import { ConsoleUser } from '../support/console-page';
 import { launchChromium } from '../support/documentation-page';
 import { NodeProcess } from '../support/node-process';
@@ -12,16 +12,16 @@ import { printTable } from './load-run';
 /**
  * Measures the console's gzipped size and the browser CPU time for a config with many fields. Needs Chromium.
  *
- * npm run bench:console            FIELDS=500
+ * npm run bench -- console            FIELDS=500
  */
 const fields = Number(process.env['FIELDS'] ?? 500);
 const kilobytes = (bytes: number): string => `${Math.round(bytes / 1000)} kB`;
 
 function sizes(): readonly (readonly string[])[] {
-  const { firstScreen, everything } = consoleWeight();
+  const { firstScreen, everything } = consoleBundleSize();
   return [
-    ['first screen', kilobytes(firstScreen), kilobytes(mostWeight.firstScreen)],
-    ['everything', kilobytes(everything), kilobytes(mostWeight.everything)],
+    ['first screen', kilobytes(firstScreen), kilobytes(maxBundleSize.firstScreen)],
+    ['everything', kilobytes(everything), kilobytes(maxBundleSize.everything)],
   ];
 }
 
@@ -35,26 +35,30 @@ const kinds = [
 const admin = { email: 'admin@example.com', password };
 
 async function post<T>(url: string, body: object, authorization = ''): Promise<T> {
-  const answer = await fetch(url, { method: 'POST', headers: { ...json, authorization }, body: JSON.stringify(body) });
-  if (!answer.ok) throw new Error(`POST ${url}: ${answer.status} ${await answer.text()}`);
-  return (await answer.json()) as T;
+  const response = await fetch(url, {
+    method: 'POST',
+    headers: { ...json, authorization },
+    body: JSON.stringify(body),
+  });
+  if (!response.ok) throw new Error(`POST ${url}: ${response.status} ${await response.text()}`);
+  return (await response.json()) as T;
 }
 
 /** Returns the project ID. */
 async function aLargeConfig(url: string): Promise<string> {
-  const of = <Value>(pick: (kind: (typeof kinds)[number]) => Value): Record<string, Value> =>
+  const mapFields = <Value>(pick: (kind: (typeof kinds)[number]) => Value): Record<string, Value> =>
     Object.fromEntries(Array.from({ length: fields }, (_, n) => [`field ${n}`, pick(kinds[n % 4] ?? kinds[0])]));
   const { accessToken } = await post<{ accessToken: string }>(`${url}/v1/auth/login`, admin);
   const make = (path: string, body: object) => post<{ id: string }>(`${url}${path}`, body, `Bearer ${accessToken}`);
   const { id: projectId } = await make('/v1/projects', { name: 'large' });
-  const rules = { type: 'object', properties: of((kind) => kind.rules) };
+  const rules = { type: 'object', properties: mapFields((kind) => kind.rules) };
   const { id: schemaId } = await make('/v1/schemas', { name: 'large', content: rules });
-  await make(`/v1/projects/${projectId}/configs`, { key: 'large', schemaId, content: of(({ value }) => value) });
+  await make(`/v1/projects/${projectId}/configs`, { key: 'large', schemaId, content: mapFields(({ value }) => value) });
   return projectId;
 }
 
 /** The CPU seconds that the page has used. */
-async function used(session: CDPSession): Promise<number> {
+async function cpuSeconds(session: CDPSession): Promise<number> {
   const { metrics } = await session.send('Performance.getMetrics');
   return metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0;
 }
@@ -73,12 +77,12 @@ async function main(): Promise<void> {
     await link.hover();
     const session = await user.context.newCDPSession(page);
     await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-    const before = await used(session);
+    const before = await cpuSeconds(session);
     await link.click();
     await page.getByLabel(`field ${fields - 1}`, { exact: true }).waitFor();
-    const opened = await used(session);
+    const opened = await cpuSeconds(session);
     await page.getByLabel('field 0', { exact: true }).pressSequentially('ten digits');
-    const typed = await used(session);
+    const typed = await cpuSeconds(session);
     printTable(
       ['', 'measured', 'budget'],
       [

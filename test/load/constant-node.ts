@@ -1,11 +1,11 @@
 import { ConfigsService } from '../../apps/server/src/configs/configs.service';
-import type { ConfigAnswer } from '../../apps/server/src/configs/configs.service';
+import type { ConfigResponse } from '../../apps/server/src/configs/configs.service';
 
 /**
  * The full server, except that a config update returns a constant. The request still passes through Nest with
  * authentication and body parsing, but nothing is validated, replicated or stored.
  */
-let constant: ConfigAnswer | undefined;
+let constant: ConfigResponse | undefined;
 
 ConfigsService.prototype.update = function (this: ConfigsService, projectId, key, _dto, _query, context) {
   return Promise.resolve((constant ??= this.get(projectId, key, context)));

@@ -8,8 +8,8 @@ const busyMs = 300;
 let sink = 0;
 
 function hard(): void {
-  const began = process.cpuUsage().user;
-  while (process.cpuUsage().user - began < busyMs * 1_000)
+  const start = process.cpuUsage().user;
+  while (process.cpuUsage().user - start < busyMs * 1_000)
     for (let n = 0; n < 100_000; n++) sink += Math.sqrt(sink + 1);
 }
 

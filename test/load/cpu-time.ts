@@ -39,11 +39,11 @@ function readProcesses(): Map<number, ProcessTime> {
     const stat = statOf(name);
     // The command name is in parentheses and may contain anything. The numeric fields follow it.
     const fields = stat?.slice(stat.lastIndexOf(')') + 2).split(' ') ?? [];
-    const [parent, user, system, ofDeadUser, ofDeadSystem] = [1, 11, 12, 13, 14].map((place) => Number(fields[place]));
+    const [parent, user, system, childUser, childSystem] = [1, 11, 12, 13, 14].map((index) => Number(fields[index]));
     if (parent === undefined || user === undefined || Number.isNaN(user)) continue;
     // PostgreSQL forks a process per connection, and the time of exited children is accounted to their parent.
-    const dead = (ofDeadUser ?? 0) + (ofDeadSystem ?? 0);
-    found.set(Number(name), { parent, ticks: user + (system ?? 0) + dead });
+    const childTicks = (childUser ?? 0) + (childSystem ?? 0);
+    found.set(Number(name), { parent, ticks: user + (system ?? 0) + childTicks });
   }
   return found;
 }

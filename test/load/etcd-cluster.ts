@@ -6,8 +6,8 @@ import { eventually } from '../support/eventually';
 import { freePort } from '../support/free-port';
 import { connections } from './http-loads';
 import { document, json } from './http-target';
-import type { Figures } from './load-run';
-import { load } from './load-run';
+import type { LoadStats } from './load-run';
+import { runLoad } from './load-run';
 
 const startMs = 20_000;
 
@@ -39,9 +39,9 @@ export class EtcdCluster {
   static async start(directory: string, { members: size = 3, v2 = false }: EtcdOptions = {}): Promise<EtcdCluster> {
     const names = Array.from({ length: size }, (_, place) => `etcd-${place + 1}-of-${size}`);
     const url = async (): Promise<string> => `http://127.0.0.1:${await freePort()}`;
-    const places = await Promise.all(names.map(async (name) => ({ name, url: await url(), peerUrl: await url() })));
-    const initial = places.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
-    const members = places.map((place) => ({
+    const addresses = await Promise.all(names.map(async (name) => ({ name, url: await url(), peerUrl: await url() })));
+    const initial = addresses.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
+    const members = addresses.map((place) => ({
       ...place,
       process: launch(place, join(directory, place.name), initial, v2),
     }));
@@ -72,9 +72,9 @@ export class EtcdCluster {
   }
 
   /** Each connection writes the same documents as the config update load, to its own key. */
-  puts(seconds: number, urls: readonly string[]): Promise<Figures> {
+  puts(seconds: number, urls: readonly string[]): Promise<LoadStats> {
     let connection = 0;
-    return load({
+    return runLoad({
       url: urls,
       pid: this.pids,
       connections,
@@ -93,9 +93,9 @@ export class EtcdCluster {
     await Promise.all(
       this.members.map(async ({ process: child }) => {
         if (child.exitCode !== null || child.signalCode !== null) return;
-        const ended = once(child, 'exit');
+        const exited = once(child, 'exit');
         child.kill();
-        await ended;
+        await exited;
       }),
     );
   }
@@ -122,8 +122,8 @@ function launch(place: Omit<Member, 'process'>, dataDirectory: string, initial: 
     'log-level': 'error',
     'enable-v2': v2,
   };
-  const words = Object.entries(options).map(([option, value]) => `--${option}=${value}`);
-  const child = spawn('etcd', words, { stdio: ['ignore', 'ignore', 'inherit'] });
+  const args = Object.entries(options).map(([option, value]) => `--${option}=${value}`);
+  const child = spawn('etcd', args, { stdio: ['ignore', 'ignore', 'inherit'] });
   // No member outlives this process, however it exits.
   process.once('exit', () => child.kill());
   return child;
@@ -135,15 +135,15 @@ interface Status {
 }
 
 async function status(url: string): Promise<Status> {
-  const answer = await fetch(`${url}/v3/maintenance/status`, { method: 'POST', body: '{}' });
-  return (await answer.json()) as Status;
+  const response = await fetch(`${url}/v3/maintenance/status`, { method: 'POST', body: '{}' });
+  return (await response.json()) as Status;
 }
 
 async function untilServing({ name, url, process: child }: Member): Promise<void> {
   const isServing = async (): Promise<boolean> => {
     if (child.exitCode !== null) throw new Error(`${name} exited before it started serving`);
-    const told = await status(url).catch(() => undefined);
-    return told?.leader !== undefined && told.leader !== '0';
+    const current = await status(url).catch(() => undefined);
+    return current?.leader !== undefined && current.leader !== '0';
   };
   await eventually(`${name} serves`, isServing, startMs);
 }

@@ -1,19 +1,24 @@
 import type { Frame, SelfTime } from './cpu-profile';
 
-interface Drawn {
+interface GraphNode {
   readonly n: string;
   readonly t: number;
   readonly s: number;
-  readonly c?: readonly Drawn[];
+  readonly c?: readonly GraphNode[];
 }
 
 /** Frames below this share would be too thin to see. */
-const smallest = 0.0005;
+const minShare = 0.0005;
 
-function drawn({ name, total, self, children }: Frame, all: number): Drawn {
-  const kept = [...children.values()].filter((child) => child.total >= all * smallest);
-  kept.sort((a, b) => (a.name < b.name ? -1 : 1));
-  return { n: name, t: total, s: self, ...(kept.length > 0 && { c: kept.map((child) => drawn(child, all)) }) };
+function toGraphNode({ name, total, self, children }: Frame, all: number): GraphNode {
+  const visible = [...children.values()].filter((child) => child.total >= all * minShare);
+  visible.sort((a, b) => (a.name < b.name ? -1 : 1));
+  return {
+    n: name,
+    t: total,
+    s: self,
+    ...(visible.length > 0 && { c: visible.map((child) => toGraphNode(child, all)) }),
+  };
 }
 
 const script = `
@@ -59,17 +64,17 @@ body { font: 12px system-ui, sans-serif; margin: 1em; }
 td:first-child { text-align: right; padding-right: 1em; }
 `;
 
-const escaped = (text: string): string => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 
 /** A self-contained HTML page with the flame graph and the most expensive functions. */
 export function flameGraph(title: string, root: Frame, top: readonly SelfTime[]): string {
-  const tree = JSON.stringify(drawn(root, root.total)).replaceAll('<', '\\u003c');
+  const tree = JSON.stringify(toGraphNode(root, root.total)).replaceAll('<', '\\u003c');
   const rows = top.map(
-    ({ name, self }) => `<tr><td>${((100 * self) / root.total).toFixed(2)} %</td><td>${escaped(name)}</td></tr>`,
+    ({ name, self }) => `<tr><td>${((100 * self) / root.total).toFixed(2)} %</td><td>${escapeHtml(name)}</td></tr>`,
   );
   return `<!doctype html>
-<html lang="en"><meta charset="utf-8"><title>${escaped(title)}</title><style>${style}</style>
-<h1>${escaped(title)}</h1><p id="caption"></p><div id="graph"></div>
+<html lang="en"><meta charset="utf-8"><title>${escapeHtml(title)}</title><style>${style}</style>
+<h1>${escapeHtml(title)}</h1><p id="caption"></p><div id="graph"></div>
 <h2>Highest self time</h2><table>${rows.join('\n')}</table>
 <script type="application/json" id="tree">${tree}</script><script>${script}</script></html>
 `;

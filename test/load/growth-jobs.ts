@@ -15,36 +15,37 @@ import { FrameReader } from '../../apps/server/src/read/workers/frames';
 import type { FromNode } from '../../apps/server/src/read/workers/messages';
 import { ReadFeed } from '../../apps/server/src/read/workers/read-feed';
 import { WorkerChannel } from '../../apps/server/src/read/workers/worker-channel';
-import { patienceMs } from '../support/eventually';
+import { waitTimeoutMs } from '../support/eventually';
 import type { GrowthNode } from './growth-node';
-import type { Filled } from './queries-fill';
-import { apiKeyOf, checkedConfig, contextOf } from './queries-fill';
+import type { SeededData } from './queries-seed';
+import { apiKeyOf, configPayload, contextOf } from './queries-seed';
 
 export interface GrowthJob {
   readonly run: () => Promise<unknown>;
   /** What it scans, if its time is allowed to grow with the node's data. */
-  readonly looksAt?: string;
+  readonly scans?: string;
 }
 
-const watchersAtOnce = 20;
-const updatesAtOnce = 500;
+const concurrentWatchers = 20;
+const concurrentUpdates = 500;
 
 /** The node's background work. The last job deletes half of the configs. */
-export function growthJobs(node: GrowthNode, filled: Filled, adminId: string): Readonly<Record<string, GrowthJob>> {
-  const of = <Part>(type: abstract new (...given: never[]) => Part): Part => node.app.get(type, { strict: false });
-  const [consensus, own] = [of(ConsensusService), of(ConsensusNode)];
+export function growthJobs(node: GrowthNode, filled: SeededData, adminId: string): Readonly<Record<string, GrowthJob>> {
+  const resolveProvider = <Part>(type: abstract new (...args: never[]) => Part): Part =>
+    node.app.get(type, { strict: false });
+  const [consensus, consensusNode] = [resolveProvider(ConsensusService), resolveProvider(ConsensusNode)];
   const update = (n: number): Promise<unknown> => {
-    const config = { projectId: filled.projects[0] ?? '', ...checkedConfig(n % filled.configsOf(0), Math.random()) };
+    const config = { projectId: filled.projects[0] ?? '', ...configPayload(n % filled.configsOf(0), Math.random()) };
     const change = { ...config, namesSchema: false, expectedVersion: null, ifMatch: null };
     return consensus.execute(updateConfig, change, contextOf(adminId));
   };
   const all = `/v1/read/${apiKeyOf(0)}`;
   const tasks = node.tasks.map((task): [string, GrowthJob] => [`leader: ${task.name}`, { run: () => task.perform() }]);
   return {
-    'state hash': { run: () => Promise.resolve(own.machine.hash) },
-    [`persister: ${updatesAtOnce} updates`]: {
+    'state hash': { run: () => Promise.resolve(consensusNode.machine.hash) },
+    [`persister: ${concurrentUpdates} updates`]: {
       run: async () => {
-        await Promise.all(Array.from({ length: updatesAtOnce }, (_, n) => update(n)));
+        await Promise.all(Array.from({ length: concurrentUpdates }, (_, n) => update(n)));
         await consensus.waitForFlush(Deadline.after(60_000));
       },
     },
@@ -52,35 +53,38 @@ export function growthJobs(node: GrowthNode, filled: Filled, adminId: string): R
     'all configs, not modified, after each change': {
       run: async () => {
         await update(1);
-        await node.ask(all, { 'if-none-match': `"${consensus.appliedIndex}"` }, true);
+        await node.get(all, { 'if-none-match': `"${consensus.appliedIndex}"` }, true);
       },
     },
-    [`watch: ${watchersAtOnce} concurrent full syncs`]: {
-      looksAt: 'every config, for each watcher',
+    [`watch: ${concurrentWatchers} concurrent full syncs`]: {
+      scans: 'every config, for each watcher',
       run: () =>
         Promise.all(
-          Array.from({ length: watchersAtOnce }, () =>
-            node.ask(`/v1/watch/${apiKeyOf(0)}`, { 'last-event-id': '0' }, true),
+          Array.from({ length: concurrentWatchers }, () =>
+            node.get(`/v1/watch/${apiKeyOf(0)}`, { 'last-event-id': '0' }, true),
           ),
         ),
     },
     'snapshot for another node': {
-      looksAt: 'every row of the state',
-      run: () => inDirectory((directory) => own.snapshots?.take(directory)),
+      scans: 'every row of the state',
+      run: () => inDirectory((directory) => consensusNode.snapshots?.take(directory)),
     },
     'history for another node': {
-      looksAt: 'every version and audit record',
+      scans: 'every version and audit record',
       run: async () => {
         for (let cursor: string | null | undefined = null; cursor !== undefined;)
-          cursor = (await own.snapshots?.history(0, own.appliedIndex, cursor))?.next ?? undefined;
+          cursor = (await consensusNode.snapshots?.history(0, consensusNode.appliedIndex, cursor))?.next ?? undefined;
       },
     },
-    'read worker: filled': { looksAt: 'every config, to send it to the worker', run: () => fillWorker(of(ReadFeed)) },
-    ...(of(Mirror).status.isOn && {
-      'mirror: rebuild': { looksAt: 'every config, to write it to Redis', run: () => rebuild(of(Mirror)) },
+    'read worker: filled': {
+      scans: 'every config, to send it to the worker',
+      run: () => fillWorker(resolveProvider(ReadFeed)),
+    },
+    ...(resolveProvider(Mirror).status.isOn && {
+      'mirror: rebuild': { scans: 'every config, to write it to Redis', run: () => rebuild(resolveProvider(Mirror)) },
     }),
     'delete the largest project': {
-      looksAt: 'every config of the project, half of all',
+      scans: 'every config of the project, half of all',
       run: async () => {
         const [projectId = ''] = filled.projects;
         const environments = Array.from(environmentsOf(consensus.state, projectId), (each) => each.projectId);
@@ -102,10 +106,10 @@ async function inDirectory(work: (directory: string) => Promise<unknown> | undef
 
 /** Fills a read worker that never applies backpressure. */
 async function fillWorker(feed: ReadFeed): Promise<void> {
-  let isFilled = (): void => undefined;
-  const filled = new Promise<void>((resolve) => (isFilled = resolve));
+  let onFilled = (): void => undefined;
+  const filled = new Promise<void>((resolve) => (onFilled = resolve));
   const reader = new FrameReader((message) => {
-    if ((message as FromNode).type === 'filled') isFilled();
+    if ((message as FromNode).type === 'filled') onFilled();
   });
   const wire = new Writable({
     write(chunk: Buffer, _encoding, done) {
@@ -125,10 +129,10 @@ async function fillWorker(feed: ReadFeed): Promise<void> {
 async function rebuild(mirror: Mirror): Promise<void> {
   const { rebuilds } = mirror.status;
   mirror.rebuild();
-  const giveUpAt = performance.now() + patienceMs;
+  const deadline = performance.now() + waitTimeoutMs;
   // This wait is being timed, and the backoff in `eventually` would inflate it.
   while (mirror.status.rebuilds === rebuilds || mirror.status.behindMs > 0) {
-    if (performance.now() > giveUpAt) throw new Error(`the mirror was not rebuilt within ${patienceMs / 1000} s`);
+    if (performance.now() > deadline) throw new Error(`the mirror was not rebuilt within ${waitTimeoutMs / 1000} s`);
     await wait(5);
   }
 }

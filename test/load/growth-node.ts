@@ -2,7 +2,7 @@ import type { AddressInfo } from 'node:net';
 import type { Server } from 'node:http';
 import { Agent, request } from 'node:http';
 import type { NestExpressApplication } from '@nestjs/platform-express';
-import { parseEnvironment } from '../../apps/server/src/common/settings/env';
+import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
 import type { LeaderTask } from '../../apps/server/src/consensus/leader-tasks';
 import { LeaderTasks } from '../../apps/server/src/consensus/leader-tasks';
@@ -35,7 +35,7 @@ export class GrowthNode {
     const onFatal = (error: Error): never => {
       throw error;
     };
-    const app = await createApp({ environment: parseEnvironment({ ...variables }), onFatal });
+    const app = await createApp({ settings: parseSettings({ ...variables }), onFatal });
     await app.listen(0, '127.0.0.1');
     await app.get(ConsensusNode).started;
     const { port } = (app.getHttpServer() as Server).address() as AddressInfo;
@@ -53,26 +53,26 @@ export class GrowthNode {
   }
 
   /** Resolves with the response size in bytes. For a stream, resolves once the full state has arrived. */
-  ask(path: string, headers: Readonly<Record<string, string>> = {}, isPublic = false): Promise<number> {
+  get(path: string, headers: Readonly<Record<string, string>> = {}, isPublic = false): Promise<number> {
     const credential = isPublic ? {} : { authorization: this.#authorization };
     return new Promise((resolve, reject) => {
-      const asked = request(`${this.url}${path}`, { agent: this.#agent, headers: { ...credential, ...headers } });
-      asked.once('error', reject).end();
-      asked.once('response', (answer) => {
-        const { statusCode = 0 } = answer;
-        const isStream = answer.headers['content-type']?.startsWith('text/event-stream');
+      const outgoing = request(`${this.url}${path}`, { agent: this.#agent, headers: { ...credential, ...headers } });
+      outgoing.once('error', reject).end();
+      outgoing.once('response', (response) => {
+        const { statusCode = 0 } = response;
+        const isStream = response.headers['content-type']?.startsWith('text/event-stream');
         let [bytes, last] = [0, ''];
-        answer.on('data', (piece: Buffer) => {
-          bytes += piece.length;
+        response.on('data', (chunk: Buffer) => {
+          bytes += chunk.length;
           if (!isStream) return;
           // The terminator may be split across chunks, and arrive together with the next frame.
-          const text = last + piece.toString('latin1');
+          const text = last + chunk.toString('latin1');
           last = text.slice(-3);
           if (!text.includes(']}\n\n')) return;
           resolve(bytes);
-          answer.destroy();
+          response.destroy();
         });
-        answer.once('error', reject).once('end', () => {
+        response.once('error', reject).once('end', () => {
           if (statusCode === 200 || statusCode === 304) resolve(bytes);
           else reject(new Error(`GET ${path}: ${statusCode}`));
         });

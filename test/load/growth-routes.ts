@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import type { Filled } from './queries-fill';
-import { apiKeyOf, keyOf } from './queries-fill';
+import type { SeededData } from './queries-seed';
+import { apiKeyOf, keyOf } from './queries-seed';
 import { queryKinds } from './query-kinds';
 
 /** One kind of request, which can be repeated. */
@@ -12,7 +12,7 @@ export interface RouteCase {
   /** Whether to omit the administrator's credentials. */
   readonly isPublic?: boolean;
   /** What it scans beyond what it returns. If absent, its time may grow only with the response size. */
-  readonly looksAt?: string;
+  readonly scans?: string;
 }
 
 /** The `queryKinds` that have to scan to find their few results. */
@@ -26,30 +26,36 @@ const searches: Readonly<Record<string, string>> = {
 };
 
 /** A case for every GET route. `filled` describes the node's data. */
-export function routeCases(filled: Filled): Readonly<Record<string, RouteCase>> {
+export function routeCases(filled: SeededData): Readonly<Record<string, RouteCase>> {
   const [apiKey, project, user] = [apiKeyOf(0), filled.projects[0] ?? '', filled.users[2] ?? ''];
   const inLarge = (n: number): string => keyOf((n * 7_919) % filled.configsOf(0));
   const read = `/v1/read/${apiKey}`;
-  const open = (path: string | ((n: number) => string), headers: Readonly<Record<string, string>> = {}): RouteCase => ({
+  const publicRoute = (
+    path: string | ((n: number) => string),
+    headers: Readonly<Record<string, string>> = {},
+  ): RouteCase => ({
     path: typeof path === 'string' ? () => path : path,
     headers,
     isPublic: true,
   });
-  const routeAt = (path: string, looksAt?: string): RouteCase => ({
+  const routeAt = (path: string, scans?: string): RouteCase => ({
     path: () => path,
-    ...(looksAt !== undefined && { looksAt }),
+    ...(scans !== undefined && { scans }),
   });
   const lists = Object.entries(queryKinds(filled)).map(([name, path]): [string, RouteCase] => [
     name,
-    { path, ...(name in searches && { looksAt: searches[name] }) },
+    { path, ...(name in searches && { scans: searches[name] }) },
   ]);
   return {
-    'read: one config': open((n) => `${read}/${inLarge(n)}`),
-    'read: one config, by header': open((n) => `/v1/read/${inLarge(n)}`, { 'x-api-key': apiKey }),
-    'read: all configs': open('/v1/read', { 'x-api-key': apiKey }),
-    'read: all configs, gzip': open(read, { 'accept-encoding': 'gzip' }),
-    'watch: start over': open(`/v1/watch/${apiKey}`, { 'last-event-id': '0' }),
-    'watch: start over, one key': open(`/v1/watch?keys=${inLarge(1)}`, { 'last-event-id': '0', 'x-api-key': apiKey }),
+    'read: one config': publicRoute((n) => `${read}/${inLarge(n)}`),
+    'read: one config, by header': publicRoute((n) => `/v1/read/${inLarge(n)}`, { 'x-api-key': apiKey }),
+    'read: all configs': publicRoute('/v1/read', { 'x-api-key': apiKey }),
+    'read: all configs, gzip': publicRoute(read, { 'accept-encoding': 'gzip' }),
+    'watch: start over': publicRoute(`/v1/watch/${apiKey}`, { 'last-event-id': '0' }),
+    'watch: start over, one key': publicRoute(`/v1/watch?keys=${inLarge(1)}`, {
+      'last-event-id': '0',
+      'x-api-key': apiKey,
+    }),
     'watch: by a member': { path: () => `/v1/projects/${project}/watch`, headers: { 'last-event-id': '0' } },
     ...Object.fromEntries(lists),
     'configs: q in all projects, found nowhere': routeAt('/v1/configs?q=found-nowhere', 'every config'),
@@ -90,11 +96,11 @@ export function routeCases(filled: Filled): Readonly<Record<string, RouteCase>> 
     cluster: routeAt('/v1/cluster'),
     'mirror: status': routeAt('/v1/cluster/mirror'),
     backup: routeAt('/v1/cluster/backup'),
-    metrics: open('/metrics'),
-    health: open('/health'),
-    ready: open('/ready'),
-    problems: open('/problems'),
-    problem: open('/problems/config-not-found'),
+    metrics: publicRoute('/metrics'),
+    health: publicRoute('/health'),
+    ready: publicRoute('/ready'),
+    problems: publicRoute('/problems'),
+    problem: publicRoute('/problems/config-not-found'),
   };
 }
 
@@ -109,10 +115,12 @@ export function routesWithoutCase(cases: Readonly<Record<string, RouteCase>>): r
   const routes = Object.keys(paths).filter((path) => 'get' in (paths[path] ?? {}));
   const patterns = routes.map((path) => ({ path, pattern: new RegExp(`^${path.replaceAll(/\{[^}]+\}/g, '[^/]+')}$`) }));
   // A literal path takes precedence over a parameterized one that also matches.
-  const routeOf = (asked: string): string | undefined =>
-    patterns.filter(({ pattern }) => pattern.test(asked)).sort((a, b) => places(a.path) - places(b.path))[0]?.path;
-  const known = new Set(Object.values(cases).map(({ path }) => routeOf(path(1).replace(/\?.*$/, ''))));
-  return routes.filter((path) => !known.has(path));
+  const routeOf = (requestPath: string): string | undefined =>
+    patterns
+      .filter(({ pattern }) => pattern.test(requestPath))
+      .sort((a, b) => parameterCount(a.path) - parameterCount(b.path))[0]?.path;
+  const covered = new Set(Object.values(cases).map(({ path }) => routeOf(path(1).replace(/\?.*$/, ''))));
+  return routes.filter((path) => !covered.has(path));
 }
 
-const places = (path: string): number => path.split('{').length;
+const parameterCount = (path: string): number => path.split('{').length;

@@ -15,8 +15,8 @@ import { GrowthNode } from './growth-node';
 import { routeCases, routesWithoutCase } from './growth-routes';
 import { password } from './http-target';
 import { printTable, quantilesOf } from './load-run';
-import type { Filled } from './queries-fill';
-import { fill } from './queries-fill';
+import type { SeededData } from './queries-seed';
+import { seedDatabase } from './queries-seed';
 
 /**
  * Measures every GET route and background job on a node with 10,000 configs and on one with ten times as many. `npm run
@@ -27,50 +27,50 @@ import { fill } from './queries-fill';
  */
 const sizes = [Number(process.argv[2] ?? 10_000), Number(process.argv[3] ?? 100_000)] as const;
 /** CPU time has a resolution of 10 ms. */
-const enoughMs = 200;
-const leastRuns = 5;
-const mostTimes = 400;
+const minTotalMs = 200;
+const minRuns = 5;
+const maxRuns = 400;
 /** Differences below these are negligible or noise. */
-const unseenMs = 1;
+const negligibleMs = 1;
 const tolerance = 1.6;
 
 interface Cost {
   readonly ms: number;
   readonly bytes: number;
-  readonly looksAt: string | undefined;
+  readonly scans: string | undefined;
 }
 
 type Costs = Map<string, Cost>;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
-function processorMs(): number {
+function cpuMs(): number {
   const { own, descendants } = cpuTime(process.pid);
   return (own + descendants) / 1_000;
 }
 
 /** The mirror is rebuilt after a start, which would be attributed to whatever is being measured. */
-async function rests(): Promise<boolean> {
-  const before = processorMs();
+async function isIdle(): Promise<boolean> {
+  const before = cpuMs();
   await wait(1_000);
-  return processorMs() - before < 100;
+  return cpuMs() - before < 100;
 }
 
 /** Uses the median for slow runs, because garbage collection doubles the time of some. */
 async function costOf(run: (n: number) => Promise<unknown>): Promise<Pick<Cost, 'ms' | 'bytes'>> {
   let [times, bytes] = [0, Number(await run(0))];
   const timeOf = async (runs: number): Promise<number> => {
-    const began = processorMs();
+    const start = cpuMs();
     for (let n = 0; n < runs; n++) bytes = Number(await run(++times));
-    return processorMs() - began;
+    return cpuMs() - start;
   };
-  const each: number[] = [];
-  while (each.length < leastRuns) each.push(await timeOf(1));
-  const median = quantilesOf(each)(0.5);
-  if (median * leastRuns >= enoughMs) return { ms: median, bytes };
+  const samples: number[] = [];
+  while (samples.length < minRuns) samples.push(await timeOf(1));
+  const median = quantilesOf(samples)(0.5);
+  if (median * minRuns >= minTotalMs) return { ms: median, bytes };
   // Fast runs are measured in batches.
   let [ms, runs] = [0, 0];
-  for (let batch = leastRuns; runs < mostTimes && ms < enoughMs; batch *= 2) {
+  for (let batch = minRuns; runs < maxRuns && ms < minTotalMs; batch *= 2) {
     ms += await timeOf(batch);
     runs += batch;
   }
@@ -78,32 +78,32 @@ async function costOf(run: (n: number) => Promise<unknown>): Promise<Pick<Cost, 
 }
 
 async function measureJobs(costs: Costs, jobs: Readonly<Record<string, GrowthJob>>): Promise<void> {
-  for (const [name, { run, looksAt }] of Object.entries(jobs)) {
+  for (const [name, { run, scans }] of Object.entries(jobs)) {
     process.stderr.write(`${name}\n`);
-    if (looksAt === undefined) {
-      costs.set(name, { ...(await costOf(run)), bytes: 0, looksAt });
+    if (scans === undefined) {
+      costs.set(name, { ...(await costOf(run)), bytes: 0, scans });
       continue;
     }
     // A full scan takes long enough on its own, and some can run only once.
-    const began = processorMs();
+    const start = cpuMs();
     await run();
-    costs.set(name, { ms: processorMs() - began, bytes: 0, looksAt });
+    costs.set(name, { ms: cpuMs() - start, bytes: 0, scans });
   }
 }
 
-async function measure(variables: Readonly<Record<string, string>>, filled: Filled): Promise<Costs> {
+async function measure(variables: Readonly<Record<string, string>>, filled: SeededData): Promise<Costs> {
   const costs: Costs = new Map();
-  const began = processorMs();
+  const start = cpuMs();
   const node = await GrowthNode.start(variables);
-  costs.set('boot', { ms: processorMs() - began, bytes: 0, looksAt: 'every row of the state' });
+  costs.set('boot', { ms: cpuMs() - start, bytes: 0, scans: 'every row of the state' });
   await node.logIn();
-  await eventually('the node is idle', rests);
+  await eventually('the node is idle', isIdle);
   const cases = routeCases(filled);
   const missing = routesWithoutCase(cases);
   if (missing.length > 0) print(`GET routes without a case in test/load/growth-routes.ts: ${missing.join(', ')}`);
-  for (const [name, { path, headers, isPublic, looksAt }] of Object.entries(cases)) {
+  for (const [name, { path, headers, isPublic, scans }] of Object.entries(cases)) {
     process.stderr.write(`${name}\n`);
-    costs.set(name, { ...(await costOf((n) => node.ask(path(n), headers, isPublic))), looksAt });
+    costs.set(name, { ...(await costOf((n) => node.get(path(n), headers, isPublic))), scans });
   }
   const { state } = node.app.get(ConsensusService, { strict: false });
   const adminId = state.of(users).find('email', 'admin@example.com')?.id ?? '';
@@ -126,12 +126,16 @@ async function costsAt(configs: number, redisUrl: string | undefined): Promise<C
   const postgres = await startEmbeddedPostgres({ dataDirectory: join(directory, 'postgres'), log });
   try {
     const variables = {
-      ...{ DATA_DIR: join(directory, 'node'), DATABASE_URL: postgres.connectionUrl, ADMIN_PASSWORD: password },
-      ...{ LOG_LEVEL: 'error', REQUEST_TIMEOUT: '5m', ACCESS_TOKEN_TTL: '1d' },
+      DATA_DIR: join(directory, 'node'),
+      DATABASE_URL: postgres.connectionUrl,
+      ADMIN_PASSWORD: password,
+      LOG_LEVEL: 'error',
+      REQUEST_TIMEOUT: '5m',
+      ACCESS_TOKEN_TTL: '1d',
     };
-    const began = performance.now();
-    const filled = await fill(variables, { configs, revisions: configs * 1.1, logins: configs / 10 });
-    print(`${configs} configs: seeded in ${((performance.now() - began) / 1_000).toFixed(0)} s`);
+    const start = performance.now();
+    const filled = await seedDatabase(variables, { configs, revisions: configs * 1.1, logins: configs / 10 });
+    print(`${configs} configs: seeded in ${((performance.now() - start) / 1_000).toFixed(0)} s`);
     await vacuum(postgres.connectionUrl);
     return await measure(
       { ...variables, ...(redisUrl !== undefined && { REDIS_URL: redisUrl, REDIS_MIRROR: 'true' }) },
@@ -144,13 +148,13 @@ async function costsAt(configs: number, redisUrl: string | undefined): Promise<C
 }
 
 /** Builds a table row, and checks whether the cost grows faster than allowed. */
-function compared(name: string, few: Cost, many: Cost): { readonly cells: string[]; readonly isCliff: boolean } {
+function compareCosts(name: string, few: Cost, many: Cost): { readonly cells: string[]; readonly isCliff: boolean } {
   const grown = many.ms / few.ms;
   const data = sizes[1] / sizes[0];
-  const allowed = many.looksAt === undefined ? Math.max(1, many.bytes / Math.max(1, few.bytes)) : data;
-  const isCliff = many.ms - few.ms * allowed > unseenMs && grown > allowed * tolerance;
-  const why = isCliff ? 'GROWS FASTER' : (many.looksAt ?? '');
-  return { cells: [name, few.ms.toFixed(2), many.ms.toFixed(2), grown.toFixed(1), allowed.toFixed(1), why], isCliff };
+  const allowed = many.scans === undefined ? Math.max(1, many.bytes / Math.max(1, few.bytes)) : data;
+  const isCliff = many.ms - few.ms * allowed > negligibleMs && grown > allowed * tolerance;
+  const note = isCliff ? 'GROWS FASTER' : (many.scans ?? '');
+  return { cells: [name, few.ms.toFixed(2), many.ms.toFixed(2), grown.toFixed(1), allowed.toFixed(1), note], isCliff };
 }
 
 async function main(): Promise<void> {
@@ -160,7 +164,7 @@ async function main(): Promise<void> {
     // Otherwise the second cluster would find the first one's mirror.
     await redis?.client.flushall();
     const many = await costsAt(sizes[1], redis?.url);
-    const rows = [...many].map(([name, cost]) => compared(name, few.get(name) ?? cost, cost));
+    const rows = [...many].map(([name, cost]) => compareCosts(name, few.get(name) ?? cost, cost));
     const titles = sizes.map((size) => `ms at ${size}`);
     printTable(
       ['route or job', ...titles, 'growth', 'allowed', 'scans'],

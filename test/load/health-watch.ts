@@ -47,7 +47,7 @@ const waitedMs = (thread: string): number =>
 async function watch({ url, pid }: Watched): Promise<void> {
   const now = (): number => performance.now() - waitedMs(`${pid}/task/${pid}`) - waitedMs('thread-self');
   const agent = new Agent({ keepAlive: true });
-  const answer = (): Promise<void> =>
+  const probe = (): Promise<void> =>
     new Promise((resolve, reject) => {
       get(`${url}/health`, { agent }, (response) => response.resume().once('end', resolve)).once('error', reject);
     });
@@ -56,11 +56,11 @@ async function watch({ url, pid }: Watched): Promise<void> {
     isOver = message === 'end';
     if (!isOver) longest = 0;
   });
-  for (let answers = 1; ; answers++) {
+  for (let count = 1; ; count++) {
     const from = now();
-    await answer();
+    await probe();
     longest = Math.max(longest, now() - from);
-    if (answers === warmAfter || isOver) parentPort?.postMessage(longest);
+    if (count === warmAfter || isOver) parentPort?.postMessage(longest);
     isOver = false;
     await wait(pauseMs);
   }

@@ -1,8 +1,8 @@
 import type autocannon from 'autocannon';
 import type { Target } from './http-target';
 import { document, json } from './http-target';
-import type { Figures } from './load-run';
-import { load } from './load-run';
+import type { LoadStats } from './load-run';
+import { runLoad } from './load-run';
 
 type Request = autocannon.Request;
 
@@ -21,23 +21,23 @@ export class HttpLoads {
     private readonly pids: readonly number[] = [target.pid],
   ) {}
 
-  get(path: string): Promise<Figures> {
-    return load({ url: `${this.target.url}${path}`, pid: this.target.pid, connections, duration: this.seconds });
+  get(path: string): Promise<LoadStats> {
+    return runLoad({ url: `${this.target.url}${path}`, pid: this.target.pid, connections, duration: this.seconds });
   }
 
   /** Reads one config through the read API, spread over the nodes like the updates. */
-  reads(query = ''): Promise<Figures> {
+  reads(query = ''): Promise<LoadStats> {
     const path = `/v1/read/${this.target.apiKey}/config-1${query}`;
     const url = this.urls.map((each) => `${each}${path}`);
-    return load({ url, pid: this.pids, connections, duration: this.seconds });
+    return runLoad({ url, pid: this.pids, connections, duration: this.seconds });
   }
 
-  updates(): Promise<Figures> {
+  updates(): Promise<LoadStats> {
     return this.#perConnection((n) => this.#update(n));
   }
 
   /** A typical admin UI mix, in which every fourth request is an update. */
-  mixed(): Promise<Figures> {
+  mixed(): Promise<LoadStats> {
     const { authorization, configs } = this.target;
     const headers = { ...json, authorization };
     const get = (path: string): Request => ({ method: 'GET', path, headers });
@@ -56,10 +56,10 @@ export class HttpLoads {
   }
 
   /** Each connection sends the requests that `next` returns, one at a time. */
-  async #perConnection(next: (n: number, turn: number) => Request): Promise<Figures> {
+  async #perConnection(next: (n: number, turn: number) => Request): Promise<LoadStats> {
     await this.#learnVersions();
     let connection = 0;
-    return load({
+    return runLoad({
       url: this.urls,
       pid: this.pids,
       connections,

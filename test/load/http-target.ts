@@ -41,9 +41,9 @@ export interface Target {
 }
 
 async function call<T>(url: string, method: string, body: unknown, authorization = ''): Promise<T> {
-  const answer = await fetch(url, { method, headers: { ...json, authorization }, body: JSON.stringify(body) });
-  if (!answer.ok) throw new Error(`${method} ${url}: ${answer.status} ${await answer.text()}`);
-  return (await answer.json()) as T;
+  const response = await fetch(url, { method, headers: { ...json, authorization }, body: JSON.stringify(body) });
+  if (!response.ok) throw new Error(`${method} ${url}: ${response.status} ${await response.text()}`);
+  return (await response.json()) as T;
 }
 
 /**
@@ -52,8 +52,8 @@ async function call<T>(url: string, method: string, body: unknown, authorization
  */
 export async function prepare(
   { url, pid }: Pick<Target, 'url' | 'pid'>,
-  configsHeld: number,
-  more: Readonly<Record<string, object>> = {},
+  configCount: number,
+  extraConfigs: Readonly<Record<string, object>> = {},
   secrets: Readonly<Record<string, string>> = {},
 ): Promise<Target> {
   const { accessToken } = await call<{ accessToken: string }>(`${url}/v1/auth/login`, 'POST', {
@@ -78,7 +78,7 @@ export async function prepare(
   const configs = `/v1/projects/${projectId}/configs`;
   const create = (key: string, content: object) =>
     call(`${url}${configs}`, 'POST', { key, schemaId, content }, authorization);
-  for (let n = 0; n < configsHeld; n++) await create(`config-${n}`, document(n));
-  for (const [key, content] of Object.entries(more)) await create(key, content);
+  for (let n = 0; n < configCount; n++) await create(`config-${n}`, document(n));
+  for (const [key, content] of Object.entries(extraConfigs)) await create(key, content);
   return { url, pid, authorization, apiKey, configs };
 }

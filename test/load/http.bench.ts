@@ -4,16 +4,16 @@ import { join } from 'node:path';
 import { NodeProcess } from '../support/node-process';
 import { connections, HttpLoads } from './http-loads';
 import { password, prepare } from './http-target';
-import type { Figures } from './load-run';
-import { load, printFigures, quantilesOf } from './load-run';
-import { answerOf, rawServer } from './raw';
+import type { LoadStats } from './load-run';
+import { runLoad, printStats, quantilesOf } from './load-run';
+import { captureResponse, startRawServer } from './raw-baseline';
 
 /**
  * Benchmarks a node over HTTP with everything enabled: authentication, validation, fsync, persistence and logging. The
  * baselines are the same Nest stack returning a constant, and raw node:http. All loads are interleaved in one run. `npm
  * run bench:http [-- rounds seconds [name filters]]`
  */
-const [rounds = '10', seconds = '3', ...words] = process.argv.slice(2);
+const [rounds = '10', seconds = '3', ...filters] = process.argv.slice(2);
 
 const updated = 'config update (PUT)';
 const constant = 'same PUT, constant response';
@@ -21,21 +21,21 @@ const bareConstant = 'constant (GET /health)';
 const read = 'read by API key';
 const raw = 'raw node:http, same bytes';
 
-type Rounds = Readonly<Record<string, readonly Figures[]>>;
+type Rounds = Readonly<Record<string, readonly LoadStats[]>>;
 
 const median = (values: readonly number[]): number => quantilesOf(values)(0.5);
 
-const medianOf = (all: readonly Figures[]): Figures =>
-  [...all].sort((a, b) => a.perSecond - b.perSecond)[Math.floor(all.length / 2)] as Figures;
+const medianRun = (all: readonly LoadStats[]): LoadStats =>
+  [...all].sort((a, b) => a.perSecond - b.perSecond)[Math.floor(all.length / 2)] as LoadStats;
 
-async function measure(loads: Readonly<Record<string, () => Promise<Figures>>>): Promise<Rounds> {
-  const chosen = Object.entries(loads).filter(
-    ([name]) => words.length === 0 || words.some((word) => name.includes(word)),
+async function measure(loads: Readonly<Record<string, () => Promise<LoadStats>>>): Promise<Rounds> {
+  const selected = Object.entries(loads).filter(
+    ([name]) => filters.length === 0 || filters.some((word) => name.includes(word)),
   );
-  const results: Record<string, Figures[]> = {};
-  for (const [, run] of chosen) await run(); // warm-up
+  const results: Record<string, LoadStats[]> = {};
+  for (const [, run] of selected) await run(); // warm-up
   for (let round = 0; round < Number(rounds); round++) {
-    for (const [name, run] of chosen) (results[name] ??= []).push(await run());
+    for (const [name, run] of selected) (results[name] ??= []).push(await run());
   }
   return results;
 }
@@ -45,12 +45,12 @@ async function measure(loads: Readonly<Record<string, () => Promise<Figures>>>):
  * load affects both sides of a round equally.
  */
 function printRatio(results: Rounds, a: string, b: string): void {
-  const [ones, others] = [results[a], results[b]];
-  if (!ones || !others) return;
-  const over = (value: (one: Figures, other: Figures) => number): string =>
-    median(ones.flatMap((one, round) => (others[round] ? [value(one, others[round])] : []))).toFixed(2);
-  const rate = over((one, other) => one.perSecond / other.perSecond);
-  const cpu = over((one, other) => other.cpu / one.cpu);
+  const [first, second] = [results[a], results[b]];
+  if (!first || !second) return;
+  const medianRatio = (value: (one: LoadStats, other: LoadStats) => number): string =>
+    median(first.flatMap((one, round) => (second[round] ? [value(one, second[round])] : []))).toFixed(2);
+  const rate = medianRatio((one, other) => one.perSecond / other.perSecond);
+  const cpu = medianRatio((one, other) => other.cpu / one.cpu);
   process.stdout.write(`${a} / ${b}: ${rate} by rate, ${cpu} by CPU time\n`);
 }
 
@@ -68,7 +68,7 @@ async function main(): Promise<void> {
   const target = await prepare(node, connections);
   const constantTarget = await prepare(constantNode, connections);
   const path = `/v1/read/${target.apiKey}/config-1`;
-  const same = await rawServer(await answerOf(`${node.url}${path}`));
+  const rawBaseline = await startRawServer(await captureResponse(`${node.url}${path}`));
   const loads = new HttpLoads(target, Number(seconds));
   const constantLoads = new HttpLoads(constantTarget, Number(seconds));
   const results = await measure({
@@ -77,13 +77,13 @@ async function main(): Promise<void> {
     [bareConstant]: () => loads.get('/health'),
     'mixed admin, a quarter PUT': () => loads.mixed(),
     [read]: () => loads.get(path),
-    [raw]: () => load({ url: same.url, pid: same.pid, connections, duration: Number(seconds) }),
+    [raw]: () => runLoad({ url: rawBaseline.url, pid: rawBaseline.pid, connections, duration: Number(seconds) }),
   });
-  printFigures(Object.fromEntries(Object.entries(results).map(([name, all]) => [name, medianOf(all)])));
+  printStats(Object.fromEntries(Object.entries(results).map(([name, all]) => [name, medianRun(all)])));
   printRatio(results, updated, constant);
   printRatio(results, updated, bareConstant);
   printRatio(results, read, raw);
-  same.close();
+  rawBaseline.close();
   await Promise.all([node.stop(), constantNode.stop()]);
   rmSync(directory, { recursive: true, force: true });
 }

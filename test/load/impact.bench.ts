@@ -1,18 +1,18 @@
 import { setTimeout } from 'node:timers/promises';
 import { aContext, addConfig, aConfigMachine, addSchema, consensusOf } from '../support/config-machine';
 import { secretsOf } from '../support/machine-secrets';
-import { parseEnvironment } from '../../apps/server/src/common/settings/env';
+import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import type { JsonValue } from '@config-guardian/values';
 import { SchemaChangesService } from '../../apps/server/src/configs/schema-changes.service';
 import { SchemaImpact } from '../../apps/server/src/configs/schema-impact';
-import { HeldSchemas } from '../../apps/server/src/schemas/held-schemas';
+import { SchemaHolds } from '../../apps/server/src/schemas/schema-holds';
 import { SchemaChecks } from '../../apps/server/src/schemas/schema-checks';
 import { SchemaValidator } from '../../apps/server/src/schemas/validation/schema-validator';
 
 /*
  * Measures the impact analysis of a schema that many configs use: its duration and its longest event loop block, on the
  * main thread and in worker threads with each engine.
- * npm run bench:impact [-- configs]
+ * npm run bench -- impact [-- configs]
  */
 const configs = Number(process.argv[2] ?? 100_000);
 
@@ -37,31 +37,31 @@ const variants: readonly (readonly [string, JsonValue, boolean?])[] = [
   ['worker, conformant engine; update', { ...schema, ...conformant }, true],
 ];
 
-const contentOf = (place: number): string =>
+const contentOf = (index: number): string =>
   JSON.stringify({
-    port: 1024 + (place % 60_000),
-    host: `service-${place}.example.com`,
-    tls: { enabled: place % 2 === 0, minVersion: '1.2' },
-    tags: ['a', 'b', `c${place % 100}`],
+    port: 1024 + (index % 60_000),
+    host: `service-${index}.example.com`,
+    tls: { enabled: index % 2 === 0, minVersion: '1.2' },
+    tags: ['a', 'b', `c${index % 100}`],
   });
 
 async function main(): Promise<void> {
   const machine = aConfigMachine();
   addSchema(machine, 'popular', { content: JSON.stringify(schema) });
-  for (let place = 0; place < configs; place++) addConfig(machine, 'p1', `c${place}`, 'popular', contentOf(place));
+  for (let index = 0; index < configs; index++) addConfig(machine, 'p1', `c${index}`, 'popular', contentOf(index));
   const consensus = consensusOf(machine);
   const validator = new SchemaValidator();
-  const held = new HeldSchemas(consensus, machine.events);
-  const checks = new SchemaChecks(consensus, validator, held, parseEnvironment({}));
+  const schemaCache = new SchemaHolds(consensus, machine.events);
+  const checks = new SchemaChecks(consensus, validator, schemaCache, parseSettings({}));
   const changes = new SchemaChangesService(
     consensus,
     checks,
     new SchemaImpact(consensus, checks, validator, secretsOf(consensus, machine.events).values),
-    held,
+    schemaCache,
   );
   for (const [name, content, update = false] of variants) {
     let [longest, last] = [0, performance.now()];
-    const watch = setInterval(() => {
+    const timer = setInterval(() => {
       longest = Math.max(longest, performance.now() - last);
       last = performance.now();
     }, 1);
@@ -73,7 +73,7 @@ async function main(): Promise<void> {
     const seconds = (performance.now() - start) / 1000;
     // A final event loop block only shows up on the next tick.
     await setTimeout(5);
-    clearInterval(watch);
+    clearInterval(timer);
     const rate = Math.round(configs / seconds).toLocaleString('en');
     process.stdout.write(
       `${name.padEnd(44)}${seconds.toFixed(2).padStart(7)} s  ${rate.padStart(8)} configs/s  longest block ${longest.toFixed(0).padStart(4)} ms  ${outcome}\n`,

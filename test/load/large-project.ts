@@ -1,11 +1,11 @@
 import { document, password, schema } from './http-target';
 
-interface Made {
+interface CreatedResource {
   readonly id: string;
   readonly apiKey: string;
 }
 
-interface Listed {
+interface ConfigSummary {
   readonly projectId: string;
   readonly key: string;
   readonly version: number;
@@ -32,11 +32,13 @@ export class LargeProject {
     return new LargeProject(url, ((await login.json()) as { accessToken: string }).accessToken);
   }
 
-  static async on(url: string, configs: number): Promise<LargeProject> {
+  static async create(url: string, configs: number): Promise<LargeProject> {
     const project = await LargeProject.logIn(url);
-    const made = JSON.parse(await project.ask('/v1/projects', JSON.stringify({ name: 'large' }))) as Made;
-    project.#path = `/v1/projects/${made.id}`;
-    project.#apiKey = made.apiKey;
+    const created = JSON.parse(
+      await project.request('/v1/projects', JSON.stringify({ name: 'large' })),
+    ) as CreatedResource;
+    project.#path = `/v1/projects/${created.id}`;
+    project.#apiKey = created.apiKey;
     const contents = Array.from({ length: configs }, (_, n): [string, object] => [
       `config-${String(n).padStart(6, '0')}`,
       { schema: 'service', content: document(n) },
@@ -47,11 +49,11 @@ export class LargeProject {
   }
 
   export(format: string): Promise<string> {
-    return this.ask(`${this.#path}/export?format=${format}`);
+    return this.request(`${this.#path}/export?format=${format}`);
   }
 
   import(file: string, query = 'onConflict=replace', type = 'application/json'): Promise<string> {
-    return this.ask(`${this.#path}/import?${query}`, file, 'POST', type);
+    return this.request(`${this.#path}/import?${query}`, file, 'POST', type);
   }
 
   get apiKey(): string {
@@ -59,69 +61,75 @@ export class LargeProject {
   }
 
   delete(): Promise<string> {
-    return this.ask(this.#path, '', 'DELETE');
+    return this.request(this.#path, '', 'DELETE');
   }
 
   restore(): Promise<string> {
-    return this.ask(`${this.#path}/restore`, '{}');
+    return this.request(`${this.#path}/restore`, '{}');
   }
 
   /** Creates an environment and returns a function that promotes all configs to it. */
-  async promotion(how: object): Promise<() => Promise<string>> {
-    const { id } = JSON.parse(await this.ask(`${this.#path}/environments`, '{"name":"production"}')) as Made;
-    return () => this.ask(`/v1/projects/${id}/promotions`, JSON.stringify(how));
+  async preparePromotion(options: object): Promise<() => Promise<string>> {
+    const { id } = JSON.parse(
+      await this.request(`${this.#path}/environments`, '{"name":"production"}'),
+    ) as CreatedResource;
+    return () => this.request(`/v1/projects/${id}/promotions`, JSON.stringify(options));
   }
 
   /** Updates the schema that all configs use, which revalidates them. */
   async changeSchema(): Promise<string> {
     const changed = { content: { ...schema, title: 'new' }, expectedVersion: 1 };
-    return this.ask(await this.#schema(), JSON.stringify(changed), 'PUT');
+    return this.request(await this.#schemaPath(), JSON.stringify(changed), 'PUT');
   }
 
   /** Rejects if the content is too large. Resolves if it merely fails validation. */
   async validate(content: string): Promise<string> {
-    return this.ask(`${await this.#schema()}/validate`, `{"content":${content}}`);
+    return this.request(`${await this.#schemaPath()}/validate`, `{"content":${content}}`);
   }
 
-  async #schema(): Promise<string> {
-    const { items } = JSON.parse(await this.ask('/v1/schemas?q=service')) as { items: readonly Made[] };
+  async #schemaPath(): Promise<string> {
+    const { items } = JSON.parse(await this.request('/v1/schemas?q=service')) as { items: readonly CreatedResource[] };
     return `/v1/schemas/${items[0]?.id}`;
   }
 
   /** Updates the first 200 configs in one changeset, padding each with `padding` characters. */
-  async change(more: number): Promise<string> {
-    const items = (await this.#changes(more)).map((change) => ({ ...change, operation: 'update' }));
-    return this.ask('/v1/changesets', JSON.stringify({ title: 'Many', items }));
+  async change(padding: number): Promise<string> {
+    const items = (await this.#buildChanges(padding)).map((change) => ({ ...change, operation: 'update' }));
+    return this.request('/v1/changesets', JSON.stringify({ title: 'Many', items }));
   }
 
   async changeAndCompare(key: string, content: object): Promise<void> {
     const path = `${this.#path}/configs/${key}`;
-    await this.ask(path, JSON.stringify({ content, expectedVersion: 1 }), 'PUT');
-    for (const read of ['/diff?from=1&to=2', '/revisions', '']) await this.ask(`${path}${read}`);
-    await fetch(`${this.url}/v1/read/${this.#apiKey}/${key}`).then((answer) => answer.text());
+    await this.request(path, JSON.stringify({ content, expectedVersion: 1 }), 'PUT');
+    for (const read of ['/diff?from=1&to=2', '/revisions', '']) await this.request(`${path}${read}`);
+    await fetch(`${this.url}/v1/read/${this.#apiKey}/${key}`).then((response) => response.text());
   }
 
   /** Like `change`, with one request per config. */
-  async changeOneByOne(more: number): Promise<void> {
-    for (const { key, content, expectedVersion } of await this.#changes(more))
-      await this.ask(`${this.#path}/configs/${key}`, JSON.stringify({ content, expectedVersion }), 'PUT');
+  async changeOneByOne(padding: number): Promise<void> {
+    for (const { key, content, expectedVersion } of await this.#buildChanges(padding))
+      await this.request(`${this.#path}/configs/${key}`, JSON.stringify({ content, expectedVersion }), 'PUT');
   }
 
-  async #changes(more: number) {
-    const page = JSON.parse(await this.ask(`${this.#path}/configs?limit=200`)) as { items: Readonly<Listed>[] };
+  async #buildChanges(padding: number) {
+    const page = JSON.parse(await this.request(`${this.#path}/configs?limit=200`)) as {
+      items: Readonly<ConfigSummary>[];
+    };
     return page.items.map(({ projectId, key, version }, n) => ({
-      ...{ projectId, key, expectedVersion: version },
-      content: { ...document(n), version: version + 1, more: 'x'.repeat(more) },
+      projectId,
+      key,
+      expectedVersion: version,
+      content: { ...document(n), version: version + 1, more: 'x'.repeat(padding) },
     }));
   }
 
-  async ask(path: string, body?: string, method = 'POST', type = 'application/json'): Promise<string> {
-    const answer = await fetch(`${this.url}${path}`, {
+  async request(path: string, body?: string, method = 'POST', type = 'application/json'): Promise<string> {
+    const response = await fetch(`${this.url}${path}`, {
       headers: { ...this.#headers, 'content-type': type },
       ...(body !== undefined && { method, body }),
     });
-    const text = await answer.text();
-    if (!answer.ok) throw new Error(`${path}: ${text}`);
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${path}: ${text}`);
     return text;
   }
 }

@@ -1,7 +1,7 @@
 import autocannon from 'autocannon';
 import { cpuTime } from './cpu-time';
 
-export interface Figures {
+export interface LoadStats {
   readonly perSecond: number;
   readonly p50: number;
   readonly p95: number;
@@ -21,9 +21,9 @@ export interface LoadOptions extends Omit<autocannon.Options, 'url'> {
 }
 
 /** Runs one load and returns its results. Latencies are in milliseconds, with quantiles over the whole run. */
-export async function load({ pid, url, ...options }: LoadOptions): Promise<Figures> {
+export async function runLoad({ pid, url, ...options }: LoadOptions): Promise<LoadStats> {
   const latencies: number[] = [];
-  const before = cpuOf([pid].flat());
+  const before = totalCpuTime([pid].flat());
   const result = await new Promise<autocannon.Result>((resolve, reject) => {
     // autocannon accepts several URLs, but its types do not say so.
     const urls = url as string;
@@ -32,7 +32,7 @@ export async function load({ pid, url, ...options }: LoadOptions): Promise<Figur
     );
     instance.on('response', (_client, _status, _bytes, milliseconds) => latencies.push(milliseconds));
   });
-  const after = cpuOf([pid].flat());
+  const after = totalCpuTime([pid].flat());
   const quantile = quantilesOf(latencies);
   return {
     perSecond: latencies.length / result.duration,
@@ -46,7 +46,7 @@ export async function load({ pid, url, ...options }: LoadOptions): Promise<Figur
   };
 }
 
-function cpuOf(pids: readonly number[]): ReturnType<typeof cpuTime> {
+function totalCpuTime(pids: readonly number[]): ReturnType<typeof cpuTime> {
   const sum = { own: 0, descendants: 0 };
   for (const { own, descendants } of pids.map(cpuTime)) {
     sum.own += own;
@@ -60,7 +60,7 @@ export function quantilesOf(values: readonly number[]): (q: number) => number {
   return (q) => sorted[Math.min(sorted.length - 1, Math.floor(q * sorted.length))] ?? Number.NaN;
 }
 
-export function printFigures(rows: Readonly<Record<string, Figures>>): void {
+export function printStats(rows: Readonly<Record<string, LoadStats>>): void {
   printTable(
     ['load', 'per second', 'p50 ms', 'p95 ms', 'p99 ms', 'errors', 'not 2xx', 'node CPU µs', 'database CPU µs'],
     Object.entries(rows).map(([name, f]) => [
@@ -78,9 +78,9 @@ export function printFigures(rows: Readonly<Record<string, Figures>>): void {
 }
 
 /** Left-aligns the first column and right-aligns the rest. */
-export function printTable(head: readonly string[], rows: readonly (readonly string[])[]): void {
-  const widths = head.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0)));
-  for (const row of [head, ...rows]) {
+export function printTable(header: readonly string[], rows: readonly (readonly string[])[]): void {
+  const widths = header.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0)));
+  for (const row of [header, ...rows]) {
     const cells = row.map((cell, column) =>
       column === 0 ? cell.padEnd(widths[0] ?? 0) : cell.padStart(widths[column] ?? 0),
     );

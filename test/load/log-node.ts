@@ -11,20 +11,20 @@ import { openRaftLog, TcpTransport } from '../../libs/raft-node/src';
 export const LOG_NODES = ['n1', 'n2', 'n3'];
 
 /** The number of proposals, their concurrency and their size. */
-export interface Work {
+export interface Workload {
   readonly count: number;
   readonly inFlight: number;
   readonly bytes: number;
 }
 
 /** Latencies are in milliseconds. */
-export interface Timed {
+export interface Timings {
   readonly rate: number;
   readonly p50: number;
   readonly p99: number;
 }
 
-export interface Subject {
+export interface Proposer {
   propose(data: Uint8Array): Promise<unknown>;
 }
 
@@ -36,7 +36,7 @@ export interface Position {
 
 /** A command for a node. Only the leader runs workloads. Any other message is the map of peer addresses. */
 type NodeCommand =
-  | { readonly measure: Work }
+  | { readonly measure: Workload }
   | { readonly pace: number }
   | { readonly endPace: true }
   | { readonly position: true };
@@ -44,51 +44,51 @@ type NodeMessage = {
   readonly address?: string;
   readonly leads?: boolean;
   readonly ready?: boolean;
-  readonly figures?: Timed;
+  readonly figures?: Timings;
   readonly position?: Position;
 };
 
-export async function measure(subject: Subject, { count, inFlight, bytes }: Work): Promise<Timed> {
+export async function measure(proposer: Proposer, { count, inFlight, bytes }: Workload): Promise<Timings> {
   const data = Buffer.alloc(bytes, 'x');
   const latencies = new Float64Array(count);
   let next = 0;
   const client = async (): Promise<void> => {
-    for (let mine = next++; mine < count; mine = next++) {
-      const from = performance.now();
-      await subject.propose(data);
-      latencies[mine] = performance.now() - from;
+    for (let index = next++; index < count; index = next++) {
+      const startedAt = performance.now();
+      await proposer.propose(data);
+      latencies[index] = performance.now() - startedAt;
     }
   };
-  const from = performance.now();
+  const startedAt = performance.now();
   await Promise.all(Array.from({ length: inFlight }, client));
-  return timed(latencies, performance.now() - from);
+  return summarize(latencies, performance.now() - startedAt);
 }
 
-function timed(latencies: Float64Array, ms: number): Timed {
+function summarize(latencies: Float64Array, ms: number): Timings {
   latencies.sort();
   const at = (q: number): number => latencies[Math.floor(latencies.length * q)] ?? Number.NaN;
   return { rate: (latencies.length / ms) * 1000, p50: at(0.5), p99: at(0.99) };
 }
 
 /** Proposes at a fixed rate without waiting for earlier proposals, until the returned function is called. */
-function pacing(subject: Subject, perSecond: number): () => Promise<Timed> {
+function startPacing(proposer: Proposer, perSecond: number): () => Promise<Timings> {
   const data = Buffer.alloc(256, 'x');
   const latencies: number[] = [];
-  const under = new Set<Promise<unknown>>();
-  const begin = performance.now();
+  const pending = new Set<Promise<unknown>>();
+  const startedAt = performance.now();
   let proposed = 0;
   const timer = setInterval(() => {
-    for (; proposed < ((performance.now() - begin) * perSecond) / 1000; proposed += 1) {
-      const from = performance.now();
-      const one = subject.propose(data).then(() => latencies.push(performance.now() - from));
-      under.add(one);
-      void one.finally(() => under.delete(one));
+    for (; proposed < ((performance.now() - startedAt) * perSecond) / 1000; proposed += 1) {
+      const startedAt = performance.now();
+      const proposal = proposer.propose(data).then(() => latencies.push(performance.now() - startedAt));
+      pending.add(proposal);
+      void proposal.finally(() => pending.delete(proposal));
     }
   }, 1);
   return async () => {
     clearInterval(timer);
-    await Promise.all(under);
-    return timed(Float64Array.from(latencies), performance.now() - begin);
+    await Promise.all(pending);
+    return summarize(Float64Array.from(latencies), performance.now() - startedAt);
   };
 }
 
@@ -97,8 +97,13 @@ async function openNode(
   directory: string,
   limits: RaftLogOptions['limits'],
 ): Promise<{ log: RaftLog<number>; transport: TcpTransport }> {
-  const nothing = { raftAddress: '127.0.0.1:0', apiAddress: 'http://127.0.0.1:0', version: '0', clusterVersion: 1 };
-  const identity: PeerIdentity = { nodeId, incarnation: 'bench', clusterId: 'bench', ...nothing };
+  const placeholders = {
+    raftAddress: '127.0.0.1:0',
+    apiAddress: 'http://127.0.0.1:0',
+    version: '0',
+    clusterVersion: 1,
+  };
+  const identity: PeerIdentity = { nodeId, incarnation: 'bench', clusterId: 'bench', ...placeholders };
   const transport = new TcpTransport({ listen: '127.0.0.1:0', secrets: ['bench'], identity });
   const log = await openRaftLog<number>({
     directory: join(directory, nodeId),
@@ -134,19 +139,19 @@ export async function runLogNode(
     },
     ready: () => Promise.resolve(),
   };
-  const tell = (message: NodeMessage): unknown => process.send!(message);
+  const send = (message: NodeMessage): unknown => process.send!(message);
   let started: Promise<void> | undefined;
-  let endPace: (() => Promise<Timed>) | undefined;
+  let endPace: (() => Promise<Timings>) | undefined;
   process.on('message', (message: NodeCommand | Readonly<Record<string, string>>) => {
     const leads = log.status().role === 'leader';
     if ('position' in message)
-      tell({ position: { leads, applied: consumer.appliedIndex, commit: log.status().commitIndex } });
+      send({ position: { leads, applied: consumer.appliedIndex, commit: log.status().commitIndex } });
     else if ('measure' in message) {
-      if (leads) void measure(log, message.measure as Work).then((figures) => tell({ figures }));
+      if (leads) void measure(log, message.measure as Workload).then((figures) => send({ figures }));
     } else if ('pace' in message) {
-      if (leads) endPace = pacing(log, message.pace as number);
+      if (leads) endPace = startPacing(log, message.pace as number);
     } else if ('endPace' in message) {
-      void endPace?.().then((figures) => tell({ figures }));
+      void endPace?.().then((figures) => send({ figures }));
       endPace = undefined;
     } else {
       transport.setPeers(
@@ -155,9 +160,9 @@ export async function runLogNode(
       started ??= log.start(consumer);
     }
   });
-  log.onLeadership(({ leads }) => leads && tell({ leads }));
+  log.onLeadership(({ leads }) => leads && send({ leads }));
   process.on('disconnect', () => process.exit());
-  tell({ address: transport.address });
+  send({ address: transport.address });
 }
 
 /** Resolves with the first message from any of these processes that has this field. */
@@ -169,7 +174,7 @@ export async function nextMessage<Name extends keyof NodeMessage>(
     const listeners = children.map((child) => {
       const listener = (message: NodeMessage): void => {
         if (message[name] === undefined) return;
-        for (const [other, its] of listeners) other.off('message', its);
+        for (const [other, otherListener] of listeners) other.off('message', otherListener);
         resolve(message[name]);
       };
       child.on('message', listener);

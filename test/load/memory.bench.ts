@@ -1,15 +1,15 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { collect, collecting, residentKb } from '../support/collecting';
+import { forceGc, forcedGcOptions, residentKb } from '../support/forced-gc';
 import { HttpLoads } from './http-loads';
 import { prepare } from './http-target';
 import { printTable } from './load-run';
-import { OurCluster } from './our-cluster';
+import { BenchCluster } from './bench-cluster';
 
 /**
  * Measures the resident memory of three nodes under sustained updates, forcing garbage collection before each sample.
- * `npm run bench:memory [-- steps seconds]`
+ * `npm run bench -- memory [-- steps seconds]`
  */
 const [steps = '12', seconds = '20'] = process.argv.slice(2);
 
@@ -20,7 +20,7 @@ async function heapMb(url: string): Promise<number> {
 
 async function main(): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'memory-bench-'));
-  const cluster = await OurCluster.start(directory, { NODE_OPTIONS: collecting });
+  const cluster = await BenchCluster.start(directory, { NODE_OPTIONS: forcedGcOptions });
   try {
     const target = await prepare(cluster.nodes[0]!, 64);
     const loads = new HttpLoads(target, Number(seconds), cluster.urls, cluster.pids);
@@ -28,7 +28,7 @@ async function main(): Promise<void> {
     let updates = 0;
     for (let step = 0; step < Number(steps); step += 1) {
       updates += (await loads.updates()).perSecond * Number(seconds);
-      await collect(cluster.pids);
+      await forceGc(cluster.pids);
       const heaps = await Promise.all(cluster.urls.map(heapMb));
       rows.push([
         updates.toFixed(0),

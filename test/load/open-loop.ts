@@ -3,34 +3,34 @@ import type { Socket } from 'node:net';
 import { connect } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 import { quantilesOf } from './load-run';
-import type { ReadFigures, ReadLoad } from './read-load';
-import { cpuOf } from './read-load';
+import type { ReadStats, ReadLoad } from './read-load';
+import { totalCpuTime } from './read-load';
 
 /** Responses during the warm-up are not counted. */
 const warmUpMs = 1_000;
 /** How long to wait for outstanding responses after the last request is sent. */
-const patienceMs = 10_000;
+const drainTimeoutMs = 10_000;
 
 /** Sends one request at a time over a keep-alive connection. Parses just enough HTTP to find the end of a response. */
-class Caller {
+class Connection {
   #head = '';
-  #missing = 0;
-  isGood = true;
+  #remainingBytes = 0;
+  isHealthy = true;
 
   private constructor(
     private readonly socket: Socket,
     private readonly request: Buffer,
-    private readonly onAnswer: (caller: Caller) => void,
+    private readonly onResponse: (connection: Connection) => void,
   ) {
     socket.on('data', (chunk: Buffer) => this.#receive(chunk));
-    socket.on('error', () => (this.isGood = false)).on('close', () => (this.isGood = false));
+    socket.on('error', () => (this.isHealthy = false)).on('close', () => (this.isHealthy = false));
   }
 
-  static async to(url: URL, onAnswer: (caller: Caller) => void): Promise<Caller> {
+  static async open(url: URL, onResponse: (connection: Connection) => void): Promise<Connection> {
     const socket = connect({ host: url.hostname, port: Number(url.port), noDelay: true });
     await once(socket, 'connect');
     const request = `GET ${url.pathname}${url.search} HTTP/1.1\r\nHost: ${url.host}\r\n\r\n`;
-    return new Caller(socket, Buffer.from(request), onAnswer);
+    return new Connection(socket, Buffer.from(request), onResponse);
   }
 
   send(): void {
@@ -42,18 +42,18 @@ class Caller {
   }
 
   #receive(chunk: Buffer): void {
-    if (this.#missing === 0) {
+    if (this.#remainingBytes === 0) {
       this.#head += chunk.toString('latin1');
       const end = this.#head.indexOf('\r\n\r\n');
       if (end < 0) return;
-      this.isGood &&= this.#head.startsWith('HTTP/1.1 200');
+      this.isHealthy &&= this.#head.startsWith('HTTP/1.1 200');
       const length = Number(/\r\ncontent-length: (\d+)/i.exec(this.#head)?.[1] ?? Number.NaN);
-      this.#missing = length - (this.#head.length - end - 4);
+      this.#remainingBytes = length - (this.#head.length - end - 4);
       this.#head = '';
-    } else this.#missing -= chunk.length;
+    } else this.#remainingBytes -= chunk.length;
     // Content-Length is wrong or missing, so the start of the next response cannot be found.
-    if (!(this.#missing >= 0)) this.isGood = false;
-    if (this.#missing === 0 || !this.isGood) this.onAnswer(this);
+    if (!(this.#remainingBytes >= 0)) this.isHealthy = false;
+    if (this.#remainingBytes === 0 || !this.isHealthy) this.onResponse(this);
   }
 }
 
@@ -65,44 +65,50 @@ class Caller {
 export async function openLoop(
   { url, pids }: ReadLoad,
   options: { readonly perSecond: number; readonly connections: number; readonly seconds: number },
-): Promise<ReadFigures> {
+): Promise<ReadStats> {
   const { perSecond, connections, seconds } = options;
   const total = Math.round(perSecond * (seconds + warmUpMs / 1000));
-  const free: Caller[] = [];
-  const dueOf = new Map<Caller, number>();
+  const free: Connection[] = [];
+  const dueTimes = new Map<Connection, number>();
   const latencies: number[] = [];
-  let [sent, answered, failed, startedAt] = [0, 0, 0, Infinity];
+  let [sent, completed, failed, startedAt] = [0, 0, 0, Infinity];
   const sendDue = (): void => {
     const due = Math.min(total, Math.floor(((performance.now() - startedAt) / 1000) * perSecond));
-    for (let caller = sent < due ? free.pop() : undefined; caller; caller = sent < due ? free.pop() : undefined) {
-      dueOf.set(caller, (sent++ / perSecond) * 1000);
-      caller.send();
+    for (
+      let connection = sent < due ? free.pop() : undefined;
+      connection;
+      connection = sent < due ? free.pop() : undefined
+    ) {
+      dueTimes.set(connection, (sent++ / perSecond) * 1000);
+      connection.send();
     }
   };
-  const onAnswer = (caller: Caller): void => {
-    const due = dueOf.get(caller) ?? 0;
-    answered++;
+  const onResponse = (connection: Connection): void => {
+    const due = dueTimes.get(connection) ?? 0;
+    completed++;
     if (due >= warmUpMs) latencies.push(performance.now() - startedAt - due);
-    if (caller.isGood) free.push(caller);
+    if (connection.isHealthy) free.push(connection);
     else failed++;
     sendDue();
   };
-  const callers = await Promise.all(Array.from({ length: connections }, () => Caller.to(new URL(url), onAnswer)));
-  free.push(...callers);
-  const [cpuBefore, ownBefore] = [cpuOf(pids), process.cpuUsage()];
+  const pool = await Promise.all(Array.from({ length: connections }, () => Connection.open(new URL(url), onResponse)));
+  free.push(...pool);
+  const [cpuBefore, ownBefore] = [totalCpuTime(pids), process.cpuUsage()];
   startedAt = performance.now();
-  const latest = startedAt + (total / perSecond) * 1000 + patienceMs;
-  for (; answered < total && failed < connections && performance.now() < latest; await wait(1)) sendDue();
-  const tookMs = performance.now() - startedAt - warmUpMs;
+  const deadline = startedAt + (total / perSecond) * 1000 + drainTimeoutMs;
+  for (; completed < total && failed < connections && performance.now() < deadline; await wait(1)) sendDue();
+  const elapsedMs = performance.now() - startedAt - warmUpMs;
   const { user, system } = process.cpuUsage(ownBefore);
-  const serverCpu = (cpuOf(pids) - cpuBefore) / answered;
-  for (const caller of callers) caller.end();
+  const serverCpu = (totalCpuTime(pids) - cpuBefore) / completed;
+  for (const connection of pool) connection.end();
   const quantile = quantilesOf(latencies);
   return {
-    perSecond: (latencies.length / tookMs) * 1000,
-    ...{ p50: quantile(0.5), p95: quantile(0.95), p99: quantile(0.99) },
-    errors: total - answered + failed,
+    perSecond: (latencies.length / elapsedMs) * 1000,
+    p50: quantile(0.5),
+    p95: quantile(0.95),
+    p99: quantile(0.99),
+    errors: total - completed + failed,
     serverCpu,
-    loadCpu: (user + system) / answered,
+    loadCpu: (user + system) / completed,
   };
 }

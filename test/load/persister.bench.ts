@@ -16,15 +16,15 @@ import { allEntities, aRowRegistry, changeEntry } from '../support/state-rows';
 const identity = { clusterId: 'bench', nodeId: 'bench', incarnation: 'bench' };
 const stampOf = (at: string) => ({ createdAt: at, createdBy: 'user', updatedAt: at, updatedBy: 'user' });
 const at = '2026-01-01T00:00:00.000Z';
-const configsHeld = Number(process.env.CONFIGS ?? 10_000);
+const configCount = Number(process.env.CONFIGS ?? 10_000);
 const updates = Number(process.env.UPDATES ?? 40_000);
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
 /** Returns about 400 bytes of JSON that differs between versions. */
 function content(seed: number): string {
   const word = (n: number): string => ((seed * 2_654_435_761 + n * 40_503) >>> 0).toString(36);
-  const members = Array.from({ length: 14 }, (_, n) => [`setting${n}`, `${word(n)}-${word(n + 99)}`]);
-  return JSON.stringify(Object.fromEntries(members));
+  const fields = Array.from({ length: 14 }, (_, n) => [`setting${n}`, `${word(n)}-${word(n + 99)}`]);
+  return JSON.stringify(Object.fromEntries(fields));
 }
 
 const configRow = (n: number, version: number) => ({
@@ -132,18 +132,18 @@ async function main(): Promise<void> {
     1,
   );
   bench.apply(
-    Array.from({ length: configsHeld }, (_, n) => ({
+    Array.from({ length: configCount }, (_, n) => ({
       put: [['configs', configRow(n, 1)]] as const,
       append: [['config_revisions', revisionRow(n, 1, 'create')]] as const,
     })),
     64,
   );
   persister.start({ ...machine.position, index: 0 });
-  await timed('creations', configsHeld, () => persister.waitForFlush(machine.position.index));
+  await timed('creations', configCount, () => persister.waitForFlush(machine.position.index));
 
   const versions = new Map<number, number>();
   const update = (i: number) => {
-    const n = (i * 7_919) % configsHeld;
+    const n = (i * 7_919) % configCount;
     const version = (versions.get(n) ?? 1) + 1;
     versions.set(n, version);
     return {
@@ -161,11 +161,14 @@ async function main(): Promise<void> {
 
   const last = machine.position.index;
   const restored = await timed(
-    `boot: ${configsHeld} configs, ${Math.min(last, machine.window.length)} outcomes`,
-    configsHeld,
+    `boot: ${configCount} configs, ${Math.min(last, machine.window.length)} outcomes`,
+    configCount,
     async () => {
-      const again = await restoreState(dataSource, aRowRegistry(), identity, { firstIndex: 1, lastIndex: last });
-      if (again.hash !== machine.hash) throw new Error('the restored state differs');
+      const restoredMachine = await restoreState(dataSource, aRowRegistry(), identity, {
+        firstIndex: 1,
+        lastIndex: last,
+      });
+      if (restoredMachine.hash !== machine.hash) throw new Error('the restored state differs');
     },
   );
   void restored;

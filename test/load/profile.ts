@@ -25,10 +25,10 @@ const { values: options } = parseArgs({
   },
 });
 const seconds = Number(options.seconds);
-const shown = 40;
-const profileMs = 60_000;
+const topCount = 40;
+const profileTimeoutMs = 60_000;
 
-const loadsOf = (
+const createLoads = (
   target: Target,
 ): Readonly<Record<string, (seconds: number) => Promise<{ readonly perSecond: number }>>> => {
   const read = (query: string) => (time: number) =>
@@ -45,11 +45,11 @@ const loadsOf = (
   };
 };
 
-async function profileOf(pid: number, file: string, run: () => Promise<unknown>): Promise<CpuProfile> {
+async function captureProfile(pid: number, file: string, run: () => Promise<unknown>): Promise<CpuProfile> {
   process.kill(pid, 'SIGUSR2');
   await run();
   process.kill(pid, 'SIGUSR2');
-  await eventually('the node has written its profile', () => existsSync(file), profileMs);
+  await eventually('the node has written its profile', () => existsSync(file), profileTimeoutMs);
   return JSON.parse(readFileSync(file, 'utf8')) as CpuProfile;
 }
 
@@ -60,27 +60,30 @@ async function main(): Promise<void> {
   const file = join(out, `${options.load}.cpuprofile`);
   rmSync(file, { force: true });
   const node = await NodeProcess.on(join(directory, 'node'), {
-    ...{ ADMIN_PASSWORD: password, ACCESS_TOKEN_TTL: '1d', LOG_LEVEL: 'info', PROFILE_FILE: file },
+    ADMIN_PASSWORD: password,
+    ACCESS_TOKEN_TTL: '1d',
+    LOG_LEVEL: 'info',
+    PROFILE_FILE: file,
     NODE_OPTIONS: `--require ${join(process.cwd(), 'test', 'load', 'profile-on-signal.cjs')}`,
   });
   try {
     await node.start();
-    const loads = loadsOf(await prepare(node, connections));
+    const loads = createLoads(await prepare(node, connections));
     const run = loads[options.load];
     if (!run) throw new Error(`--load must be one of ${Object.keys(loads).join()}`);
     await run(3); // JIT warm-up
     let perSecond = 0;
-    const profile = await profileOf(node.pid, file, async () => ({ perSecond } = await run(seconds)));
+    const profile = await captureProfile(node.pid, file, async () => ({ perSecond } = await run(seconds)));
     const root = callTree(profile);
-    const most = selfTimes(root).slice(0, shown);
+    const hottest = selfTimes(root).slice(0, topCount);
     const title = `Config Guardian, ${options.load}: ${perSecond.toFixed(0)} requests/s, ${(root.total / 1e6).toFixed(1)} s busy`;
     const page = join(out, `${options.load}.html`);
-    writeFileSync(page, flameGraph(title, root, most));
+    writeFileSync(page, flameGraph(title, root, hottest));
     process.stdout.write(`${title}\n`);
     const share = (self: number): string => `${((100 * self) / root.total).toFixed(2)} %`;
     printTable(
       ['function', 'self time'],
-      most.map(({ name, self }) => [name, share(self)]),
+      hottest.map(({ name, self }) => [name, share(self)]),
     );
     process.stdout.write(`Flame graph: ${page}\nProfile for Chrome DevTools: ${file}\n`);
   } finally {

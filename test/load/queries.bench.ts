@@ -7,7 +7,7 @@ import { Client } from 'pg';
 import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
 import { NodeProcess } from '../support/node-process';
 import { cpuTime } from './cpu-time';
-import { filledOnce } from './filled-once';
+import { fillOnce } from './filled-once';
 import { password } from './http-target';
 import { printTable, quantilesOf } from './load-run';
 import type { QueryKind } from './query-kinds';
@@ -22,38 +22,38 @@ const configs = Number(process.env['CONFIGS'] ?? 100_000);
 const revisions = Number(process.env['REVISIONS'] ?? 1_000_000);
 const requests = Number(process.env['REQUESTS'] ?? 500);
 const clients = Number(process.env['CLIENTS'] ?? 2);
-const words = process.argv.slice(2);
-const kept = process.env['DATA'];
+const filters = process.argv.slice(2);
+const dataDirectory = process.env['DATA'];
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 /** PostgreSQL's statistics can lag a sequential scan by up to ten seconds. */
 const statisticsDelayMs = 11_000;
 /** Below this row count, a sequential scan is faster than an index scan. */
-const largeTable = 10_000;
+const largeTableRows = 10_000;
 
-async function timed<T>(what: string, work: () => Promise<T>): Promise<T> {
+async function timed<T>(label: string, work: () => Promise<T>): Promise<T> {
   const startedAt = performance.now();
   const result = await work();
-  print(`${what}: ${((performance.now() - startedAt) / 1000).toFixed(1)} s`);
+  print(`${label}: ${((performance.now() - startedAt) / 1000).toFixed(1)} s`);
   return result;
 }
 
 /** Warm-up requests, so that the JIT has compiled the code, as on a long-running node. */
-const warmUp = 50;
+const warmUpRequests = 50;
 
 /** Runs a few clients in a closed loop. */
 async function measure(url: string, headers: Record<string, string>, kind: QueryKind, requests: number) {
   const times: number[] = [];
-  let asked = 0;
-  const ask = async (): Promise<void> => {
-    for (let n = asked++; n < requests; n = asked++) {
+  let sent = 0;
+  const runClient = async (): Promise<void> => {
+    for (let n = sent++; n < requests; n = sent++) {
       const startedAt = performance.now();
-      const answer = await fetch(`${url}${kind(n)}`, { headers });
-      const text = await answer.text();
-      if (!answer.ok) throw new Error(`GET ${kind(n)}: ${answer.status} ${text}`);
+      const response = await fetch(`${url}${kind(n)}`, { headers });
+      const text = await response.text();
+      if (!response.ok) throw new Error(`GET ${kind(n)}: ${response.status} ${text}`);
       times.push(performance.now() - startedAt);
     }
   };
-  await Promise.all(Array.from({ length: clients }, ask));
+  await Promise.all(Array.from({ length: clients }, runClient));
   return times;
 }
 
@@ -71,7 +71,8 @@ async function tableScans(database: Client): Promise<readonly TableScans[]> {
 }
 
 async function main(): Promise<void> {
-  const directory = kept === undefined ? mkdtempSync(join(tmpdir(), 'config-guardian-queries-')) : resolve(kept);
+  const directory =
+    dataDirectory === undefined ? mkdtempSync(join(tmpdir(), 'config-guardian-queries-')) : resolve(dataDirectory);
   mkdirSync(directory, { recursive: true });
   const log = (level: string, message: string): void => (level === 'info' ? undefined : print(message));
   const postgres = await startEmbeddedPostgres({ dataDirectory: join(directory, 'postgres'), log });
@@ -82,8 +83,8 @@ async function main(): Promise<void> {
     LOG_LEVEL: 'warn',
     NODE_OPTIONS: process.env['NODE_OPTIONS'] ?? '',
   };
-  const filled = await timed(`${configs} configs, ${revisions} revisions`, () =>
-    filledOnce(directory, variables, { configs, revisions }),
+  const seeded = await timed(`${configs} configs, ${revisions} revisions`, () =>
+    fillOnce(directory, variables, { configs, revisions }),
   );
   const database = new Client({ connectionString: postgres.connectionUrl });
   await database.connect();
@@ -101,38 +102,40 @@ async function main(): Promise<void> {
   const before = new Map((await tableScans(database)).map(({ name, scans }) => [name, scans]));
   const headers = { authorization: `Bearer ${accessToken}` };
   /** CPU time of the node and its database in milliseconds. It is less sensitive to background load than latency is. */
-  const processorTime = (): number => {
+  const cpuTimeMs = (): number => {
     const { own, descendants } = cpuTime(postgres.processId ?? 0);
     return (cpuTime(node.pid).own + own + descendants) / 1_000;
   };
   const rows: string[][] = [];
-  for (const [name, kind] of Object.entries(queryKinds(filled))) {
-    if (words.length > 0 && !words.some((word) => name.includes(word))) continue;
-    await measure(node.url, headers, kind, warmUp);
-    const startedAt = processorTime();
+  for (const [name, kind] of Object.entries(queryKinds(seeded))) {
+    if (filters.length > 0 && !filters.some((word) => name.includes(word))) continue;
+    await measure(node.url, headers, kind, warmUpRequests);
+    const startedAt = cpuTimeMs();
     const quantile = quantilesOf(await measure(node.url, headers, kind, requests));
-    const each = (processorTime() - startedAt) / requests;
-    rows.push([name, ...[quantile(0.5), quantile(0.95), quantile(1), each].map((ms) => ms.toFixed(1))]);
+    const cpuPerRequest = (cpuTimeMs() - startedAt) / requests;
+    rows.push([name, ...[quantile(0.5), quantile(0.95), quantile(1), cpuPerRequest].map((ms) => ms.toFixed(1))]);
   }
   printTable(['query', 'p50 ms', 'p95 ms', 'max ms', 'CPU ms'], rows);
   await wait(statisticsDelayMs);
-  const scanned = (await tableScans(database)).map(({ name, rows: held, scans }) => ({
+  const scanned = (await tableScans(database)).map(({ name, rows: rowCount, scans }) => ({
     name,
-    held,
+    held: rowCount,
     scans: scans - (before.get(name) ?? 0),
   }));
   printTable(
     ['table', 'rows', 'sequential scans'],
-    scanned.map(({ name, held, scans }) => [name, String(held), String(scans)]),
+    scanned.map(({ name, held: rowCount, scans }) => [name, String(rowCount), String(scans)]),
   );
   const slow = rows.filter((row) => Number(row[2]) >= 50).map(([name]) => name);
-  const read = scanned.filter(({ held, scans }) => held >= largeTable && scans > 0).map(({ name }) => name);
+  const seqScanned = scanned
+    .filter(({ held: rowCount, scans }) => rowCount >= largeTableRows && scans > 0)
+    .map(({ name }) => name);
   print(`queries with p95 of 50 ms or more: ${slow.join(', ') || 'none'}`);
-  print(`large tables with sequential scans: ${read.join(', ') || 'none'}`);
+  print(`large tables with sequential scans: ${seqScanned.join(', ') || 'none'}`);
   await node.stop();
   await database.end();
   await postgres.stop();
-  if (kept === undefined) rmSync(directory, { recursive: true, force: true });
+  if (dataDirectory === undefined) rmSync(directory, { recursive: true, force: true });
 }
 
 main().catch((error: unknown) => {

@@ -7,7 +7,7 @@ import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { cpuTime } from './cpu-time';
-import type { Timed, Work } from './log-node';
+import type { Timings, Workload } from './log-node';
 import { measure, runLogNode, startLog, nextMessage } from './log-node';
 import { syncedFile } from './synced-file';
 
@@ -15,15 +15,15 @@ import { syncedFile } from './synced-file';
  * Measures proposals per second through a three-node log, with one process per node, loopback TCP and real fsyncs. The
  * baseline is a three-process prototype that only batches, sends, syncs and acknowledges: no terms, checksums,
  * authentication, recovery or limits. The two alternate on the same disk, and the ratio is the result.
- * npm run bench:raft-log
+ * npm run bench -- raft-log
  */
 const PROPOSALS = Number(process.env.PROPOSALS ?? 40_000);
 const IN_FLIGHT = Number(process.env.IN_FLIGHT ?? 64);
 const BYTES = Number(process.env.BYTES ?? 256);
 const ROUNDS = Number(process.env.ROUNDS ?? 5);
-const print = (line: string): void => void process.stdout.write(`${line}\n`);
+const print = (format: string): void => void process.stdout.write(`${format}\n`);
 
-interface Figures extends Timed {
+interface RunStats extends Timings {
   /** CPU microseconds per proposal across all threads, for the leader and for both followers. */
   readonly leaderCpu: number;
   readonly followersCpu: number;
@@ -35,13 +35,13 @@ async function runFollower(path: string): Promise<void> {
   const file = await syncedFile(path, () => leader?.write('.'));
   const server = createServer((socket) => {
     leader = socket.setNoDelay();
-    let held: Buffer = Buffer.alloc(0);
+    let buffered: Buffer = Buffer.alloc(0);
     socket.on('data', (chunk: Buffer) => {
-      held = held.length === 0 ? chunk : Buffer.concat([held, chunk]);
-      while (held.length >= 4 && held.length >= 4 + held.readUInt32LE(0)) {
-        const end = 4 + held.readUInt32LE(0);
-        file.write(Uint8Array.from(held.subarray(4, end)));
-        held = held.subarray(end);
+      buffered = buffered.length === 0 ? chunk : Buffer.concat([buffered, chunk]);
+      while (buffered.length >= 4 && buffered.length >= 4 + buffered.readUInt32LE(0)) {
+        const end = 4 + buffered.readUInt32LE(0);
+        file.write(Uint8Array.from(buffered.subarray(4, end)));
+        buffered = buffered.subarray(end);
       }
     });
     socket.on('error', () => undefined);
@@ -53,15 +53,15 @@ async function runFollower(path: string): Promise<void> {
 /** The prototype's leader: keeps one batch in flight, which commits once the leader and one follower have synced it. */
 async function runPrototype(path: string, ports: readonly number[]): Promise<void> {
   let waiting: { data: Uint8Array; resolve: () => void }[] = [];
-  let underway: typeof waiting = [];
+  let inFlightBatch: typeof waiting = [];
   let batch = 0;
   const acknowledged = [0, 0, 0];
   const synced = (node: number, count = 1): void => {
     acknowledged[node]! += count;
     const majority = [...acknowledged].sort((a, b) => a - b)[1]!;
-    if (underway.length === 0 || majority < batch) return;
-    const done = underway;
-    underway = [];
+    if (inFlightBatch.length === 0 || majority < batch) return;
+    const done = inFlightBatch;
+    inFlightBatch = [];
     flush();
     for (const { resolve } of done) resolve();
   };
@@ -72,11 +72,11 @@ async function runPrototype(path: string, ports: readonly number[]): Promise<voi
   });
   await Promise.all(followers.map((socket) => once(socket, 'connect')));
   function flush(): void {
-    if (underway.length > 0 || waiting.length === 0) return;
-    [underway, waiting] = [waiting, []];
-    const bytes = Buffer.alloc(4 + underway.reduce((sum, { data }) => sum + data.byteLength, 0));
+    if (inFlightBatch.length > 0 || waiting.length === 0) return;
+    [inFlightBatch, waiting] = [waiting, []];
+    const bytes = Buffer.alloc(4 + inFlightBatch.reduce((sum, { data }) => sum + data.byteLength, 0));
     let at = bytes.writeUInt32LE(bytes.length - 4, 0);
-    for (const { data } of underway) {
+    for (const { data } of inFlightBatch) {
       bytes.set(data, at);
       at += data.byteLength;
     }
@@ -89,14 +89,14 @@ async function runPrototype(path: string, ports: readonly number[]): Promise<voi
       waiting.push({ data, resolve });
       if (waiting.length === 1) queueMicrotask(flush);
     });
-  process.on('message', ({ measure: work }: { measure: Work }) => {
+  process.on('message', ({ measure: work }: { measure: Workload }) => {
     void measure({ propose }, work).then((figures) => process.send!({ figures }));
   });
   process.on('disconnect', () => process.exit());
   process.send!({ ready: true });
 }
 
-async function thePrototype(directory: string): Promise<ChildProcess[]> {
+async function startPrototype(directory: string): Promise<ChildProcess[]> {
   const followers = ['f1', 'f2'].map((name) => fork(__filename, ['follower', join(directory, name)]));
   const ports = await Promise.all(followers.map((child) => nextMessage([child], 'address')));
   const leader = fork(__filename, ['prototype', join(directory, 'leader'), ...ports.map(String)]);
@@ -107,30 +107,30 @@ async function thePrototype(directory: string): Promise<ChildProcess[]> {
 async function main(): Promise<void> {
   const directory = mkdtempSync(join(process.env.BENCH_DIR ?? tmpdir(), 'raft-log-bench-'));
   const { children: log } = await startLog(__filename, directory);
-  const prototype = await thePrototype(directory);
-  const run = async (children: readonly ChildProcess[], count: number): Promise<Figures> => {
+  const prototype = await startPrototype(directory);
+  const run = async (children: readonly ChildProcess[], count: number): Promise<RunStats> => {
     const before = children.map(({ pid }) => cpuTime(pid!).own);
-    const [teller, timed] = await Promise.race(
+    const [leaderProcess, timed] = await Promise.race(
       (children === log ? children : children.slice(0, 1)).map(async (child) => {
         const figures = nextMessage([child], 'figures');
-        child.send({ measure: { count, inFlight: IN_FLIGHT, bytes: BYTES } satisfies Work });
+        child.send({ measure: { count, inFlight: IN_FLIGHT, bytes: BYTES } satisfies Workload });
         return [child, await figures] as const;
       }),
     );
     const cpu = children.map((child, n) => ({ child, cpu: (cpuTime(child.pid!).own - before[n]!) / count }));
     const sum = (leads: boolean): number =>
-      cpu.reduce((total, one) => total + ((one.child === teller) === leads ? one.cpu : 0), 0);
+      cpu.reduce((total, sample) => total + ((sample.child === leaderProcess) === leads ? sample.cpu : 0), 0);
     return { ...timed, leaderCpu: sum(true), followersCpu: sum(false) };
   };
   await run(log, 5_000);
   await run(prototype, 5_000);
   const ratios: number[] = [];
-  const line = ({ rate, p50, p99, leaderCpu, followersCpu }: Figures): string =>
+  const format = ({ rate, p50, p99, leaderCpu, followersCpu }: RunStats): string =>
     `${rate.toFixed(0)}/s (p50 ${p50.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms, CPU ${leaderCpu.toFixed(0)} + ${followersCpu.toFixed(0)} us)`;
   for (let round = 1; round <= ROUNDS; round += 1) {
-    const [bare, whole] = [await run(prototype, PROPOSALS), await run(log, PROPOSALS)];
-    ratios.push(whole.rate / bare.rate);
-    print(`round ${round}: log ${line(whole)}, prototype ${line(bare)}, ratio ${ratios.at(-1)!.toFixed(2)}`);
+    const [baseline, actual] = [await run(prototype, PROPOSALS), await run(log, PROPOSALS)];
+    ratios.push(actual.rate / baseline.rate);
+    print(`round ${round}: log ${format(actual)}, prototype ${format(baseline)}, ratio ${ratios.at(-1)!.toFixed(2)}`);
   }
   const median = ratios.sort((a, b) => a - b)[Math.floor(ROUNDS / 2)]!;
   print(`3 nodes, ${IN_FLIGHT} in flight, ${BYTES} bytes, median ratio ${median.toFixed(2)} (target 0.33 and above)`);

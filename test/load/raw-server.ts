@@ -1,12 +1,12 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { RawAnswer } from './raw';
+import type { RawResponse } from './raw-baseline';
 
 /**
  * The baseline: a separate process in which plain node:http returns the same response to every request. The parent
  * process sends it the response.
  */
-process.once('message', ({ headers, body }: RawAnswer) => {
+process.once('message', ({ headers, body }: RawResponse) => {
   const server = createServer((_request, response) => {
     response.writeHead(200, headers);
     response.end(body);

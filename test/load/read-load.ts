@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { cpuTime } from './cpu-time';
-import { load } from './load-run';
+import { runLoad } from './load-run';
 
 /** A request that is sent repeatedly to one server over keep-alive connections. */
 export interface ReadLoad {
@@ -17,7 +17,7 @@ export interface ReadLoad {
 }
 
 /** Latencies are in milliseconds, and CPU times in microseconds per request. */
-export interface ReadFigures {
+export interface ReadStats {
   readonly perSecond: number;
   readonly p50: number;
   readonly p95: number;
@@ -31,13 +31,13 @@ export interface ReadFigures {
 
 export const generator = spawnSync('wrk', ['-v']).error === undefined ? 'wrk' : 'autocannon';
 
-export const cpuOf = (pids: readonly number[]): number => pids.reduce((sum, pid) => sum + cpuTime(pid).own, 0);
+export const totalCpuTime = (pids: readonly number[]): number => pids.reduce((sum, pid) => sum + cpuTime(pid).own, 0);
 
 /** Runs at maximum throughput: each connection sends its next request as soon as it gets a response. */
-export const closedLoop = (of: ReadLoad, connections: number, seconds: number): Promise<ReadFigures> =>
-  generator === 'wrk' ? byWrk(of, connections, seconds) : byAutocannon(of, connections, seconds);
+export const closedLoop = (target: ReadLoad, connections: number, seconds: number): Promise<ReadStats> =>
+  generator === 'wrk' ? runWrk(target, connections, seconds) : runAutocannon(target, connections, seconds);
 
-interface WrkFigures {
+interface WrkStats {
   readonly requests: number;
   readonly microseconds: number;
   readonly p50: number;
@@ -49,13 +49,9 @@ interface WrkFigures {
 }
 
 /** Uses one thread, because a second would compete with the server for its core. */
-async function byWrk(
-  { url, body, origin, pids }: ReadLoad,
-  connections: number,
-  seconds: number,
-): Promise<ReadFigures> {
+async function runWrk({ url, body, origin, pids }: ReadLoad, connections: number, seconds: number): Promise<ReadStats> {
   const script = join(process.cwd(), 'test', 'load', 'wrk.lua');
-  const before = cpuOf(pids);
+  const before = totalCpuTime(pids);
   const child = spawn('wrk', ['-t1', `-c${connections}`, `-d${seconds}s`, '-s', script, url], {
     env: {
       PATH: process.env.PATH,
@@ -64,36 +60,41 @@ async function byWrk(
     },
     stdio: ['ignore', 'ignore', 'pipe'],
   });
-  const ended = once(child, 'exit');
-  const printed = await text(child.stderr);
-  await ended;
-  const serverMicroseconds = cpuOf(pids) - before;
-  const line = /^\{.*\}$/m.exec(printed)?.[0];
-  if (line === undefined) throw new Error(`wrk against ${url}: ${printed}`);
-  const figures = JSON.parse(line) as WrkFigures;
+  const exited = once(child, 'exit');
+  const output = await text(child.stderr);
+  await exited;
+  const serverMicroseconds = totalCpuTime(pids) - before;
+  const line = /^\{.*\}$/m.exec(output)?.[0];
+  if (line === undefined) throw new Error(`wrk against ${url}: ${output}`);
+  const stats = JSON.parse(line) as WrkStats;
   return {
-    perSecond: figures.requests / (figures.microseconds / 1e6),
-    ...{ p50: figures.p50 / 1000, p95: figures.p95 / 1000, p99: figures.p99 / 1000 },
-    errors: figures.errors + figures.refused,
-    serverCpu: serverMicroseconds / figures.requests,
-    loadCpu: (figures.cpuSeconds * 1e6) / figures.requests,
+    perSecond: stats.requests / (stats.microseconds / 1e6),
+    p50: stats.p50 / 1000,
+    p95: stats.p95 / 1000,
+    p99: stats.p99 / 1000,
+    errors: stats.errors + stats.refused,
+    serverCpu: serverMicroseconds / stats.requests,
+    loadCpu: (stats.cpuSeconds * 1e6) / stats.requests,
   };
 }
 
-async function byAutocannon(
+async function runAutocannon(
   { url, body, origin, pids }: ReadLoad,
   connections: number,
   seconds: number,
-): Promise<ReadFigures> {
+): Promise<ReadStats> {
   const before = process.cpuUsage();
   const post = body !== undefined && { method: 'POST' as const, headers: { 'content-type': 'application/json' }, body };
-  const { cpu, refused, errors, perSecond, ...figures } = await load({
-    ...{ url, pid: pids, connections, duration: seconds },
+  const { cpu, refused, errors, perSecond, ...stats } = await runLoad({
+    url,
+    pid: pids,
+    connections,
+    duration: seconds,
     ...(origin !== undefined && { headers: { origin } }),
     ...post,
   });
   const { user, system } = process.cpuUsage(before);
-  const { p50, p95, p99 } = figures;
+  const { p50, p95, p99 } = stats;
   const loadCpu = (user + system) / (perSecond * seconds);
   return { perSecond, p50, p95, p99, errors: errors + refused, serverCpu: cpu, loadCpu };
 }

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { NodeProcess } from '../support/node-process';
-import { workersOf } from '../support/read-worker-processes';
+import { findWorkerPids } from '../support/read-worker-processes';
 import { EtcdCluster } from './etcd-cluster';
 import { document, json, password, prepare } from './http-target';
-import { OurCluster } from './our-cluster';
-import { answerOf, rawServer, withFewestHeaders } from './raw';
+import { BenchCluster } from './bench-cluster';
+import { captureResponse, startRawServer, withMinimalHeaders } from './raw-baseline';
 import type { ReadLoad } from './read-load';
 
 /** Response body sizes. The config content is slightly shorter. */
@@ -41,28 +41,28 @@ const bySize = <T>(of: (size: Size) => T): Readonly<Record<Size, T>> => ({
 });
 
 /** Returns a config whose read API response has exactly this size. */
-function documentOf(size: Size): object & { readonly filler: string } {
+function buildDocument(size: Size): object & { readonly filler: string } {
   const plain = document(1);
   const bytes = JSON.stringify({ key: key(size), version: 1, content: { ...plain, filler: '' } }).length;
   return { ...plain, filler: 'x'.repeat(sizes[size] - bytes) };
 }
 
-const documents = Object.fromEntries((Object.keys(sizes) as Size[]).map((size) => [key(size), documentOf(size)]));
+const documents = Object.fromEntries((Object.keys(sizes) as Size[]).map((size) => [key(size), buildDocument(size)]));
 
 /** The same length as the key of a document without a secret. */
 const keyWithSecret = (size: Size): string => `value-${sizes[size]}`;
 const fillers = Object.fromEntries(
-  (Object.keys(sizes) as Size[]).map((size) => [keyWithSecret(size), documentOf(size).filler]),
+  (Object.keys(sizes) as Size[]).map((size) => [keyWithSecret(size), buildDocument(size).filler]),
 );
 /** These resolve to the same bytes, part of which comes from a secret. */
 const documentsWithSecrets = Object.fromEntries(
   (Object.keys(sizes) as Size[]).map((size) => [
     keyWithSecret(size),
-    { ...documentOf(size), filler: { $secret: keyWithSecret(size) } },
+    { ...buildDocument(size), filler: { $secret: keyWithSecret(size) } },
   ]),
 );
 
-function ours(url: string, apiKey: string, pids: readonly number[], local: boolean): Record<Size, ReadLoad> {
+function readLoads(url: string, apiKey: string, pids: readonly number[], local: boolean): Record<Size, ReadLoad> {
   const query = local ? '?consistency=local' : '';
   return bySize((size) => ({ url: `${url}/v1/read/${apiKey}/${key(size)}${query}`, pids }));
 }
@@ -72,15 +72,15 @@ async function oneNode(directory: string): Promise<ReadServers> {
   const node = await NodeProcess.on(join(directory, 'node'), variables);
   await node.start();
   const { apiKey } = await prepare(node, 0, { ...documents, ...documentsWithSecrets }, fillers);
-  const linearizable = ours(node.url, apiKey, [node.pid], false);
-  const answers = {
-    '400 B': await answerOf(linearizable['400 B'].url),
-    '16 kB': await answerOf(linearizable['16 kB'].url),
+  const linearizable = readLoads(node.url, apiKey, [node.pid], false);
+  const responses = {
+    '400 B': await captureResponse(linearizable['400 B'].url),
+    '16 kB': await captureResponse(linearizable['16 kB'].url),
   };
-  const raw = { '400 B': await rawServer(answers['400 B']), '16 kB': await rawServer(answers['16 kB']) };
+  const raw = { '400 B': await startRawServer(responses['400 B']), '16 kB': await startRawServer(responses['16 kB']) };
   const bare = {
-    '400 B': await rawServer(withFewestHeaders(answers['400 B'])),
-    '16 kB': await rawServer(withFewestHeaders(answers['16 kB'])),
+    '400 B': await startRawServer(withMinimalHeaders(responses['400 B'])),
+    '16 kB': await startRawServer(withMinimalHeaders(responses['16 kB'])),
   };
   return {
     loads: {
@@ -91,7 +91,7 @@ async function oneNode(directory: string): Promise<ReadServers> {
         url: `${node.url}/v1/read/${apiKey}/${keyWithSecret(size)}`,
         pids: [node.pid],
       })),
-      [names.local]: ours(node.url, apiKey, [node.pid], true),
+      [names.local]: readLoads(node.url, apiKey, [node.pid], true),
     },
     close: async () => {
       for (const server of [...Object.values(raw), ...Object.values(bare)]) server.close();
@@ -109,21 +109,21 @@ async function withLimit(directory: string): Promise<ReadServers> {
   await node.start();
   const { apiKey } = await prepare(node, 0, documents);
   return {
-    loads: { [names.limited]: ours(node.url, apiKey, [node.pid], false) },
+    loads: { [names.limited]: readLoads(node.url, apiKey, [node.pid], false) },
     close: async () => void (await node.stop()),
   };
 }
 
 /** A node with CORS enabled for one origin, which the load sends. */
-async function forPages(directory: string): Promise<ReadServers> {
+async function withCors(directory: string): Promise<ReadServers> {
   const origin = 'https://console.example.com';
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', CORS_ORIGINS: origin };
   const node = await NodeProcess.on(join(directory, 'for-pages'), variables);
   await node.start();
   const { apiKey } = await prepare(node, 0, documents);
-  const asked = ours(node.url, apiKey, [node.pid], false);
+  const loads = readLoads(node.url, apiKey, [node.pid], false);
   return {
-    loads: { [names.page]: bySize((size) => ({ ...asked[size], origin })) },
+    loads: { [names.page]: bySize((size) => ({ ...loads[size], origin })) },
     close: async () => void (await node.stop()),
   };
 }
@@ -134,28 +134,28 @@ async function withWorkers(directory: string): Promise<ReadServers> {
   const node = await NodeProcess.on(join(directory, 'with-workers'), variables);
   await node.start();
   const { apiKey } = await prepare(node, 0, documents);
-  const pids = [node.pid, ...workersOf(node)];
+  const pids = [node.pid, ...findWorkerPids(node)];
   return {
     loads: {
-      [names.workers]: ours(node.url, apiKey, pids, false),
-      [names.workersLocal]: ours(node.url, apiKey, pids, true),
+      [names.workers]: readLoads(node.url, apiKey, pids, false),
+      [names.workersLocal]: readLoads(node.url, apiKey, pids, true),
     },
     close: async () => void (await node.stop()),
   };
 }
 
 async function threeNodes(directory: string): Promise<ReadServers> {
-  const cluster = await OurCluster.start(directory);
+  const cluster = await BenchCluster.start(directory);
   const { apiKey, authorization } = await prepare(cluster.nodes[0]!, 0, documents);
   const leader = await cluster.leader(authorization);
   const follower = cluster.nodes.find((node) => node !== leader)!;
   const { pids } = cluster;
   return {
     loads: {
-      [names.leader]: ours(leader.url, apiKey, pids, false),
-      [names.leaderLocal]: ours(leader.url, apiKey, pids, true),
-      [names.follower]: ours(follower.url, apiKey, pids, false),
-      [names.followerLocal]: ours(follower.url, apiKey, pids, true),
+      [names.leader]: readLoads(leader.url, apiKey, pids, false),
+      [names.leaderLocal]: readLoads(leader.url, apiKey, pids, true),
+      [names.follower]: readLoads(follower.url, apiKey, pids, false),
+      [names.followerLocal]: readLoads(follower.url, apiKey, pids, true),
     },
     close: () => cluster.stop(),
   };
@@ -166,7 +166,7 @@ const base64 = (text: string): string => Buffer.from(text).toString('base64');
 const etcdReads = ['v3 linearizable', 'v3 serializable', 'v2 quorum', 'v2 without'] as const;
 
 /** Loads for etcd's v3 JSON gateway and for its v2 keys API, which needs no gateway. */
-function etcdLoads(what: string, url: string, pids: readonly number[]): Record<string, Record<Size, ReadLoad>> {
+function etcdLoads(label: string, url: string, pids: readonly number[]): Record<string, Record<Size, ReadLoad>> {
   const range = (serializable: boolean) =>
     bySize((size) => ({
       url: `${url}/v3/kv/range`,
@@ -175,20 +175,20 @@ function etcdLoads(what: string, url: string, pids: readonly number[]): Record<s
     }));
   const v2 = (quorum: boolean) => bySize((size) => ({ url: `${url}/v2/keys/${key(size)}?quorum=${quorum}`, pids }));
   const loads = [range(false), range(true), v2(true), v2(false)];
-  return Object.fromEntries(etcdReads.map((read, place) => [`${what}: ${read}`, loads[place]!]));
+  return Object.fromEntries(etcdReads.map((read, index) => [`${label}: ${read}`, loads[index]!]));
 }
 
-async function etcdOf(members: 1 | 3, directory: string): Promise<ReadServers> {
+async function startEtcd(members: 1 | 3, directory: string): Promise<ReadServers> {
   const cluster = await EtcdCluster.start(directory, { members, v2: true });
   const leader = await cluster.leaderUrl();
   for (const [name, content] of Object.entries(documents)) {
     const value = JSON.stringify(content);
     const put = JSON.stringify({ key: base64(name), value: base64(value) });
-    const answers = await Promise.all([
+    const responses = await Promise.all([
       fetch(`${leader}/v3/kv/put`, { method: 'POST', headers: json, body: put }),
       fetch(`${leader}/v2/keys/${name}`, { method: 'PUT', body: new URLSearchParams({ value }) }),
     ]);
-    for (const { ok, url, status } of answers) if (!ok) throw new Error(`PUT ${url}: ${status}`);
+    for (const { ok, url, status } of responses) if (!ok) throw new Error(`PUT ${url}: ${status}`);
   }
   const follower = cluster.urls.find((url) => url !== leader);
   return {
@@ -203,7 +203,7 @@ async function etcdOf(members: 1 | 3, directory: string): Promise<ReadServers> {
   };
 }
 
-const etcdNames = (what: string): readonly string[] => etcdReads.map((read) => `${what}: ${read}`);
+const etcdNames = (label: string): readonly string[] => etcdReads.map((read) => `${label}: ${read}`);
 
 /** The loads that each server group provides, so that only the groups needed are started. */
 export const groups: readonly {
@@ -212,15 +212,15 @@ export const groups: readonly {
 }[] = [
   { names: [names.raw, names.bare, names.linearizable, names.secret, names.local, 'open loop'], start: oneNode },
   { names: [names.limited], start: withLimit },
-  { names: [names.page], start: forPages },
+  { names: [names.page], start: withCors },
   { names: [names.workers, names.workersLocal], start: withWorkers },
   { names: [names.leader, names.leaderLocal, names.follower, names.followerLocal], start: threeNodes },
   ...(EtcdCluster.isInstalled()
     ? [
-        { names: etcdNames('etcd, one'), start: (directory: string) => etcdOf(1, directory) },
+        { names: etcdNames('etcd, one'), start: (directory: string) => startEtcd(1, directory) },
         {
           names: [...etcdNames('etcd, three, leader'), ...etcdNames('etcd, three, follower')],
-          start: (directory: string) => etcdOf(3, directory),
+          start: (directory: string) => startEtcd(3, directory),
         },
       ]
     : []),

@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { EtcdCluster } from './etcd-cluster';
 import { printTable, quantilesOf } from './load-run';
 import { openLoop } from './open-loop';
-import type { ReadFigures, ReadLoad } from './read-load';
+import type { ReadStats, ReadLoad } from './read-load';
 import { closedLoop, generator } from './read-load';
 import type { ReadServers, Size } from './read-servers';
 import { groups, names, sizes } from './read-servers';
@@ -13,10 +13,10 @@ import { groups, names, sizes } from './read-servers';
 /**
  * Benchmarks HTTP reads with everything enabled, interleaved in one run: this server on one and on three nodes, raw
  * node:http with the same bytes and with only the same body, and etcd with the same documents. Reports closed-loop
- * throughput and latency, then one node at a fixed rate. `npm run bench:read [-- --rounds 3 --seconds 3 --connections
+ * throughput and latency, then one node at a fixed rate. `npm run bench -- read [-- --rounds 3 --seconds 3 --connections
  * 16,64,256 --sizes '400 B,16 kB' --json file name filters]`
  */
-const { values: options, positionals: words } = parseArgs({
+const { values: options, positionals: filters } = parseArgs({
   allowPositionals: true,
   options: {
     rounds: { type: 'string', default: '3' },
@@ -28,26 +28,26 @@ const { values: options, positionals: words } = parseArgs({
   },
 });
 const [rounds, seconds, rate] = [Number(options.rounds), Number(options.seconds), Number(options.rate)];
-const chosenSizes = options.sizes.split(',') as Size[];
+const selectedSizes = options.sizes.split(',') as Size[];
 const connectionCounts = options.connections.split(',').map(Number);
 const openLoopName = `one node, linearizable, open loop at ${rate}/s`;
 const rawOpenLoopName = `raw node:http, same bytes, open loop at ${rate}/s`;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
-const isChosen = (name: string): boolean => words.length === 0 || words.some((word) => name.includes(word));
+const isSelected = (name: string): boolean => filters.length === 0 || filters.some((word) => name.includes(word));
 
 interface Row {
   readonly name: string;
   readonly size: Size;
   readonly connections: number;
-  readonly run: () => Promise<ReadFigures>;
-  readonly rounds: ReadFigures[];
+  readonly run: () => Promise<ReadStats>;
+  readonly rounds: ReadStats[];
 }
 
-function rowsOf(loads: ReadServers['loads']): Row[] {
-  const row = (name: string, size: Size, connections: number, run: () => Promise<ReadFigures>): Row[] =>
-    isChosen(name) ? [{ name, size, connections, run, rounds: [] }] : [];
-  const closed = chosenSizes.flatMap((size) =>
+function buildRows(loads: ReadServers['loads']): Row[] {
+  const row = (name: string, size: Size, connections: number, run: () => Promise<ReadStats>): Row[] =>
+    isSelected(name) ? [{ name, size, connections, run, rounds: [] }] : [];
+  const closed = selectedSizes.flatMap((size) =>
     connectionCounts.flatMap((connections) =>
       Object.entries(loads).flatMap(([name, { [size]: load }]) =>
         row(name, size, connections, () => closedLoop(load, connections, seconds)),
@@ -65,9 +65,9 @@ function rowsOf(loads: ReadServers['loads']): Row[] {
 
 const median = (values: readonly number[]): number => quantilesOf(values)(0.5);
 
-const figureNames = ['perSecond', 'p50', 'p95', 'p99', 'errors', 'serverCpu', 'loadCpu'] as const;
-const medians = (all: readonly ReadFigures[]): ReadFigures =>
-  Object.fromEntries(figureNames.map((name) => [name, median(all.map((figures) => figures[name]))])) as never;
+const statNames = ['perSecond', 'p50', 'p95', 'p99', 'errors', 'serverCpu', 'loadCpu'] as const;
+const medians = (all: readonly ReadStats[]): ReadStats =>
+  Object.fromEntries(statNames.map((name) => [name, median(all.map((stats) => stats[name]))])) as never;
 
 function printRows(rows: readonly Row[]): void {
   const head = ['load', 'size', 'connections', 'per second', 'p50 ms', 'p95 ms', 'p99 ms', 'errors'];
@@ -76,7 +76,7 @@ function printRows(rows: readonly Row[]): void {
     rows.map(({ name, size, connections, rounds: all }) => {
       const f = medians(all);
       const latencies = [f.p50, f.p95, f.p99].map((value) => value.toFixed(2));
-      const errors = String(all.reduce((sum, figures) => sum + figures.errors, 0));
+      const errors = String(all.reduce((sum, stats) => sum + stats.errors, 0));
       const cpu = [f.serverCpu, f.loadCpu].map((value) => value.toFixed(0));
       return [name, size, String(connections), f.perSecond.toFixed(0), ...latencies, errors, ...cpu];
     }),
@@ -84,45 +84,45 @@ function printRows(rows: readonly Row[]): void {
 }
 
 /** Targets apply to 400 B documents at 64 connections. */
-const judged = (rows: readonly Row[], name: string): readonly ReadFigures[] =>
+const targetRounds = (rows: readonly Row[], name: string): readonly ReadStats[] =>
   rows.find((row) => row.name === name && row.size === '400 B' && row.connections === 64)?.rounds ?? [];
 
 /** Takes the median of the per-round ratios, because background load affects both sides of a round equally. */
-function ratioOf(rows: readonly Row[], a: string, b: string, target: string) {
-  const [ones, others] = [judged(rows, a), judged(rows, b)];
-  if (ones.length === 0 || others.length === 0) return [];
-  const over = (value: (one: ReadFigures, other: ReadFigures) => number): number =>
-    median(ones.map((one, round) => value(one, others[round]!)));
-  const byRate = over((one, other) => one.perSecond / other.perSecond);
-  const byCpu = over((one, other) => other.serverCpu / one.serverCpu);
+function reportRatio(rows: readonly Row[], a: string, b: string, target: string) {
+  const [first, second] = [targetRounds(rows, a), targetRounds(rows, b)];
+  if (first.length === 0 || second.length === 0) return [];
+  const medianRatio = (value: (one: ReadStats, other: ReadStats) => number): number =>
+    median(first.map((one, round) => value(one, second[round]!)));
+  const byRate = medianRatio((one, other) => one.perSecond / other.perSecond);
+  const byCpu = medianRatio((one, other) => other.serverCpu / one.serverCpu);
   print(`${a} / ${b}: ${byRate.toFixed(2)} by rate (target ${target}), ${byCpu.toFixed(2)} by server CPU time`);
   return [{ a, b, byRate, byCpu, target }];
 }
 
 /** Workers are limited to the cores that the load generator leaves free. */
-function tellBound(rows: readonly Row[], name: string): void {
-  const figures = judged(rows, name);
-  if (figures.length === 0) return;
+function reportCoreUsage(rows: readonly Row[], name: string): void {
+  const stats = targetRounds(rows, name);
+  if (stats.length === 0) return;
   const busy = (cpu: 'serverCpu' | 'loadCpu'): string =>
-    median(figures.map((one) => (one[cpu] * one.perSecond) / 1e6)).toFixed(1);
+    median(stats.map((one) => (one[cpu] * one.perSecond) / 1e6)).toFixed(1);
   print(
     `${name}: the servers used ${busy('serverCpu')} of ${cpus().length} cores, the load generator ${busy('loadCpu')}`,
   );
 }
 
-function judge(rows: readonly Row[]) {
+function reportTargets(rows: readonly Row[]) {
   const ratios = [
-    ...ratioOf(rows, names.linearizable, names.raw, '0.90 and above'),
-    ...ratioOf(rows, names.linearizable, names.bare, '0.75 and above'),
-    ...ratioOf(rows, names.linearizable, names.etcd, 'above 3'),
-    ...ratioOf(rows, names.secret, names.linearizable, '0.95 and above'),
-    ...ratioOf(rows, names.limited, names.linearizable, 'none'),
-    ...ratioOf(rows, names.page, names.linearizable, '0.90 and above'),
-    ...ratioOf(rows, names.workers, names.linearizable, '1.20 and above on four cores'),
-    ...ratioOf(rows, names.workersLocal, names.local, 'none'),
-    ...ratioOf(rows, names.follower, names.linearizable, '0.50 and above'),
+    ...reportRatio(rows, names.linearizable, names.raw, '0.90 and above'),
+    ...reportRatio(rows, names.linearizable, names.bare, '0.75 and above'),
+    ...reportRatio(rows, names.linearizable, names.etcd, 'above 3'),
+    ...reportRatio(rows, names.secret, names.linearizable, '0.95 and above'),
+    ...reportRatio(rows, names.limited, names.linearizable, 'none'),
+    ...reportRatio(rows, names.page, names.linearizable, '0.90 and above'),
+    ...reportRatio(rows, names.workers, names.linearizable, '1.20 and above on four cores'),
+    ...reportRatio(rows, names.workersLocal, names.local, 'none'),
+    ...reportRatio(rows, names.follower, names.linearizable, '0.50 and above'),
   ];
-  for (const name of [names.linearizable, names.workers]) tellBound(rows, name);
+  for (const name of [names.linearizable, names.workers]) reportCoreUsage(rows, name);
   const open = rows.find(({ name }) => name === openLoopName);
   if (open) print(`${openLoopName}: p95 ${medians(open.rounds).p95.toFixed(2)} ms (target below 20)`);
   return ratios;
@@ -137,23 +137,24 @@ async function measure(rows: readonly Row[]): Promise<void> {
 }
 
 /** Writes one line per load, with all of its rounds. */
-function keep(rows: readonly Row[], ratios: readonly object[]): void {
-  const { json, ...asked } = options;
+function saveResults(rows: readonly Row[], ratios: readonly object[]): void {
+  const { json, ...settings } = options;
   const machine = { cpus: cpus().map(({ model }) => model), node: process.version, loadAverage: loadavg() };
-  const run = JSON.stringify({ at: new Date().toISOString(), ...asked, generator, machine, ratios });
-  const short = (_name: string, value: unknown): unknown =>
+  const run = JSON.stringify({ at: new Date().toISOString(), ...settings, generator, machine, ratios });
+  const roundNumbers = (_name: string, value: unknown): unknown =>
     typeof value === 'number' ? Number(value.toFixed(3)) : value;
-  const results = rows.map((row) => JSON.stringify(row, short));
+  const results = rows.map((row) => JSON.stringify(row, roundNumbers));
   writeFileSync(json, `${run.slice(0, -1)},"results":[\n${results.join(',\n')}\n]}\n`);
   print(`Per-round results (JSON): ${options.json}`);
 }
 
 async function startServers(directory: string): Promise<ReadServers[]> {
-  const lacking = [...(EtcdCluster.isInstalled() ? [] : ['etcd-server']), ...(generator === 'wrk' ? [] : ['wrk'])];
-  if (lacking.length > 0)
-    print(`Skipping ${lacking.join(' and ')}: not installed (Debian: apt-get install ${lacking.join(' ')}).`);
+  const missing = [...(EtcdCluster.isInstalled() ? [] : ['etcd-server']), ...(generator === 'wrk' ? [] : ['wrk'])];
+  if (missing.length > 0)
+    print(`Skipping ${missing.join(' and ')}: not installed (Debian: apt-get install ${missing.join(' ')}).`);
   const servers: ReadServers[] = [];
-  for (const { names: own, start } of groups) if (own.some(isChosen)) servers.push(await start(directory));
+  for (const { names: groupNames, start } of groups)
+    if (groupNames.some(isSelected)) servers.push(await start(directory));
   return servers;
 }
 
@@ -161,12 +162,12 @@ async function main(): Promise<void> {
   const directory = mkdtempSync(join(process.env.BENCH_DIR ?? tmpdir(), 'config-guardian-bench-'));
   const servers = await startServers(directory);
   try {
-    const rows = rowsOf(Object.assign({}, ...servers.map(({ loads }) => loads)) as ReadServers['loads']);
+    const rows = buildRows(Object.assign({}, ...servers.map(({ loads }) => loads)) as ReadServers['loads']);
     const minutes = (rows.length * (rounds + 1) * (seconds + 0.3)) / 60;
     print(`Running ${rows.length} loads with ${generator}, about ${Math.ceil(minutes)} minutes`);
     await measure(rows);
     printRows(rows);
-    keep(rows, judge(rows));
+    saveResults(rows, reportTargets(rows));
   } finally {
     await Promise.all(servers.map((server) => server.close()));
     rmSync(directory, { recursive: true, force: true });

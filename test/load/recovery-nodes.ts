@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { freePort } from '../support/free-port';
 import { NodeProcess } from '../support/node-process';
-import type { CommandEnd } from '../support/operator-command';
+import type { CommandExit } from '../support/operator-command';
 import { OperatorCommand } from '../support/operator-command';
 import { password } from './http-target';
 
 type Variables = Readonly<Record<string, string>>;
-const patienceMs = 300_000;
+const timeoutMs = 300_000;
 
 const freeAddress = async (): Promise<string> => `127.0.0.1:${await freePort()}`;
 
@@ -16,11 +16,11 @@ const freeAddress = async (): Promise<string> => `127.0.0.1:${await freePort()}`
  * Returns the seconds until `isDone` returns true; a rejection counts as false. Polls more often than `eventually`,
  * because the result is a measurement.
  */
-export async function secondsUntil(what: string, isDone: () => Promise<boolean>): Promise<number> {
-  const began = performance.now();
-  for (const deadline = began + patienceMs; performance.now() < deadline; await wait(10))
-    if (await isDone().catch(() => false)) return (performance.now() - began) / 1000;
-  throw new Error(`timed out after ${patienceMs} ms waiting until ${what}`);
+export async function secondsUntil(description: string, isDone: () => Promise<boolean>): Promise<number> {
+  const startedAt = performance.now();
+  for (const deadline = startedAt + timeoutMs; performance.now() < deadline; await wait(10))
+    if (await isDone().catch(() => false)) return (performance.now() - startedAt) / 1000;
+  throw new Error(`timed out after ${timeoutMs} ms waiting until ${description}`);
 }
 
 /** A node with an embedded PostgreSQL, whose data can be destroyed piece by piece. */
@@ -33,14 +33,22 @@ export class RecoveryNode {
     readonly variables: Variables,
   ) {}
 
-  static async make(directory: string, id: string, raft: string, more: Variables): Promise<RecoveryNode> {
+  static async create(directory: string, id: string, raft: string, overrides: Variables): Promise<RecoveryNode> {
     const [port, dataDir] = [String(await freePort()), join(directory, id)];
     mkdirSync(dataDir, { mode: 0o711 });
     const url = `http://127.0.0.1:${port}`;
     const variables = {
-      ...{ NODE_ID: id, DATA_DIR: dataDir, PORT: port, API_ADVERTISE: url, RAFT_LISTEN: raft, RAFT_ADVERTISE: raft },
-      ...{ CLUSTER_SECRET: 'a long secret of the benchmark', ADMIN_PASSWORD: password, ACCESS_TOKEN_TTL: '1d' },
-      ...{ LOG_LEVEL: 'info', ...more },
+      NODE_ID: id,
+      DATA_DIR: dataDir,
+      PORT: port,
+      API_ADVERTISE: url,
+      RAFT_LISTEN: raft,
+      RAFT_ADVERTISE: raft,
+      CLUSTER_SECRET: 'a long secret of the benchmark',
+      ADMIN_PASSWORD: password,
+      ACCESS_TOKEN_TTL: '1d',
+      LOG_LEVEL: 'info',
+      ...overrides,
     };
     return new RecoveryNode(id, raft, dataDir, new NodeProcess(url, variables), variables);
   }
@@ -50,23 +58,23 @@ export class RecoveryNode {
   }
 
   /** Deletes part of the node's data directory. The node must be stopped. */
-  lose(part: 'log' | 'postgres' | '.'): void {
+  deleteData(part: 'log' | 'postgres' | '.'): void {
     rmSync(join(this.dataDir, part), { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
   }
 
   /** Starts the node and returns the seconds until it is ready. */
   async secondsToStart(): Promise<number> {
-    const began = performance.now();
+    const startedAt = performance.now();
     await this.process.start();
-    return (performance.now() - began) / 1000;
+    return (performance.now() - startedAt) / 1000;
   }
 
   /** Runs an operator command with the node's environment variables. */
-  async command(entry: 'recover' | 'restore', ...given: readonly string[]): Promise<CommandEnd & { seconds: number }> {
-    const began = performance.now();
-    const end = await new OperatorCommand(entry, given, { ...this.variables, LOG_LEVEL: 'warn' }).ended;
-    if (end.code !== 0) throw new Error(`${entry} exited with code ${end.code}:\n${end.output}`);
-    return { ...end, seconds: (performance.now() - began) / 1000 };
+  async command(entry: 'recover' | 'restore', ...args: readonly string[]): Promise<CommandExit & { seconds: number }> {
+    const startedAt = performance.now();
+    const result = await new OperatorCommand(entry, args, { ...this.variables, LOG_LEVEL: 'warn' }).ended;
+    if (result.code !== 0) throw new Error(`${entry} exited with code ${result.code}:\n${result.output}`);
+    return { ...result, seconds: (performance.now() - startedAt) / 1000 };
   }
 }
 
@@ -78,9 +86,9 @@ export class RecoveryCluster {
   constructor(private readonly directory: string) {}
 
   async form(...ids: readonly string[]): Promise<void> {
-    const places = await Promise.all(ids.map(async (id) => ({ id, raft: await freeAddress() })));
-    const peers = { CLUSTER_PEERS: places.map(({ id, raft }) => `${id}=${raft}`).join() };
-    this.nodes = await Promise.all(places.map(({ id, raft }) => RecoveryNode.make(this.directory, id, raft, peers)));
+    const members = await Promise.all(ids.map(async (id) => ({ id, raft: await freeAddress() })));
+    const peers = { CLUSTER_PEERS: members.map(({ id, raft }) => `${id}=${raft}`).join() };
+    this.nodes = await Promise.all(members.map(({ id, raft }) => RecoveryNode.create(this.directory, id, raft, peers)));
     await Promise.all(this.nodes.map(({ process }) => process.start()));
     await this.logIn();
   }
@@ -88,21 +96,21 @@ export class RecoveryCluster {
   /** Adds a node that joins the others when started, or forms its own cluster if there are none. */
   async join(id: string, directory = this.directory): Promise<RecoveryNode> {
     const others = { CLUSTER_JOIN: this.nodes.map(({ raft }) => raft).join() };
-    const node = await RecoveryNode.make(directory, id, await freeAddress(), others);
+    const node = await RecoveryNode.create(directory, id, await freeAddress(), others);
     this.nodes.push(node);
     return node;
   }
 
   async logIn(): Promise<void> {
-    const { accessToken } = await this.ask<{ accessToken: string }>('POST', '/v1/auth/login', {
+    const { accessToken } = await this.request<{ accessToken: string }>('POST', '/v1/auth/login', {
       email: 'admin@example.com',
       password,
     });
     this.#authorization = `Bearer ${accessToken}`;
   }
 
-  async ask<Body>(method: string, path: string, body?: unknown, url = this.nodes[0]!.url): Promise<Body> {
-    const answer = await fetch(`${url}${path}`, {
+  async request<Body>(method: string, path: string, body?: unknown, url = this.nodes[0]!.url): Promise<Body> {
+    const response = await fetch(`${url}${path}`, {
       method,
       headers: {
         authorization: this.#authorization,
@@ -111,36 +119,40 @@ export class RecoveryCluster {
       ...(body !== undefined && { body: JSON.stringify(body) }),
       signal: AbortSignal.timeout(30_000),
     });
-    const text = await answer.text();
-    if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${text}`);
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${text}`);
     return JSON.parse(text) as Body;
   }
 
   async restoreByApi(file: Buffer, { url }: RecoveryNode): Promise<void> {
     const headers = { authorization: this.#authorization, 'content-type': 'application/gzip' };
-    const answer = await fetch(`${url}/v1/cluster/restore`, { method: 'POST', headers, body: new Uint8Array(file) });
-    if (!answer.ok) throw new Error(`restore: ${answer.status} ${await answer.text()}`);
+    const response = await fetch(`${url}/v1/cluster/restore`, { method: 'POST', headers, body: new Uint8Array(file) });
+    if (!response.ok) throw new Error(`restore: ${response.status} ${await response.text()}`);
   }
 
   async leader(): Promise<RecoveryNode> {
-    const { leaderId } = await this.ask<{ leaderId: string }>('GET', '/v1/cluster');
+    const { leaderId } = await this.request<{ leaderId: string }>('GET', '/v1/cluster');
     return this.nodes.find(({ id }) => id === leaderId)!;
   }
 
-  without(...lost: readonly RecoveryNode[]): void {
+  exclude(...lost: readonly RecoveryNode[]): void {
     this.nodes = this.nodes.filter((node) => !lost.includes(node));
   }
 
   /** Returns the seconds until the node has caught up with the others and flushed to its database. */
   secondsUntilCaughtUp(node: RecoveryNode): Promise<number> {
-    interface Standing {
+    interface ClusterStatus {
       readonly commitIndex: number;
       readonly flushedIndex: number;
       readonly members: readonly { readonly id: string; readonly role: string }[];
     }
     return secondsUntil(`${node.id} has caught up`, async () => {
-      const of = ({ url }: RecoveryNode) => this.ask<Standing>('GET', '/v1/cluster?consistency=local', undefined, url);
-      const [own, other] = [await of(node), await of(this.nodes.find((one) => one !== node) ?? node)];
+      const fetchStatus = ({ url }: RecoveryNode) =>
+        this.request<ClusterStatus>('GET', '/v1/cluster?consistency=local', undefined, url);
+      const [own, other] = [
+        await fetchStatus(node),
+        await fetchStatus(this.nodes.find((candidate) => candidate !== node) ?? node),
+      ];
       const isVoter = own.members.some(({ id, role }) => id === node.id && role === 'voter');
       return isVoter && own.flushedIndex >= other.commitIndex;
     });

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { cpus, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { withoutMounts } from '../support/lacking';
+import { withoutMounts } from '../support/skip-reasons';
 import { OperatorCommand } from '../support/operator-command';
 import { password } from './http-target';
 import type { RecoveryNode } from './recovery-nodes';
@@ -12,21 +12,21 @@ import { RecoveryCluster, secondsUntil } from './recovery-nodes';
 
 /**
  * Measures the recovery time for each disaster in docs/operate/backup.md by causing it. Uses three nodes, each with its
- * own PostgreSQL, in the temporary directory. `npm run bench:recovery [-- configs bytes]`
+ * own PostgreSQL, in the temporary directory. `npm run bench -- recovery [-- configs bytes]`
  */
 const [configs = 10_000, bytes = 1_000] = process.argv.slice(2).map(Number);
-const atOnce = 32;
+const concurrency = 32;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
-function report(what: string, seconds: number, more = ''): void {
-  print(`| ${what.padEnd(98)} | ${seconds.toFixed(2).padStart(7)} s | ${more}`);
+function report(label: string, seconds: number, more = ''): void {
+  print(`| ${label.padEnd(98)} | ${seconds.toFixed(2).padStart(7)} s | ${more}`);
 }
 
 class Recovery {
   readonly #directory = mkdtempSync(join(process.env.BENCH_DIR ?? tmpdir(), 'recovery-bench-'));
   readonly #backup = join(this.#directory, 'backup.gz');
-  readonly #first = new RecoveryCluster(this.#directory);
-  readonly #all: RecoveryCluster[] = [this.#first];
+  readonly #cluster = new RecoveryCluster(this.#directory);
+  readonly #clusters: RecoveryCluster[] = [this.#cluster];
   #path = '';
   #version = 1;
 
@@ -34,10 +34,10 @@ class Recovery {
     print(
       `${configs} configs of ${bytes} bytes, Node ${process.version}, ${cpus().length} cores, load average ${loadavg()[0]!.toFixed(1)}`,
     );
-    await this.#first.form('node-1', 'node-2', 'node-3');
-    await this.#fill();
+    await this.#cluster.form('node-1', 'node-2', 'node-3');
+    await this.#seed();
     await this.#backUp();
-    await this.#wrongChange();
+    await this.#badChange();
     await this.#nodesLost();
     await this.#databaseLost();
     await this.#logLost();
@@ -45,49 +45,52 @@ class Recovery {
     await this.#quorumLost();
     // Run this scenario last, because its writes make the log long.
     await this.#diskFull();
-    await this.#first.stop();
+    await this.#cluster.stop();
     await this.#allLost();
     await this.#restoreByApi();
     print(`load average at the end ${loadavg()[0]!.toFixed(1)}`);
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#all.map((cluster) => cluster.stop()));
+    await Promise.all(this.#clusters.map((cluster) => cluster.stop()));
     rmSync(this.#directory, { recursive: true, force: true, maxRetries: 20, retryDelay: 250 });
   }
 
-  async #fill(): Promise<void> {
-    const { id: schemaId } = await this.#first.ask<{ id: string }>('POST', '/v1/schemas', { name: 'any', content: {} });
-    const { id } = await this.#first.ask<{ id: string }>('POST', '/v1/projects', { name: 'shop' });
+  async #seed(): Promise<void> {
+    const { id: schemaId } = await this.#cluster.request<{ id: string }>('POST', '/v1/schemas', {
+      name: 'any',
+      content: {},
+    });
+    const { id } = await this.#cluster.request<{ id: string }>('POST', '/v1/projects', { name: 'shop' });
     this.#path = `/v1/projects/${id}/configs`;
-    const began = performance.now();
+    const startedAt = performance.now();
     let next = 0;
     const one = async (): Promise<void> => {
       for (let n = next++; n < configs; n = next++) {
         const text = randomBytes(bytes)
           .toString('base64')
           .slice(0, bytes - 20);
-        await this.#first.ask('POST', this.#path, { key: `config-${n}`, schemaId, content: { n, text } });
+        await this.#cluster.request('POST', this.#path, { key: `config-${n}`, schemaId, content: { n, text } });
       }
     };
-    await Promise.all(Array.from({ length: atOnce }, one));
-    report(`(seeding through the API, concurrency ${atOnce})`, (performance.now() - began) / 1000);
+    await Promise.all(Array.from({ length: concurrency }, one));
+    report(`(seeding through the API, concurrency ${concurrency})`, (performance.now() - startedAt) / 1000);
   }
 
   async #backUp(): Promise<void> {
-    const began = performance.now();
-    const given = ['--url', this.#first.nodes[0]!.url, '--out', this.#backup];
-    const { code, output } = await new OperatorCommand('backup-command', given, { ADMIN_PASSWORD: password }).ended;
+    const startedAt = performance.now();
+    const args = ['--url', this.#cluster.nodes[0]!.url, '--out', this.#backup];
+    const { code, output } = await new OperatorCommand('backup-command', args, { ADMIN_PASSWORD: password }).ended;
     if (code !== 0) throw new Error(output);
     report(
       'backup by command, verified',
-      (performance.now() - began) / 1000,
+      (performance.now() - startedAt) / 1000,
       `${(statSync(this.#backup).size / 1e6).toFixed(1)} MB`,
     );
   }
 
   /** Retries a write on each node until one is acknowledged. */
-  #secondsUntilWritten(cluster = this.#first): Promise<number> {
+  #secondsUntilWritten(cluster = this.#cluster): Promise<number> {
     return secondsUntil('a write is acknowledged', async () => {
       for (const { url } of cluster.nodes) {
         const written = await this.#write(cluster, url).then(
@@ -101,105 +104,105 @@ class Recovery {
   }
 
   async #write(cluster: RecoveryCluster, url: string): Promise<void> {
-    const { version } = await cluster.ask<{ version: number }>('GET', `${this.#path}/config-0`, undefined, url);
-    await cluster.ask('PUT', `${this.#path}/config-0`, { content: { version }, expectedVersion: version }, url);
+    const { version } = await cluster.request<{ version: number }>('GET', `${this.#path}/config-0`, undefined, url);
+    await cluster.request('PUT', `${this.#path}/config-0`, { content: { version }, expectedVersion: version }, url);
     this.#version = version + 1;
   }
 
-  async #wrongChange(): Promise<void> {
+  async #badChange(): Promise<void> {
     await this.#secondsUntilWritten();
-    const began = performance.now();
-    await this.#first.ask('POST', `${this.#path}/config-0/rollback`, {
+    const startedAt = performance.now();
+    await this.#cluster.request('POST', `${this.#path}/config-0/rollback`, {
       targetVersion: 1,
       expectedVersion: this.#version,
     });
-    report('bad change: roll back the config', (performance.now() - began) / 1000);
+    report('bad change: roll back the config', (performance.now() - startedAt) / 1000);
   }
 
   async #nodesLost(): Promise<void> {
-    const leader = await this.#first.leader();
+    const leader = await this.#cluster.leader();
     await leader.process.kill();
-    this.#first.without(leader);
+    this.#cluster.exclude(leader);
     report('leader lost: until a write is acknowledged again', await this.#secondsUntilWritten());
     report('  process killed, disk intact: until ready', await leader.secondsToStart());
     await leader.process.kill();
-    leader.lose('.');
-    await this.#joined(
+    leader.deleteData('.');
+    await this.#measureJoin(
       '  machine lost: a new node joins, until it is a voter and has flushed everything',
-      this.#first,
+      this.#cluster,
       'node-4',
     );
-    const began = performance.now();
-    await this.#first.ask('DELETE', `/v1/cluster/members/${leader.id}`);
-    report('  remove the lost node', (performance.now() - began) / 1000);
+    const startedAt = performance.now();
+    await this.#cluster.request('DELETE', `/v1/cluster/members/${leader.id}`);
+    report('  remove the lost node', (performance.now() - startedAt) / 1000);
   }
 
-  async #joined(what: string, cluster: RecoveryCluster, id: string): Promise<RecoveryNode> {
-    const began = performance.now();
+  async #measureJoin(label: string, cluster: RecoveryCluster, id: string): Promise<RecoveryNode> {
+    const startedAt = performance.now();
     const node = await cluster.join(id);
     await node.process.start();
     await cluster.secondsUntilCaughtUp(node);
-    const way = node.process.output.includes('replaced by a snapshot') ? 'from a snapshot' : 'from the log';
-    report(what, (performance.now() - began) / 1000, way);
+    const method = node.process.output.includes('replaced by a snapshot') ? 'from a snapshot' : 'from the log';
+    report(label, (performance.now() - startedAt) / 1000, method);
     return node;
   }
 
   async #follower(): Promise<RecoveryNode> {
-    const leader = await this.#first.leader();
-    return this.#first.nodes.find((node) => node !== leader)!;
+    const leader = await this.#cluster.leader();
+    return this.#cluster.nodes.find((node) => node !== leader)!;
   }
 
   async #databaseLost(): Promise<void> {
     const node = await this.#follower();
     await node.process.kill();
-    node.lose('postgres');
+    node.deleteData('postgres');
     const seconds = await node.secondsToStart();
     report(
       'node database lost: rebuilt from the log, until ready and fully flushed',
-      seconds + (await this.#first.secondsUntilCaughtUp(node)),
+      seconds + (await this.#cluster.secondsUntilCaughtUp(node)),
     );
   }
 
   async #logLost(): Promise<void> {
     const node = await this.#follower();
     await node.process.kill();
-    node.lose('log');
+    node.deleteData('log');
     const child = node.process.launch();
-    const late = setTimeout(() => child.kill('SIGKILL'), 60_000);
+    const timer = setTimeout(() => child.kill('SIGKILL'), 60_000);
     const { code } = await node.process.ended();
-    clearTimeout(late);
+    clearTimeout(timer);
     const line = node.process.errors.trim().split('\n').at(-1) ?? '';
     print(`  log of ${node.id} lost: exited with code ${code}: ${line}`);
-    this.#first.without(node);
-    await this.#joined('node log lost: a replacement joins, until it is a voter', this.#first, 'node-5');
-    await this.#first.ask('DELETE', `/v1/cluster/members/${node.id}`);
+    this.#cluster.exclude(node);
+    await this.#measureJoin('node log lost: a replacement joins, until it is a voter', this.#cluster, 'node-5');
+    await this.#cluster.request('DELETE', `/v1/cluster/members/${node.id}`);
   }
 
   /** Adds a fourth node on a separate disk, then fills that disk. */
   async #diskFull(): Promise<void> {
-    const lacking = withoutMounts();
-    if (lacking !== undefined) return print(`  skipped the full disk scenario: ${lacking}`);
+    const skipReason = withoutMounts();
+    if (skipReason !== undefined) return print(`  skipped the full disk scenario: ${skipReason}`);
     const disk = join(this.#directory, 'small');
     mkdirSync(disk);
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=512m,mode=0755', 'none', disk]);
-    const node = await this.#first.join('node-small', disk);
+    const node = await this.#cluster.join('node-small', disk);
     try {
       await node.process.start();
-      await this.#first.secondsUntilCaughtUp(node);
-      const ended = node.process.ended().then(({ code }) => code);
-      this.#first.without(node);
+      await this.#cluster.secondsUntilCaughtUp(node);
+      const exited = node.process.ended().then(({ code }) => code);
+      this.#cluster.exclude(node);
       const filler = join(disk, 'filler');
       spawnSync('sh', ['-c', `cat /dev/zero > ${filler}`], { stdio: 'ignore' });
-      const code = await Promise.race([ended, this.#writeMuch()]);
-      const [, said = ''] = /the node must stop","err":"([^\\]*)/.exec(node.process.output) ?? [];
-      print(`  disk of ${node.id} full: exited with code ${code}: ${said}`);
+      const code = await Promise.race([exited, this.#writeLargeConfigs()]);
+      const [, reason = ''] = /the node must stop","err":"([^\\]*)/.exec(node.process.output) ?? [];
+      print(`  disk of ${node.id} full: exited with code ${code}: ${reason}`);
       rmSync(filler);
       const seconds = await node.secondsToStart();
-      this.#first.nodes.push(node);
-      const more = await this.#first.secondsUntilCaughtUp(node);
+      this.#cluster.nodes.push(node);
+      const more = await this.#cluster.secondsUntilCaughtUp(node);
       report('disk full, then space freed: node restarted, until fully flushed', seconds + more);
-      this.#first.without(node);
-      await this.#first.ask('DELETE', `/v1/cluster/members/${node.id}`);
+      this.#cluster.exclude(node);
+      await this.#cluster.request('DELETE', `/v1/cluster/members/${node.id}`);
     } finally {
       await node.process.kill();
       execFileSync('umount', ['-l', disk]);
@@ -207,70 +210,78 @@ class Recovery {
   }
 
   /** Writes more than the full disk can hold. The other nodes keep acknowledging the writes. */
-  async #writeMuch(): Promise<string> {
-    const { url } = this.#first.nodes[0]!;
+  async #writeLargeConfigs(): Promise<string> {
+    const { url } = this.#cluster.nodes[0]!;
     for (let n = 0; n < 400; n += 1) {
-      const { version } = await this.#first.ask<{ version: number }>('GET', `${this.#path}/config-1`, undefined, url);
+      const { version } = await this.#cluster.request<{ version: number }>(
+        'GET',
+        `${this.#path}/config-1`,
+        undefined,
+        url,
+      );
       const content = randomBytes(250_000).toString('hex');
-      await this.#first.ask('PUT', `${this.#path}/config-1`, { content, expectedVersion: version }, url);
+      await this.#cluster.request('PUT', `${this.#path}/config-1`, { content, expectedVersion: version }, url);
     }
     return 'none (still running)';
   }
 
   async #majorityDown(): Promise<void> {
-    const [one, ...others] = this.#first.nodes;
+    const [one, ...others] = this.#cluster.nodes;
     await Promise.all(others.map(({ process }) => process.kill()));
-    const began = performance.now();
+    const startedAt = performance.now();
     await Promise.all(others.map((node) => node.process.start()));
     await this.#secondsUntilWritten();
     report(
       `majority down, disks intact (${one!.id} stays up): both restarted, until a write is acknowledged`,
-      (performance.now() - began) / 1000,
+      (performance.now() - startedAt) / 1000,
     );
   }
 
   async #quorumLost(): Promise<void> {
-    const [left, ...lost] = this.#first.nodes as [RecoveryNode, ...RecoveryNode[]];
-    await Promise.all(this.#first.nodes.map(({ process }) => process.kill()));
-    for (const node of lost) node.lose('.');
-    this.#first.without(...lost);
-    const looked = await left.command('recover');
-    const { seconds } = await left.command('recover', '--yes');
-    report('quorum lost permanently: npm run recover, dry run and then --yes', looked.seconds + seconds);
-    report('  node started, until ready', await left.secondsToStart());
+    const [survivor, ...lost] = this.#cluster.nodes as [RecoveryNode, ...RecoveryNode[]];
+    await Promise.all(this.#cluster.nodes.map(({ process }) => process.kill()));
+    for (const node of lost) node.deleteData('.');
+    this.#cluster.exclude(...lost);
+    const dryRun = await survivor.command('recover');
+    const { seconds } = await survivor.command('recover', '--yes');
+    report('quorum lost permanently: npm run recover, dry run and then --yes', dryRun.seconds + seconds);
+    report('  node started, until ready', await survivor.secondsToStart());
     report('  until a write is acknowledged', await this.#secondsUntilWritten());
-    await this.#joined('  a second node joins', this.#first, 'node-6');
-    await this.#joined('  a third node joins', this.#first, 'node-7');
+    await this.#measureJoin('  a second node joins', this.#cluster, 'node-6');
+    await this.#measureJoin('  a third node joins', this.#cluster, 'node-7');
   }
 
-  async #alone(id: string): Promise<readonly [RecoveryCluster, RecoveryNode]> {
+  async #createSingleNode(id: string): Promise<readonly [RecoveryCluster, RecoveryNode]> {
     const cluster = new RecoveryCluster(this.#directory);
-    this.#all.push(cluster);
+    this.#clusters.push(cluster);
     const node = await cluster.join(id);
     return [cluster, node];
   }
 
   async #allLost(): Promise<void> {
-    const [cluster, node] = await this.#alone('restored-1');
+    const [cluster, node] = await this.#createSingleNode('restored-1');
     const { seconds } = await node.command('restore', this.#backup);
     report('all nodes lost: restore by command into an empty node', seconds);
     report('  node started, until ready', await node.secondsToStart());
     await cluster.logIn();
     report('  until a write is acknowledged', await this.#secondsUntilWritten(cluster));
-    await this.#joined('  a second node joins', cluster, 'restored-2');
-    await this.#joined('  a third node joins', cluster, 'restored-3');
+    await this.#measureJoin('  a second node joins', cluster, 'restored-2');
+    await this.#measureJoin('  a third node joins', cluster, 'restored-3');
     await cluster.stop();
   }
 
   async #restoreByApi(): Promise<void> {
-    const [cluster, node] = await this.#alone('restored-by-api');
+    const [cluster, node] = await this.#createSingleNode('restored-by-api');
     await node.process.start();
     await cluster.logIn();
     const file = readFileSync(this.#backup);
-    const began = performance.now();
+    const startedAt = performance.now();
     await cluster.restoreByApi(file, node);
     await secondsUntil('it is ready', () => node.process.isReady());
-    report('all nodes lost: restore by API into a running empty node, until ready', (performance.now() - began) / 1000);
+    report(
+      'all nodes lost: restore by API into a running empty node, until ready',
+      (performance.now() - startedAt) / 1000,
+    );
   }
 }
 

@@ -5,26 +5,26 @@ import type * as Loads from './requests-load';
 
 /**
  * Measures the cost of change requests: the memory per open change request, and the overhead that the protection check
- * adds to updates in an unprotected project. `npm run bench:requests`
+ * adds to updates in an unprotected project. `npm run bench -- requests`
  */
 /** Change requests per project. */
 const requests = 500;
 const projects = 10;
 const processes = 7;
 const rounds = 15;
-const updatesARound = 5_000;
+const updatesPerRound = 5_000;
 
 /** A build without the project protection check. */
-const unasked: Mutant = {
+const withoutCheck: Mutant = {
   name: 'no protection check',
   file: 'apps/server/src/configs/config.rules.ts',
   find: `  const after = content === null ? undefined : { schemaId, content };
-  requireAgreed(state, { projectId, key, version, before, after, ...(emergency && { emergency }) }, context);
+  enforceProtection(state, { projectId, key, version, before, after, ...(emergency && { emergency }) }, context);
 `,
   replace: '',
 };
 
-type Load = (program: string, bug: Mutant | null) => typeof Loads;
+type Load = (program: string, mutant: Mutant | null) => typeof Loads;
 
 function heapBytes(): number {
   if (!globalThis.gc) throw new Error('needs --expose-gc');
@@ -35,16 +35,16 @@ function heapBytes(): number {
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? NaN;
 
-interface Measured {
+interface Measurement {
   readonly updateMs: number;
   readonly requestBytes: number;
 }
 
 /** Runs in a separate process, so that V8's optimizations for one build do not skew the other. */
-function measure(load: Load, build: Mutant | null): Measured {
+function measure(load: Load, build: Mutant | null): Measurement {
   const node = new (load(require.resolve('./requests-load'), build).RequestsLoad)();
-  node.update(10 * updatesARound);
-  const updateMs = median(Array.from({ length: rounds }, () => node.update(updatesARound)));
+  node.update(10 * updatesPerRound);
+  const updateMs = median(Array.from({ length: rounds }, () => node.update(updatesPerRound)));
   // Warm up first, so that newly compiled code is not counted as change request memory.
   node.open('first', requests);
   const before = heapBytes();
@@ -55,26 +55,28 @@ function measure(load: Load, build: Mutant | null): Measured {
 /** `part` names the build that this child process measures. Omit it to run the whole benchmark. */
 export function run(load: Load, program: string, part?: string): void {
   if (part !== undefined) {
-    process.stdout.write(JSON.stringify(measure(load, part === 'unchecked' ? unasked : null)));
+    process.stdout.write(JSON.stringify(measure(load, part === 'unchecked' ? withoutCheck : null)));
     return;
   }
-  const start = (build: string): Measured =>
-    JSON.parse(execFileSync(process.execPath, [...process.execArgv, program, build], { encoding: 'utf8' })) as Measured;
+  const start = (build: string): Measurement =>
+    JSON.parse(
+      execFileSync(process.execPath, [...process.execArgv, program, build], { encoding: 'utf8' }),
+    ) as Measurement;
   // Alternate the order, to even out background load.
   const pairs = Array.from({ length: processes }, (_, n) => {
     const first = start(n % 2 === 0 ? 'checked' : 'unchecked');
     const second = start(n % 2 === 0 ? 'unchecked' : 'checked');
-    return n % 2 === 0 ? { asked: first, free: second } : { asked: second, free: first };
+    return n % 2 === 0 ? { checked: first, unchecked: second } : { checked: second, unchecked: first };
   });
-  const updateMs = median(pairs.map(({ asked }) => asked.updateMs));
-  const bytes = median(pairs.map(({ asked }) => asked.requestBytes));
-  const ratio = median(pairs.map(({ asked, free }) => free.updateMs / asked.updateMs));
+  const updateMs = median(pairs.map(({ checked }) => checked.updateMs));
+  const bytes = median(pairs.map(({ checked }) => checked.requestBytes));
+  const ratio = median(pairs.map(({ checked, unchecked }) => unchecked.updateMs / checked.updateMs));
   printTable(
     ['requests', ''],
     [
       [`${requests} open change requests, kB`, ((bytes * requests) / 1_024).toFixed(0)],
       ['each, bytes', bytes.toFixed(0)],
-      ['updates applied per second, unprotected project', ((updatesARound / updateMs) * 1_000).toFixed(0)],
+      ['updates applied per second, unprotected project', ((updatesPerRound / updateMs) * 1_000).toFixed(0)],
       ['relative to a build without the protection check', ratio.toFixed(2)],
     ],
   );

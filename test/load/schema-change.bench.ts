@@ -7,22 +7,22 @@ import { NodeProcess } from '../support/node-process';
 import { cpuTime } from './cpu-time';
 import { json, password } from './http-target';
 import { printTable, quantilesOf } from './load-run';
-import { contentOf, fill, keyOf } from './queries-fill';
+import { contentOf, seedDatabase, keyOf } from './queries-seed';
 
 /**
  * Measures how long it takes to update a schema that all configs use while they are being written, and the latency of
- * `GET /health` during the update. `npm run bench:schema-change [-- configs writesPerSecond...]`
+ * `GET /health` during the update. `npm run bench -- schema-change [-- configs writesPerSecond...]`
  */
-const [configs = 100_000, ...given] = process.argv.slice(2).map(Number);
-const rates = given.length > 0 ? given : [0, 30, 200];
+const [configs = 100_000, ...rateArgs] = process.argv.slice(2).map(Number);
+const rates = rateArgs.length > 0 ? rateArgs : [0, 30, 200];
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 /** The first project has half of all configs. */
-const written = Math.ceil(configs / 2);
+const writtenConfigs = Math.ceil(configs / 2);
 
 /** Caps concurrent requests, so that they do not arrive faster than the node completes them. */
-const mostUnderWay = 200;
+const maxInFlight = 200;
 
-interface Measured {
+interface Measurement {
   readonly outcome: string;
   readonly seconds: number;
   /** The node's CPU time during the update. Unlike the duration, it is meaningful on a busy machine. */
@@ -33,23 +33,27 @@ interface Measured {
 }
 
 /** Starts `perSecond` calls per second, as long as earlier ones complete. Returns the achieved rate. */
-async function beside(perSecond: number, isOver: () => boolean, work: (n: number) => Promise<void>): Promise<number> {
+async function runAtRate(
+  perSecond: number,
+  isDone: () => boolean,
+  work: (n: number) => Promise<void>,
+): Promise<number> {
   const startedAt = performance.now();
-  const underWay = new Set<Promise<void>>();
-  let [begun, done] = [0, 0];
-  while (!isOver()) {
+  const inFlight = new Set<Promise<void>>();
+  let [started, done] = [0, 0];
+  while (!isDone()) {
     const due = ((performance.now() - startedAt) * perSecond) / 1000;
-    while (begun < due && underWay.size < mostUnderWay) {
-      const working: Promise<void> = work(begun++).then(() => {
-        underWay.delete(working);
+    while (started < due && inFlight.size < maxInFlight) {
+      const call: Promise<void> = work(started++).then(() => {
+        inFlight.delete(call);
         done++;
       });
-      underWay.add(working);
+      inFlight.add(call);
     }
     await wait(2);
   }
   const rate = (done * 1000) / (performance.now() - startedAt);
-  await Promise.all(underWay);
+  await Promise.all(inFlight);
   return rate;
 }
 
@@ -58,40 +62,46 @@ async function measure(
   authorization: string,
   version: number,
   rate: number,
-): Promise<Measured> {
+): Promise<Measurement> {
   const headers = { ...json, authorization };
-  let isOver = false;
+  let isDone = false;
   let slowestWrite = 0;
   const health: number[] = [];
   const timed = async (work: () => Promise<Response>): Promise<{ answer: Response; text: string; ms: number }> => {
     const startedAt = performance.now();
-    const answer = await work();
-    return { answer, text: await answer.text(), ms: performance.now() - startedAt };
+    const response = await work();
+    return { answer: response, text: await response.text(), ms: performance.now() - startedAt };
   };
   const write = async (n: number): Promise<void> => {
-    const place = (n * 7_919) % written;
-    const body = `{"content":${contentOf(place, rate + n)}}`;
-    const path = `/v1/projects/project-0/configs/${keyOf(place)}`;
-    const { answer, text, ms } = await timed(() =>
-      fetch(url + path, { method: 'PUT', headers: { ...headers, 'if-match': '*' }, body }),
-    );
-    if (!answer.ok) throw new Error(`write failed: ${answer.status} ${text}`);
+    const index = (n * 7_919) % writtenConfigs;
+    const body = `{"content":${contentOf(index, rate + n)}}`;
+    const path = `/v1/projects/project-0/configs/${keyOf(index)}`;
+    const {
+      answer: response,
+      text,
+      ms,
+    } = await timed(() => fetch(url + path, { method: 'PUT', headers: { ...headers, 'if-match': '*' }, body }));
+    if (!response.ok) throw new Error(`write failed: ${response.status} ${text}`);
     slowestWrite = Math.max(slowestWrite, ms);
   };
-  const writing = beside(rate, () => isOver, write);
-  const probing = beside(
+  const writing = runAtRate(rate, () => isDone, write);
+  const probing = runAtRate(
     50,
-    () => isOver,
+    () => isDone,
     async () => void health.push((await timed(() => fetch(`${url}/health`))).ms),
   );
   await wait(1_000);
   const content = { type: 'object', required: ['name'], properties: { note: { maxLength: 1_000 + version } } };
   const body = JSON.stringify({ content, expectedVersion: version });
   const before = cpuTime(pid).own;
-  const { answer, text, ms } = await timed(() => fetch(`${url}/v1/schemas/schema-0`, { method: 'PUT', headers, body }));
+  const {
+    answer: response,
+    text,
+    ms,
+  } = await timed(() => fetch(`${url}/v1/schemas/schema-0`, { method: 'PUT', headers, body }));
   const cpuSeconds = (cpuTime(pid).own - before) / 1e6;
-  isOver = true;
-  const outcome = answer.ok ? 'changed' : `${answer.status} ${(JSON.parse(text) as { code: string }).code}`;
+  isDone = true;
+  const outcome = response.ok ? 'changed' : `${response.status} ${(JSON.parse(text) as { code: string }).code}`;
   const [writesPerSecond] = await Promise.all([writing, probing]);
   return { outcome, seconds: ms / 1000, cpuSeconds, writesPerSecond, slowestWrite, health: quantilesOf(health) };
 }
@@ -109,7 +119,7 @@ async function main(): Promise<void> {
   };
   const node = await NodeProcess.on(variables.DATA_DIR, variables);
   try {
-    await fill(variables, { configs, revisions: configs, schemas: 1 });
+    await seedDatabase(variables, { configs, revisions: configs, schemas: 1 });
     await node.start(600_000);
     await measureAll(node);
   } finally {
@@ -126,14 +136,14 @@ async function measureAll(node: NodeProcess): Promise<void> {
   const rows: string[][] = [];
   let version = 1;
   for (const rate of rates) {
-    const found = await measure(node, `Bearer ${accessToken}`, version, rate);
-    if (found.outcome === 'changed') version++;
-    const times = [found.slowestWrite, found.health(0.5), found.health(0.99), found.health(1)];
+    const result = await measure(node, `Bearer ${accessToken}`, version, rate);
+    if (result.outcome === 'changed') version++;
+    const times = [result.slowestWrite, result.health(0.5), result.health(0.99), result.health(1)];
     const row = [
-      found.writesPerSecond.toFixed(0),
-      found.outcome,
-      found.seconds.toFixed(2),
-      found.cpuSeconds.toFixed(2),
+      result.writesPerSecond.toFixed(0),
+      result.outcome,
+      result.seconds.toFixed(2),
+      result.cpuSeconds.toFixed(2),
     ];
     rows.push([...row, ...times.map((ms) => ms.toFixed(0))]);
     print(`${rate} writes/s: ${row.join(', ')}`);

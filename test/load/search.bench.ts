@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import { setImmediate as turn } from 'node:timers/promises';
 import { Deadline } from '../../apps/server/src/common/deadline';
-import { parseEnvironment } from '../../apps/server/src/common/settings/env';
+import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import type { RequestContext } from '../../apps/server/src/common/http/request-context';
 import type { ConfigEntity } from '../../apps/server/src/configs/config.entity';
 import { ConfigList } from '../../apps/server/src/configs/config-list';
@@ -10,12 +10,12 @@ import type { ConsensusService } from '../../apps/server/src/consensus/consensus
 import { State } from '../../apps/server/src/consensus/state/state';
 import { schemasFeature } from '../../apps/server/src/schemas/schemas.feature';
 import { printTable, quantilesOf } from './load-run';
-import { contentOf, keyOf } from './queries-fill';
+import { contentOf, keyOf } from './queries-seed';
 
 /**
  * Benchmarks in-memory search over one project's configs, without HTTP or a database. Reports the duration and the
  * longest event loop block. Contents range from 10 bytes to 1 kB.
- * npm run bench:search            CONFIGS=100000 RUNS=40 CLIENTS=2 CHANGED=0
+ * npm run bench -- search            CONFIGS=100000 RUNS=40 CLIENTS=2 CHANGED=0
  */
 const configs = Number(process.env['CONFIGS'] ?? 100_000);
 const runs = Number(process.env['RUNS'] ?? 40);
@@ -37,50 +37,50 @@ const sizes = [10, 40, 150, 400, 700, 1_000];
 
 function row(n: number, version: number): ConfigEntity {
   const size = sizes[n % sizes.length] ?? 0;
-  const whole = `${contentOf(n, version)}${contentOf(n + 1, version)}${contentOf(n + 3, version)}`;
+  const text = `${contentOf(n, version)}${contentOf(n + 1, version)}${contentOf(n + 3, version)}`;
   const stamp = { createdAt: '', createdBy: null, updatedAt: '', updatedBy: null, modIndex: n + version };
-  const content = n % 1_000 === 7 ? contentOf(n, version) : JSON.stringify(whole.slice(0, size));
+  const content = n % 1_000 === 7 ? contentOf(n, version) : JSON.stringify(text.slice(0, size));
   const identity = { projectId: 'project-0', key: keyOf(n), schemaId: `schema-${n % 500}`, schemaVersion: 1 };
   return { ...identity, version, content, ...stamp } as unknown as ConfigEntity;
 }
 
 /** Builds the state as it is after a restart: every string is flat, not a slice of another. */
-function filled(): State {
+function buildState(): State {
   const state = new State([configsFeature, schemasFeature].flatMap(({ tables = [] }) => tables) as never, []);
-  for (let n = 0; n < configs; n++) state.load('configs', own(row(n, 1)));
+  for (let n = 0; n < configs; n++) state.load('configs', deepCopy(row(n, 1)));
   return state;
 }
 
-const own = (config: ConfigEntity): ConfigEntity => JSON.parse(JSON.stringify(config)) as ConfigEntity;
+const deepCopy = (config: ConfigEntity): ConfigEntity => JSON.parse(JSON.stringify(config)) as ConfigEntity;
 
 /** Returns the longest event loop block while `work` runs. */
-async function longestTurn(work: () => Promise<unknown>): Promise<number> {
+async function longestBlock(work: () => Promise<unknown>): Promise<number> {
   let longest = 0;
   let last = performance.now();
-  let isOver = false;
-  const noteTurn = (): void => {
+  let isDone = false;
+  const onTick = (): void => {
     const now = performance.now();
     longest = Math.max(longest, now - last);
     last = now;
-    if (!isOver) setImmediate(noteTurn);
+    if (!isDone) setImmediate(onTick);
   };
-  setImmediate(noteTurn);
+  setImmediate(onTick);
   await work();
-  isOver = true;
+  isDone = true;
   return longest;
 }
 
 async function main(): Promise<void> {
   const before = process.memoryUsage();
-  const state = filled();
-  const list = new ConfigList({ state } as unknown as ConsensusService, parseEnvironment({}));
+  const state = buildState();
+  const list = new ConfigList({ state } as unknown as ConsensusService, parseSettings({}));
   const context = (): RequestContext => ({ deadline: Deadline.after(60_000) }) as RequestContext;
   const search = (q: string) => list.list('project-0', { limit: 50, q }, context());
   globalThis.gc?.();
   const loaded = process.memoryUsage();
-  const idle = process.cpuUsage();
+  const cpuBefore = process.cpuUsage();
   await search('nothing');
-  const first = process.cpuUsage(idle).user / 1_000;
+  const first = process.cpuUsage(cpuBefore).user / 1_000;
   globalThis.gc?.();
   const searched = process.memoryUsage();
   const bytes = (a: NodeJS.MemoryUsage, b: NodeJS.MemoryUsage): string =>
@@ -99,16 +99,16 @@ async function main(): Promise<void> {
       while (n < runs) {
         const q = kind(n++);
         for (let at = 0; at < changed; at++)
-          state.load('configs', own(row((n * 7_919 + at * 31) % configs, ++version)));
+          state.load('configs', deepCopy(row((n * 7_919 + at * 31) % configs, ++version)));
         await turn();
-        const from = performance.now();
+        const startedAt = performance.now();
         found = (await search(q)).items.length;
-        times.push(performance.now() - from);
+        times.push(performance.now() - startedAt);
       }
     };
-    const idle = process.cpuUsage();
-    const longest = await longestTurn(() => Promise.all(Array.from({ length: clients }, client)));
-    const { user, system } = process.cpuUsage(idle);
+    const cpuBefore = process.cpuUsage();
+    const longest = await longestBlock(() => Promise.all(Array.from({ length: clients }, client)));
+    const { user, system } = process.cpuUsage(cpuBefore);
     const cpu = (user + system) / 1_000 / runs;
     const quantile = quantilesOf(times);
     rows.push([

@@ -5,56 +5,56 @@ import { NodeProcess } from '../support/node-process';
 import { OtlpReceiver } from '../support/otlp-receiver';
 import { connections, HttpLoads } from './http-loads';
 import { password, prepare } from './http-target';
-import type { Figures } from './load-run';
-import { printFigures, quantilesOf } from './load-run';
+import type { LoadStats } from './load-run';
+import { printStats, quantilesOf } from './load-run';
 
 /**
  * Measures the overhead of telemetry with two nodes, alternating in one run. One writes logs and exports traces (1%
- * sampled) and metrics (every second); the other has telemetry disabled. `npm run bench:telemetry [-- rounds seconds]`
+ * sampled) and metrics (every second); the other has telemetry disabled. `npm run bench -- telemetry [-- rounds seconds]`
  */
 const [rounds = '5', seconds = '3'] = process.argv.slice(2);
 
 const target = 0.9;
 const median = (values: readonly number[]): number => quantilesOf(values)(0.5);
-const medianOf = (all: readonly Figures[]): Figures =>
-  [...all].sort((a, b) => a.perSecond - b.perSecond)[all.length >> 1] as Figures;
+const medianRun = (all: readonly LoadStats[]): LoadStats =>
+  [...all].sort((a, b) => a.perSecond - b.perSecond)[all.length >> 1] as LoadStats;
 
 async function aNode(directory: string, name: string, variables: Readonly<Record<string, string>>) {
-  const own = { ADMIN_PASSWORD: password, ACCESS_TOKEN_TTL: '1d', LOG_LEVEL: 'info', ...variables };
-  const node = await NodeProcess.on(join(directory, name), own);
+  const merged = { ADMIN_PASSWORD: password, ACCESS_TOKEN_TTL: '1d', LOG_LEVEL: 'info', ...variables };
+  const node = await NodeProcess.on(join(directory, name), merged);
   await node.start();
   const target = await prepare(node, connections);
   return { node, loads: new HttpLoads(target, Number(seconds)), read: `/v1/read/${target.apiKey}/config-1` };
 }
 
 type Node = Awaited<ReturnType<typeof aNode>>;
-const kinds: Readonly<Record<string, (node: Node) => Promise<Figures>>> = {
+const kinds: Readonly<Record<string, (node: Node) => Promise<LoadStats>>> = {
   reads: ({ loads, read }) => loads.get(read),
   writes: ({ loads }) => loads.updates(),
 };
 
 async function measure(nodes: Readonly<Record<'on' | 'off', Node>>): Promise<void> {
-  const medians: Record<string, Figures> = {};
+  const medians: Record<string, LoadStats> = {};
   const ratios: string[] = [];
   for (const [kind, run] of Object.entries(kinds)) {
-    const results: Record<'on' | 'off', Figures[]> = { on: [], off: [] };
+    const results: Record<'on' | 'off', LoadStats[]> = { on: [], off: [] };
     for (const node of Object.values(nodes)) await run(node); // warm-up
     for (let round = 0; round < Number(rounds); round++) {
       // Alternate which node goes first.
       const order = round % 2 === 0 ? (['on', 'off'] as const) : (['off', 'on'] as const);
-      for (const which of order) results[which].push(await run(nodes[which]));
+      for (const mode of order) results[mode].push(await run(nodes[mode]));
     }
-    const over = (value: (on: Figures, off: Figures) => number): string =>
-      median(results.on.map((on, round) => value(on, results.off[round] as Figures))).toFixed(2);
-    const rate = over((on, off) => on.perSecond / off.perSecond);
-    const cpu = over((on, off) => off.cpu / on.cpu);
+    const medianRatio = (value: (on: LoadStats, off: LoadStats) => number): string =>
+      median(results.on.map((on, round) => value(on, results.off[round] as LoadStats))).toFixed(2);
+    const rate = medianRatio((on, off) => on.perSecond / off.perSecond);
+    const cpu = medianRatio((on, off) => off.cpu / on.cpu);
     if (Number(rate) < target) process.exitCode = 1;
     ratios.push(
       `${kind}, everything on / off: ${rate} by rate, ${cpu} by CPU time (target ${target.toFixed(2)} and above)`,
     );
-    for (const which of ['on', 'off'] as const) medians[`${kind}, ${which}`] = medianOf(results[which]);
+    for (const mode of ['on', 'off'] as const) medians[`${kind}, ${mode}`] = medianRun(results[mode]);
   }
-  printFigures(medians);
+  printStats(medians);
   process.stdout.write(`${ratios.join('\n')}\n`);
 }
 

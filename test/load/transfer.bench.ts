@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { collect, collecting, residentKb } from '../support/collecting';
+import { forceGc, forcedGcOptions, residentKb } from '../support/forced-gc';
 import { NodeProcess } from '../support/node-process';
 import { HealthWatch } from './health-watch';
 import { password } from './http-target';
@@ -11,35 +11,35 @@ import { printTable } from './load-run';
 
 /**
  * Measures the cost of exporting and importing a large project, and of one large changeset: memory above idle, and the
- * latency of other requests. `npm run bench:transfer [-- configs]`
+ * latency of other requests. `npm run bench -- transfer [-- configs]`
  * Each operation runs three times. The first run adds 500 /health requests per second, which create their own garbage;
  * the second runs alone. V8 collects garbage once the heap has grown by a fraction of its size, so the second run's
  * peak depends as much on earlier work as on the operation. The third run forces a collection after every 500 ms of CPU
  * time, so its peak is the memory that the operation retains.
  */
 const [count = '10000'] = process.argv.slice(2);
-const pressMs = 500;
+const gcIntervalMs = 500;
 
 /** Returns the CPU time of the main thread. Unlike elapsed time, it does not grow on a busy machine. */
-const computedMs = (pid: number): number =>
+const mainThreadCpuMs = (pid: number): number =>
   Number(readFileSync(`/proc/${pid}/task/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1_000_000;
 
-async function pressed(pid: number, work: () => Promise<unknown>): Promise<void> {
-  let collectedAt = computedMs(pid);
-  const pressing = setInterval(() => {
-    if (computedMs(pid) - collectedAt < pressMs) return;
+async function withForcedGc(pid: number, work: () => Promise<unknown>): Promise<void> {
+  let collectedAt = mainThreadCpuMs(pid);
+  const timer = setInterval(() => {
+    if (mainThreadCpuMs(pid) - collectedAt < gcIntervalMs) return;
     process.kill(pid, 'SIGUSR2');
-    collectedAt = computedMs(pid);
+    collectedAt = mainThreadCpuMs(pid);
   }, 20);
-  await work().finally(() => clearInterval(pressing));
+  await work().finally(() => clearInterval(timer));
 }
 
 /** Collects garbage until no more memory is freed, and returns the resident memory in kB. */
-async function atRest(pid: number): Promise<number> {
+async function idleKb(pid: number): Promise<number> {
   let [before, now] = [Infinity, residentKb(pid)];
   while (now < before - 1024) {
     before = now;
-    await collect([pid]);
+    await forceGc([pid]);
     now = residentKb(pid);
   }
   return now;
@@ -55,16 +55,16 @@ function peakKb(pid: number): number {
 async function main(): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'transfer-bench-'));
   const limits = { MAX_REQUEST_BYTES: '8MiB' };
-  const variables = { ADMIN_PASSWORD: password, ACCESS_TOKEN_TTL: '1d', NODE_OPTIONS: collecting, ...limits };
+  const variables = { ADMIN_PASSWORD: password, ACCESS_TOKEN_TTL: '1d', NODE_OPTIONS: forcedGcOptions, ...limits };
   const node = await NodeProcess.on(join(directory, 'data'), variables);
   try {
     await node.start();
-    const project = await LargeProject.on(node.url, Number(count));
+    const project = await LargeProject.create(node.url, Number(count));
     let [round, sent] = [1, ''];
     /** Returns the file with a new value in every config. */
     const changed = (text: string): string => (sent = text.replaceAll('eu-west-1', `eu-west-${++round}`));
     const [asJson, asYaml] = [await project.export('json'), await project.export('yaml')];
-    const works: readonly (readonly [string, () => Promise<unknown>])[] = [
+    const operations: readonly (readonly [string, () => Promise<unknown>])[] = [
       ['nothing', () => wait(3_000)],
       ['export, JSON', () => project.export('json')],
       ['export, YAML', () => project.export('yaml')],
@@ -75,23 +75,23 @@ async function main(): Promise<void> {
       ['changeset of 200 items, 4 MB', () => project.change(19_000)],
     ];
     const rows: string[][] = [];
-    for (const [name, work] of works) {
-      const mostAbove = async (act: () => Promise<void>): Promise<string> => {
-        const idle = await atRest(node.pid);
+    for (const [name, work] of operations) {
+      const peakAboveIdle = async (run: () => Promise<void>): Promise<string> => {
+        const idle = await idleKb(node.pid);
         peakKb(node.pid);
-        await act();
+        await run();
         return ((peakKb(node.pid) - idle) / 1024).toFixed(0);
       };
       const health = await HealthWatch.of(node);
       const slowest = await health.during(work).finally(() => health.close());
       let seconds = 0;
-      const leftAlone = await mostAbove(async () => {
-        const from = performance.now();
+      const withGarbage = await peakAboveIdle(async () => {
+        const startedAt = performance.now();
         await work();
-        seconds = (performance.now() - from) / 1000;
+        seconds = (performance.now() - startedAt) / 1000;
       });
-      const held = await mostAbove(() => pressed(node.pid, work));
-      rows.push([name, seconds.toFixed(1), slowest.toFixed(0), held, leftAlone]);
+      const retained = await peakAboveIdle(() => withForcedGc(node.pid, work));
+      rows.push([name, seconds.toFixed(1), slowest.toFixed(0), retained, withGarbage]);
     }
     const size = `${count} configs, ${(asJson.length / 1024 ** 2).toFixed(1)} MB`;
     printTable([size, 'seconds', 'slowest /health, ms', 'retained above idle, MB', 'with garbage, MB'], rows);

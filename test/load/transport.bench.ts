@@ -11,7 +11,7 @@ import { eventually } from '../support/eventually';
 /**
  * Benchmarks the transport between a leader and a follower process over loopback. The leader sends appends with
  * 256-byte entries and keeps a fixed number in flight; the follower acknowledges each. Nothing is written to disk.
- * npm run bench:transport
+ * npm run bench -- transport
  */
 const SECONDS = Number(process.env.SECONDS ?? 3);
 const ENTRY_BYTES = 256;
@@ -24,9 +24,9 @@ function identity(nodeId: string): PeerIdentity {
 
 async function open(nodeId: string, onMessage: (message: Message) => void): Promise<TcpTransport> {
   const transport = new TcpTransport({ listen: '127.0.0.1:0', secrets: ['bench'], identity: identity(nodeId) });
-  const nothing = (): void => undefined;
+  const noop = (): void => undefined;
   const onRequest = (): Promise<Uint8Array> => Promise.resolve(new Uint8Array());
-  await transport.start({ onMessage, onRequest, onUnreachable: nothing, onPeer: nothing });
+  await transport.start({ onMessage, onRequest, onUnreachable: noop, onPeer: noop });
   return transport;
 }
 
@@ -46,7 +46,13 @@ function append(prevIndex: number, entries: number): AppendMessage {
   const [from, to] = [memberId('leader', 'bench'), memberId('follower', 'bench')];
   const data = Buffer.alloc(ENTRY_BYTES, 7);
   return {
-    ...{ type: 'append', from, to, term: 1, prevIndex, prevTerm: 1, commit: prevIndex },
+    type: 'append',
+    from,
+    to,
+    term: 1,
+    prevIndex,
+    prevTerm: 1,
+    commit: prevIndex,
     entries: Array.from({ length: entries }, (_, n) => ({
       type: 'command',
       index: prevIndex + n + 1,
@@ -83,25 +89,25 @@ async function measure(
   inFlight: number,
   onAcknowledged: (listener: () => void) => void,
 ): Promise<void> {
-  let [sent, answered] = [0, 0];
+  let [sent, acknowledged] = [0, 0];
   const next = (): void => transport.send(append(entries * sent++, entries));
-  const begin = performance.now();
+  const startedAt = performance.now();
   const before = { ...transport.stats(), ...process.cpuUsage() };
   await new Promise<void>((resolve) => {
     onAcknowledged(() => {
-      answered += 1;
-      if (performance.now() - begin < SECONDS * 1000) next();
-      else if (answered === sent) resolve();
+      acknowledged += 1;
+      if (performance.now() - startedAt < SECONDS * 1000) next();
+      else if (acknowledged === sent) resolve();
     });
     for (let n = 0; n < inFlight; n++) next();
   });
-  const seconds = (performance.now() - begin) / 1000;
+  const seconds = (performance.now() - startedAt) / 1000;
   const after = { ...transport.stats(), ...process.cpuUsage() };
   const wire = (after.bytesSent - before.bytesSent) / seconds / 1e6;
-  const cpu = (after.user + after.system - before.user - before.system) / answered;
+  const cpu = (after.user + after.system - before.user - before.system) / acknowledged;
   print(
-    `${entries} x ${ENTRY_BYTES} B, ${inFlight} in flight: ${Math.round(answered / seconds)} appends/s, ` +
-      `${Math.round((answered * entries) / seconds)} entries/s, ${wire.toFixed(1)} MB/s, ` +
+    `${entries} x ${ENTRY_BYTES} B, ${inFlight} in flight: ${Math.round(acknowledged / seconds)} appends/s, ` +
+      `${Math.round((acknowledged * entries) / seconds)} entries/s, ${wire.toFixed(1)} MB/s, ` +
       `${cpu.toFixed(1)} us leader CPU per append and response, dropped ${after.dropped - before.dropped}`,
   );
 }
@@ -121,10 +127,10 @@ function compareCodecs(): void {
     ['binary', () => messageFrame(message).write(out, 0)],
     ['JSON', () => Buffer.byteLength(text())],
   ] as const) {
-    const begin = performance.now();
+    const startedAt = performance.now();
     for (let n = 0; n < 2000; n++) encode();
-    const each = ((performance.now() - begin) / 2000) * 1000;
-    print(`Encoding 64 x ${ENTRY_BYTES} B as ${name}: ${each.toFixed(1)} us, ${encode()} bytes`);
+    const microseconds = ((performance.now() - startedAt) / 2000) * 1000;
+    print(`Encoding 64 x ${ENTRY_BYTES} B as ${name}: ${microseconds.toFixed(1)} us, ${encode()} bytes`);
   }
 }
 

@@ -18,7 +18,7 @@ const maxWaitMs = 100;
 export async function* waitsInTwoDimensions(
   directory: string,
   variables: Readonly<Record<string, string>>,
-  wanted: string,
+  filter: string,
 ): AsyncGenerator<readonly string[], void> {
   const { paths } = parse(readFileSync(join(process.cwd(), 'openapi', 'openapi.yaml'), 'utf8')) as {
     readonly paths: Readonly<Record<string, Readonly<Record<string, { readonly operationId: string }>>>>;
@@ -28,11 +28,11 @@ export async function* waitsInTwoDimensions(
       Object.entries(methods).map(([method, { operationId }]) => [operationId, { method: method.toUpperCase(), path }]),
     ),
   );
-  const limited = { NODE_OPTIONS: '--max-old-space-size=512', SECRETS_KEYS: `bench:${'k'.repeat(32)}` };
-  for (const [place, [shapeName, shape]] of Object.entries(contentShapes).entries()) {
+  const limits = { NODE_OPTIONS: '--max-old-space-size=512', SECRETS_KEYS: `bench:${'k'.repeat(32)}` };
+  for (const [index, [shapeName, shape]] of Object.entries(contentShapes).entries()) {
     const name = `two dimensions: ${shapeName}`;
-    if (!name.includes(wanted)) continue;
-    const node = await NodeProcess.on(join(directory, `shape-${place}`), { ...variables, ...limited });
+    if (!name.includes(filter)) continue;
+    const node = await NodeProcess.on(join(directory, `shape-${index}`), { ...variables, ...limits });
     await node.start();
     try {
       const client = await RawClient.logIn(node.url, password);
@@ -44,7 +44,7 @@ export async function* waitsInTwoDimensions(
         generate(state).map((input) => [id, input] as const),
       );
       const health = await HealthWatch.of(node);
-      const from = performance.now();
+      const startedAt = performance.now();
       let slowest = { ms: 0, operationId: '' };
       for (const [operationId, input] of [...floods, ...inputs]) {
         const route = routes.get(operationId);
@@ -59,7 +59,11 @@ export async function* waitsInTwoDimensions(
         if (ms > slowest.ms) slowest = { ms, operationId };
       }
       await health.close();
-      yield [`${name} (${slowest.operationId})`, ((performance.now() - from) / 1000).toFixed(1), slowest.ms.toFixed(0)];
+      yield [
+        `${name} (${slowest.operationId})`,
+        ((performance.now() - startedAt) / 1000).toFixed(1),
+        slowest.ms.toFixed(0),
+      ];
     } finally {
       await node.stop();
     }

@@ -6,7 +6,7 @@ import type { SchemaBundle } from '../../apps/server/src/schemas/validation/vali
 /*
  * Measures how fast config contents are parsed and validated during an update, with 64 in flight, on the main thread
  * and in worker threads with each engine.
- * npm run bench:validation
+ * npm run bench -- validation
  */
 const config: JsonValue = {
   port: 8080,

@@ -14,14 +14,14 @@ import { waitsInTwoDimensions } from './two-dimensions';
 
 /**
  * Measures how long the largest possible requests block other requests: the slowest response from /health, which does
- * no work itself, while each one runs. `npm run bench:waits [-- name filter]`
+ * no work itself, while each one runs. `npm run bench -- waits [-- name filter]`
  */
-const [wanted = ''] = process.argv.slice(2);
-const [many, most, ofSchema, ofObject, streams] = [50_000, 100_000, 30_000, 60_000, 9_000];
+const [filter = ''] = process.argv.slice(2);
+const [projectSize, importSize, configsPerSchema, fieldsPerObject, streams] = [50_000, 100_000, 30_000, 60_000, 9_000];
 const pauseMs = 2_000;
 const day = 24 * 3_600_000;
 const variables = { ADMIN_PASSWORD: password, ACCESS_TOKEN_TTL: '1d', MAX_REQUEST_BYTES: '8MiB' };
-const ahead = join(process.cwd(), 'test', 'support', 'clock-ahead.cjs');
+const clockAheadScript = join(process.cwd(), 'test', 'support', 'clock-ahead.cjs');
 
 interface Case {
   readonly name: string;
@@ -30,7 +30,7 @@ interface Case {
   readonly configs: number;
 }
 
-const small = (count: number, content: (n: number) => unknown = (n) => n): string => {
+const buildImport = (count: number, content: (n: number) => unknown = (n) => n): string => {
   const configs = Array.from(
     { length: count },
     (_, n) => [`new-${n}`, { schema: 'any', content: content(n) }] as const,
@@ -38,8 +38,8 @@ const small = (count: number, content: (n: number) => unknown = (n) => n): strin
   return JSON.stringify({ format: 1, schemas: { any: true }, configs: Object.fromEntries(configs) });
 };
 
-const objectOf = (members: number, add = 0): object =>
-  Object.fromEntries(Array.from({ length: members }, (_, n) => [`m${n}`, n + add]));
+const buildObject = (fieldCount: number, add = 0): object =>
+  Object.fromEntries(Array.from({ length: fieldCount }, (_, n) => [`m${n}`, n + add]));
 
 const withAliases = (count: number): string => {
   const aliases = Array.from({ length: count }, () => '*a').join(', ');
@@ -65,13 +65,13 @@ async function openStreams(url: string, apiKey: string): Promise<readonly Socket
 const cases: readonly Case[] = [
   { name: 'nothing', configs: 0, prepare: async () => () => wait(2 * pauseMs) },
   {
-    name: `a project of ${many} configs is deleted`,
-    configs: many,
+    name: `a project of ${projectSize} configs is deleted`,
+    configs: projectSize,
     prepare: async (project) => () => project.delete(),
   },
   {
     name: 'that project is restored',
-    configs: many,
+    configs: projectSize,
     prepare: async (project) => {
       await project.delete();
       return () => project.restore();
@@ -79,45 +79,49 @@ const cases: readonly Case[] = [
   },
   { name: 'a changeset of 200 items, 4 MB', configs: 200, prepare: async (project) => () => project.change(19_000) },
   {
-    name: `${most} configs are imported, dry run`,
+    name: `${importSize} configs are imported, dry run`,
     configs: 0,
-    prepare: async (project) => () => project.import(small(most), 'dryRun=true'),
+    prepare: async (project) => () => project.import(buildImport(importSize), 'dryRun=true'),
   },
   {
-    name: `${most / 10} configs are imported`,
+    name: `${importSize / 10} configs are imported`,
     configs: 0,
-    prepare: async (project) => () => project.import(small(most / 10)),
+    prepare: async (project) => () => project.import(buildImport(importSize / 10)),
   },
   {
-    name: `YAML with ${most} aliases is imported, dry run`,
+    name: `YAML with ${importSize} aliases is imported, dry run`,
     configs: 0,
-    prepare: async (project) => () => project.import(withAliases(most), 'dryRun=true', 'application/yaml'),
+    prepare: async (project) => () => project.import(withAliases(importSize), 'dryRun=true', 'application/yaml'),
   },
   {
-    name: `${most / 10} configs are promoted, dry run`,
-    configs: most / 10,
-    prepare: async (project) => project.promotion({ dryRun: true }),
+    name: `${importSize / 10} configs are promoted, dry run`,
+    configs: importSize / 10,
+    prepare: async (project) => project.preparePromotion({ dryRun: true }),
   },
-  { name: `${most / 10} configs are promoted`, configs: most / 10, prepare: async (project) => project.promotion({}) },
   {
-    name: `a schema with ${ofSchema} configs is changed`,
-    configs: ofSchema,
+    name: `${importSize / 10} configs are promoted`,
+    configs: importSize / 10,
+    prepare: async (project) => project.preparePromotion({}),
+  },
+  {
+    name: `a schema with ${configsPerSchema} configs is changed`,
+    configs: configsPerSchema,
     prepare: async (project) => () => project.changeSchema(),
   },
-  ...[ofObject, 200_000].map((members): Case => ({
-    name: `8 objects with ${members} fields are validated concurrently`,
+  ...[fieldsPerObject, 200_000].map((fieldCount): Case => ({
+    name: `8 objects with ${fieldCount} fields are validated concurrently`,
     configs: 1,
     prepare: async (project) => {
-      const content = JSON.stringify(objectOf(members));
+      const content = JSON.stringify(buildObject(fieldCount));
       return () => Promise.allSettled(Array.from({ length: 8 }, () => project.validate(content)));
     },
   })),
   {
-    name: `an object with ${ofObject} fields is changed, compared and read`,
+    name: `an object with ${fieldsPerObject} fields is changed, compared and read`,
     configs: 0,
     prepare: async (project) => {
-      await project.import(small(1, () => objectOf(ofObject)));
-      return () => project.changeAndCompare('new-0', objectOf(ofObject, 1));
+      await project.import(buildImport(1, () => buildObject(fieldsPerObject)));
+      return () => project.changeAndCompare('new-0', buildObject(fieldsPerObject, 1));
     },
   },
   {
@@ -147,32 +151,38 @@ const cases: readonly Case[] = [
 ];
 
 /** Restarts the node a day later, when the deleted project is purged. */
-async function removal(directory: string): Promise<readonly string[]> {
+async function measurePurge(directory: string): Promise<readonly string[]> {
   const before = await NodeProcess.on(directory, variables);
   await before.start();
-  await (await LargeProject.on(before.url, many)).delete();
+  await (await LargeProject.create(before.url, projectSize)).delete();
   await before.stop();
-  const node = await NodeProcess.on(directory, { ...variables, CLOCK_AHEAD_MS: String(day + 60_000) }, ahead);
+  const node = await NodeProcess.on(
+    directory,
+    { ...variables, CLOCK_AHEAD_MS: String(day + 60_000) },
+    clockAheadScript,
+  );
   await node.start();
   const health = await HealthWatch.of(node);
-  const from = performance.now();
-  const slowest = await health.during(() => untilRemoved(node.url));
+  const startedAt = performance.now();
+  const slowest = await health.during(() => waitUntilPurged(node.url));
   await health.close();
   await node.stop();
-  return [`its ${many} configs are purged a day later`, ...figures(from, slowest)];
+  return [`its ${projectSize} configs are purged a day later`, ...formatResult(startedAt, slowest)];
 }
 
-async function untilRemoved(url: string): Promise<void> {
+async function waitUntilPurged(url: string): Promise<void> {
   const project = await LargeProject.logIn(url);
   const isRemoved = async (): Promise<boolean> => {
-    const { items } = JSON.parse(await project.ask('/v1/audit?command=project.remove')) as { items: readonly object[] };
+    const { items } = JSON.parse(await project.request('/v1/audit?command=project.remove')) as {
+      items: readonly object[];
+    };
     return items.length > 0;
   };
   await eventually('the project is purged', isRemoved, Infinity);
 }
 
-const figures = (from: number, slowest: number): readonly string[] => [
-  ((performance.now() - from) / 1000).toFixed(1),
+const formatResult = (startedAt: number, slowest: number): readonly string[] => [
+  ((performance.now() - startedAt) / 1000).toFixed(1),
   slowest.toFixed(0),
 ];
 
@@ -180,13 +190,13 @@ async function measure(directory: string, { configs, prepare }: Case): Promise<r
   const node = await NodeProcess.on(directory, variables);
   await node.start();
   try {
-    const work = await prepare(await LargeProject.on(node.url, configs), node);
+    const work = await prepare(await LargeProject.create(node.url, configs), node);
     await wait(pauseMs);
     const health = await HealthWatch.of(node);
-    const from = performance.now();
+    const startedAt = performance.now();
     const slowest = await health.during(work);
     await health.close();
-    return figures(from, slowest);
+    return formatResult(startedAt, slowest);
   } finally {
     await node.stop();
   }
@@ -200,10 +210,11 @@ async function main(): Promise<void> {
     rows.push(row);
   };
   try {
-    for (const [place, one] of cases.entries())
-      if (one.name.includes(wanted)) add([one.name, ...(await measure(join(directory, String(place)), one))]);
-    for await (const row of waitsInTwoDimensions(directory, variables, wanted)) add(row);
-    if ('purged'.includes(wanted)) add(await removal(join(directory, 'removed')));
+    for (const [index, benchCase] of cases.entries())
+      if (benchCase.name.includes(filter))
+        add([benchCase.name, ...(await measure(join(directory, String(index)), benchCase))]);
+    for await (const row of waitsInTwoDimensions(directory, variables, filter)) add(row);
+    if ('purged'.includes(filter)) add(await measurePurge(join(directory, 'removed')));
     printTable(
       ['While', 'seconds', 'slowest /health, ms'],
       rows.map((row) => [...row]),

@@ -5,15 +5,15 @@ import { PostgresPair } from '../support/postgres-pair';
 import { descendantsOf } from './cpu-time';
 import { connections, HttpLoads } from './http-loads';
 import { prepare } from './http-target';
-import type { Figures } from './load-run';
-import { printFigures, printTable, quantilesOf } from './load-run';
-import { OurCluster } from './our-cluster';
+import type { LoadStats } from './load-run';
+import { printStats, printTable, quantilesOf } from './load-run';
+import { BenchCluster } from './bench-cluster';
 import { memoryMb } from './process-memory';
 
 /**
  * Compares the two consensus modes on three nodes, alternating in one run on the same disk: Raft, where each node has
  * its own log and PostgreSQL, and one shared PostgreSQL with a synchronous standby. Reports updates and reads spread
- * across the nodes, memory, and the CPU time of all processes including the databases. `npm run bench:ways [-- rounds
+ * across the nodes, memory, and the CPU time of all processes including the databases. `npm run bench -- ways [-- rounds
  * seconds]`
  */
 const [rounds = '5', seconds = '5'] = process.argv.slice(2);
@@ -21,12 +21,12 @@ const print = (line: string): void => void process.stdout.write(`${line}\n`);
 /** V8 keeps optimizing for about 40 s under load. */
 const warmUpRounds = 3;
 
-const ways = ['Raft', 'PostgreSQL'] as const;
-type Way = (typeof ways)[number];
+const modes = ['Raft', 'PostgreSQL'] as const;
+type Mode = (typeof modes)[number];
 const loads = {
-  update: (of: HttpLoads) => of.updates(),
-  'linearizable read': (of: HttpLoads) => of.reads(),
-  'local read': (of: HttpLoads) => of.reads('?consistency=local'),
+  update: (httpLoads: HttpLoads) => httpLoads.updates(),
+  'linearizable read': (httpLoads: HttpLoads) => httpLoads.reads(),
+  'local read': (httpLoads: HttpLoads) => httpLoads.reads('?consistency=local'),
 } as const;
 type Load = keyof typeof loads;
 
@@ -36,25 +36,27 @@ interface Running {
   readonly pids: readonly number[];
 }
 
-const medianOf = (all: readonly Figures[]): Figures =>
+const medianRun = (all: readonly LoadStats[]): LoadStats =>
   [...all].sort((a, b) => a.perSecond - b.perSecond)[Math.floor(all.length / 2)]!;
 
-async function prepared(cluster: OurCluster, servers: readonly number[]): Promise<Running> {
+async function prepareCluster(cluster: BenchCluster, servers: readonly number[]): Promise<Running> {
   const target = await prepare(cluster.nodes[0]!, connections);
   const pids = [...cluster.pids, ...servers];
   return { loads: new HttpLoads(target, Number(seconds), cluster.urls, pids), pids };
 }
 
-async function measure(running: Readonly<Record<Way, Running>>): Promise<Readonly<Record<string, readonly Figures[]>>> {
-  const results: Record<string, Figures[]> = {};
+async function measure(
+  running: Readonly<Record<Mode, Running>>,
+): Promise<Readonly<Record<string, readonly LoadStats[]>>> {
+  const results: Record<string, LoadStats[]> = {};
   for (let round = 1 - warmUpRounds; round <= Number(rounds); round += 1) {
     const rates: string[] = [];
-    sharePriority(ways.flatMap((way) => running[way].pids));
+    sharePriority(modes.flatMap((mode) => running[mode].pids));
     for (const [load, run] of Object.entries(loads))
-      for (const way of ways) {
-        const figures = await run(running[way].loads);
-        if (round > 0) (results[`${load}, ${way}`] ??= []).push(figures);
-        rates.push(`${load}, ${way} ${figures.perSecond.toFixed(0)}/s`);
+      for (const mode of modes) {
+        const stats = await run(running[mode].loads);
+        if (round > 0) (results[`${load}, ${mode}`] ??= []).push(stats);
+        rates.push(`${load}, ${mode} ${stats.perSecond.toFixed(0)}/s`);
       }
     print(
       `${round > 0 ? `round ${round}` : 'warming up'} (load average ${loadavg()[0]!.toFixed(1)}): ${rates.join('; ')}`,
@@ -85,28 +87,31 @@ function niceOf(pid: number | 'self'): string | undefined {
 }
 
 /** Computes ratios per round, because background load affects both modes equally. */
-function ratiosOf(results: Readonly<Record<string, readonly Figures[]>>, load: Load): readonly string[] {
-  const [raft, shared] = ways.map((way) => results[`${load}, ${way}`]!) as [readonly Figures[], readonly Figures[]];
-  const ratio = (of: (figures: Figures) => number): string =>
-    quantilesOf(shared.map((figures, round) => of(figures) / of(raft[round]!)))(0.5).toFixed(2);
+function ratiosOf(results: Readonly<Record<string, readonly LoadStats[]>>, load: Load): readonly string[] {
+  const [raft, shared] = modes.map((mode) => results[`${load}, ${mode}`]!) as [
+    readonly LoadStats[],
+    readonly LoadStats[],
+  ];
+  const ratio = (httpLoads: (stats: LoadStats) => number): string =>
+    quantilesOf(shared.map((stats, round) => httpLoads(stats) / httpLoads(raft[round]!)))(0.5).toFixed(2);
   return [load, ratio(({ perSecond }) => perSecond), ratio(({ cpu, databaseCpu }) => cpu + databaseCpu)];
 }
 
 async function main(): Promise<void> {
   const directory = mkdtempSync(join(process.env.BENCH_DIR ?? tmpdir(), 'config-guardian-ways-'));
   const pair = await PostgresPair.start({ directory, isSynced: true });
-  const clusters: OurCluster[] = [];
+  const clusters: BenchCluster[] = [];
   try {
-    const raft = await OurCluster.start(join(directory, 'raft'));
+    const raft = await BenchCluster.start(join(directory, 'raft'));
     clusters.push(raft);
-    const shared = await OurCluster.share(pair.urlOf(), join(directory, 'shared'));
+    const shared = await BenchCluster.startShared(pair.urlOf(), join(directory, 'shared'));
     clusters.push(shared);
-    const running = { Raft: await prepared(raft, []), PostgreSQL: await prepared(shared, pair.processIds) };
-    const memory = (): readonly number[] => ways.map((way) => memoryMb(running[way].pids));
-    const atRest = memory();
+    const running = { Raft: await prepareCluster(raft, []), PostgreSQL: await prepareCluster(shared, pair.processIds) };
+    const memory = (): readonly number[] => modes.map((mode) => memoryMb(running[mode].pids));
+    const idle = memory();
     const results = await measure(running);
     const afterwards = memory();
-    printFigures(Object.fromEntries(Object.entries(results).map(([name, all]) => [name, medianOf(all)])));
+    printStats(Object.fromEntries(Object.entries(results).map(([name, all]) => [name, medianRun(all)])));
     print('');
     printTable(
       ['PostgreSQL / Raft', 'rate', 'CPU time of all processes'],
@@ -115,7 +120,7 @@ async function main(): Promise<void> {
     print('');
     printTable(
       ['memory of all processes, MB', 'idle', 'after the load'],
-      ways.map((way, place) => [way, ...[atRest, afterwards].map((each) => each[place]!.toFixed(0))]),
+      modes.map((mode, index) => [mode, ...[idle, afterwards].map((each) => each[index]!.toFixed(0))]),
     );
   } finally {
     await Promise.all(clusters.map((cluster) => cluster.stop()));

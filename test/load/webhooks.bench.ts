@@ -9,7 +9,7 @@ import { document, json, password, prepare } from './http-target';
 import { printTable, quantilesOf } from './load-run';
 
 /**
- * Measures webhook delivery latency, with and without a receiver that never responds. `npm run bench:webhooks [--
+ * Measures webhook delivery latency, with and without a receiver that never responds. `npm run bench -- webhooks [--
  * seconds changes-per-second]`
  */
 const [seconds = 10, perSecond = 50] = process.argv.slice(2).map(Number);
@@ -23,32 +23,32 @@ async function addWebhook({ url, configs: path, authorization }: Target, receive
 }
 
 /** Returns the milliseconds from each change's response to its delivery, for every receiver. */
-async function delays(target: Target, receivers: readonly WebhookReceiver[]): Promise<readonly number[]> {
+async function measureDelays(target: Target, receivers: readonly WebhookReceiver[]): Promise<readonly number[]> {
   const { url, configs: path, authorization } = target;
-  const answeredAt = new Map<number, number>();
-  const told: { readonly index: number; readonly at: number }[] = [];
+  const respondedAt = new Map<number, number>();
+  const deliveries: { readonly index: number; readonly at: number }[] = [];
   for (const receiver of receivers)
     receiver.answer = (response, { event }) => {
-      told.push({ index: event.data.index, at: performance.now() });
+      deliveries.push({ index: event.data.index, at: performance.now() });
       response.writeHead(204).end();
     };
   const change = async (n: number): Promise<void> => {
     const headers = { ...json, authorization, 'if-match': '*' };
     const body = JSON.stringify({ content: document(n) });
     const answer = await fetch(`${url}${path}/config-${n % configs}`, { method: 'PUT', headers, body });
-    answeredAt.set(((await answer.json()) as { modIndex: number }).modIndex, performance.now());
+    respondedAt.set(((await answer.json()) as { modIndex: number }).modIndex, performance.now());
   };
   const changes: Promise<void>[] = [];
-  const from = performance.now();
+  const startedAt = performance.now();
   for (let n = 0; n < perSecond * seconds; n++) {
-    await wait(from + (n * 1_000) / perSecond - performance.now());
+    await wait(startedAt + (n * 1_000) / perSecond - performance.now());
     changes.push(change(n));
   }
   await Promise.all(changes);
-  const wanted = changes.length * receivers.length;
-  for (let patience = 300; told.length < wanted && patience > 0; patience--) await wait(100);
-  if (told.length !== wanted) throw new Error(`expected ${wanted} deliveries, but got ${told.length}`);
-  return told.map(({ index, at }) => Math.max(0, at - (answeredAt.get(index) ?? Number.NaN)));
+  const expected = changes.length * receivers.length;
+  for (let retries = 300; deliveries.length < expected && retries > 0; retries--) await wait(100);
+  if (deliveries.length !== expected) throw new Error(`expected ${expected} deliveries, but got ${deliveries.length}`);
+  return deliveries.map(({ index, at }) => Math.max(0, at - (respondedAt.get(index) ?? Number.NaN)));
 }
 
 async function main(): Promise<void> {
@@ -61,15 +61,15 @@ async function main(): Promise<void> {
     await node.start();
     const target = await prepare(node, configs);
     for (const receiver of receivers) await addWebhook(target, receiver);
-    const without = quantilesOf(await delays(target, receivers));
+    const baseline = quantilesOf(await measureDelays(target, receivers));
     await addWebhook(target, hanging);
-    const beside = quantilesOf(await delays(target, receivers));
+    const withHanging = quantilesOf(await measureDelays(target, receivers));
     if (hanging.received.length === 0) throw new Error('the hanging receiver got no delivery');
     printTable(
       ['change to delivery', 'p50 ms', 'p99 ms'],
       [
-        ['three receivers', without(0.5).toFixed(0), without(0.99).toFixed(0)],
-        ['plus one hanging receiver', beside(0.5).toFixed(0), beside(0.99).toFixed(0)],
+        ['three receivers', baseline(0.5).toFixed(0), baseline(0.99).toFixed(0)],
+        ['plus one hanging receiver', withHanging(0.5).toFixed(0), withHanging(0.99).toFixed(0)],
       ],
     );
   } finally {

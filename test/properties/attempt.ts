@@ -1,5 +1,5 @@
 import type { CommandDefinition, CommandResult } from '../../apps/server/src/consensus/command';
-import type { Surroundings } from './surroundings';
+import type { GeneratorContext } from './generator-context';
 
 /** A command and payload as a service would propose them, possibly based on stale state. */
 export interface Proposal {
@@ -10,12 +10,12 @@ export interface Proposal {
   readonly actor?: string;
 }
 
-export type Maker = (around: Surroundings) => Proposal;
+export type ProposalGenerator = (world: GeneratorContext) => Proposal;
 
-export function makes<Payload extends object, Result extends CommandResult>(
+export function generatorFor<Payload extends object, Result extends CommandResult>(
   command: CommandDefinition<Payload, Result>,
-  payload: (around: Surroundings) => Payload,
-): Maker {
+  payload: (world: GeneratorContext) => Payload,
+): ProposalGenerator {
   const isSystem = command.requires.rule === 'the-system';
-  return (around) => ({ command: command as unknown as CommandDefinition, payload: payload(around), isSystem });
+  return (world) => ({ command: command as unknown as CommandDefinition, payload: payload(world), isSystem });
 }

@@ -7,31 +7,34 @@ import { removeMember } from '../../apps/server/src/cluster/commands/remove-memb
 import { transferLeadership } from '../../apps/server/src/cluster/commands/transfer-leadership.command';
 import { newestClusterVersion } from '../../apps/server/src/common/release';
 import { succeedCluster } from '../../apps/server/src/consensus/succession/succeed-cluster.command';
-import type { Maker } from './attempt';
-import { makes } from './attempt';
-import type { Surroundings } from './surroundings';
+import type { ProposalGenerator } from './attempt';
+import { generatorFor } from './attempt';
+import type { GeneratorContext } from './generator-context';
 import { text } from './texts';
 
-const node = (a: Surroundings) => ({
-  ...{ nodeId: a.nodeId(), incarnation: a.pick.of(['first', 'first', 'second']) },
+const node = (a: GeneratorContext) => ({
+  nodeId: a.nodeId(),
+  incarnation: a.pick.of(['first', 'first', 'second']),
   raftAddress: text(a.pick, 'address'),
   apiAddress: text(a.pick, 'url'),
   version: '1.0.0',
   clusterVersion: a.pick.chance(0.05) ? 1 : newestClusterVersion,
 });
 
-export const cluster: readonly Maker[] = [
-  makes(announceMember, node),
-  makes(addMember, node),
-  makes(promoteMember, (a) => ({ nodeId: a.nodeId() })),
-  makes(demoteMember, (a) => ({ nodeId: a.nodeId() })),
-  makes(removeMember, (a) => ({ nodeId: a.nodeId() })),
+export const cluster: readonly ProposalGenerator[] = [
+  generatorFor(announceMember, node),
+  generatorFor(addMember, node),
+  generatorFor(promoteMember, (a) => ({ nodeId: a.nodeId() })),
+  generatorFor(demoteMember, (a) => ({ nodeId: a.nodeId() })),
+  generatorFor(removeMember, (a) => ({ nodeId: a.nodeId() })),
   // While any node supports only a lower version, the command is recorded but changes nothing.
-  makes(raiseVersion, (a) => ({ clusterVersion: a.pick.of([1, 2, newestClusterVersion, newestClusterVersion]) })),
-  makes(succeedCluster, (a) => ({
+  generatorFor(raiseVersion, (a) => ({
+    clusterVersion: a.pick.of([1, 2, newestClusterVersion, newestClusterVersion]),
+  })),
+  generatorFor(succeedCluster, (a) => ({
     clusterId: a.pick.of(['first', 'second']),
     succession: a.pick.of(['restored', 'recovered'] as const),
     lastIndex: a.pick.below(1_000),
   })),
-  makes(transferLeadership, (a) => ({ to: a.orNull(() => a.nodeId()) })),
+  generatorFor(transferLeadership, (a) => ({ to: a.orNull(() => a.nodeId()) })),
 ];

@@ -11,8 +11,8 @@ type Container = Value[] | Record<string, Value>;
 interface Shape {
   readonly lineBreak: '' | '\n' | '\r\n';
   readonly indent: string;
-  readonly behindColon: string;
-  readonly behindComma: string;
+  readonly afterColon: string;
+  readonly afterComma: string;
   /** Whitespace at the end of a line that has no comma. */
   readonly trailing: string;
   readonly inBrackets: string;
@@ -30,43 +30,43 @@ const { value: values } = fc.letrec<{ value: Value }>((tie) => ({
     { maxDepth: 4, withCrossShrink: true },
     scalars,
     fc.array(tie('value'), { maxLength: 4 }),
-    fc.array(fc.tuple(names, tie('value')), { maxLength: 4 }).map((members) => objectOf(members)),
+    fc.array(fc.tuple(names, tie('value')), { maxLength: 4 }).map((fields) => objectOf(fields)),
   ),
 }));
-const objectOf = (members: readonly (readonly [string, Value])[]): { [name: string]: Value } =>
+const objectOf = (fields: readonly (readonly [string, Value])[]): { [name: string]: Value } =>
   // Uses `JSON.parse`, because assigning to `__proto__` does not create a field.
-  JSON.parse(`{${members.map(([name, value]) => `${JSON.stringify(name)}:${JSON.stringify(value)}`).join()}}`);
+  JSON.parse(`{${fields.map(([name, value]) => `${JSON.stringify(name)}:${JSON.stringify(value)}`).join()}}`);
 
 const blanks = fc.constantFrom('', ' ', '\t', '   ');
 const shapes: fc.Arbitrary<Shape> = fc.record({
   lineBreak: fc.constantFrom('', '\n', '\r\n'),
   indent: fc.constantFrom('', ' ', '  ', '    ', '\t'),
-  behindColon: blanks,
-  behindComma: blanks,
+  afterColon: blanks,
+  afterComma: blanks,
   trailing: fc.constantFrom('', '', ' ', '\t'),
   inBrackets: blanks,
 });
 
 function write(value: Value, shape: Shape, depth = 0): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const { lineBreak, indent, behindColon, behindComma, trailing, inBrackets } = shape;
+  const { lineBreak, indent, afterColon, afterComma, trailing, inBrackets } = shape;
   const parts = Array.isArray(value)
     ? value.map((item: Value) => write(item, shape, depth + 1))
     : Object.entries(value).map(
-        ([name, each]) => `${JSON.stringify(name)}:${behindColon}${write(each, shape, depth + 1)}`,
+        ([name, child]) => `${JSON.stringify(name)}:${afterColon}${write(child, shape, depth + 1)}`,
       );
   const [open, close] = Array.isArray(value) ? ['[', ']'] : ['{', '}'];
   const line = (level: number): string => (lineBreak ? lineBreak + indent.repeat(level) : inBrackets);
   if (parts.length === 0) return open + inBrackets + close;
-  return `${open}${line(depth + 1)}${parts.join(`,${behindComma}${lineBreak && line(depth + 1)}`)}${trailing}${line(depth)}${close}`;
+  return `${open}${line(depth + 1)}${parts.join(`,${afterComma}${lineBreak && line(depth + 1)}`)}${trailing}${line(depth)}${close}`;
 }
 
 /** Lists every path in a value, including the root. */
-const placesIn = (value: Value, path: Path = []): readonly Path[] => [
+const pathsIn = (value: Value, path: Path = []): readonly Path[] => [
   path,
   ...(typeof value === 'object' && value !== null
-    ? Object.entries(value).flatMap(([name, each]) =>
-        placesIn(each, [...path, Array.isArray(value) ? Number(name) : name]),
+    ? Object.entries(value).flatMap(([name, child]) =>
+        pathsIn(child, [...path, Array.isArray(value) ? Number(name) : name]),
       )
     : []),
 ];
@@ -74,59 +74,62 @@ const placesIn = (value: Value, path: Path = []): readonly Path[] => [
 /** Applies the equivalent of a text edit to a copy of the value. */
 function changed(value: Value, path: Path, change: (container: Container) => Container): Value {
   const copy = structuredClone(value) as Container;
-  const [place, ...inner] = path;
-  if (place === undefined) return change(copy);
-  return objectOrList(copy, (name, each) => (name === String(place) ? changed(each, inner, change) : each));
+  const [segment, ...inner] = path;
+  if (segment === undefined) return change(copy);
+  return objectOrList(copy, (name, child) => (name === String(segment) ? changed(child, inner, change) : child));
 }
-const objectOrList = (container: Container, next: (name: string, each: Value) => Value): Value =>
+const objectOrList = (container: Container, next: (name: string, child: Value) => Value): Value =>
   Array.isArray(container)
-    ? container.map((item, place) => next(String(place), item))
-    : objectOf(Object.entries(container).map(([name, each]) => [name, next(name, each)]));
+    ? container.map((item, segment) => next(String(segment), item))
+    : objectOf(Object.entries(container).map(([name, child]) => [name, next(name, child)]));
 
 interface Edit {
   readonly text: string;
-  readonly meant: Value;
+  readonly expected: Value;
 }
 
 /** Builds one edit of each kind that is possible at this path. */
 function editsOf(text: string, value: Value, path: Path, added: Value, shape: Shape): readonly Edit[] {
   const parentPath = path.slice(0, -1);
-  const place = path.at(-1);
-  const here = path.reduce<Value>((each, part) => (each as Record<string | number, Value>)[part] ?? null, value);
+  const segment = path.at(-1);
+  const current = path.reduce<Value>((child, part) => (child as Record<string | number, Value>)[part] ?? null, value);
   const addedText = write(added, shape);
   const apply = (edits: ReturnType<typeof setValue>): string => applyEdits(text, edits);
   const inParent = (change: (container: Container) => Container): Value => changed(value, parentPath, change);
   const edits: Edit[] = [];
   const replaced = (container: Container): Container =>
-    objectOrList(container, (name, each) => (name === String(place) ? added : each)) as Container;
-  edits.push({ text: apply(setValue(text, path, addedText)), meant: place === undefined ? added : inParent(replaced) });
-  if (place !== undefined) {
+    objectOrList(container, (name, child) => (name === String(segment) ? added : child)) as Container;
+  edits.push({
+    text: apply(setValue(text, path, addedText)),
+    expected: segment === undefined ? added : inParent(replaced),
+  });
+  if (segment !== undefined) {
     const without = (container: Container): Container =>
       Array.isArray(container)
-        ? container.toSpliced(Number(place), 1)
-        : objectOf(Object.entries(container).filter(([name]) => name !== place));
-    edits.push({ text: apply(removeValue(text, path)), meant: inParent(without) });
+        ? container.toSpliced(Number(segment), 1)
+        : objectOf(Object.entries(container).filter(([name]) => name !== segment));
+    edits.push({ text: apply(removeValue(text, path)), expected: inParent(without) });
   }
-  if (Array.isArray(here)) {
-    for (const at of new Set([0, here.length])) {
+  if (Array.isArray(current)) {
+    for (const at of new Set([0, current.length])) {
       const longer = (container: Container): Container => (container as Value[]).toSpliced(at, 0, added);
-      edits.push({ text: apply(insertItem(text, [...path, at], addedText)), meant: changed(value, path, longer) });
+      edits.push({ text: apply(insertItem(text, [...path, at], addedText)), expected: changed(value, path, longer) });
     }
-    if (here.length > 1) {
-      const turned = (container: Container): Container => {
+    if (current.length > 1) {
+      const swapped = (container: Container): Container => {
         const [first, second, ...rest] = container as Value[];
         return [second ?? null, first ?? null, ...rest];
       };
-      edits.push({ text: apply(swapItems(text, path, [0, 1])), meant: changed(value, path, turned) });
+      edits.push({ text: apply(swapItems(text, path, [0, 1])), expected: changed(value, path, swapped) });
     }
-  } else if (typeof here === 'object' && here !== null) {
+  } else if (typeof current === 'object' && current !== null) {
     const wider = (container: Container): Container => objectOf([...Object.entries(container), ['new', added]]);
-    edits.push({ text: apply(setValue(text, [...path, 'new'], addedText)), meant: changed(value, path, wider) });
+    edits.push({ text: apply(setValue(text, [...path, 'new'], addedText)), expected: changed(value, path, wider) });
     const deeper = (container: Container): Container =>
       objectOf([...Object.entries(container), ['new', { in: [added] }]]);
     edits.push({
       text: apply(setValue(text, [...path, 'new', 'in', 0], addedText)),
-      meant: changed(value, path, deeper),
+      expected: changed(value, path, deeper),
     });
   }
   return edits;
@@ -139,12 +142,13 @@ describe('editing JSON text with any formatting', () => {
     let edits = 0;
     const property = fc.property(values, values, shapes, fc.nat(), (value, added, shape, seed) => {
       const text = write(value, shape);
-      const places = placesIn(value);
-      const path = places[seed % places.length] ?? [];
+      const paths = pathsIn(value);
+      const path = paths[seed % paths.length] ?? [];
       for (const edit of editsOf(text, value, path, added, shape)) {
         edits++;
         const read = JSON.stringify(JSON.parse(edit.text));
-        if (read !== JSON.stringify(edit.meant)) throw new Error(`${text} became ${edit.text} at /${path.join('/')}`);
+        if (read !== JSON.stringify(edit.expected))
+          throw new Error(`${text} became ${edit.text} at /${path.join('/')}`);
       }
     });
     fc.assert(property, { numRuns });
@@ -155,7 +159,7 @@ describe('editing JSON text with any formatting', () => {
     const property = fc.property(values, shapes, (value, shape) => {
       const text = write(value, shape);
       expect(compact(pretty(text))).toBe(JSON.stringify(value));
-      expect(parseJson(pretty(text)).mistakes).toEqual([]);
+      expect(parseJson(pretty(text)).syntaxErrors).toEqual([]);
     });
     fc.assert(property, { numRuns });
   });

@@ -12,7 +12,8 @@ import { MachineWithLog } from '../support/state-machine';
 const windowLength = 10;
 const root = { userId: 'root', email: 'root@example.com', passwordHash: '-' };
 const project = (projectId: string, name = projectId) => ({
-  ...{ projectId, name },
+  projectId,
+  name,
   description: null,
   apiKeyHash: `key of ${projectId}`,
   apiKeyHint: 'hint',
@@ -34,9 +35,9 @@ function aNode(): {
 } {
   const node = new ProposingNode(new StateMachine(createRegistry(), { windowLength }));
   const send = (attempt: Attempt) => {
-    const answer = node.propose(attempt);
+    const result = node.propose(attempt);
     node.commit();
-    return answer;
+    return result;
   };
   const system = {
     command: createFirstAdmin as unknown as CommandDefinition,
@@ -64,11 +65,11 @@ describe('a retried request', () => {
     const { node, commitOthers } = aNode();
     await commitOthers(1);
     const [mine, keyed] = [{ ...request('p1', 'shop'), fingerprint: 'create shop' }, request('p2', 'mall')];
-    const answers = [node.propose(mine), node.propose({ ...keyed, fingerprint: 'of method, path and body' })];
-    node.install();
-    expect(await Promise.all(answers)).toMatchObject([{ repeated: false }, { repeated: true }]);
+    const results = [node.propose(mine), node.propose({ ...keyed, fingerprint: 'of method, path and body' })];
+    node.installSnapshot();
+    expect(await Promise.all(results)).toMatchObject([{ repeated: false }, { repeated: true }]);
     const lost = node.propose(request('p3', 'shop', 'create another shop'));
-    node.install();
+    node.installSnapshot();
     await expect(lost).rejects.toMatchObject({ code: 'name-taken' });
   });
 
@@ -78,10 +79,10 @@ describe('a retried request', () => {
     await send(request('p1', 'shop'));
     await commitOthers(windowLength);
     await expect(send(request('p2', 'shop'))).rejects.toMatchObject({ code: 'name-taken' });
-    const refusedAt = node.machine.position.index;
+    const rejectedAt = node.machine.position.index;
     await commitOthers(windowLength);
     await expect(send(request('p3', 'shop'))).rejects.toMatchObject({ code: 'name-taken' });
-    expect(node.machine.window.find('create shop')?.index).toBeGreaterThan(refusedAt);
+    expect(node.machine.window.find('create shop')?.index).toBeGreaterThan(rejectedAt);
   });
 
   it('is rejected if it was proposed before the window started', async () => {

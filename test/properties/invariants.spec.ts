@@ -4,21 +4,21 @@ import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 import type { VersionedRow } from '../../apps/server/src/consensus/state/table-definition';
 import { bytesOf, goldenPath, isEntry, linesOf } from '../golden/golden-log';
 import { createRegistry } from '../support/every-feature';
-import type { Past } from './invariants';
+import type { MachineHistory } from './invariants';
 import { invariants, violations } from './invariants';
 
 /** Replays the golden log, which covers every table, and returns the machine with its history. */
-function aPast(): { machine: StateMachine; applied: Applied[] } {
+function goldenHistory(): { machine: StateMachine; applied: Applied[] } {
   const machine = new StateMachine(createRegistry());
   const entries = linesOf(readFileSync(goldenPath, 'utf8')).filter(isEntry);
   return { machine, applied: entries.map((entry) => machine.apply({ ...entry, data: bytesOf(entry) })) };
 }
 
 const names = Object.keys(invariants);
-const broken = (past: Past): readonly string[] => names.filter((name) => invariants[name]?.(past).length);
+const broken = (past: MachineHistory): readonly string[] => names.filter((name) => invariants[name]?.(past).length);
 
 /** Modifies a row directly, bypassing the state machine. */
-function alter({ machine }: Past, table: string, change: object): void {
+function alter({ machine }: MachineHistory, table: string, change: object): void {
   const rows = machine.state.table(table);
   const row = [...rows.rows()].at(-1) as VersionedRow;
   rows.set({ ...row, ...change });
@@ -33,10 +33,14 @@ const withoutHistory = (applied: readonly Applied[], table: string, index: numbe
 
 describe('the invariants', () => {
   it('hold for the golden log', () => {
-    expect(violations(aPast())).toEqual([]);
+    expect(violations(goldenHistory())).toEqual([]);
   });
 
-  const faults: readonly (readonly [string, string, (past: ReturnType<typeof aPast>) => Past | void])[] = [
+  const faults: readonly (readonly [
+    string,
+    string,
+    (past: ReturnType<typeof goldenHistory>) => MachineHistory | void,
+  ])[] = [
     ['a duplicate project name', 'keys are unique', (past) => alter(past, 'projects', { id: 'twin' })],
     [
       'a config of a missing project',
@@ -98,7 +102,7 @@ describe('the invariants', () => {
   ];
 
   it.each(faults)('detect %s', (_fault, name, tamper) => {
-    const past = aPast();
+    const past = goldenHistory();
     expect(broken(tamper(past) ?? past).filter((found) => found.startsWith(name))).toHaveLength(1);
   });
 

@@ -1,5 +1,5 @@
 import type { ChangesetItemEntity } from '../../apps/server/src/changesets/changeset-item.entity';
-import type { ConfigName } from '../../apps/server/src/configs/checked-changes';
+import type { ConfigName } from '../../apps/server/src/configs/change-validator';
 import { configBases, configs, configTombstones } from '../../apps/server/src/configs/configs.table';
 import type { ConfigRevisionEntity } from '../../apps/server/src/configs/config-revision.entity';
 import { auditHash, firstAuditHead } from '../../apps/server/src/consensus/audit-chain';
@@ -13,12 +13,12 @@ import { users } from '../../apps/server/src/users/users.table';
 import { environments, projects } from '../../apps/server/src/projects/projects.table';
 
 /** A state machine and the result of every entry applied to it. */
-export interface Past {
+export interface MachineHistory {
   readonly machine: StateMachine;
   readonly applied: readonly Applied[];
 }
 
-export function historyOf<Row>({ applied }: Past, table: string): readonly Row[] {
+export function historyOf<Row>({ applied }: MachineHistory, table: string): readonly Row[] {
   return applied.flatMap(({ changes }) =>
     changes.flatMap((change) => (change.table.name === table ? [change.after as Row] : [])),
   );
@@ -26,15 +26,15 @@ export function historyOf<Row>({ applied }: Past, table: string): readonly Row[]
 
 const json = JSON.stringify;
 
-function uniqueKeys({ machine }: Past): string[] {
+function uniqueKeys({ machine }: MachineHistory): string[] {
   return [...machine.state.tables].flatMap((table) => {
     const { name, key, unique, indexes } = table.definition;
     const rows = [...table.rows()];
-    const twice = [['key', key] as const, ...Object.entries(unique)].flatMap(([index, columns]) => {
+    const duplicates = [['key', key] as const, ...Object.entries(unique)].flatMap(([index, columns]) => {
       const values = rows.filter((row) => !hasNull(row, columns)).map((row) => keyOf(row, columns));
       return new Set(values).size === values.length ? [] : [`${name}: two rows share ${index}`];
     });
-    const unfound = rows.flatMap((row) => [
+    const unindexed = rows.flatMap((row) => [
       ...(table.get(table.keyOf(row)) === row ? [] : [`${name}: not found by its key`]),
       ...Object.entries(unique)
         .filter(([, columns]) => !hasNull(row, columns))
@@ -47,12 +47,17 @@ function uniqueKeys({ machine }: Past): string[] {
     const index = rows[0]?.modIndex ?? 0;
     const changed = new Set(table.changedAfter(index));
     const isFound = rows.every((row) => changed.has(row) === row.modIndex > index);
-    const late = isFound && changed.size <= rows.length ? [] : [`${name}: not found by changedAfter`];
-    return [...twice, ...unfound, ...late, ...(table.size === rows.length ? [] : [`${name}: wrong size`])];
+    const changeIndexErrors = isFound && changed.size <= rows.length ? [] : [`${name}: not found by changedAfter`];
+    return [
+      ...duplicates,
+      ...unindexed,
+      ...changeIndexErrors,
+      ...(table.size === rows.length ? [] : [`${name}: wrong size`]),
+    ];
   });
 }
 
-function references({ machine: { state } }: Past): string[] {
+function references({ machine: { state } }: MachineHistory): string[] {
   return state.references.flatMap(({ from, index, to }) =>
     [...state.table(from.name).rows()]
       .filter((row) => !hasNull(row, from.indexes[index] ?? []))
@@ -69,12 +74,13 @@ function grouped<Row extends { readonly version: number }>(rows: readonly Row[],
 }
 
 const configName = ({ projectId, key }: { readonly projectId: string; readonly key: string }) => `${projectId}/${key}`;
-const revisionsOf = (past: Past) => grouped(historyOf<ConfigRevisionEntity>(past, 'config_revisions'), configName);
+const revisionsOf = (history: MachineHistory) =>
+  grouped(historyOf<ConfigRevisionEntity>(history, 'config_revisions'), configName);
 
-function versions(past: Past): string[] {
-  const byConfig = revisionsOf(past);
+function versions(history: MachineHistory): string[] {
+  const byConfig = revisionsOf(history);
   const bySchema = grouped(
-    historyOf<{ schemaId: string; version: number }>(past, 'schema_versions'),
+    historyOf<{ schemaId: string; version: number }>(history, 'schema_versions'),
     (row) => row.schemaId,
   );
   const gaps = [...byConfig, ...bySchema].flatMap(([name, rows]: [string, readonly { readonly version: number }[]]) =>
@@ -82,76 +88,80 @@ function versions(past: Past): string[] {
       ? []
       : [`${name}: versions ${rows.map((row) => row.version).join()}`],
   );
-  const { state } = past.machine;
+  const { state } = history.machine;
   const newest = [
     ...[...state.withDeleted(configs).all()].map(
       (row) => [configName(row), row, byConfig.get(configName(row))?.at(-1)] as const,
     ),
     ...[...state.of(schemas).all()].map((row) => [row.id, row, bySchema.get(row.id)?.at(-1)] as const),
   ];
-  const apart = newest
+  const outdated = newest
     .filter(([, row, last]) => row.version !== last?.version)
     .map(([name]) => `${name}: not at its newest version`);
-  return [...gaps, ...apart];
+  return [...gaps, ...outdated];
 }
 
-function tombstones(past: Past): string[] {
-  const { state } = past.machine;
-  const gone = [...state.withDeleted(configTombstones).all()];
-  const both = gone.filter(({ projectId, key }) => state.withDeleted(configs).get(projectId, key)).map(configName);
-  const wrong = [...revisionsOf(past)].flatMap(([name, rows]) => {
+function tombstones(history: MachineHistory): string[] {
+  const { state } = history.machine;
+  const allTombstones = [...state.withDeleted(configTombstones).all()];
+  const both = allTombstones
+    .filter(({ projectId, key }) => state.withDeleted(configs).get(projectId, key))
+    .map(configName);
+  const wrong = [...revisionsOf(history)].flatMap(([name, rows]) => {
     const last = rows.at(-1);
     if (!last || !state.withDeleted(projects).get(last.projectId)) return [];
-    const held = state.withDeleted(configTombstones).get(last.projectId, last.key)?.lastVersion;
+    const actual = state.withDeleted(configTombstones).get(last.projectId, last.key)?.lastVersion;
     const expected = last.operation === 'delete' ? last.version : undefined;
-    return held === expected ? [] : [`${name}: tombstone ${held} instead of ${expected}`];
+    return actual === expected ? [] : [`${name}: tombstone ${actual} instead of ${expected}`];
   });
   return [...both.map((name) => `${name}: has both a config and a tombstone`), ...wrong];
 }
 
 /** Every revision records the base version, so the newest one must match the state. */
-function bases(past: Past): string[] {
-  const { state } = past.machine;
-  return [...revisionsOf(past)].flatMap(([name, rows]) => {
+function bases(history: MachineHistory): string[] {
+  const { state } = history.machine;
+  return [...revisionsOf(history)].flatMap(([name, rows]) => {
     const last = rows.at(-1);
     if (!last || !state.withDeleted(projects).get(last.projectId)) return [];
-    const held = state.withDeleted(configBases).get(last.projectId, last.key)?.baseVersion;
-    return held === last.baseVersion ? [] : [`${name}: base version ${held} instead of ${last.baseVersion}`];
+    const actual = state.withDeleted(configBases).get(last.projectId, last.key)?.baseVersion;
+    return actual === last.baseVersion ? [] : [`${name}: base version ${actual} instead of ${last.baseVersion}`];
   });
 }
 
 /** The owning project may have been deleted. */
-function owners({ machine: { state } }: Past): string[] {
+function owners({ machine: { state } }: MachineHistory): string[] {
   return [...state.withDeleted(schemas).all()]
     .filter(({ projectId }) => projectId && state.withDeleted(environments).get(projectId))
     .map(({ id }) => `${id}: belongs to an environment`);
 }
 
-function administrator({ machine: { state } }: Past): string[] {
+function administrator({ machine: { state } }: MachineHistory): string[] {
   const all = [...state.of(users).all()];
   return all.length === 0 || all.some(({ isAdmin }) => isAdmin) ? [] : ['no administrator is left'];
 }
 
-function auditChain(past: Past): string[] {
+function auditChain(history: MachineHistory): string[] {
   let head = firstAuditHead;
   const broken: string[] = [];
-  for (const record of historyOf<AuditRecordEntity>(past, 'audit_records')) {
+  for (const record of historyOf<AuditRecordEntity>(history, 'audit_records')) {
     const { hash, previousHash, ...unchained } = record;
     if (previousHash !== head.hash || hash !== auditHash(unchained, previousHash)) broken.push(`link ${record.index}`);
     if (record.index <= head.index) broken.push(`${record.index} follows ${head.index}`);
     head = { index: record.index, hash };
   }
-  return json(past.machine.position.auditHead) === json(head) ? broken : [...broken, 'the head is not the last record'];
+  return json(history.machine.position.auditHead) === json(head)
+    ? broken
+    : [...broken, 'the head is not the last record'];
 }
 
 /** Returns the outcome stored for retries, which may have fewer fields than the original result. */
-function keptOf(changes: Applied['changes']): Outcome | undefined {
+function storedOutcomeOf(changes: Applied['changes']): Outcome | undefined {
   const kept = changes.find(({ table }) => table.name === 'command_outcomes')?.after as { outcome: string } | undefined;
   return kept && (JSON.parse(kept.outcome) as Outcome);
 }
 
 /** Every item that is not a no-op has its revision in the same entry, and the entry has no other revisions. */
-function wholeChangesets({ applied }: Past): string[] {
+function atomicChangesets({ applied }: MachineHistory): string[] {
   return applied.flatMap(({ index, changes }) => {
     const rowsOf = <Row>(name: string): readonly Row[] =>
       changes.flatMap(({ table, after }) => (table.name === name ? [after as Row] : []));
@@ -166,40 +176,45 @@ function wholeChangesets({ applied }: Past): string[] {
 }
 
 /** Every first outcome has one audit record, whether applied or rejected. Only these three codes write nothing. */
-const untraced = new Set<string>(['schema-changed', 'idempotency-mismatch', 'outcome-unknown']);
+const unrecordedCodes = new Set<string>(['schema-changed', 'idempotency-mismatch', 'outcome-unknown']);
 
 /** Routine bookkeeping writes only an outcome and rows of these tables, without an audit record. */
-const unaudited = new Set<string>([
-  ...['command_outcomes', 'webhook_senders', 'webhook_deliveries', 'tokens', 'provider_sessions', 'accounts'],
+const bookkeepingTables = new Set<string>([
+  'command_outcomes',
+  'webhook_senders',
+  'webhook_deliveries',
+  'tokens',
+  'provider_sessions',
+  'accounts',
 ]);
 
-function onceEach({ applied }: Past): string[] {
+function exactlyOnce({ applied }: MachineHistory): string[] {
   const first = new Map<string, Outcome>();
   return applied.flatMap(({ index, commandId, outcome, duplicate, changes }) => {
     if (!outcome || commandId === null) return [];
-    const tracesIn = (name: string): number => changes.filter(({ table }) => table.name === name).length;
-    const traces = tracesIn('audit_records') + tracesIn('command_outcomes');
-    if (outcome.status === 'rejected' && untraced.has(outcome.code))
+    const countRows = (name: string): number => changes.filter(({ table }) => table.name === name).length;
+    const traces = countRows('audit_records') + countRows('command_outcomes');
+    if (outcome.status === 'rejected' && unrecordedCodes.has(outcome.code))
       return changes.length === 0 ? [] : [`${index}: traces`];
     const known = first.get(commandId);
     if (duplicate)
       return json(known) === json(outcome) && changes.length === 0 ? [] : [`${index}: not the first outcome`];
-    first.set(commandId, keptOf(changes) ?? outcome);
+    first.set(commandId, storedOutcomeOf(changes) ?? outcome);
     if (known) return [`${index}: executed a second time`];
     // The only other rows that a rejected command may write are the projects of a rejected changeset.
-    const refused = tracesIn('refused_changesets');
-    const others = changes.length - traces - refused;
-    const isNoted = changes.every(({ table }) => unaudited.has(table.name));
+    const rejectedRows = countRows('refused_changesets');
+    const others = changes.length - traces - rejectedRows;
+    const isBookkeeping = changes.every(({ table }) => bookkeepingTables.has(table.name));
     // A deleted project is purged in batches, and only the final step is audited.
-    const isPart = changes.every(({ table, after }) => table.name === 'command_outcomes' || after === undefined);
-    const isUnaudited = outcome.status === 'applied' && (isNoted || isPart);
-    return traces === (isUnaudited ? 1 : 2) && (outcome.status === 'applied' ? refused : others) === 0
+    const isPurgeBatch = changes.every(({ table, after }) => table.name === 'command_outcomes' || after === undefined);
+    const isUnaudited = outcome.status === 'applied' && (isBookkeeping || isPurgeBatch);
+    return traces === (isUnaudited ? 1 : 2) && (outcome.status === 'applied' ? rejectedRows : others) === 0
       ? []
       : [`${index}: ${traces} traces, ${others} rows`];
   });
 }
 
-function stateHash({ machine }: Past): string[] {
+function stateHash({ machine }: MachineHistory): string[] {
   const fresh = new RowHash();
   for (const table of machine.state.tables) {
     for (const row of table.rows()) fresh.change(table.definition as never, undefined, row);
@@ -207,7 +222,7 @@ function stateHash({ machine }: Past): string[] {
   return fresh.value === machine.position.rowHash ? [] : ['the running hash is not the hash of the rows'];
 }
 
-function modIndexes({ machine, applied }: Past): string[] {
+function modIndexes({ machine, applied }: MachineHistory): string[] {
   const last = new Map<string, number>();
   for (const { index, changes } of applied) {
     for (const { table, key } of changes) last.set(`${table.name} ${key}`, index);
@@ -220,7 +235,7 @@ function modIndexes({ machine, applied }: Past): string[] {
 }
 
 /** The invariants that hold after every entry of every log. Each returns its violations. */
-export const invariants: Readonly<Record<string, (past: Past) => readonly string[]>> = {
+export const invariants: Readonly<Record<string, (history: MachineHistory) => readonly string[]>> = {
   'keys are unique and every index finds every row': uniqueKeys,
   'every reference has its row': references,
   'versions have no gap, and the newest is the state': versions,
@@ -229,11 +244,11 @@ export const invariants: Readonly<Record<string, (past: Past) => readonly string
   'a schema belongs to a top-level project or has no owner': owners,
   'at least one administrator exists': administrator,
   'the audit chain is intact and ends at the head': auditChain,
-  'each command has one outcome and one audit record, and changes no rows if rejected': onceEach,
-  'a changeset is atomic': wholeChangesets,
+  'each command has one outcome and one audit record, and changes no rows if rejected': exactlyOnce,
+  'a changeset is atomic': atomicChangesets,
   'the running hash is the hash of the rows': stateHash,
   'every row names the entry that last changed it': modIndexes,
 };
 
-export const violations = (past: Past): readonly string[] =>
-  Object.entries(invariants).flatMap(([name, check]) => check(past).map((what) => `${name}: ${what}`));
+export const violations = (history: MachineHistory): readonly string[] =>
+  Object.entries(invariants).flatMap(([name, check]) => check(history).map((violation) => `${name}: ${violation}`));

@@ -11,7 +11,7 @@ import { cases } from '../support/cases';
 import { createRegistry } from '../support/every-feature';
 import { aMigratedDatabase, identity, openedDataSource } from '../support/persisted-node';
 import { ProposingNode } from '../support/proposing-node';
-import { databaseRows, inOrder, stateRows } from '../support/state-rows';
+import { databaseRows, normalizeRows, stateRows } from '../support/state-rows';
 import { historyOf } from './invariants';
 import { Pick } from './pick';
 import { bursts, emptyTally, RandomRun } from './random-run';
@@ -22,19 +22,20 @@ const registry = createRegistry();
 /** Short enough that outcomes expire, so that a restart must load exactly the remaining ones. */
 const windowLength = 60;
 
-interface Life {
+interface RunningNode {
   readonly machine: StateMachine;
   readonly persister: Persister;
   readonly fatal: readonly Error[];
 }
 
 /** Boots from the database's current contents, as a node does. */
-async function boot(dataSource: DataSource, lastIndex: number, pick: Pick): Promise<Life> {
+async function boot(dataSource: DataSource, lastIndex: number, pick: Pick): Promise<RunningNode> {
   const machine = await restoreState(dataSource, registry, identity, { firstIndex: 1, lastIndex }, { windowLength });
   const fatal: Error[] = [];
   const persister = new Persister(dataSource, registry.tables, {
     windowLength,
-    ...{ maxBatchRows: pick.of([1, 7, 50, 4_000]), syncIntervalMs: pick.of([0, 5, 200]) },
+    maxBatchRows: pick.of([1, 7, 50, 4_000]),
+    syncIntervalMs: pick.of([0, 5, 200]),
     stopTimeoutMs: pick.of([0, 10_000]),
     onFatal: (error) => fatal.push(error),
     onDurable: () => undefined,
@@ -45,33 +46,38 @@ async function boot(dataSource: DataSource, lastIndex: number, pick: Pick): Prom
 }
 
 /** Applies the entries in batches of random size, sometimes waiting for the database in between. */
-async function feed({ machine, persister }: Life, entries: readonly CommittedEntry[], pick: Pick): Promise<void> {
+async function feed(
+  { machine, persister }: RunningNode,
+  entries: readonly CommittedEntry[],
+  pick: Pick,
+): Promise<void> {
   for (let at = 0; at < entries.length;) {
     const group = entries.slice(at, (at += 1 + pick.below(12)));
     const applied = group.map((entry) => machine.apply(entry));
     persister.enqueue(applied, machine.position, '{"voters":["node-1"]}');
+    // oxlint-disable-next-line no-dupe-else-if -- Each call draws a new random number.
     if (pick.chance(0.3)) await persister.waitForFlush(machine.position.index);
     else if (pick.chance(0.3)) await new Promise((resolve) => setImmediate(resolve));
   }
 }
 
-const kept = (machine: StateMachine, applied: readonly Applied[]) =>
+const storedOutcomes = (machine: StateMachine, applied: readonly Applied[]) =>
   applied.map(({ commandId }) => (commandId === null ? null : (machine.window.find(commandId) ?? null)));
 
 /** Rows of these tables may lack a note, as in the first release, although the column exists. */
-const takesNotes: ReadonlySet<string> = new Set(['config_revisions', 'schema_versions']);
+const tablesWithNotes: ReadonlySet<string> = new Set(['config_revisions', 'schema_versions']);
 
-function historyRows(past: ProposingNode): Readonly<Record<string, readonly string[]>> {
+function historyRows(node: ProposingNode): Readonly<Record<string, readonly string[]>> {
   const tables = registry.tables.filter(({ kind }) => kind === 'history').map(({ name }) => name);
-  const oldest = past.machine.position.index - windowLength;
+  const oldest = node.machine.position.index - windowLength;
   const isKept = (table: string, row: { readonly index: number }) => table !== 'command_outcomes' || row.index > oldest;
   return Object.fromEntries(
     tables.map((table) => [
       table,
-      inOrder(
-        historyOf<{ index: number }>(past, table)
+      normalizeRows(
+        historyOf<{ index: number }>(node, table)
           .filter((row) => isKept(table, row))
-          .map((row) => (takesNotes.has(table) ? { note: null, ...row } : row)),
+          .map((row) => (tablesWithNotes.has(table) ? { note: null, ...row } : row)),
       ),
     ]),
   );
@@ -86,27 +92,27 @@ describe('random runs against PostgreSQL', () => {
     const pick = new Pick(seed);
     const lastIndex = node.log.length;
     const stops = [...new Set([pick.below(lastIndex), pick.below(lastIndex), lastIndex])].sort((a, b) => a - b);
-    let life = await boot(dataSource, lastIndex, pick);
+    let running = await boot(dataSource, lastIndex, pick);
     for (const stop of stops) {
-      await feed(life, node.log.slice(life.machine.position.index, stop), pick);
-      if (pick.chance(0.5)) await life.persister.waitForFlush(life.machine.position.index);
-      await life.persister.stop();
-      expect(life.fatal).toEqual([]);
-      life = await boot(dataSource, lastIndex, pick);
+      await feed(running, node.log.slice(running.machine.position.index, stop), pick);
+      if (pick.chance(0.5)) await running.persister.waitForFlush(running.machine.position.index);
+      await running.persister.stop();
+      expect(running.fatal).toEqual([]);
+      running = await boot(dataSource, lastIndex, pick);
       restarts += 1;
-      replayed += stop - life.machine.position.index;
+      replayed += stop - running.machine.position.index;
       const fresh = new StateMachine(createRegistry(), { windowLength });
-      for (const entry of node.log.slice(0, life.machine.position.index)) fresh.apply(entry);
-      expect(life.machine.hash).toBe(fresh.hash);
-      expect(kept(life.machine, node.applied)).toEqual(kept(fresh, node.applied));
+      for (const entry of node.log.slice(0, running.machine.position.index)) fresh.apply(entry);
+      expect(running.machine.hash).toBe(fresh.hash);
+      expect(storedOutcomes(running.machine, node.applied)).toEqual(storedOutcomes(fresh, node.applied));
     }
-    await feed(life, node.log.slice(life.machine.position.index), pick);
-    await life.persister.waitForFlush(lastIndex);
-    expect(life.machine.hash).toBe(node.machine.hash);
+    await feed(running, node.log.slice(running.machine.position.index), pick);
+    await running.persister.waitForFlush(lastIndex);
+    expect(running.machine.hash).toBe(node.machine.hash);
     expect(await databaseRows(dataSource)).toEqual(stateRows(node.machine));
     expect(await databaseRows(dataSource, 'history')).toEqual(historyRows(node));
-    await life.persister.stop();
-    expect(life.fatal).toEqual([]);
+    await running.persister.stop();
+    expect(running.fatal).toEqual([]);
   }
 
   it('persist the state exactly for any batch boundaries, and recover it after a restart at any point', async () => {
@@ -117,7 +123,7 @@ describe('random runs against PostgreSQL', () => {
     const run = fc.asyncProperty(fc.integer(), bursts(80), async (seed, list) => {
       await dataSource.query(`TRUNCATE ${tables}`);
       const node = new ProposingNode(new StateMachine(createRegistry(), { windowLength }), (changes) =>
-        rows.refusal(changes),
+        rows.findUnstorable(changes),
       );
       await new RandomRun(node, tally).play(list);
       if (node.log.length > 0) await check(seed, node, dataSource);

@@ -4,20 +4,20 @@ import { newestClusterVersion, release } from '../../apps/server/src/common/rele
 import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
 import type { CommandDefinition, CommandResult } from '../../apps/server/src/consensus/command';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { setProtection } from '../../apps/server/src/requests/commands/set-protection.command';
+import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
 import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
 import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
 import { createFirstAdmin } from '../../apps/server/src/users/commands/create-first-admin.command';
 import { createUser } from '../../apps/server/src/users/commands/create-user.command';
 import type { ProposingNode } from '../support/proposing-node';
 
-const people = ['ann', 'ben', 'cat', 'dan'] as const;
+const userIds = ['ann', 'ben', 'cat', 'dan'] as const;
 
 /**
  * Sets up a state that random commands rarely reach: a cluster version that supports change requests, and a protected
  * project whose members can approve.
  */
-export async function aProtectedProject(node: ProposingNode): Promise<void> {
+export async function setUpProtectedProject(node: ProposingNode): Promise<void> {
   let count = 0;
   async function run<Payload extends object, Result extends CommandResult>(
     command: CommandDefinition<Payload, Result>,
@@ -40,7 +40,7 @@ export async function aProtectedProject(node: ProposingNode): Promise<void> {
   await run(createSchema, { ...schema, references: [], closure: [] });
   const key = { apiKeyHash: 'key of guarded', apiKeyHint: 'hint' };
   await run(createProject, { projectId: 'guarded', name: 'guarded', description: null, ...key });
-  for (const userId of people) {
+  for (const userId of userIds) {
     const user = { userId, email: `${userId}@example.com`, name: null, passwordHash: '-', isAdmin: false };
     await run(createUser, user);
     await run(grantRole, { projectId: 'guarded', userId, role: userId === 'ann' ? 'admin' : 'editor' });

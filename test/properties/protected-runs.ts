@@ -1,18 +1,22 @@
 import 'reflect-metadata';
 import { ProposingNode } from '../support/proposing-node';
-import type { Reason } from './agreed-changes';
-import { AgreedChanges } from './agreed-changes';
-import { makers } from './attempts';
+import type { Reason } from './protection-checker';
+import { ProtectionChecker } from './protection-checker';
+import { generators } from './attempts';
 import { Pick } from './pick';
-import { aProtectedProject } from './protected-project';
+import { setUpProtectedProject } from './protected-project';
 import { emptyTally, RandomRun } from './random-run';
-import { frequentRequests, requests } from './request-attempts';
+import { frequentChangeRequestGenerators, changeRequestGenerators } from './request-attempts';
 
 /** All commands, weighted towards those that publish a change request or try to bypass one. */
-const choices = [...makers, ...requests, ...Array.from({ length: 12 }, () => frequentRequests).flat()];
+const choices = [
+  ...generators,
+  ...changeRequestGenerators,
+  ...Array.from({ length: 12 }, () => frequentChangeRequestGenerators).flat(),
+];
 const bursts = 150;
 
-export interface Watched {
+export interface ProtectionResult {
   /** The number of changes to protected configs, by the reason they were allowed. */
   readonly reasons: Readonly<Record<Reason, number>>;
   /** The first change made without approval. The runs stop there. */
@@ -21,18 +25,18 @@ export interface Watched {
 }
 
 /** Runs random commands against a protected project. Each run has its own seed. */
-export async function protectedRuns(most: number, firstSeed = 1): Promise<Watched> {
+export async function protectedRuns(maxRuns: number, firstSeed = 1): Promise<ProtectionResult> {
   const reasons: Record<Reason, number> = { approved: 0, undone: 0, urgent: 0, ended: 0 };
-  for (let runs = 1; runs <= most; runs++) {
+  for (let runs = 1; runs <= maxRuns; runs++) {
     const pick = new Pick(firstSeed + runs);
     const node = new ProposingNode();
-    const agreed = new AgreedChanges();
-    await aProtectedProject(node);
+    const checker = new ProtectionChecker();
+    await setUpProtectedProject(node);
     const list = Array.from({ length: bursts }, () => ({ seed: pick.below(2 ** 31), size: 1 + pick.below(4) }));
     await new RandomRun(node, emptyTally(), choices).play(list);
-    const [fault] = agreed.follow(node.log, node.applied);
-    for (const reason of Object.keys(reasons) as Reason[]) reasons[reason] += agreed.reasons[reason];
+    const [fault] = checker.follow(node.log, node.applied);
+    for (const reason of Object.keys(reasons) as Reason[]) reasons[reason] += checker.reasons[reason];
     if (fault !== undefined) return { reasons, fault, runs };
   }
-  return { reasons, fault: undefined, runs: most };
+  return { reasons, fault: undefined, runs: maxRuns };
 }

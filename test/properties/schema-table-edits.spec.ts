@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { pointerOf } from '@config-guardian/values';
 import { EditedDocument } from '../../apps/console/src/document/edited-document';
 import type { Path } from '../../apps/console/src/json/json-tree';
-import { nearest, parseJson } from '../../apps/console/src/json/json-tree';
-import type { InnerRule, Rule } from '../../apps/console/src/schema-table/rule';
-import { definitionsIn, innerRulesOf, kindNames, ruleAt } from '../../apps/console/src/schema-table/rule';
+import { findNearest, parseJson } from '../../apps/console/src/json/json-tree';
+import type { ChildRule, Rule } from '../../apps/console/src/schema-table/rule';
+import { definitionsIn, childRulesOf, kindNames, ruleAt } from '../../apps/console/src/schema-table/rule';
 import type { SchemaChange } from '../../apps/console/src/schema-table/rule-edits';
 import {
   addRule,
   changeKind,
-  freeName,
+  unusedName,
   moveRule,
   removeRule,
   renameRule,
@@ -20,13 +20,13 @@ import { cases } from '../support/cases';
 import { storedSchemas } from '../support/schemas-to-try';
 
 /** A table row and its parent group. */
-interface Row extends InnerRule {
+interface Row extends ChildRule {
   readonly group?: Rule;
 }
 
 const rowsIn = (row: Row): readonly Row[] => [
   row,
-  ...innerRulesOf(row.rule).flatMap((inner) => rowsIn({ ...inner, group: row.rule })),
+  ...childRulesOf(row.rule).flatMap((inner) => rowsIn({ ...inner, group: row.rule })),
 ];
 
 interface Edit {
@@ -37,30 +37,31 @@ interface Edit {
 
 /** Every edit that the table offers for this row. */
 function editsOf({ rule, name, group, isRequired }: Row): readonly Edit[] {
-  const own: Edit[] = [
+  const edits: Edit[] = [
     { change: setKeyword(rule.path, 'description', '"Why \\u00e9"'), within: rule.path },
-    { change: setKeyword(rule.core, 'default', '1.0'), within: rule.core },
+    { change: setKeyword(rule.corePath, 'default', '1.0'), within: rule.corePath },
     ...(Object.keys(kindNames) as readonly (keyof typeof kindNames)[]).map((kind) => ({
-      ...{ change: changeKind(rule, kind), within: rule.core },
+      change: changeKind(rule, kind),
+      within: rule.corePath,
     })),
   ];
-  const inner = innerRulesOf(rule).flatMap((each) => each.name ?? []);
-  if (rule.kind === 'group') own.push({ change: addRule(rule.core, freeName(inner)), within: rule.core });
-  if (inner.length > 1) own.push({ change: moveRule(rule.core, [0, 1]), within: rule.core });
-  if (!group || name === undefined) return own;
+  const inner = childRulesOf(rule).flatMap((each) => each.name ?? []);
+  if (rule.kind === 'group') edits.push({ change: addRule(rule.corePath, unusedName(inner)), within: rule.corePath });
+  if (inner.length > 1) edits.push({ change: moveRule(rule.corePath, [0, 1]), within: rule.corePath });
+  if (!group || name === undefined) return edits;
   const changes = [
-    renameRule(group.core, name, `${name} of ours`),
-    setRequired(group.core, name, !isRequired),
-    removeRule(group.core, name),
+    renameRule(group.corePath, name, `${name} of ours`),
+    setRequired(group.corePath, name, !isRequired),
+    removeRule(group.corePath, name),
   ];
-  return [...own, ...changes.map((change) => ({ change, within: group.core }))];
+  return [...edits, ...changes.map((change) => ({ change, within: group.corePath }))];
 }
 
 const schemas = storedSchemas().map(({ name, text }) => {
   const { root } = parseJson(text);
   if (!root) throw new Error(`${name} is not JSON`);
-  const whole: Row = { rule: ruleAt(root, []), isRequired: false };
-  return { name, text, edits: [whole, ...definitionsIn(root).definitions].flatMap(rowsIn).flatMap(editsOf) };
+  const rootRow: Row = { rule: ruleAt(root, []), isRequired: false };
+  return { name, text, edits: [rootRow, ...definitionsIn(root).definitions].flatMap(rowsIn).flatMap(editsOf) };
 });
 
 describe('editing a schema in the table view', () => {
@@ -74,11 +75,11 @@ describe('editing a schema in the table view', () => {
       document.edit(change(text));
       if (document.text === text) return;
       changes++;
-      const { node } = nearest(parseJson(text).root as never, pointerOf(within)).placed;
-      const [before, behind] = [text.slice(0, node.offset), text.slice(node.offset + node.length)];
+      const { node } = findNearest(parseJson(text).root as never, pointerOf(within)).json;
+      const [before, after] = [text.slice(0, node.offset), text.slice(node.offset + node.length)];
       expect(document.text.startsWith(before)).toBe(true);
-      expect(document.text.endsWith(behind)).toBe(true);
-      expect(parseJson(document.text).mistakes).toEqual([]);
+      expect(document.text.endsWith(after)).toBe(true);
+      expect(parseJson(document.text).syntaxErrors).toEqual([]);
       document.undo();
       expect(document.text).toBe(text);
     });

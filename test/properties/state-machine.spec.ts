@@ -11,19 +11,19 @@ import { createRegistry } from '../support/every-feature';
 import { ProposingNode } from '../support/proposing-node';
 import { stateRows } from '../support/state-rows';
 import { anUnconnectedDataSource } from '../support/unconnected-data-source';
-import { AgreedChanges } from './agreed-changes';
-import type { Maker } from './attempt';
-import { makers, weightedMakers } from './attempts';
+import { ProtectionChecker } from './protection-checker';
+import type { ProposalGenerator } from './attempt';
+import { generators, weightedGenerators } from './attempts';
 import { violations } from './invariants';
 import { Pick } from './pick';
-import { aProtectedProject } from './protected-project';
+import { setUpProtectedProject } from './protected-project';
 import { bursts, emptyTally, RandomRun } from './random-run';
-import { Surroundings } from './surroundings';
+import { GeneratorContext } from './generator-context';
 
 const numRuns = cases(30);
 
 /** Lists the events that applied commands emitted unexpectedly or failed to emit. */
-const differencesOf = ({ log, applied }: ProposingNode): readonly string[] =>
+const findEventMismatches = ({ log, applied }: ProposingNode): readonly string[] =>
   log.flatMap(({ data }, at) => {
     const result = applied[at];
     return data && result ? eventDifferences(decodeEnvelope(data), result) : [`entry ${at} was not applied`];
@@ -32,13 +32,16 @@ const differencesOf = ({ log, applied }: ProposingNode): readonly string[] =>
 const nameOf = ({ type, version }: CommandDefinition): string => commandName(type, version);
 const everyCommand = (): readonly string[] => createRegistry().commands.map(nameOf).sort();
 
-const emptyPlace = () => new Surroundings(new Pick(1), new StateMachine(createRegistry()).state, 0, new Map(), 0);
+const emptyContext = () => new GeneratorContext(new Pick(1), new StateMachine(createRegistry()).state, 0, new Map(), 0);
 
 /** Gives extra weight to commands that have not been accepted yet. Some would otherwise need hundreds of runs. */
-function choicesWithout(accepted: ReadonlyMap<string, number>): readonly Maker[] {
-  const around = emptyPlace();
-  const missing = makers.filter((make) => !accepted.has(nameOf(make(around).command)));
-  return [...weightedMakers, ...Array.from({ length: Math.ceil(weightedMakers.length / 5) }, () => missing).flat()];
+function favorUnaccepted(accepted: ReadonlyMap<string, number>): readonly ProposalGenerator[] {
+  const context = emptyContext();
+  const missing = generators.filter((make) => !accepted.has(nameOf(make(context).command)));
+  return [
+    ...weightedGenerators,
+    ...Array.from({ length: Math.ceil(weightedGenerators.length / 5) }, () => missing).flat(),
+  ];
 }
 
 describe('the state machine under random commands', () => {
@@ -48,22 +51,22 @@ describe('the state machine under random commands', () => {
   });
 
   it('has a generator for every command', () => {
-    const around = emptyPlace();
-    expect(makers.map((make) => nameOf(make(around).command)).sort()).toEqual(everyCommand());
+    const context = emptyContext();
+    expect(generators.map((make) => nameOf(make(context).command)).sort()).toEqual(everyCommand());
   });
 
   it('keeps every invariant after every step, and replays the log to the same state', async () => {
     const tally = emptyTally();
-    let choices = weightedMakers;
+    let choices = weightedGenerators;
     const run = async (list: Parameters<RandomRun['play']>[0]): Promise<void> => {
-      const node = new ProposingNode(undefined, (changes) => rows.refusal(changes));
-      const agreed = new AgreedChanges();
+      const node = new ProposingNode(undefined, (changes) => rows.findUnstorable(changes));
+      const checker = new ProtectionChecker();
       let played = 0;
-      if (list.length % 2 === 0) await aProtectedProject(node);
+      if (list.length % 2 === 0) await setUpProtectedProject(node);
       await new RandomRun(node, tally, choices).play(list, () => {
         // Each check scans the whole history, so long runs only check every tenth burst.
         if (++played % 10 === 0 || played < 10 || played === list.length) expect(violations(node)).toEqual([]);
-        expect(agreed.follow(node.log, node.applied)).toEqual([]);
+        expect(checker.follow(node.log, node.applied)).toEqual([]);
       });
       expect(() => rows.of(node.applied)).not.toThrow();
       const second = new StateMachine(createRegistry());
@@ -71,7 +74,7 @@ describe('the state machine under random commands', () => {
       expect(second.hash).toBe(node.machine.hash);
       expect(stateRows(second)).toEqual(stateRows(node.machine));
       expect(outcomes).toEqual(node.applied.map(({ outcome }) => outcome));
-      expect(differencesOf(node)).toEqual([]);
+      expect(findEventMismatches(node)).toEqual([]);
     };
     const { commands, codes } = tally;
     const isComplete = (): boolean => everyCommand().every((name) => commands.has(name));
@@ -79,7 +82,7 @@ describe('the state machine under random commands', () => {
     // Rarely accepted commands may need more rounds with other seeds.
     for (let rounds = 0; rounds < 30 && !isComplete(); rounds++) {
       await fc.assert(fc.asyncProperty(bursts(150), run), { numRuns, seed: seed + rounds });
-      choices = choicesWithout(commands);
+      choices = favorUnaccepted(commands);
     }
     const { applied, rejected, repeated, refused } = tally;
     console.log(

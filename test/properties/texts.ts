@@ -1,15 +1,15 @@
 import { Pick } from './pick';
 
 const random = new Pick(1);
-const manyCharacters = Array.from({ length: 65_536 }, () => String.fromCharCode(33 + random.below(94))).join('');
+const randomCharacters = Array.from({ length: 65_536 }, () => String.fromCharCode(33 + random.below(94))).join('');
 
 /** Incompressible text, so that it takes its full size in a PostgreSQL index page. */
 export function noise(pick: Pick, bytes: number): string {
-  const start = pick.below(manyCharacters.length - bytes);
-  return manyCharacters.slice(start, start + bytes);
+  const start = pick.below(randomCharacters.length - bytes);
+  return randomCharacters.slice(start, start + bytes);
 }
 
-const nasty: readonly string[] = [
+const edgeCases: readonly string[] = [
   '',
   ' ',
   '"',
@@ -40,27 +40,27 @@ const nasty: readonly string[] = [
  * Strings that the database cannot store. They must be rejected before reaching the log. Very long text is rejected
  * only in indexed columns.
  */
-const hostile: readonly string[] = ['a\u0000b', '\ud800', 'x\udc00y', '\udfff\ud83d'];
+const unstorable: readonly string[] = ['a\u0000b', '\ud800', 'x\udc00y', '\udfff\ud83d'];
 
 /** Picks from a small pool of values, to provoke unique key conflicts. */
-export const contested = (pick: Pick, what: string): string => `${what} ${pick.below(5)}`;
+export const collidingText = (pick: Pick, prefix: string): string => `${prefix} ${pick.below(5)}`;
 
-export function text(pick: Pick, what: string): string {
+export function text(pick: Pick, prefix: string): string {
   const choice = pick.below(100);
-  if (choice < 55) return contested(pick, what);
-  if (choice < 85) return pick.of(nasty);
+  if (choice < 55) return collidingText(pick, prefix);
+  if (choice < 85) return pick.of(edgeCases);
   if (choice < 92) return noise(pick, 1_024);
   if (choice < 96) return noise(pick, 9_000);
-  return pick.of(hostile);
+  return pick.of(unstorable);
 }
 
-export const isHostile = (payload: object): boolean => /\\u0000|\\ud[89a-f]/i.test(escapesOf(payload));
+export const isUnstorable = (payload: object): boolean => /\\u0000|\\ud[89a-f]/i.test(escapesOf(payload));
 
 /** Keeps the escapes that JSON.stringify adds, and drops escaped backslashes from the text itself. */
 const escapesOf = (payload: object): string => JSON.stringify(payload).replaceAll('\\\\', '');
 
 /** A random JSON value as canonical text. Unstorable characters appear as escapes, which a text column accepts. */
 export function json(pick: Pick): string {
-  const value = pick.of<unknown>([null, 0, -1.5e300, true, [], {}, 'a\u0000b', '\ud800', '\u2028', nasty]);
-  return pick.chance(0.3) ? JSON.stringify({ [pick.of(nasty)]: value }) : JSON.stringify(value);
+  const value = pick.of<unknown>([null, 0, -1.5e300, true, [], {}, 'a\u0000b', '\ud800', '\u2028', edgeCases]);
+  return pick.chance(0.3) ? JSON.stringify({ [pick.of(edgeCases)]: value }) : JSON.stringify(value);
 }

@@ -53,20 +53,20 @@ describe('comparing the current CLI with a released one', () => {
           .addOption(format()),
       ['cg get: --at no longer accepts any other value'],
     ],
-  ])('reports %s', (_what, command, told) => {
-    expect(breaks(command)).toEqual(told);
+  ])('reports %s', (_label, command, expected) => {
+    expect(breaks(command)).toEqual(expected);
   });
 
   it('reports newly required or narrowed options and arguments', () => {
     expect(breaks((command) => command.requiredOption('--why <text>'))).toEqual(['cg get: --why is now required']);
-    const argued = (text: string): Command => new Command('cg').argument(text);
-    expect(commandBreaks(commandsOf(argued('[key]')), commandsOf(argued('<key>')))).toEqual([
+    const withArgument = (text: string): Command => new Command('cg').argument(text);
+    expect(commandBreaks(commandsOf(withArgument('[key]')), commandsOf(withArgument('<key>')))).toEqual([
       'cg: <key> is now required',
     ]);
-    expect(commandBreaks(commandsOf(argued('<key...>')), commandsOf(argued('<key>')))).toEqual([
+    expect(commandBreaks(commandsOf(withArgument('<key...>')), commandsOf(withArgument('<key>')))).toEqual([
       'cg: <key> is no longer repeatable',
     ]);
-    expect(commandBreaks(commandsOf(new Command('cg')), commandsOf(argued('<key>')))).toEqual([
+    expect(commandBreaks(commandsOf(new Command('cg')), commandsOf(withArgument('<key>')))).toEqual([
       'cg: <key> is now required',
     ]);
   });

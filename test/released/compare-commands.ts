@@ -21,11 +21,13 @@ export function commandsOf(command: Command, before = ''): KnownCommands {
   const name = `${before}${command.name()}`;
   const known: KnownCommand = {
     arguments: command.registeredArguments.map((argument) => ({
-      ...{ name: argument.name(), isRequired: argument.required, isRepeated: argument.variadic },
+      name: argument.name(),
+      isRequired: argument.required,
+      isRepeated: argument.variadic,
     })),
     options: command.options.map(optionOf),
   };
-  return Object.assign({ [name]: known }, ...command.commands.map((each) => commandsOf(each, `${name} `)));
+  return Object.assign({ [name]: known }, ...command.commands.map((subcommand) => commandsOf(subcommand, `${name} `)));
 }
 
 const optionOf = ({ short, long, required, optional, argChoices, mandatory }: Option): KnownOption => ({
@@ -36,18 +38,18 @@ const optionOf = ({ short, long, required, optional, argChoices, mandatory }: Op
 });
 
 /** Returns one line for each invocation that worked in a release but is now rejected or means something else. */
-export function commandBreaks(released: KnownCommands, today: KnownCommands): readonly string[] {
+export function commandBreaks(released: KnownCommands, current: KnownCommands): readonly string[] {
   return Object.entries(released).flatMap(([name, before]) => {
-    const now = today[name];
+    const now = current[name];
     return now
-      ? [...argumentBreaks(before, now), ...optionBreaks(before, now)].map((told) => `${name}: ${told}`)
+      ? [...argumentBreaks(before, now), ...optionBreaks(before, now)].map((message) => `${name}: ${message}`)
       : [`${name} was removed`];
   });
 }
 
 function argumentBreaks(before: KnownCommand, now: KnownCommand): readonly string[] {
-  const lost = before.arguments.flatMap(({ name, isRequired, isRepeated }, place) => {
-    const argument = now.arguments[place];
+  const lost = before.arguments.flatMap(({ name, isRequired, isRepeated }, position) => {
+    const argument = now.arguments[position];
     if (!argument) return [`<${name}> was removed`];
     if (argument.isRequired && !isRequired) return [`<${name}> is now required`];
     return isRepeated && !argument.isRepeated ? [`<${name}> is no longer repeatable`] : [];
@@ -62,14 +64,14 @@ function optionBreaks(before: KnownCommand, now: KnownCommand): readonly string[
     names.flatMap((name) => {
       const option = find(name);
       if (!option) return [`${name} was removed`];
-      const isTyped = option.value === value || (value === 'required' && option.value === 'optional');
-      if (!isTyped) return [`${name} changed its value from ${value} to ${option.value}`];
-      const refused =
+      const isCompatible = option.value === value || (value === 'required' && option.value === 'optional');
+      if (!isCompatible) return [`${name} changed its value from ${value} to ${option.value}`];
+      const removedChoices =
         option.choices && (choices ?? ['any other value']).filter((choice) => !option.choices?.includes(choice));
-      return (refused ?? []).map((choice) => `${name} no longer accepts ${choice}`);
+      return (removedChoices ?? []).map((choice) => `${name} no longer accepts ${choice}`);
     }),
   );
-  const wasNeeded = new Set(before.options.filter(({ isNeeded }) => isNeeded).flatMap(({ names }) => names));
-  const added = now.options.filter(({ isNeeded, names }) => isNeeded && !names.some((name) => wasNeeded.has(name)));
+  const wasRequired = new Set(before.options.filter(({ isNeeded }) => isNeeded).flatMap(({ names }) => names));
+  const added = now.options.filter(({ isNeeded, names }) => isNeeded && !names.some((name) => wasRequired.has(name)));
   return [...lost, ...added.map(({ names }) => `${names.join(', ')} is now required`)];
 }

@@ -25,8 +25,8 @@ interface Changes {
   readonly operation?: object;
 }
 
-function aDocument({ config: changed, members = {}, role, operation }: Changes = {}): ApiDocument {
-  const properties = JSON.parse(JSON.stringify({ ...config.properties, ...members })) as Record<string, Schema>;
+function aDocument({ config: changed, members: fields = {}, role, operation }: Changes = {}): ApiDocument {
+  const properties = JSON.parse(JSON.stringify({ ...config.properties, ...fields })) as Record<string, Schema>;
   const content = { 'application/json': { schema: { $ref: '#/components/schemas/Config' } } };
   const put = {
     parameters,
@@ -69,7 +69,7 @@ describe('comparing the current OpenAPI document with a released one', () => {
       { config: { required: [] }, members: { key: { ...config.properties?.['key'], 'x-left-out-by': 'brief' } } },
     ],
     ['wider bounds', { members: { key: { type: 'string', maxLength: 300 } } }],
-  ])('allows %s', (_what, changes) => {
+  ])('allows %s', (_label, changes) => {
     expect(breaksOf(changes)).toEqual([]);
   });
 
@@ -147,8 +147,8 @@ describe('comparing the current OpenAPI document with a released one', () => {
       { operation: { security: [{ apiKey: [] }] } },
       'credentials {"bearer":[]} are no longer accepted',
     ],
-  ])('reports %s', (_what, changes, told) => {
-    expect(breaksOf(changes)).toContain(`PUT /configs/{id}: ${told}`);
+  ])('reports %s', (_label, changes, expected) => {
+    expect(breaksOf(changes)).toContain(`PUT /configs/{id}: ${expected}`);
   });
 
   it('reports a removed operation', () => {

@@ -41,14 +41,14 @@ export interface ApiDocument {
  * Returns one line for each breaking change to a client written against `released`: something was removed, is newly
  * required or is more restrictive, or a response changed its type. Additions are allowed.
  */
-export function apiBreaks(released: ApiDocument, today: ApiDocument): readonly string[] {
+export function apiBreaks(released: ApiDocument, current: ApiDocument): readonly string[] {
   return Object.entries(released.paths).flatMap(([path, operations]) =>
     Object.entries(operations).flatMap(([method, operation]) => {
       const name = `${method.toUpperCase()} ${path}`;
-      const now = today.paths[path]?.[method];
+      const now = current.paths[path]?.[method];
       if (!now) return [`${name} was removed`];
-      const breaks = new OperationBreaks(released, today);
-      return breaks.of(operation, now).map((told) => `${name}: ${told}`);
+      const breaks = new OperationBreaks(released, current);
+      return breaks.of(operation, now).map((message) => `${name}: ${message}`);
     }),
   );
 }
@@ -58,48 +58,48 @@ type Direction = 'request' | 'response';
 
 class OperationBreaks {
   /** Schemas can be recursive, so a pair that is already being compared is skipped. */
-  readonly #open = new Set<string>();
+  readonly #inProgress = new Set<string>();
   /** The parameters that a client of the release may send. */
-  #known: ReadonlySet<string> = new Set();
+  #releasedParameters: ReadonlySet<string> = new Set();
 
   constructor(
     private readonly released: ApiDocument,
-    private readonly today: ApiDocument,
+    private readonly current: ApiDocument,
   ) {}
 
-  of(released: Operation, today: Operation): readonly string[] {
-    this.#known = new Set(released.parameters?.map(({ name }) => name));
+  of(released: Operation, current: Operation): readonly string[] {
+    this.#releasedParameters = new Set(released.parameters?.map(({ name }) => name));
     return [
-      ...this.#parameters(released.parameters ?? [], today.parameters ?? []),
-      ...this.#body(released, today),
-      ...this.#answers(released, today),
-      ...this.#credentials(released, today),
+      ...this.#parameters(released.parameters ?? [], current.parameters ?? []),
+      ...this.#body(released, current),
+      ...this.#responses(released, current),
+      ...this.#credentials(released, current),
     ];
   }
 
-  #parameters(released: readonly Parameter[], today: readonly Parameter[]): readonly string[] {
+  #parameters(released: readonly Parameter[], current: readonly Parameter[]): readonly string[] {
     const nameOf = (parameter: Parameter): string => `${parameter.in} parameter ${parameter.name}`;
     const before = new Map(released.map((parameter) => [nameOf(parameter), parameter]));
-    const now = new Map(today.map((parameter) => [nameOf(parameter), parameter]));
+    const now = new Map(current.map((parameter) => [nameOf(parameter), parameter]));
     return [
       ...[...now].flatMap(([name, { required }]) =>
         required && !before.get(name)?.required ? [`${name} is newly required`] : [],
       ),
       ...[...before].flatMap(([name, { schema = {} }]) => {
-        const kept = now.get(name);
-        return kept ? this.#schemas(schema, kept.schema ?? {}, name, 'request') : [`${name} was removed`];
+        const match = now.get(name);
+        return match ? this.#schemas(schema, match.schema ?? {}, name, 'request') : [`${name} was removed`];
       }),
     ];
   }
 
-  #body({ requestBody: released }: Operation, { requestBody: today }: Operation): readonly string[] {
-    if (today?.required && !released?.required) return ['a body is newly required'];
-    return released ? this.#contents(released.content, today?.content, 'body', 'request') : [];
+  #body({ requestBody: released }: Operation, { requestBody: current }: Operation): readonly string[] {
+    if (current?.required && !released?.required) return ['a body is newly required'];
+    return released ? this.#contents(released.content, current?.content, 'body', 'request') : [];
   }
 
-  #answers({ responses: released }: Operation, { responses: today }: Operation): readonly string[] {
+  #responses({ responses: released }: Operation, { responses: current }: Operation): readonly string[] {
     return Object.entries(released).flatMap(([status, { content = {}, headers = {} }]) => {
-      const now = today[status];
+      const now = current[status];
       if (!now) return [`response ${status} was removed`];
       const lost = Object.keys(headers).filter((header) => !Object.hasOwn(now.headers ?? {}, header));
       return [
@@ -109,78 +109,79 @@ class OperationBreaks {
     });
   }
 
-  #credentials({ security: released = [] }: Operation, { security: today = [] }: Operation): readonly string[] {
-    if (released.length === 0) return today.length === 0 ? [] : ['credentials are newly required'];
-    const taken = new Set(today.map((scheme) => JSON.stringify(scheme)));
-    const lost = released.map((scheme) => JSON.stringify(scheme)).filter((scheme) => !taken.has(scheme));
-    return today.length === 0 ? [] : lost.map((scheme) => `credentials ${scheme} are no longer accepted`);
+  #credentials({ security: released = [] }: Operation, { security: current = [] }: Operation): readonly string[] {
+    if (released.length === 0) return current.length === 0 ? [] : ['credentials are newly required'];
+    const accepted = new Set(current.map((scheme) => JSON.stringify(scheme)));
+    const lost = released.map((scheme) => JSON.stringify(scheme)).filter((scheme) => !accepted.has(scheme));
+    return current.length === 0 ? [] : lost.map((scheme) => `credentials ${scheme} are no longer accepted`);
   }
 
-  #contents(released: Content, today: Content | undefined, at: string, direction: Direction): readonly string[] {
+  #contents(released: Content, current: Content | undefined, at: string, direction: Direction): readonly string[] {
     return Object.entries(released).flatMap(([type, { schema = {} }]) => {
-      const now = today?.[type];
+      const now = current?.[type];
       return now ? this.#schemas(schema, now.schema ?? {}, at, direction) : [`${at}: ${type} was removed`];
     });
   }
 
-  #schemas(released: Schema, today: Schema, at: string, direction: Direction): readonly string[] {
-    const pair = `${direction} ${released.$ref} ${today.$ref}`;
-    const isNamed = released.$ref !== undefined && today.$ref !== undefined;
-    if (isNamed && this.#open.has(pair)) return [];
-    this.#open.add(pair);
-    const [before, now] = [alternatives(released, this.released), alternatives(today, this.today)];
+  #schemas(released: Schema, current: Schema, at: string, direction: Direction): readonly string[] {
+    const pair = `${direction} ${released.$ref} ${current.$ref}`;
+    const isNamed = released.$ref !== undefined && current.$ref !== undefined;
+    if (isNamed && this.#inProgress.has(pair)) return [];
+    this.#inProgress.add(pair);
+    const [before, now] = [alternatives(released, this.released), alternatives(current, this.current)];
     // Everything that clients send must still be accepted, and everything returned must still be something they know.
-    const [given, taken] = direction === 'request' ? [before, now] : [now, before];
-    const found = given.flatMap((one) => {
-      const tries = taken.map((other) =>
+    const [produced, accepted] = direction === 'request' ? [before, now] : [now, before];
+    const found = produced.flatMap((one) => {
+      const candidates = accepted.map((other) =>
         direction === 'request' ? this.#shapes(one, other, at, direction) : this.#shapes(other, one, at, direction),
       );
-      return tries.reduce((best, each) => (each.length < best.length ? each : best));
+      return candidates.reduce((best, candidate) => (candidate.length < best.length ? candidate : best));
     });
-    this.#open.delete(pair);
+    this.#inProgress.delete(pair);
     return [...new Set(found)];
   }
 
-  #shapes(released: Schema, today: Schema, at: string, direction: Direction): readonly string[] {
-    const [given, taken] = direction === 'request' ? [released, today] : [today, released];
-    const isWider = taken.type === undefined || taken.type === given.type;
-    if (!isWider && !(given.type === 'integer' && taken.type === 'number'))
-      return [`${at} was ${released.type ?? 'anything'} and is ${today.type ?? 'anything'}`];
-    const lost = (released.enum ?? []).filter((value) => today.enum && !today.enum.includes(value));
+  #shapes(released: Schema, current: Schema, at: string, direction: Direction): readonly string[] {
+    const [produced, accepted] = direction === 'request' ? [released, current] : [current, released];
+    const isWider = accepted.type === undefined || accepted.type === produced.type;
+    if (!isWider && !(produced.type === 'integer' && accepted.type === 'number'))
+      return [`${at} was ${released.type ?? 'anything'} and is ${current.type ?? 'anything'}`];
+    const lost = (released.enum ?? []).filter((value) => current.enum && !current.enum.includes(value));
     return [
       ...lost.map((value) => `${at}: ${JSON.stringify(value)} was removed`),
-      ...(direction === 'request' ? narrowed(released, today, at) : changedFormat(released, today, at)),
-      ...this.#members(released, today, at, direction),
-      ...(released.items && today.items ? this.#schemas(released.items, today.items, `${at}[]`, direction) : []),
+      ...(direction === 'request' ? narrowed(released, current, at) : changedFormat(released, current, at)),
+      ...this.#fields(released, current, at, direction),
+      ...(released.items && current.items ? this.#schemas(released.items, current.items, `${at}[]`, direction) : []),
     ];
   }
 
-  #members(released: Schema, today: Schema, at: string, direction: Direction): readonly string[] {
-    const { properties: now = {}, required: mustNow = [] } = today;
-    const { properties: before = {}, required: mustBefore = [] } = released;
-    const [must, mustToo] = direction === 'request' ? [mustNow, mustBefore] : [mustBefore, mustNow];
-    const told = direction === 'request' ? 'is newly required' : 'may now be missing';
+  #fields(released: Schema, current: Schema, at: string, direction: Direction): readonly string[] {
+    const { properties: now = {}, required: requiredNow = [] } = current;
+    const { properties: before = {}, required: requiredBefore = [] } = released;
+    const [required, alreadyRequired] =
+      direction === 'request' ? [requiredNow, requiredBefore] : [requiredBefore, requiredNow];
+    const message = direction === 'request' ? 'is newly required' : 'may now be missing';
     return [
-      ...must
-        .filter((name) => !mustToo.includes(name) && !this.#isThereForAll(now[name]))
-        .map((name) => `${at}.${name} ${told}`),
+      ...required
+        .filter((name) => !alreadyRequired.includes(name) && !this.#isAlwaysPresent(now[name]))
+        .map((name) => `${at}.${name} ${message}`),
       ...Object.entries(before).flatMap(([name, schema]) => {
-        const kept = now[name];
-        return kept ? this.#schemas(schema, kept, `${at}.${name}`, direction) : [`${at}.${name} was removed`];
+        const match = now[name];
+        return match ? this.#schemas(schema, match, `${at}.${name}`, direction) : [`${at}.${name} was removed`];
       }),
-      ...this.#otherMembers(released, today, at, direction),
+      ...this.#additionalFields(released, current, at, direction),
     ];
   }
 
   /** Whether the field is omitted only for a parameter that clients of the release cannot send. */
-  #isThereForAll(member: Schema | undefined): boolean {
-    const parameter = member?.['x-left-out-by'];
-    return typeof parameter === 'string' && !this.#known.has(parameter);
+  #isAlwaysPresent(field: Schema | undefined): boolean {
+    const parameter = field?.['x-left-out-by'];
+    return typeof parameter === 'string' && !this.#releasedParameters.has(parameter);
   }
 
-  #otherMembers(released: Schema, today: Schema, at: string, direction: Direction): readonly string[] {
+  #additionalFields(released: Schema, current: Schema, at: string, direction: Direction): readonly string[] {
     const { additionalProperties: before = true } = released;
-    const { additionalProperties: now = true } = today;
+    const { additionalProperties: now = true } = current;
     if (typeof before === 'object' && typeof now === 'object') return this.#schemas(before, now, `${at}.*`, direction);
     return direction === 'request' && before !== false && now !== true
       ? [`${at} no longer accepts additional fields`]
@@ -191,49 +192,49 @@ class OperationBreaks {
 /** Expands a schema into the alternative shapes that it allows, with references resolved. */
 function alternatives(schema: Schema, document: ApiDocument): readonly Schema[] {
   const { $ref, allOf = [], anyOf, oneOf, nullable, ...own } = schema;
-  const parts = [...($ref === undefined ? [] : [named($ref, document)]), ...allOf];
-  const wholes = parts.reduce<readonly Schema[]>(
-    (made, part) => made.flatMap((one) => alternatives(part, document).map((other) => merged(one, other))),
+  const parts = [...($ref === undefined ? [] : [resolveRef($ref, document)]), ...allOf];
+  const combined = parts.reduce<readonly Schema[]>(
+    (results, part) => results.flatMap((one) => alternatives(part, document).map((other) => merge(one, other))),
     [own],
   );
   const options = (anyOf ?? oneOf)?.flatMap((option) => alternatives(option, document));
-  const shapes = options ? wholes.flatMap((whole) => options.map((option) => merged(whole, option))) : wholes;
+  const shapes = options ? combined.flatMap((shape) => options.map((option) => merge(shape, option))) : combined;
   return nullable ? [...shapes, { type: 'null' }] : shapes;
 }
 
-function named(ref: string, { components }: ApiDocument): Schema {
+function resolveRef(ref: string, { components }: ApiDocument): Schema {
   const schema = components.schemas[ref.replace('#/components/schemas/', '')];
   if (!schema) throw new Error(`the document has no ${ref}`);
   return schema;
 }
 
-const merged = (one: Schema, other: Schema): Schema => ({
+const merge = (one: Schema, other: Schema): Schema => ({
   ...one,
   ...other,
   ...((one.properties ?? other.properties) && { properties: { ...one.properties, ...other.properties } }),
   ...((one.required ?? other.required) && { required: [...(one.required ?? []), ...(other.required ?? [])] }),
 });
 
-const leastBounds = ['minimum', 'minLength', 'minItems', 'minProperties'];
-const greatestBounds = ['maximum', 'maxLength', 'maxItems', 'maxProperties'];
+const lowerBounds = ['minimum', 'minLength', 'minItems', 'minProperties'];
+const upperBounds = ['maximum', 'maxLength', 'maxItems', 'maxProperties'];
 
-function narrowed(released: Schema, today: Schema, at: string): readonly string[] {
-  const boundOf = (schema: Schema, name: string, none: number): number => Number(schema[name] ?? none);
+function narrowed(released: Schema, current: Schema, at: string): readonly string[] {
+  const boundOf = (schema: Schema, name: string, fallback: number): number => Number(schema[name] ?? fallback);
   const names = [
-    ...leastBounds.filter((name) => boundOf(today, name, -Infinity) > boundOf(released, name, -Infinity)),
-    ...greatestBounds.filter((name) => boundOf(today, name, Infinity) < boundOf(released, name, Infinity)),
+    ...lowerBounds.filter((name) => boundOf(current, name, -Infinity) > boundOf(released, name, -Infinity)),
+    ...upperBounds.filter((name) => boundOf(current, name, Infinity) < boundOf(released, name, Infinity)),
     ...['pattern', 'multipleOf', 'uniqueItems'].filter(
-      (name) => today[name] !== undefined && today[name] !== released[name],
+      (name) => current[name] !== undefined && current[name] !== released[name],
     ),
-    ...(today.format === undefined || isSameFormat(released, today) ? [] : ['format']),
-    ...(today.enum && !released.enum ? ['enum'] : []),
+    ...(current.format === undefined || isSameFormat(released, current) ? [] : ['format']),
+    ...(current.enum && !released.enum ? ['enum'] : []),
   ];
-  return names.map((name) => `${at} is more restrictive: ${name} ${JSON.stringify(today[name])}`);
+  return names.map((name) => `${at} is more restrictive: ${name} ${JSON.stringify(current[name])}`);
 }
 
 /** Adding `int64` only says that an integer may be large. It rejects no value that JavaScript can represent. */
-const isSameFormat = (released: Schema, today: Schema): boolean =>
-  released.format === today.format || (released.format === undefined && today.format === 'int64');
+const isSameFormat = (released: Schema, current: Schema): boolean =>
+  released.format === current.format || (released.format === undefined && current.format === 'int64');
 
-const changedFormat = (released: Schema, today: Schema, at: string): readonly string[] =>
-  isSameFormat(released, today) ? [] : [`${at} had the format ${released.format} and has ${today.format}`];
+const changedFormat = (released: Schema, current: Schema, at: string): readonly string[] =>
+  isSameFormat(released, current) ? [] : [`${at} had the format ${released.format} and has ${current.format}`];

@@ -7,11 +7,11 @@ export type Person = keyof typeof people;
 
 /** Logs in and returns the Authorization header value. */
 export async function logIn(url: string, person: Person): Promise<string> {
-  const answer = await fetch(`${url}/v1/auth/login`, {
+  const response = await fetch(`${url}/v1/auth/login`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(people[person]),
   });
-  if (!answer.ok) throw new Error(`${person} cannot log in: ${await answer.text()}`);
-  return `Bearer ${((await answer.json()) as { accessToken: string }).accessToken}`;
+  if (!response.ok) throw new Error(`${person} cannot log in: ${await response.text()}`);
+  return `Bearer ${((await response.json()) as { accessToken: string }).accessToken}`;
 }

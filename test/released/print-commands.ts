@@ -1,4 +1,4 @@
-import { program as cg } from '../../apps/cli/src/program.later';
+import { createProgram as cg } from '../../apps/cli/src/program.later';
 import { program as operator } from '../../apps/server/src/operator/program';
 import { commandsOf } from './compare-commands';
 

@@ -2,22 +2,22 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../support/eventually';
 import { decompress, unpackDirectory } from './archive';
-import { answerDifferences } from './compare-answers';
-import type { Answer, Answered, KeptAnswers, Tokens } from './questions';
-import { ask, logInAll } from './questions';
+import { responseDifferences } from './compare-responses';
+import type { RecordedResponse, RecordedExchange, Recording, Tokens } from './recorded-requests';
+import { sendRequest, logInAll } from './recorded-requests';
 import { logIn, people } from './people';
 import type { PendingChange } from './story/change-requests';
 import type { SsoCredentials } from './story/sso';
-import type { ToldWebhook } from './story/webhooks';
+import type { SeededWebhook } from './story/webhooks';
 
 /** The number of requests replayed concurrently. */
-const mostAtOnce = 4;
+const concurrency = 4;
 
 /** On a busy machine the node may briefly be unready. */
-const whenReady = (today: () => Promise<Answer>): Promise<Answer> =>
+const whenReady = (send: () => Promise<RecordedResponse>): Promise<RecordedResponse> =>
   eventually('the node is ready', async () => {
-    const answer = await today();
-    return answer.status === 200 ? answer : undefined;
+    const exchange = await send();
+    return exchange.status === 200 ? exchange : undefined;
   });
 
 /** The environment for a node whose clock starts at this time, for recording or replaying. */
@@ -33,21 +33,21 @@ export const variablesAt = (time: string, secretsKeys?: string): Readonly<Record
 
 /** The recorded data and responses of a release, and the checks of a current node against them. */
 export class Release {
-  readonly answers: readonly Answered[];
-  readonly webhooks: readonly ToldWebhook[];
+  readonly answers: readonly RecordedExchange[];
+  readonly webhooks: readonly SeededWebhook[];
   readonly pendingChanges: readonly PendingChange[];
   readonly sso: SsoCredentials | undefined;
   readonly askedAt: string;
   readonly secretsKeys: string | undefined;
 
   constructor(readonly name: string) {
-    const kept = JSON.parse(decompress(readFileSync(this.file('answers.json.br'))).toString()) as KeptAnswers;
-    this.answers = kept.answers;
-    this.webhooks = kept.webhooks ?? [];
-    this.pendingChanges = kept.pendingChanges ?? [];
-    this.sso = kept.sso;
-    this.askedAt = kept.askedAt;
-    this.secretsKeys = kept.secretsKeys;
+    const recording = JSON.parse(decompress(readFileSync(this.file('answers.json.br'))).toString()) as Recording;
+    this.answers = recording.answers;
+    this.webhooks = recording.webhooks ?? [];
+    this.pendingChanges = recording.pendingChanges ?? [];
+    this.sso = recording.sso;
+    this.askedAt = recording.askedAt;
+    this.secretsKeys = recording.secretsKeys;
   }
 
   /** The environment for a node that replays this recording. */
@@ -80,18 +80,21 @@ export class Release {
   }
 
   /** Replays the requests, and returns the differences from the recorded responses, by request. */
-  async changedAnswers(url: string, asked = this.answers, tokens?: Tokens): Promise<object> {
-    const known = tokens ?? (await logInAll(url));
+  async changedResponses(url: string, exchanges = this.answers, tokens?: Tokens): Promise<object> {
+    const userTokens = tokens ?? (await logInAll(url));
     const changed: Record<string, readonly string[]> = {};
-    const waiting = asked.values();
-    const askRest = async (): Promise<void> => {
-      for (const answer of waiting) {
-        const today = () => ask(url, answer, known);
-        const differences = answerDifferences(answer, await (answer.path === '/ready' ? whenReady(today) : today()));
-        if (differences.length > 0) changed[`${answer.as ?? 'by key'} ${answer.path}`] = differences;
+    const queue = exchanges.values();
+    const replayQueue = async (): Promise<void> => {
+      for (const exchange of queue) {
+        const send = () => sendRequest(url, exchange, userTokens);
+        const differences = responseDifferences(
+          exchange,
+          await (exchange.path === '/ready' ? whenReady(send) : send()),
+        );
+        if (differences.length > 0) changed[`${exchange.as ?? 'by key'} ${exchange.path}`] = differences;
       }
     };
-    await Promise.all(Array.from({ length: mostAtOnce }, askRest));
+    await Promise.all(Array.from({ length: concurrency }, replayQueue));
     return changed;
   }
 
@@ -99,18 +102,18 @@ export class Release {
    * The expected responses of a node restored from the backup. It belongs to a new cluster, which has no idempotency
    * records or deliveries, and whose webhooks are disabled until their secrets are rotated.
    */
-  get answersOfBackup(): readonly Answered[] {
+  get exchangesAfterRestore(): readonly RecordedExchange[] {
     return this.answers
       .filter(({ path, headers }) => path !== '/v1/cluster' && headers?.['idempotency-key'] === undefined)
       .filter(({ path }) => !path.includes('/deliveries/'))
-      .map((answer) => (answer.status === 200 ? { ...answer, text: textOfBackup(answer) } : answer));
+      .map((exchange) => (exchange.status === 200 ? { ...exchange, text: textAfterRestore(exchange) } : exchange));
   }
 }
 
-function textOfBackup({ path, text }: Answered): string {
+function textAfterRestore({ path, text }: RecordedExchange): string {
   if (/\/deliveries\b/.test(path)) return JSON.stringify({ items: [], nextCursor: null });
   if (!/\/webhooks\b/.test(path)) return text;
-  return JSON.stringify(JSON.parse(text), (_name, value: unknown) => (isWebhook(value) ? silent(value) : value));
+  return JSON.stringify(JSON.parse(text), (_name, value: unknown) => (isWebhook(value) ? asRestored(value) : value));
 }
 
 interface Webhook {
@@ -119,7 +122,9 @@ interface Webhook {
 const isWebhook = (value: unknown): value is Webhook =>
   typeof value === 'object' && value !== null && 'disabledReason' in value;
 
-const silent = (webhook: Webhook): Webhook => ({
+const asRestored = (webhook: Webhook): object => ({
   ...webhook,
-  ...{ enabled: false, disabledReason: webhook.disabledReason ?? 'restored', failingSince: null },
+  enabled: false,
+  disabledReason: webhook.disabledReason ?? 'restored',
+  failingSince: null,
 });

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { settings } from '../../apps/server/src/common/settings/env';
+import { settingDefinitions } from '../../apps/server/src/common/settings/settings';
 import type { Setting } from '../../apps/server/src/common/settings/setting';
 import { readSetting } from '../../apps/server/src/common/settings/setting';
 import { releasedBuilds } from '../cluster/builds/released-build';
@@ -9,7 +9,7 @@ import type { KnownCommands } from './compare-commands';
 import { commandBreaks } from './compare-commands';
 import type { ApiDocument } from './compare-documents';
 import { apiBreaks } from './compare-documents';
-import { ownCommands } from './own-commands';
+import { currentCommands } from './current-commands';
 import { releaseNames } from './release-names';
 
 const root = join(__dirname, '..', '..');
@@ -33,7 +33,9 @@ describe.each(releaseNames)('compatibility with release %s', (release) => {
   });
 
   it('still accepts every environment variable with its example value', () => {
-    const known = new Map<string, Setting<unknown>>(Object.values(settings).map((setting) => [setting.name, setting]));
+    const known = new Map<string, Setting<unknown>>(
+      Object.values(settingDefinitions).map((setting) => [setting.name, setting]),
+    );
     const examples = [...textOf(__dirname, release, 'env.example').matchAll(/^# ([A-Z_0-9]+)=(.*)$/gm)];
     expect(examples.length).toBeGreaterThan(40);
     for (const [, name = '', value] of examples) {
@@ -47,7 +49,7 @@ describe.each(releaseNames)('compatibility with release %s', (release) => {
   const commands = join(__dirname, release, 'commands.json');
   if (existsSync(commands))
     it('still accepts every command with its options', () => {
-      expect(commandBreaks(JSON.parse(textOf(commands)) as KnownCommands, ownCommands())).toEqual([]);
+      expect(commandBreaks(JSON.parse(textOf(commands)) as KnownCommands, currentCommands())).toEqual([]);
       const { bin } = JSON.parse(textOf(root, 'package.json')) as { bin: object };
       expect(Object.keys(bin)).toEqual(expect.arrayContaining(['config-guardian', 'cg']));
     });

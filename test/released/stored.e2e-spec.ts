@@ -4,13 +4,13 @@ import type { StreamEvent } from '../support/event-stream';
 import { EventStream } from '../support/event-stream';
 import { NodeProcess } from '../support/node-process';
 import { temporaryDirectory } from '../support/postgres-directory';
-import { chatWebhook } from './compare-answers';
-import { ask, logInAll } from './questions';
+import { chatWebhook } from './compare-responses';
+import { sendRequest, logInAll } from './recorded-requests';
 import { Release } from './release';
 import { releaseNames } from './release-names';
 
 /** Enough for startup and all recorded requests on a busy machine. */
-const patienceMs = 240_000;
+const timeoutMs = 240_000;
 
 describe.each(releaseNames)('the data stored by release %s', (name) => {
   const release = new Release(name);
@@ -25,38 +25,49 @@ describe.each(releaseNames)('the data stored by release %s', (name) => {
       const dataDir = join(directory.path, 'data');
       release.unpackTo(dataDir);
       node = await NodeProcess.on(dataDir, release.variables);
-      await node.start(patienceMs);
+      await node.start(timeoutMs);
       const { url } = node;
       const tokens = await logInAll(url);
-      expect(await release.changedAnswers(url, release.answers, tokens)).toEqual({});
+      expect(await release.changedResponses(url, release.answers, tokens)).toEqual({});
 
       const tagged = release.answers.filter(({ etag, body }) => etag !== null && body === undefined);
-      const held = tagged.filter(({ path }) => /\/(read|configs)\b/.test(path));
-      expect(held.length).toBeGreaterThan(50);
-      for (const answer of held) {
+      const configReads = tagged.filter(({ path }) => /\/(read|configs)\b/.test(path));
+      expect(configReads.length).toBeGreaterThan(50);
+      for (const exchange of configReads) {
         // Without an explicit Cache-Control, fetch adds `no-cache` to a conditional request, which prevents a 304.
-        const conditional = { 'if-none-match': String(answer.etag), 'cache-control': 'max-age=0' };
-        const { status } = await ask(url, { ...answer, headers: { ...answer.headers, ...conditional } }, tokens);
-        expect({ path: answer.path, status }).toEqual({ path: answer.path, status: 304 });
+        const conditional = { 'if-none-match': String(exchange.etag), 'cache-control': 'max-age=0' };
+        const { status } = await sendRequest(
+          url,
+          { ...exchange, headers: { ...exchange.headers, ...conditional } },
+          tokens,
+        );
+        expect({ path: exchange.path, status }).toEqual({ path: exchange.path, status: 304 });
       }
       // In release 0.1.0, ETags did not reflect the caller's role or schema references, so those responses are sent in
       // full once. Encrypting the URL of a chat webhook changes its ETag too.
-      const others = tagged.filter((answer) => !held.includes(answer) && !chatWebhook.test(answer.text));
+      const others = tagged.filter((exchange) => !configReads.includes(exchange) && !chatWebhook.test(exchange.text));
       expect(others.length).toBeGreaterThan(5);
-      for (const answer of others) {
-        const conditional = { 'if-none-match': String(answer.etag), 'cache-control': 'max-age=0' };
-        const { status } = await ask(url, { ...answer, headers: { ...answer.headers, ...conditional } }, tokens);
-        const isWhole = name === '0.1.0' && /"myRole":"|"references":\[\{/.test(answer.text);
-        expect({ path: answer.path, status }).toEqual({ path: answer.path, status: isWhole ? 200 : 304 });
+      for (const exchange of others) {
+        const conditional = { 'if-none-match': String(exchange.etag), 'cache-control': 'max-age=0' };
+        const { status } = await sendRequest(
+          url,
+          { ...exchange, headers: { ...exchange.headers, ...conditional } },
+          tokens,
+        );
+        const expectsFullResponse = name === '0.1.0' && /"myRole":"|"references":\[\{/.test(exchange.text);
+        expect({ path: exchange.path, status }).toEqual({
+          path: exchange.path,
+          status: expectsFullResponse ? 200 : 304,
+        });
       }
-      const read = held.find(({ path }) => path.endsWith('/web') && path.startsWith('/v1/read/'));
+      const read = configReads.find(({ path }) => path.endsWith('/web') && path.startsWith('/v1/read/'));
       const [index] = /\d+/.exec(read?.etag ?? '') ?? [];
       for (const [query, status] of [
         [`minIndex=${index}`, 200],
         [`waitIndex=${index}&wait=100ms`, 304],
       ])
         expect({ query, status: (await fetch(`${url}${read?.path}?${query}`)).status }).toEqual({ query, status });
-      const config = held.find(({ path }) => path.endsWith('/configs/web'));
+      const config = configReads.find(({ path }) => path.endsWith('/configs/web'));
       const changed = await fetch(`${url}${config?.path}`, {
         method: 'PUT',
         headers: { authorization: tokens.admin, 'content-type': 'application/json', 'if-match': String(config?.etag) },
@@ -73,7 +84,7 @@ describe.each(releaseNames)('the data stored by release %s', (name) => {
         [],
       );
     },
-    2 * patienceMs,
+    2 * timeoutMs,
   );
 
   it.each(['main', 'backup-command', 'restore', 'recover'])('is still served by %s.js at the same path', (program) => {

@@ -1,38 +1,38 @@
 import { newestClusterVersion } from '../../apps/server/src/common/release';
 import type { ApiClient } from '../support/api-client';
-import { CompanyAccounts } from '../support/company-accounts';
+import { SsoSetup } from '../support/sso-setup';
 import { eventually } from '../support/eventually';
 import type { PendingChange } from './story/change-requests';
-import { tellChangeRequests, tellEarlierChangeRequests } from './story/change-requests';
-import { tellChangesets } from './story/changesets';
-import { tellEnvironments } from './story/environments';
-import type { StoryApiKey, ToldSchema } from './story/first-routes';
-import { tellFirstRoutes } from './story/first-routes';
-import { tellImports } from './story/imports';
+import { seedChangeRequests, seedEarlierChangeRequests } from './story/change-requests';
+import { seedChangesets } from './story/changesets';
+import { seedEnvironments } from './story/environments';
+import type { ScenarioApiKey, SeededSchema } from './story/basics';
+import { seedBasics } from './story/basics';
+import { seedImports } from './story/imports';
 import type { RepeatableRequest } from './story/repeats';
-import { tellRepeats } from './story/repeats';
-import { tellRestores } from './story/restores';
-import { tellSecrets } from './story/secrets';
+import { seedIdempotentRequests } from './story/repeats';
+import { seedRestores } from './story/restores';
+import { seedSecrets } from './story/secrets';
 import type { SsoCredentials } from './story/sso';
-import { tellLeaver, tellSso } from './story/sso';
-import { Storyteller } from './story/storyteller';
-import { tellTokenOfOneDay, tellTokens } from './story/tokens';
-import type { ToldWebhook } from './story/webhooks';
-import { Receivers, tellChatWebhook, tellUnheardWebhook, tellWebhooks } from './story/webhooks';
+import { seedLeaver, seedSso } from './story/sso';
+import { Seeder } from './story/seeder';
+import { seedOneDayToken, seedTokens } from './story/tokens';
+import type { SeededWebhook } from './story/webhooks';
+import { Receivers, seedChatWebhook, seedFailingWebhook, seedWebhooks } from './story/webhooks';
 
 /**
  * The resources that the recorded requests refer to. Deleted ones are included, because they still have a history or
  * return 404.
  */
-export interface Story {
+export interface Scenario {
   readonly users: readonly string[];
-  readonly projects: readonly StoryProject[];
-  readonly schemas: readonly ToldSchema[];
-  readonly apiKeys: readonly StoryApiKey[];
+  readonly projects: readonly ScenarioProject[];
+  readonly schemas: readonly SeededSchema[];
+  readonly apiKeys: readonly ScenarioApiKey[];
   readonly changesets: readonly string[];
   /** API tokens: valid, revoked and expired ones. */
   readonly tokens: readonly string[];
-  readonly webhooks: readonly ToldWebhook[];
+  readonly webhooks: readonly SeededWebhook[];
   readonly repeats: readonly RepeatableRequest[];
   readonly changeRequests: readonly string[];
   /** The log indexes of the latest config changes. */
@@ -43,7 +43,7 @@ export interface Story {
 
 type StartNode = (daysAgo: number, variables: Readonly<Record<string, string>>) => Promise<string>;
 
-export interface StoryProject {
+export interface ScenarioProject {
   readonly id: string;
   /** The latest version of every key that ever existed. */
   readonly configs: Readonly<Record<string, number>>;
@@ -55,50 +55,54 @@ export interface StoryProject {
  * set back by the given number of days, and returns its URL. This is needed because some things expire only after a
  * day.
  */
-export async function tellStory(nodeAt: StartNode): Promise<Story> {
+export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
   const receivers = await Receivers.start();
-  const sso = await CompanyAccounts.start();
-  const tellerAt = async (daysAgo: number): Promise<Storyteller> => {
+  const sso = await SsoSetup.start();
+  const seederAt = async (daysAgo: number): Promise<Seeder> => {
     const url = await nodeAt(daysAgo, { ...sso.variables, OIDC_ADMIN_GROUP: 'operators' });
     sso.serve({ url });
-    return Storyteller.on(url);
+    return Seeder.on(url);
   };
   try {
-    const before = await tellerAt(2);
-    await succeedItself(before.admin);
+    const before = await seederAt(2);
+    await restoreOwnBackup(before.admin);
     await before.admin.logIn();
     await untilNewestVersion(before.admin);
-    const expired = await tellTokenOfOneDay(before);
-    const unheard = await tellUnheardWebhook(before, receivers);
-    const earlierRequests = await tellEarlierChangeRequests(before, Date.now() - 2 * 24 * 3_600_000);
-    const leaver = await tellLeaver(sso);
+    const expired = await seedOneDayToken(before);
+    const failingWebhook = await seedFailingWebhook(before, receivers);
+    const earlierRequests = await seedEarlierChangeRequests(before, Date.now() - 2 * 24 * 3_600_000);
+    const leaver = await seedLeaver(sso);
 
-    const teller = await tellerAt(0);
-    const first = await tellFirstRoutes(teller);
-    const together = await tellChangesets(teller, first);
-    const tea = await tellEnvironments(teller, first);
-    const garden = await tellImports(teller);
-    const repeats = await tellRepeats(teller, first);
-    const tokens = await tellTokens(teller, first, tea.project);
-    const secrets = await tellSecrets(teller, first);
-    const requests = await tellChangeRequests(teller, first, earlierRequests);
-    const signedIn = await tellSso(teller, sso, leaver);
-    const restored = await tellRestores(teller, first);
+    const seeder = await seederAt(0);
+    const first = await seedBasics(seeder);
+    const changesets = await seedChangesets(seeder, first);
+    const tea = await seedEnvironments(seeder, first);
+    const garden = await seedImports(seeder);
+    const repeats = await seedIdempotentRequests(seeder, first);
+    const tokens = await seedTokens(seeder, first, tea.project);
+    const secrets = await seedSecrets(seeder, first);
+    const requests = await seedChangeRequests(seeder, first, earlierRequests);
+    const signedIn = await seedSso(seeder, sso, leaver);
+    const restored = await seedRestores(seeder, first);
     const webhooks = [
-      ...(await tellWebhooks(teller, first, receivers, unheard)),
-      await tellChatWebhook(teller, tea.project, receivers),
+      ...(await seedWebhooks(seeder, first, receivers, failingWebhook)),
+      await seedChatWebhook(seeder, tea.project, receivers),
     ];
 
-    const activity = await teller.admin.ask<{ items: readonly { index: number }[] }>('GET', '/v1/activity?limit=12');
+    const activity = await seeder.admin.call<{ items: readonly { index: number }[] }>('GET', '/v1/activity?limit=12');
     const projects = new Set([
-      ...[...first.projects, ...together.projects, tea.project, ...tea.environments, garden.project],
+      ...first.projects,
+      ...changesets.projects,
+      tea.project,
+      ...tea.environments,
+      garden.project,
       ...secrets.projects,
       ...requests.projects,
       ...[signedIn, restored, ...webhooks].map(({ projectId }) => projectId),
     ]);
     return {
       users: [...first.users, ...signedIn.users, restored.userId],
-      projects: [...projects].map((id) => ({ id, configs: teller.versionsIn(id) })),
+      projects: [...projects].map((id) => ({ id, configs: seeder.versionsIn(id) })),
       schemas: [
         ...first.schemas,
         ...[tea.schema, ...garden.schemas, restored.schemaId].map((id) => ({ id, versions: 1 })),
@@ -108,7 +112,7 @@ export async function tellStory(nodeAt: StartNode): Promise<Story> {
         ...tea.apiKeys.map((apiKey) => ({ apiKey, configs: ['checkout', 'banner'] })),
         ...secrets.apiKeys,
       ],
-      changesets: [...together.changesets, ...tea.changesets, ...garden.changesets],
+      changesets: [...changesets.changesets, ...tea.changesets, ...garden.changesets],
       tokens: [...tokens, expired, signedIn.credentials.apiTokens.developer, signedIn.credentials.apiTokens.operator],
       webhooks,
       repeats,
@@ -126,12 +130,12 @@ export async function tellStory(nodeAt: StartNode): Promise<Story> {
 /** Until then the node behaves as during an upgrade, and rejects features that the first release lacks. */
 const untilNewestVersion = (admin: ApiClient): Promise<true> =>
   eventually('the cluster runs at the newest version', async () => {
-    const { clusterVersion } = await admin.ask<{ clusterVersion: number }>('GET', '/v1/cluster');
+    const { clusterVersion } = await admin.call<{ clusterVersion: number }>('GET', '/v1/cluster');
     return clusterVersion === newestClusterVersion;
   });
 
 /** Restores the empty node's own backup into it, so that its state includes a former cluster. */
-export async function succeedItself(admin: ApiClient): Promise<void> {
+export async function restoreOwnBackup(admin: ApiClient): Promise<void> {
   const headers = { authorization: admin.authorization };
   const backup = await fetch(`${admin.url}/v1/cluster/backup`, { headers });
   const restored = await fetch(`${admin.url}/v1/cluster/restore`, {

@@ -6,13 +6,13 @@ import { NodeProcess } from '../support/node-process';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { allOperations } from '../support/operations';
 import { compress, packDirectory } from './archive';
-import { ownCommands } from './own-commands';
-import type { Answered, KeptAnswers, Tokens } from './questions';
-import { ask, logInAll, questionsAbout } from './questions';
+import { currentCommands } from './current-commands';
+import type { RecordedExchange, Recording, Tokens } from './recorded-requests';
+import { sendRequest, logInAll, requestsFor } from './recorded-requests';
 import { variablesAt } from './release';
-import { tellStory } from './story';
-import type { Story } from './story';
-import { storySecretsKeys } from './story/secrets';
+import { runScenario } from './story';
+import type { Scenario } from './story';
+import { scenarioSecretsKeys } from './story/secrets';
 
 /** `npm run released -- VERSION` records this build's data and responses in `test/released/VERSION`. */
 const [version = ''] = process.argv.slice(2);
@@ -27,7 +27,7 @@ async function write(): Promise<void> {
     await node.stop();
     const time = new Date(Date.now() - daysAgo * 24 * 3_600_000).toISOString();
     node = await NodeProcess.on(dataDir, {
-      ...variablesAt(time, storySecretsKeys),
+      ...variablesAt(time, scenarioSecretsKeys),
       ...variables,
       WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
     });
@@ -35,10 +35,10 @@ async function write(): Promise<void> {
     return node.url;
   };
   try {
-    const story = await tellStory(nodeAt);
+    const scenario = await runScenario(nodeAt);
     const until = new Date().toISOString();
     const tokens = await logInAll(node.url);
-    await refuseEmptyTables(dataDir);
+    await requireNoEmptyTables(dataDir);
     const backup = await fetch(`${node.url}/v1/cluster/backup`, { headers: { authorization: tokens.admin } });
     if (!backup.ok) throw new Error(`the backup returned ${backup.status}`);
     const backupFile = Buffer.from(await backup.arrayBuffer());
@@ -50,16 +50,16 @@ async function write(): Promise<void> {
     packDirectory(dataDir, join(target, 'data-directory.tar.br'));
     // Restart before recording, because every later build also starts from the stored directory.
     const askedAt = new Date().toISOString();
-    node = await NodeProcess.on(dataDir, variablesAt(askedAt, storySecretsKeys));
+    node = await NodeProcess.on(dataDir, variablesAt(askedAt, scenarioSecretsKeys));
     await node.start();
-    const answers = await allAnswers(node.url, story, until, tokens);
-    const { webhooks, pendingChanges, sso } = story;
-    const secretsKeys = storySecretsKeys;
-    const kept: KeptAnswers = { askedAt, answers, webhooks, secretsKeys, pendingChanges, sso };
-    writeFileSync(join(target, 'answers.json.br'), compress(Buffer.from(JSON.stringify(kept))));
+    const answers = await recordResponses(node.url, scenario, until, tokens);
+    const { webhooks, pendingChanges, sso } = scenario;
+    const secretsKeys = scenarioSecretsKeys;
+    const recording: Recording = { askedAt, answers, webhooks, secretsKeys, pendingChanges, sso };
+    writeFileSync(join(target, 'answers.json.br'), compress(Buffer.from(JSON.stringify(recording))));
     copyFileSync(join('openapi', 'openapi.yaml'), join(target, 'openapi.yaml'));
     copyFileSync('.env.example', join(target, 'env.example'));
-    writeFileSync(join(target, 'commands.json'), `${JSON.stringify(ownCommands(), null, 2)}\n`);
+    writeFileSync(join(target, 'commands.json'), `${JSON.stringify(currentCommands(), null, 2)}\n`);
     process.stdout.write(`Recorded ${answers.length} responses in ${target}\n`);
   } finally {
     await node.stop();
@@ -68,7 +68,7 @@ async function write(): Promise<void> {
 }
 
 /** A table that is empty here would not be checked in later builds. */
-async function refuseEmptyTables(dataDir: string): Promise<void> {
+async function requireNoEmptyTables(dataDir: string): Promise<void> {
   const server = new EmbeddedServer(dataDir);
   const tables = await server.query(`SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public' ORDER BY 1`);
   for (const { name } of tables) {
@@ -78,25 +78,30 @@ async function refuseEmptyTables(dataDir: string): Promise<void> {
   }
 }
 
-async function allAnswers(url: string, story: Story, until: string, tokens: Tokens): Promise<readonly Answered[]> {
-  const answers: Answered[] = [];
-  for (const question of questionsAbout(story, until))
-    answers.push({ ...question, ...(await ask(url, question, tokens)) });
-  refuseUnasked(answers);
+async function recordResponses(
+  url: string,
+  scenario: Scenario,
+  until: string,
+  tokens: Tokens,
+): Promise<readonly RecordedExchange[]> {
+  const answers: RecordedExchange[] = [];
+  for (const request of requestsFor(scenario, until))
+    answers.push({ ...request, ...(await sendRequest(url, request, tokens)) });
+  requireAllRoutesCovered(answers);
   return answers;
 }
 
-function refuseUnasked(answers: readonly Answered[]): void {
-  const asked = answers.filter(({ status }) => status === 200).map(({ path }) => path.replace(/\?.*/s, ''));
-  const unasked = allOperations()
+function requireAllRoutesCovered(answers: readonly RecordedExchange[]): void {
+  const requested = answers.filter(({ status }) => status === 200).map(({ path }) => path.replace(/\?.*/s, ''));
+  const uncovered = allOperations()
     .filter(({ method, query }) => method === 'get' || query.includes('consistency'))
     .filter(({ path }) => !/^\/v1\/cluster\/(backup|mirror\/rebuild)$/.test(path))
     .filter(({ path }) => {
       const pattern = new RegExp(`^${path.replace(/\{[^}]+\}/g, '[^/]+')}$`);
-      return !asked.some((each) => pattern.test(each));
+      return !requested.some((requestedPath) => pattern.test(requestedPath));
     });
-  if (unasked.length > 0)
-    throw new Error(`no successful request was recorded for ${unasked.map(({ path }) => path).join(', ')}; add one`);
+  if (uncovered.length > 0)
+    throw new Error(`no successful request was recorded for ${uncovered.map(({ path }) => path).join(', ')}; add one`);
 }
 
 void write();

@@ -1,4 +1,4 @@
-# Run with promtool. npm run test:deploy does so if it is installed (apt-get install prometheus).
+# Run with promtool. npm test -- test/rules does so if it is installed (apt-get install prometheus).
 rule_files:
   - ../../helm/config-guardian/rules/records.yaml
   - ../../helm/config-guardian/rules/alerts.yaml

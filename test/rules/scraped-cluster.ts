@@ -1,6 +1,6 @@
 /** The scrape and rule evaluation interval. */
 export const scrapeSeconds = 15;
-const scrapesAMinute = 60 / scrapeSeconds;
+const scrapesPerMinute = 60 / scrapeSeconds;
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -13,7 +13,7 @@ interface Counters {
   takeovers: number;
 }
 
-const nothingCounted = (): Counters => ({ reads: 0, slowReads: 0, writes: 0, slowWrites: 0, takeovers: 0 });
+const zeroCounters = (): Counters => ({ reads: 0, slowReads: 0, writes: 0, slowWrites: 0, takeovers: 0 });
 
 interface Member {
   readonly id: string;
@@ -41,11 +41,11 @@ export class ScrapedCluster {
   }
 
   get minutes(): number {
-    return this.#scrapes / scrapesAMinute;
+    return this.#scrapes / scrapesPerMinute;
   }
 
   join(id: string): void {
-    this.#members.set(id, { id, isUp: true, hasVote: true, counters: nothingCounted() });
+    this.#members.set(id, { id, isUp: true, hasVote: true, counters: zeroCounters() });
   }
 
   /** Removes the node from the cluster, but leaves its Prometheus target. */
@@ -57,11 +57,11 @@ export class ScrapedCluster {
   lose(id: string): void {
     this.#member(id).isUp = false;
     if (id !== this.#leader) return;
-    this.handOver();
+    this.transferLeadership();
     this.#member(this.#leader).counters.takeovers += 1;
   }
 
-  handOver(): void {
+  transferLeadership(): void {
     const next = [...this.#members.values()].find(({ id, isUp, hasVote }) => isUp && hasVote && id !== this.#leader);
     this.#leader = next?.id ?? '';
     this.#term += 1;
@@ -70,11 +70,11 @@ export class ScrapedCluster {
   /** A graceful restart: a leader transfers leadership first, and one scrape fails. */
   restart(id: string): void {
     const member = this.#member(id);
-    if (id === this.#leader) this.handOver();
+    if (id === this.#leader) this.transferLeadership();
     member.isUp = false;
     this.#scrape();
     member.isUp = true;
-    member.counters = nothingCounted();
+    member.counters = zeroCounters();
     this.#scrape();
   }
 
@@ -91,8 +91,8 @@ export class ScrapedCluster {
 
   /** Advances time, with one read per node per minute. */
   runFor(minutes: number): void {
-    for (let scrape = 0; scrape < minutes * scrapesAMinute; scrape += 1) {
-      for (const { id, isUp } of this.#members.values()) if (isUp && scrape % scrapesAMinute === 0) this.read(id);
+    for (let scrape = 0; scrape < minutes * scrapesPerMinute; scrape += 1) {
+      for (const { id, isUp } of this.#members.values()) if (isUp && scrape % scrapesPerMinute === 0) this.read(id);
       this.#scrape();
     }
   }
@@ -112,39 +112,39 @@ export class ScrapedCluster {
     // Log time runs 10% slower until the clocks have caught up.
     this.logAheadSeconds = Math.max(0, this.logAheadSeconds - scrapeSeconds / 10);
     for (const member of this.#members.values()) {
-      this.#note('up', member.id, {}, Number(member.isUp));
-      if (member.isUp) this.#noteMetrics(member);
+      this.#record('up', member.id, {}, Number(member.isUp));
+      if (member.isUp) this.#recordMetrics(member);
     }
     this.#scrapes += 1;
     // Series that a target no longer exports become stale.
     for (const values of this.#series.values()) if (values.length < this.#scrapes) values.push('stale');
   }
 
-  #noteMetrics({ id, hasVote, counters }: Member): void {
-    const note = (name: string, value: number, labels: Labels = {}): void =>
-      this.#note(`config_guardian_${name}`, id, labels, value);
+  #recordMetrics({ id, hasVote, counters }: Member): void {
+    const record = (name: string, value: number, labels: Labels = {}): void =>
+      this.#record(`config_guardian_${name}`, id, labels, value);
     const voters = [...this.#members.values()].filter((each) => each.hasVote);
-    note('raft_term', this.#term);
-    note('raft_voters', voters.length);
-    note('raft_has_vote', Number(hasVote));
-    note('raft_is_leader', Number(id === this.#leader));
-    note('raft_knows_leader', Number(voters.filter(({ isUp }) => isUp).length * 2 > voters.length));
-    note('raft_takeovers_total', counters.takeovers);
-    for (const name of ['commit', 'applied', 'flushed']) note(`raft_${name}_index`, this.#index);
-    note('raft_pending_proposals', 0);
-    note('persister_connected', 1);
-    note('log_time_ahead_seconds', this.logAheadSeconds);
-    note('clock_behind_seconds', 0);
+    record('raft_term', this.#term);
+    record('raft_voters', voters.length);
+    record('raft_has_vote', Number(hasVote));
+    record('raft_is_leader', Number(id === this.#leader));
+    record('raft_knows_leader', Number(voters.filter(({ isUp }) => isUp).length * 2 > voters.length));
+    record('raft_takeovers_total', counters.takeovers);
+    for (const name of ['commit', 'applied', 'flushed']) record(`raft_${name}_index`, this.#index);
+    record('raft_pending_proposals', 0);
+    record('persister_connected', 1);
+    record('log_time_ahead_seconds', this.logAheadSeconds);
+    record('clock_behind_seconds', 0);
     const http = (method: string, route: string, count: number, slow: number, bound: string): void => {
       const labels = { method, route, status: '200' };
-      note('http_request_duration_seconds_count', count, labels);
-      note('http_request_duration_seconds_bucket', count - slow, { ...labels, le: bound });
+      record('http_request_duration_seconds_count', count, labels);
+      record('http_request_duration_seconds_bucket', count - slow, { ...labels, le: bound });
     };
     http('GET', '/v1/read/:apiKey/:key', counters.reads, counters.slowReads, '0.1');
     http('PUT', '/v1/projects/:projectId/configs/:key', counters.writes, counters.slowWrites, '0.5');
   }
 
-  #note(name: string, instance: string, labels: Labels, value: number): void {
+  #record(name: string, instance: string, labels: Labels, value: number): void {
     const all = { job: 'config-guardian', namespace: 'prod', service: 'cg', instance, ...labels };
     const series = `${name}{${Object.entries(all)
       .map(([label, text]) => `${label}="${text}"`)

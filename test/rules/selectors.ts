@@ -3,12 +3,12 @@ export interface Selector {
   readonly matchers: readonly { readonly label: string; readonly operator: string; readonly value: string }[];
 }
 
-const family = /((?:config_guardian|nodejs|process|service:config_guardian)_[\w:]+)(?:\{([^}]*)\})?/g;
-const matcher = /(\w+)\s*(=~|!~|!=|=)\s*"((?:[^"\\]|\\.)*)"/g;
+const selectorPattern = /((?:config_guardian|nodejs|process|service:config_guardian)_[\w:]+)(?:\{([^}]*)\})?/g;
+const matcherPattern = /(\w+)\s*(=~|!~|!=|=)\s*"((?:[^"\\]|\\.)*)"/g;
 
 /** The source text of each node metric selector in a PromQL expression. */
 export const selectorTexts = (expression: string): readonly string[] =>
-  [...expression.matchAll(family)].map(([text]) => text);
+  [...expression.matchAll(selectorPattern)].map(([text]) => text);
 
 /**
  * Rewrites an alert expression so that it returns data for healthy nodes: comparisons yield 0 or 1 instead of
@@ -25,9 +25,9 @@ export const withoutThresholds = (expression: string): string =>
 
 /** Parses the node metric selectors in a PromQL expression, recognizing them by their prefixes. */
 export function selectorsOf(expression: string): readonly Selector[] {
-  return [...expression.matchAll(family)].map(([, metric = '', inBraces = '']) => ({
+  return [...expression.matchAll(selectorPattern)].map(([, metric = '', inBraces = '']) => ({
     metric,
-    matchers: [...inBraces.matchAll(matcher)].map(([, label = '', operator = '', value = '']) => ({
+    matchers: [...inBraces.matchAll(matcherPattern)].map(([, label = '', operator = '', value = '']) => ({
       label,
       operator,
       value,
@@ -36,7 +36,7 @@ export function selectorsOf(expression: string): readonly Selector[] {
 }
 
 /** Parses `/metrics` output into a map from each queryable name to its labels. */
-export function exported(text: string): ReadonlyMap<string, ReadonlySet<string>> {
+export function parseMetrics(text: string): ReadonlyMap<string, ReadonlySet<string>> {
   const found = new Map<string, Set<string>>();
   for (const [, name = '', type] of text.matchAll(/^# TYPE (\S+) (\w+)$/gm))
     for (const suffix of type === 'histogram' ? ['_bucket', '_sum', '_count'] : [''])

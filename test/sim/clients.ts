@@ -1,4 +1,4 @@
-import type { Chance } from './chance';
+import type { Random } from './random';
 import type { Cluster } from './cluster';
 import type { Machine } from './machine';
 
@@ -7,9 +7,9 @@ import type { Machine } from './machine';
  * reads.
  */
 export class Clients {
-  private readonly chance: Chance;
+  private readonly chance: Random;
   private commands = 0;
-  private busy = true;
+  private isRunning = true;
 
   constructor(
     private readonly cluster: Cluster,
@@ -21,7 +21,7 @@ export class Clients {
   }
 
   stop(): void {
-    this.busy = false;
+    this.isRunning = false;
   }
 
   /** A unique command, from a few bytes to several sectors long. */
@@ -32,15 +32,15 @@ export class Clients {
     return bytes;
   }
 
-  propose(machine = this.addressee(), acknowledged: () => void = () => undefined): void {
+  propose(machine = this.pickTarget(), acknowledged: () => void = () => undefined): void {
     const { counts } = this.cluster.world;
-    machine?.happen((member) => {
+    machine?.run((member) => {
       counts.proposals++;
-      const answer = member.propose(this.command(), () => {
+      const result = member.propose(this.command(), () => {
         counts.acknowledged++;
         acknowledged();
       });
-      if (!answer.ok) counts.refused++;
+      if (!result.ok) counts.refused++;
     });
   }
 
@@ -49,15 +49,15 @@ export class Clients {
     const machine = this.chance.pick(this.cluster.running());
     if (machine === undefined) return;
     const floor = world.checker.reads.begin();
-    machine.happen((member) => {
-      member.read((saw) => {
-        if (saw === null) world.counts['reads aborted']++;
-        else world.checker.reads.end(floor, saw, machine.id);
+    machine.run((member) => {
+      member.read((readIndex) => {
+        if (readIndex === null) world.counts['reads aborted']++;
+        else world.checker.reads.end(floor, readIndex, machine.id);
       });
     });
   }
 
-  private addressee(): Machine | undefined {
+  private pickTarget(): Machine | undefined {
     const running = this.cluster.running();
     const leading = running.filter(({ view }) => view.role === 'leader');
     return this.chance.pick(leading.length > 0 && this.chance.happens(0.9) ? leading : running);
@@ -65,7 +65,7 @@ export class Clients {
 
   private next(act: () => void): void {
     this.cluster.world.later(this.chance.wait(this.meanWait), () => {
-      if (!this.busy) return;
+      if (!this.isRunning) return;
       // Sometimes send several at once, so that they share a batch.
       for (let times = this.chance.happens(0.2) ? this.chance.between(2, 6) : 1; times > 0; times--) act();
       this.next(act);

@@ -4,7 +4,7 @@ import { Cluster } from './cluster';
 import type { Machine } from './machine';
 
 /** A fault-free cluster with three voters and two spares. It has a leader, and every entry is on every disk. */
-class CalmCluster {
+class HealthyCluster {
   readonly cluster = new Cluster({ seed: 3, nodes: 3, steps: 0 });
   readonly leader: Machine;
 
@@ -27,7 +27,7 @@ class CalmCluster {
     this.until(() => this.cluster.world.now >= until);
   }
 
-  cutOff(machine: Machine): void {
+  isolate(machine: Machine): void {
     for (const other of this.cluster.machines) {
       this.cluster.network.block(machine.name, other.name);
       this.cluster.network.block(other.name, machine.name);
@@ -35,7 +35,7 @@ class CalmCluster {
   }
 
   propose(): void {
-    this.leader.happen((member) => void member.propose(Buffer.from('x'), () => undefined));
+    this.leader.run((member) => void member.propose(Buffer.from('x'), () => undefined));
     this.settle(100);
   }
 
@@ -45,7 +45,7 @@ class CalmCluster {
       changes: [{ type, member: memberId(name, 'a') }],
       transition: 'auto',
     };
-    this.leader.happen((member) => void member.node.proposeConfChange(change));
+    this.leader.run((member) => void member.node.proposeConfChange(change));
     this.settle();
   }
 
@@ -59,65 +59,65 @@ class CalmCluster {
 
 describe('Cluster.canLose', () => {
   it('is true for every disk of a healthy cluster', () => {
-    const { cluster } = new CalmCluster();
+    const { cluster } = new HealthyCluster();
     expect(cluster.machines.map((machine) => cluster.canLose(machine))).toEqual([true, true, true, true, true]);
   });
 
   it('is false while another machine is down, because its disk may have an unknown configuration', () => {
-    const calm = new CalmCluster();
-    const [down, other] = calm.followers;
+    const healthy = new HealthyCluster();
+    const [down, other] = healthy.followers;
     down!.crash(false);
-    expect(calm.cluster.canLose(other!)).toBe(false);
-    expect(calm.cluster.canLose(calm.machine('n4'))).toBe(false);
-    expect(calm.cluster.canLose(down!)).toBe(true);
+    expect(healthy.cluster.canLose(other!)).toBe(false);
+    expect(healthy.cluster.canLose(healthy.machine('n4'))).toBe(false);
+    expect(healthy.cluster.canLose(down!)).toBe(true);
     down!.restart();
-    calm.settle();
-    expect(calm.cluster.canLose(other!)).toBe(true);
+    healthy.settle();
+    expect(healthy.cluster.canLose(other!)).toBe(true);
   });
 
   it('is false if only one other voter has the same entries', () => {
-    const calm = new CalmCluster();
-    const [cutOff, needed] = calm.followers;
-    calm.cutOff(cutOff!);
-    calm.propose();
-    expect(calm.cluster.canLose(needed!)).toBe(false);
-    expect(calm.cluster.canLose(cutOff!)).toBe(true);
-    calm.cluster.network.heal();
-    calm.settle();
-    expect(calm.cluster.canLose(needed!)).toBe(true);
+    const healthy = new HealthyCluster();
+    const [isolated, needed] = healthy.followers;
+    healthy.isolate(isolated!);
+    healthy.propose();
+    expect(healthy.cluster.canLose(needed!)).toBe(false);
+    expect(healthy.cluster.canLose(isolated!)).toBe(true);
+    healthy.cluster.network.heal();
+    healthy.settle();
+    expect(healthy.cluster.canLose(needed!)).toBe(true);
   });
 
   it('is false while a membership change is pending', () => {
-    const calm = new CalmCluster();
-    calm.followers.forEach((follower) => calm.cutOff(follower));
-    calm.change('add-learner', 'n4');
-    expect(calm.cluster.canLose(calm.machine('n4'))).toBe(false);
+    const healthy = new HealthyCluster();
+    healthy.followers.forEach((follower) => healthy.isolate(follower));
+    healthy.change('add-learner', 'n4');
+    expect(healthy.cluster.canLose(healthy.machine('n4'))).toBe(false);
   });
 });
 
 describe('Cluster.isSpare', () => {
-  const removed = (): CalmCluster => {
-    const calm = new CalmCluster();
-    calm.change('add-learner', 'n4');
-    calm.change('remove', 'n4');
-    return calm;
+  const removed = (): HealthyCluster => {
+    const healthy = new HealthyCluster();
+    healthy.change('add-learner', 'n4');
+    healthy.change('remove', 'n4');
+    return healthy;
   };
-  const spares = ({ cluster }: CalmCluster) => cluster.machines.filter((one) => cluster.isSpare(one));
+  const spares = ({ cluster }: HealthyCluster) => cluster.machines.filter((one) => cluster.isSpare(one));
 
   it('is true for a former member that was removed', () => {
-    const calm = removed();
-    expect(spares(calm).map(({ name }) => name)).toEqual(['n4']);
+    const healthy = removed();
+    expect(spares(healthy).map(({ name }) => name)).toEqual(['n4']);
   });
 
   it('is false while any machine is down', () => {
-    const calm = removed();
-    const [other] = calm.followers;
+    const healthy = removed();
+    const [other] = healthy.followers;
     other!.crash(false);
-    expect(spares(calm)).toEqual([]);
+    expect(spares(healthy)).toEqual([]);
     other!.restart();
-    calm.settle();
-    expect(spares(calm).map(({ name }) => name)).toEqual(['n4']);
-    calm.machine('n4').crash(false);
-    expect(spares(calm)).toEqual([]);
+    healthy.settle();
+    expect(spares(healthy).map(({ name }) => name)).toEqual(['n4']);
+    healthy.machine('n4').crash(false);
+    expect(spares(healthy)).toEqual([]);
   });
 });

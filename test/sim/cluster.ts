@@ -16,12 +16,12 @@ export class Cluster {
 
   constructor(options: WorldOptions) {
     const names = Array.from({ length: options.nodes + SPARES }, (_, at) => `n${at + 1}`);
-    const formedWith = configuration(names.slice(0, options.nodes).map((name) => memberId(name, 'a')));
-    const world = new World(options, formedWith);
+    const initialConfiguration = configuration(names.slice(0, options.nodes).map((name) => memberId(name, 'a')));
+    const world = new World(options, initialConfiguration);
     this.world = world;
     this.network = new Network(world, (message) => this.deliver(message));
     this.machines = names.map((name, at) => {
-      return new Machine(name, world, () => this.network, at < options.nodes ? formedWith : null);
+      return new Machine(name, world, () => this.network, at < options.nodes ? initialConfiguration : null);
     });
     this.byName = new Map(this.machines.map((machine) => [machine.name, machine]));
   }
@@ -51,16 +51,16 @@ export class Cluster {
    * committed.
    */
   possibleConfigurations(): Configuration[] {
-    const { decided, entries } = this.world.checker;
-    const found = [decided.configuration];
+    const { committed, entries } = this.world.checker;
+    const found = [committed.configuration];
     for (const { view, member } of this.machines) {
       const { log } = view.durable;
-      for (let index = Math.max(decided.lastIndex, log.base) + 1; index <= log.lastIndex; index++) {
-        const placed = entries.find(index, log.termAt(index)!)?.configuration;
-        if (placed != null) found.push(placed);
+      for (let index = Math.max(committed.lastIndex, log.base) + 1; index <= log.lastIndex; index++) {
+        const entry = entries.find(index, log.termAt(index)!)?.configuration;
+        if (entry != null) found.push(entry);
       }
       if (member === null) continue;
-      for (const placed of view.configurations) if (placed.index > decided.lastIndex) found.push(placed.configuration);
+      for (const entry of view.configurations) if (entry.index > committed.lastIndex) found.push(entry.configuration);
     }
     return found;
   }
@@ -81,7 +81,7 @@ export class Cluster {
     if (only === null || only.outgoing.length > 0) return false;
     if (this.lostVoters().length > 0 || machine.damaged) return false;
     if (!isVoter(only, machine.id)) return true;
-    return checker.isHeldByQuorum(only, checker.decided.lastIndex, machine.id);
+    return checker.isDurableOnQuorum(only, checker.committed.lastIndex, machine.id);
   }
 
   /** Whether a former member is definitely out of the cluster, so that its machine can be reused for a new member. */

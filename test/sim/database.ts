@@ -1,5 +1,5 @@
 import type { Configuration, Entry, Snapshot } from '@config-guardian/raft';
-import type { Chance } from './chance';
+import type { Random } from './random';
 import { digestOf, nextState } from './checker/entries';
 import type { AppliedState } from './member-storage';
 
@@ -18,8 +18,8 @@ interface Commit {
 export class Database implements AppliedState {
   private commits: Commit[];
 
-  constructor(formedWith: Configuration) {
-    this.commits = [{ index: 0, term: 0, configuration: formedWith, state: 0 }];
+  constructor(initialConfiguration: Configuration) {
+    this.commits = [{ index: 0, term: 0, configuration: initialConfiguration, state: 0 }];
   }
 
   position(): Commit {
@@ -49,7 +49,7 @@ export class Database implements AppliedState {
     this.checkpoint();
   }
 
-  losePower(chance: Chance): boolean {
+  losePower(chance: Random): boolean {
     const before = this.commits.length;
     this.commits.length = 1 + chance.below(before);
     return this.commits.length < before;

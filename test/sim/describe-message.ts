@@ -9,10 +9,10 @@ function details(message: Message): string {
   switch (message.type) {
     case 'append': {
       const { prevIndex, prevTerm, entries, commit } = message;
-      const carried = entries.map(
+      const positions = entries.map(
         (entry) => `${entry.index}/${entry.term}${entry.type === 'configuration' ? 'c' : ''}`,
       );
-      return `after ${prevIndex}/${prevTerm} [${carried.join(' ')}] commit ${commit}`;
+      return `after ${prevIndex}/${prevTerm} [${positions.join(' ')}] commit ${commit}`;
     }
     case 'append-response':
       return message.reject

@@ -8,24 +8,24 @@ export interface SimEvent {
 /** A binary heap: the earliest event first. */
 export class EventQueue {
   private heap: SimEvent[] = [];
-  private planned = 0;
+  private nextOrder = 0;
 
   get size(): number {
     return this.heap.length;
   }
 
   add(at: number, run: () => void): void {
-    const event = { at, order: this.planned++, run };
+    const event = { at, order: this.nextOrder++, run };
     const { heap } = this;
-    let place = heap.length;
+    let position = heap.length;
     heap.push(event);
-    while (place > 0) {
-      const parent = (place - 1) >> 1;
-      if (earlier(heap[parent]!, event)) break;
-      heap[place] = heap[parent]!;
-      place = parent;
+    while (position > 0) {
+      const parent = (position - 1) >> 1;
+      if (isEarlier(heap[parent]!, event)) break;
+      heap[position] = heap[parent]!;
+      position = parent;
     }
-    heap[place] = event;
+    heap[position] = event;
   }
 
   removeFirst(): SimEvent | undefined {
@@ -33,20 +33,20 @@ export class EventQueue {
     const first = heap[0];
     const last = heap.pop();
     if (heap.length === 0 || last === undefined) return first;
-    let place = 0;
+    let position = 0;
     for (;;) {
-      let child = 2 * place + 1;
+      let child = 2 * position + 1;
       if (child >= heap.length) break;
-      if (child + 1 < heap.length && earlier(heap[child + 1]!, heap[child]!)) child++;
-      if (earlier(last, heap[child]!)) break;
-      heap[place] = heap[child]!;
-      place = child;
+      if (child + 1 < heap.length && isEarlier(heap[child + 1]!, heap[child]!)) child++;
+      if (isEarlier(last, heap[child]!)) break;
+      heap[position] = heap[child]!;
+      position = child;
     }
-    heap[place] = last;
+    heap[position] = last;
     return first;
   }
 }
 
-function earlier(one: SimEvent, other: SimEvent): boolean {
+function isEarlier(one: SimEvent, other: SimEvent): boolean {
   return one.at < other.at || (one.at === other.at && one.order < other.order);
 }

@@ -21,7 +21,7 @@ export const FAULTS = [
 export type Fault = (typeof FAULTS)[number];
 
 /** Normal cluster activity. It is counted like the faults, and a run must cover it too. */
-export const DEEDS = [
+export const ACTIVITIES = [
   'proposals',
   'acknowledged',
   'refused',
@@ -39,14 +39,14 @@ export const DEEDS = [
   'restarts',
   'inspections',
 ] as const;
-export type Deed = (typeof DEEDS)[number];
+export type Activity = (typeof ACTIVITIES)[number];
 
-export type Counts = Record<Fault | Deed, number>;
+export type Counts = Record<Fault | Activity, number>;
 
-export function noCounts(): Counts {
-  return Object.fromEntries([...FAULTS, ...DEEDS].map((name) => [name, 0])) as Counts;
+export function emptyCounts(): Counts {
+  return Object.fromEntries([...FAULTS, ...ACTIVITIES].map((name) => [name, 0])) as Counts;
 }
 
 export function addCounts(total: Counts, more: Counts): void {
-  for (const name of [...FAULTS, ...DEEDS]) total[name] += more[name];
+  for (const name of [...FAULTS, ...ACTIVITIES]) total[name] += more[name];
 }

@@ -1,11 +1,11 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { nodesOf } from './arguments';
-import { readCaughtBy, writeCaughtBy } from './caught-by';
-import type { CaughtBy } from './caught-by';
+import { clusterSize } from './arguments';
+import { readKnownSeeds, writeKnownSeeds } from './known-seeds';
+import type { KnownSeeds } from './known-seeds';
 import type { Mutant } from './mutants';
 import { MUTANTS } from './mutants';
-import { USUAL_MS } from './node/arguments';
+import { DEFAULT_DURATION_MS } from './node/arguments';
 import { NODE_MUTANTS } from './node/mutants';
 import { inParallel } from './pool';
 import type { SimulationThread } from './pool';
@@ -14,7 +14,7 @@ import type { SimulationThread } from './pool';
  * Usage: `npm run sim:mutants [-- --only TEXT] [--every 1] [--seeds 500] [--steps 20000]`. Every mutant must violate an
  * invariant. `--every 7` runs every seventh mutant. `--record` saves the seeds that caught the mutants.
  */
-interface Verdict {
+interface MutantResult {
   readonly mutant: Mutant;
   /** The seed that violated an invariant. */
   readonly caughtBy: number | undefined;
@@ -23,7 +23,10 @@ interface Verdict {
 
 const { values } = parseArgs({
   options: {
-    ...{ only: { type: 'string' }, every: { type: 'string' }, seeds: { type: 'string' }, steps: { type: 'string' } },
+    only: { type: 'string' },
+    every: { type: 'string' },
+    seeds: { type: 'string' },
+    steps: { type: 'string' },
     record: { type: 'boolean' },
   },
 });
@@ -40,25 +43,29 @@ interface Run {
 type Runner = (thread: SimulationThread, seed: number, mutant: Mutant) => Promise<Run>;
 
 const runGroup: Runner = (thread, seed, mutant) =>
-  thread.run('./simulation.ts', { seed, steps, nodes: nodesOf(seed, undefined), survivesExceptions: true }, mutant);
+  thread.run('./simulation.ts', { seed, steps, nodes: clusterSize(seed, undefined), survivesExceptions: true }, mutant);
 
 const runNode: Runner = async (thread, seed, mutant) => ({
   exceptions: 0,
-  ...(await thread.run('./node/simulation.ts', { seed, milliseconds: USUAL_MS }, mutant)),
+  ...(await thread.run('./node/simulation.ts', { seed, milliseconds: DEFAULT_DURATION_MS }, mutant)),
 });
 
 /** Tries the recorded seed first. It catches the mutant again unless a code change has altered the run. */
-function* seedsFor({ name }: Mutant, caughtBy: CaughtBy): Iterable<number> {
+function* seedsFor({ name }: Mutant, caughtBy: KnownSeeds): Iterable<number> {
   const known = caughtBy[name];
   if (known !== undefined) yield known;
   for (let seed = 1; seed <= seeds; seed++) if (seed !== known) yield seed;
 }
 
-async function judge(mutant: Mutant, tried: Iterable<number>, run: (seed: number) => Promise<Run>): Promise<Verdict> {
+async function testMutant(
+  mutant: Mutant,
+  candidateSeeds: Iterable<number>,
+  run: (seed: number) => Promise<Run>,
+): Promise<MutantResult> {
   let events = 0;
   let exceptions = 0;
   try {
-    for (const seed of tried) {
+    for (const seed of candidateSeeds) {
       const outcome = await run(seed);
       events += outcome.events;
       exceptions += outcome.exceptions;
@@ -71,8 +78,8 @@ async function judge(mutant: Mutant, tried: Iterable<number>, run: (seed: number
       return { mutant, caughtBy: seed, line: `${where}  ${failure.invariant.padEnd(27)} ${mutant.name}` };
     }
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    return { mutant, caughtBy: undefined, line: `${mutant.name}: ${why}` };
+    const message = error instanceof Error ? error.message : String(error);
+    return { mutant, caughtBy: undefined, line: `${mutant.name}: ${message}` };
   }
   const line = `NOT CAUGHT in ${events} events, ${exceptions} exceptions: ${mutant.name}`;
   return { mutant, caughtBy: undefined, line };
@@ -84,21 +91,21 @@ async function main(): Promise<void> {
     ...NODE_MUTANTS.map((mutant) => ({ mutant, runner: runNode })),
   ];
   const every = Number(values.every ?? 1);
-  const chosen = all.filter(({ mutant: { name } }, at) => name.includes(values.only ?? '') && at % every === 0);
-  const verdicts: Verdict[] = [];
-  const began = performance.now();
-  const recorded = readCaughtBy();
-  await inParallel(chosen, availableParallelism(), async ({ mutant, runner }, thread) => {
-    const verdict = await judge(mutant, seedsFor(mutant, recorded), (seed) => runner(thread, seed, mutant));
-    verdicts.push(verdict);
-    console.log(verdict.line);
+  const selected = all.filter(({ mutant: { name } }, at) => name.includes(values.only ?? '') && at % every === 0);
+  const results: MutantResult[] = [];
+  const startedAt = performance.now();
+  const recorded = readKnownSeeds();
+  await inParallel(selected, availableParallelism(), async ({ mutant, runner }, thread) => {
+    const result = await testMutant(mutant, seedsFor(mutant, recorded), (seed) => runner(thread, seed, mutant));
+    results.push(result);
+    console.log(result.line);
   });
-  const caught = verdicts.filter(({ caughtBy }) => caughtBy !== undefined);
-  const seconds = ((performance.now() - began) / 1000).toFixed(0);
-  console.log(`${caught.length} of ${verdicts.length} mutants caught by an invariant in ${seconds} s`);
-  if (caught.length < verdicts.length || verdicts.length === 0) process.exitCode = 1;
-  else if (values.record && verdicts.length === all.length)
-    writeCaughtBy(Object.fromEntries(caught.map(({ mutant, caughtBy }) => [mutant.name, caughtBy!])));
+  const caught = results.filter(({ caughtBy }) => caughtBy !== undefined);
+  const seconds = ((performance.now() - startedAt) / 1000).toFixed(0);
+  console.log(`${caught.length} of ${results.length} mutants caught by an invariant in ${seconds} s`);
+  if (caught.length < results.length || results.length === 0) process.exitCode = 1;
+  else if (values.record && results.length === all.length)
+    writeKnownSeeds(Object.fromEntries(caught.map(({ mutant, caughtBy }) => [mutant.name, caughtBy!])));
 }
 
 void main();

@@ -2,29 +2,35 @@ import { memberId } from '@config-guardian/raft';
 import type { Configuration, MemberId, Message } from '@config-guardian/raft';
 import { LogDamaged, LogPoisoned } from '../../libs/raft-node/src/wal/log-damage';
 import { WriteAheadLog } from '../../libs/raft-node/src/wal/write-ahead-log';
-import type { Chance } from './chance';
+import type { Random } from './random';
 import type { MemberView } from './checker/member-view';
 import { Violation } from './checker/violation';
 import { Database } from './database';
 import { Member } from './member';
-import type { Surroundings } from './member';
+import type { MemberHost } from './member';
 import type { Network } from './network';
 import { WatchedDisk } from './watched-disk';
 import type { World } from './world';
-import { TICK } from './world';
+import { TICK_MS } from './world';
 
 const DIRECTORY = '/log';
 const LOG = { segmentBytes: 8192, frameBytes: 4096 };
-const NOBODY: Configuration = { voters: [], outgoing: [], learners: [], learnersNext: [], autoLeave: false };
+const EMPTY_CONFIGURATION: Configuration = {
+  voters: [],
+  outgoing: [],
+  learners: [],
+  learnersNext: [],
+  autoLeave: false,
+};
 
 /** A simulated machine. Its disk and database outlive the process, and can be replaced. */
-export class Machine implements Surroundings {
+export class Machine implements MemberHost {
   member: Member | null = null;
   id: MemberId;
   view: MemberView;
   database: Database;
   disk: WatchedDisk;
-  tickPeriod = TICK;
+  tickPeriod = TICK_MS;
   /** The maximum duration of a sync, in milliseconds. */
   diskDelay = 0;
   /** A bit on the disk was flipped, so the log must fail to open. */
@@ -32,27 +38,27 @@ export class Machine implements Surroundings {
   paused = false;
   /** Prevents automatic restarts. */
   down = false;
-  private life = 0;
+  private generation = 0;
   private incarnation = 0;
   private recovering = false;
   private waiting: (() => void)[] = [];
-  private readonly chance: Chance;
+  private readonly chance: Random;
 
   constructor(
     readonly name: string,
     readonly world: World,
     private readonly network: () => Network,
-    formedWith: Configuration | null,
+    initialConfiguration: Configuration | null,
   ) {
     this.chance = world.chance.fork();
-    this.replace(formedWith ?? NOBODY);
+    this.replace(initialConfiguration ?? EMPTY_CONFIGURATION);
   }
 
   /**
    * Installs a new disk and an empty database. The result is a new member that shares only the node name with the old
    * one.
    */
-  replace(formedWith = NOBODY): void {
+  replace(initialConfiguration = EMPTY_CONFIGURATION): void {
     this.stop();
     this.id = memberId(this.name, String.fromCharCode(97 + this.incarnation++));
     this.view = this.world.checker.newMember(this.id);
@@ -61,7 +67,7 @@ export class Machine implements Surroundings {
       // Ignore writes during recovery: it rewrites what it has read, and the model is rebuilt from the recovered log.
       if (!this.recovering) durable.synced(bytes);
     });
-    this.database = new Database(formedWith);
+    this.database = new Database(initialConfiguration);
     this.damaged = false;
     const identity = { clusterId: 'simulated', nodeId: this.name, incarnation: this.id };
     const log = WriteAheadLog.create(this.disk, DIRECTORY, identity, LOG);
@@ -69,24 +75,24 @@ export class Machine implements Surroundings {
   }
 
   /** Runs one event in the process, then all the work that it triggers. */
-  happen(work: (member: Member) => void): void {
+  run(work: (member: Member) => void): void {
     const { member } = this;
     if (member === null) return;
     if (this.paused) {
-      const { life } = this;
-      this.waiting.push(() => this.life === life && this.happen(work));
+      const { generation } = this;
+      this.waiting.push(() => this.generation === generation && this.run(work));
       return;
     }
     try {
       work(member);
       member.drain();
     } catch (error) {
-      this.died(error);
+      this.handleCrash(error);
     }
   }
 
   deliver(message: Message): void {
-    this.happen((member) => member.step(message));
+    this.run((member) => member.step(message));
   }
 
   pause(): void {
@@ -102,10 +108,10 @@ export class Machine implements Surroundings {
   }
 
   /** Kills the process. With `power`, the machine loses power too. */
-  crash(power: boolean): void {
+  crash(losesPower: boolean): void {
     const { counts } = this.world;
     this.stop();
-    if (!power) {
+    if (!losesPower) {
       counts.kill++;
       this.disk.kill();
       return;
@@ -124,13 +130,13 @@ export class Machine implements Surroundings {
   restart(): void {
     if (this.member !== null || this.down) return;
     this.world.counts.restarts++;
-    const before = this.world.checker.kept(this.view);
+    const before = this.world.checker.durableState(this.view);
     let log: WriteAheadLog;
     try {
       this.recovering = true;
       log = WriteAheadLog.open(this.disk, DIRECTORY, LOG);
     } catch (error) {
-      return this.refusedToStart(error);
+      return this.handleStartError(error);
     } finally {
       this.recovering = false;
     }
@@ -141,9 +147,9 @@ export class Machine implements Surroundings {
   }
 
   later(delay: number, work: () => void): void {
-    const { life } = this;
+    const { generation } = this;
     this.world.later(delay, () => {
-      if (this.life === life) this.happen(work);
+      if (this.generation === generation) this.run(work);
     });
   }
 
@@ -153,7 +159,8 @@ export class Machine implements Surroundings {
 
   aboutToWrite(installs: boolean): void {
     // Snapshot installs are rare and have many steps, so interrupt them more often.
-    if (installs && this.world.may('power-loss') && this.chance.happens(0.25)) this.disk.dieAfter(this.chance.below(6));
+    if (installs && this.world.isEnabled('power-loss') && this.chance.happens(0.25))
+      this.disk.dieAfter(this.chance.below(6));
   }
 
   send(message: Message): void {
@@ -163,11 +170,11 @@ export class Machine implements Surroundings {
       return;
     }
     world.counts['snapshots sent']++;
-    const { life } = this;
+    const { generation } = this;
     const { to, snapshot } = message;
     this.network().send(message, (outcome) => {
       const report = outcome === 'arrived' ? 'sent' : 'failed';
-      if (this.life === life) this.happen((member) => member.node.reportSnapshot(to, report, snapshot.index));
+      if (this.generation === generation) this.run((member) => member.node.reportSnapshot(to, report, snapshot.index));
     });
   }
 
@@ -175,46 +182,46 @@ export class Machine implements Surroundings {
     try {
       this.member = new Member(this.id, this.view, log, this.database, this);
     } catch (error) {
-      return this.died(error);
+      return this.handleCrash(error);
     }
     this.world.trace(
       this.id,
       `starts: log ${log.firstIndex} to ${log.lastIndex}, applied ${this.database.position().index}`,
     );
     this.tick(this.chance.between(1, this.tickPeriod));
-    this.happen(() => undefined);
+    this.run(() => undefined);
   }
 
   private tick(delay: number): void {
-    const { life } = this;
+    const { generation } = this;
     this.world.later(delay, () => {
-      if (this.life !== life) return;
+      if (this.generation !== generation) return;
       // A paused process gets no ticks.
-      if (!this.paused) this.happen((member) => member.node.tick());
-      if (this.life === life) this.tick(this.tickPeriod);
+      if (!this.paused) this.run((member) => member.node.tick());
+      if (this.generation === generation) this.tick(this.tickPeriod);
     });
   }
 
   private stop(): void {
     if (this.member !== null) this.view.role = 'follower';
-    this.life++;
+    this.generation++;
     this.member = null;
     this.paused = false;
     this.waiting = [];
   }
 
-  private died(error: unknown): void {
+  private handleCrash(error: unknown): void {
     if (error instanceof Violation) throw error;
     const poisoned = error instanceof LogPoisoned;
     if (!poisoned && !this.world.options.survivesExceptions) throw error;
     if (!poisoned) this.world.exceptions++;
     this.world.trace(this.id, `dies: ${String(error)}`);
-    this.crash(poisoned && this.world.may('power-loss') && this.chance.happens(0.7));
+    this.crash(poisoned && this.world.isEnabled('power-loss') && this.chance.happens(0.7));
     this.world.later(this.chance.between(10, 400), () => this.restart());
   }
 
   /** Refusing to start is correct only if the disk is damaged. An I/O error just leads to another restart. */
-  private refusedToStart(error: unknown): void {
+  private handleStartError(error: unknown): void {
     if (!(error instanceof LogDamaged)) {
       if (!(error instanceof Error && 'code' in error)) throw error;
       this.disk.kill();

@@ -9,7 +9,7 @@ import { MemberStorage } from './member-storage';
 import type { AppliedState } from './member-storage';
 
 /** A fake state machine whose position is set by the test. */
-class Standing implements AppliedState {
+class FakeState implements AppliedState {
   syncs = 0;
 
   constructor(private at: Snapshot) {}
@@ -32,11 +32,11 @@ class Standing implements AppliedState {
 }
 
 const data = new Uint8Array(0);
-const formedWith = configuration(['n1#a', 'n2#a']);
+const initialConfiguration = configuration(['n1#a', 'n2#a']);
 
-function aStorage(from: Configuration = formedWith) {
+function aStorage(from: Configuration = initialConfiguration) {
   const disk = new SimulatedDisk({ seed: 1 });
-  const state = new Standing({ index: 0, term: 0, configuration: from, data });
+  const state = new FakeState({ index: 0, term: 0, configuration: from, data });
   const storage = MemberStorage.open(WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL), state);
   const reopen = () => {
     disk.losePower();
@@ -77,11 +77,11 @@ describe('MemberStorage', () => {
   it('recovers everything written before a power loss', () => {
     const { storage, reopen } = aStorage();
     storage.write([{ hardState, snapshot: null, entries }]);
-    const again = reopen();
-    expect(again.entries(1, 4, Infinity)).toEqual(entries);
-    expect(again.initialState()).toEqual({
+    const reopened = reopen();
+    expect(reopened.entries(1, 4, Infinity)).toEqual(entries);
+    expect(reopened.initialState()).toEqual({
       hardState: { term: 1, vote: 'n1#a', commit: 0 },
-      configuration: formedWith,
+      configuration: initialConfiguration,
       configurationIndex: 0,
     });
   });
@@ -94,9 +94,9 @@ describe('MemberStorage', () => {
       storage.write([{ hardState, snapshot: null, entries }]);
       disk.dieAfter(operations);
       expect(() => storage.write([work])).toThrow();
-      const again = reopen();
-      expect(again.lastIndex()).toBe(state.position().index === 9 ? 9 : 3);
-      return again.lastIndex();
+      const reopened = reopen();
+      expect(reopened.lastIndex()).toBe(state.position().index === 9 ? 9 : 3);
+      return reopened.lastIndex();
     });
     expect(new Set(outcomes)).toEqual(new Set([3, 9]));
   });
@@ -119,7 +119,7 @@ describe('MemberStorage', () => {
   it('rejects a state machine that does not match the log', () => {
     const { storage, state, reopen } = aStorage();
     storage.write([{ hardState, snapshot: null, entries }]);
-    state.install({ index: 4, term: 1, configuration: formedWith, data });
+    state.install({ index: 4, term: 1, configuration: initialConfiguration, data });
     expect(reopen).toThrow('has applied 4');
   });
 });

@@ -28,7 +28,7 @@ export class MemberStorage extends LogCache {
     private readonly state: AppliedState,
   ) {
     super(state.position().configuration);
-    this.giveSnapshot = () => state.snapshot();
+    this.snapshotProvider = () => state.snapshot();
   }
 
   /** Loads a recovered log. Finishes a snapshot install that was interrupted after the state machine was updated. */
@@ -49,7 +49,10 @@ export class MemberStorage extends LogCache {
     const base = { index: log.firstIndex - 1, term: log.termAt(log.firstIndex - 1) ?? 0 };
     const storage = new MemberStorage(log, state);
     storage.beginAfter(base, configuration);
-    storage.wrote({ hardState: null, entries: Array.from(log.entries(log.firstIndex, log.lastIndex), fromLogEntry) });
+    storage.onWritten({
+      hardState: null,
+      entries: Array.from(log.entries(log.firstIndex, log.lastIndex), fromLogEntry),
+    });
     storage.boot({ ...log.hardState, commit: index }, { index, term, configuration });
     return storage;
   }
@@ -64,14 +67,14 @@ export class MemberStorage extends LogCache {
     this.log.sync();
     for (const each of work) {
       if (each.snapshot !== null) this.onInstalled(each.snapshot);
-      this.wrote(each);
+      this.onWritten(each);
     }
   }
 
   /** Compacts the log up to `index`, which must be durable in the state machine. */
   release(index: number): void {
     if (index < this.firstIndex()) return;
-    this.cut(index, this.state.position());
+    this.compact(index, this.state.position());
     this.log.cutPrefix(index);
   }
 

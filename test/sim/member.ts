@@ -7,7 +7,7 @@ import { MemberStorage } from './member-storage';
 import type { World } from './world';
 
 /** The services that a member needs from its machine. */
-export interface Surroundings {
+export interface MemberHost {
   readonly world: World;
   send(message: Message): void;
   /** Schedules work. It is dropped if the process dies first. */
@@ -38,17 +38,17 @@ export class Member {
     private readonly view: MemberView,
     private readonly log: WriteAheadLog,
     private readonly database: Database,
-    private readonly around: Surroundings,
+    private readonly host: MemberHost,
   ) {
-    const { world } = around;
-    const open = MemberStorage.open(log, database);
-    this.storage = open;
+    const { world } = host;
+    const storage = MemberStorage.open(log, database);
+    this.storage = storage;
     const applied = database.position().index;
-    this.node = new RawNode({ ...world.core, id, storage: open, random: world.chance.fork().next, applied });
-    const { hardState, configuration } = open.initialState();
-    const base = open.firstIndex() - 1;
-    const entries = open.entries(base + 1, open.lastIndex() + 1, Infinity);
-    const start = { ...hardState, applied, configuration, base: { index: base, term: open.term(base)! }, entries };
+    this.node = new RawNode({ ...world.core, id, storage, random: world.chance.fork().next, applied });
+    const { hardState, configuration } = storage.initialState();
+    const base = storage.firstIndex() - 1;
+    const entries = storage.entries(base + 1, storage.lastIndex() + 1, Infinity);
+    const start = { ...hardState, applied, configuration, base: { index: base, term: storage.term(base)! }, entries };
     world.checker.booted(view, start);
   }
 
@@ -56,7 +56,7 @@ export class Member {
     this.node.step(message);
     if (message.type !== 'append-response' || this.view.role !== 'leader') return;
     this.drain();
-    if (this.view.role === 'leader') this.around.world.checker.believes(this.view, this.node.status().progress);
+    if (this.view.role === 'leader') this.host.world.checker.checkProgress(this.view, this.node.status().progress);
   }
 
   propose(command: Uint8Array, acknowledged: () => void): Proposal {
@@ -67,33 +67,33 @@ export class Member {
 
   /** Calls `done` with the applied index at which the read was served, or null if the read must be retried. */
   read(done: (saw: number | null) => void): void {
-    const asked = this.node.readIndex();
-    if (asked.ok) this.reads.set(asked.id, done);
+    const request = this.node.readIndex();
+    if (request.ok) this.reads.set(request.id, done);
     else done(null);
   }
 
   /** Processes Readys until there are none left. */
   drain(): void {
-    while (this.node.hasReady()) this.carryOut(this.node.ready());
+    while (this.node.hasReady()) this.processReady(this.node.ready());
   }
 
   /** Compacts the entries that are durable in the database, except for the last `keep`. */
-  cutLog(keep: number): boolean {
+  compactLog(keep: number): boolean {
     const index = this.database.durableIndex - keep;
     if (index < this.storage.firstIndex()) return false;
     this.storage.release(index);
-    this.around.world.checker.cut(this.view, this.log.firstIndex, this.database.durableIndex);
+    this.host.world.checker.checkCompaction(this.view, this.log.firstIndex, this.database.durableIndex);
     return true;
   }
 
-  private carryOut(ready: Ready): void {
-    const { world } = this.around;
+  private processReady(ready: Ready): void {
+    const { world } = this.host;
     world.mark(ready.messages.length + ready.entries.length * 31 + (ready.hardState?.commit ?? 0) * 977);
     if (world.tracing) this.describe(ready);
     world.checker.ready(this.view, ready);
-    world.checker.goesBy(this.view, this.node.status());
+    world.checker.checkConfiguration(this.view, this.node.status());
     if (ready.receipt !== null) this.writes.push(ready);
-    for (const message of ready.messages) this.around.send(message);
+    for (const message of ready.messages) this.host.send(message);
     this.unapplied.push(...ready.committed);
     this.confirmedReads.push(...ready.readStates);
     for (const id of ready.abortedReads) this.finishRead(id, null);
@@ -108,9 +108,9 @@ export class Member {
     // Writes that arrive while the disk is busy wait for the next batch.
     const work = this.writes;
     this.writes = [];
-    this.around.later(this.around.delay('disk'), () => {
+    this.host.later(this.host.delay('disk'), () => {
       const snapshot = work.findLast((ready) => ready.snapshot !== null)?.snapshot ?? null;
-      this.around.aboutToWrite(snapshot !== null);
+      this.host.aboutToWrite(snapshot !== null);
       this.storage.write(work);
       if (snapshot !== null) this.installed(snapshot);
       this.node.markPersisted(work.at(-1)!.receipt!);
@@ -120,7 +120,7 @@ export class Member {
   }
 
   private installed({ index }: Snapshot): void {
-    const { world } = this.around;
+    const { world } = this.host;
     world.counts['snapshots installed']++;
     this.unapplied = this.unapplied.filter((entry) => entry.index > index);
     world.checker.applied(this.view, index, this.database.position().state);
@@ -130,7 +130,7 @@ export class Member {
   private startApplying(): void {
     if (this.applying || this.unapplied.length === 0) return;
     this.applying = true;
-    this.around.later(this.around.delay('database'), () => {
+    this.host.later(this.host.delay('database'), () => {
       this.applying = false;
       const entries = this.unapplied;
       this.unapplied = [];
@@ -140,7 +140,7 @@ export class Member {
   }
 
   private apply(entries: readonly Entry[]): void {
-    const { world } = this.around;
+    const { world } = this.host;
     this.database.apply(entries);
     const { index, state } = this.database.position();
     world.checker.applied(this.view, index, state);
@@ -177,6 +177,6 @@ export class Member {
     if (snapshot !== null) parts.push(`installs the snapshot at ${snapshot.index}/${snapshot.term}`);
     if (entries.length > 0) parts.push(`appends ${entries.map(({ index, term }) => `${index}/${term}`).join(' ')}`);
     if (committed.length > 0) parts.push(`may apply up to ${committed.at(-1)!.index}`);
-    if (parts.length > 0) this.around.world.trace(this.id, parts.join('; '));
+    if (parts.length > 0) this.host.world.trace(this.id, parts.join('; '));
   }
 }

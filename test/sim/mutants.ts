@@ -60,13 +60,13 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'a joint commit needs only the incoming majority',
     file: core('quorum'),
-    find: 'return Math.min(majorityIndex(of.voters, acked), majorityIndex(of.outgoing, acked));',
-    replace: 'return majorityIndex(of.voters, acked);',
+    find: 'return Math.min(majorityIndex(config.voters, acked), majorityIndex(config.outgoing, acked));',
+    replace: 'return majorityIndex(config.voters, acked);',
   },
   {
     name: 'a joint election needs only the incoming majority',
     file: core('quorum'),
-    find: 'const outgoing = majorityVote(of.outgoing, votes);',
+    find: 'const outgoing = majorityVote(config.outgoing, votes);',
     replace: 'const outgoing = incoming;',
   },
   {
@@ -78,23 +78,23 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'an outgoing voter counted in the incoming majority',
     file: core('quorum'),
-    find: 'return Math.min(majorityIndex(of.voters, acked), majorityIndex(of.outgoing, acked));',
+    find: 'return Math.min(majorityIndex(config.voters, acked), majorityIndex(config.outgoing, acked));',
     replace:
-      'return Math.min(majorityIndex([...new Set([...of.voters, ...of.outgoing])], acked), majorityIndex(of.outgoing, acked));',
+      'return Math.min(majorityIndex([...new Set([...config.voters, ...config.outgoing])], acked), majorityIndex(config.outgoing, acked));',
   },
   {
     name: 'a removed member still counted',
     file: core('configuration-history'),
-    find: 'return this.placed.at(-1)!.configuration;',
+    find: 'return this.configurations.at(-1)!.configuration;',
     replace:
-      'return { ...this.placed.at(-1)!.configuration, voters: [...new Set([...this.placed.at(-1)!.configuration.voters, ...this.placed[0]!.configuration.voters])] };',
+      'return { ...this.configurations.at(-1)!.configuration, voters: [...new Set([...this.configurations.at(-1)!.configuration.voters, ...this.configurations[0]!.configuration.voters])] };',
   },
   {
     name: 'a learner counted',
     file: core('quorum'),
-    find: 'return Math.min(majorityIndex(of.voters, acked), majorityIndex(of.outgoing, acked));',
+    find: 'return Math.min(majorityIndex(config.voters, acked), majorityIndex(config.outgoing, acked));',
     replace:
-      "return Math.min(majorityIndex([...of.voters, ...('learners' in of ? (of.learners as string[]) : [])], acked), majorityIndex(of.outgoing, acked));",
+      "return Math.min(majorityIndex([...config.voters, ...('learners' in config ? (config.learners as string[]) : [])], acked), majorityIndex(config.outgoing, acked));",
   },
   {
     name: 'a configuration takes effect only once committed',
@@ -123,8 +123,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'two votes in a term',
     file: core('election'),
-    find: 'const free = raft.vote === message.from || (raft.vote === null && raft.leader === null);',
-    replace: 'const free = raft.leader === null;',
+    find: 'const canVote = raft.vote === message.from || (raft.vote === null && raft.leader === null);',
+    replace: 'const canVote = raft.leader === null;',
   },
   {
     name: 'the candidate’s log not compared',

@@ -1,19 +1,19 @@
-import type { Chance } from './chance';
+import type { Random } from './random';
 import type { Cluster } from './cluster';
 import type { Fault } from './faults';
 import type { Machine } from './machine';
-import { CALM } from './network';
-import type { Weather } from './network';
-import { TICK } from './world';
+import { RELIABLE } from './network';
+import type { NetworkConditions } from './network';
+import { TICK_MS } from './world';
 
 /**
  * Alternates between injecting faults and letting the cluster recover, because bugs tend to appear where the two
  * overlap.
  */
 export class Nemesis {
-  private readonly chance: Chance;
-  private busy = true;
-  private storms = 0;
+  private readonly chance: Random;
+  private isRunning = true;
+  private partitionCount = 0;
 
   constructor(
     private readonly cluster: Cluster,
@@ -22,19 +22,19 @@ export class Nemesis {
     this.chance = cluster.world.chance.fork();
     for (const machine of cluster.machines) {
       machine.diskDelay = this.chance.pick([0, 4, 15])!;
-      this.keepHouse(machine);
+      this.scheduleMaintenance(machine);
     }
-    this.changeWeather();
+    this.changeConditions();
     this.next();
   }
 
   /** Heals all faults and cancels the scheduled ones. */
   stop(): void {
-    this.busy = false;
-    this.cluster.network.weather = CALM;
+    this.isRunning = false;
+    this.cluster.network.conditions = RELIABLE;
     this.cluster.network.heal();
     for (const machine of this.cluster.machines) {
-      machine.tickPeriod = TICK;
+      machine.tickPeriod = TICK_MS;
       machine.diskDelay = 4;
       machine.disk.dieAfter(Infinity);
       machine.resume();
@@ -42,36 +42,36 @@ export class Nemesis {
     }
   }
 
-  private plan(delay: number, work: () => void): void {
+  private schedule(delay: number, work: () => void): void {
     this.cluster.world.later(delay, () => {
-      if (this.busy) work();
+      if (this.isRunning) work();
     });
   }
 
   private next(): void {
-    this.plan(this.chance.wait(this.meanWait), () => {
-      this.strike();
+    this.schedule(this.chance.wait(this.meanWait), () => {
+      this.injectFault();
       this.next();
     });
   }
 
-  private changeWeather(): void {
+  private changeConditions(): void {
     const { world, network } = this.cluster;
-    const upTo = (fault: Fault, most: number) => (world.may(fault) ? this.chance.next() * most : 0);
-    const storm: Weather = {
+    const upTo = (fault: Fault, max: number) => (world.isEnabled(fault) ? this.chance.next() * max : 0);
+    const storm: NetworkConditions = {
       loss: this.chance.happens(0.3) ? upTo('loss', 0.3) : upTo('loss', 0.03),
       duplicate: upTo('duplicate', 0.1),
       reorder: upTo('reorder', 0.5),
       delay: upTo('delay', 0.05),
     };
-    network.weather = this.chance.happens(0.7) ? storm : CALM;
-    this.plan(this.chance.between(300, 1500), () => this.changeWeather());
+    network.conditions = this.chance.happens(0.7) ? storm : RELIABLE;
+    this.schedule(this.chance.between(300, 1500), () => this.changeConditions());
   }
 
-  private strike(): void {
+  private injectFault(): void {
     const { world } = this.cluster;
-    const victim = this.victim();
-    const strikes: readonly (readonly [Fault, number, () => void])[] = [
+    const victim = this.pickVictim();
+    const faults: readonly (readonly [Fault, number, () => void])[] = [
       ['partition', 4, () => this.partition()],
       ['one-way', 3, () => this.oneWay(victim)],
       ['pause', 4, () => this.pause(victim)],
@@ -83,7 +83,7 @@ export class Nemesis {
       ['sync-error', 1, () => this.failDisk(victim, 'sync-error')],
       ['slow-disk', 2, () => this.slowDisk(victim)],
     ];
-    const possible = strikes.filter(([fault]) => world.may(fault));
+    const possible = faults.filter(([fault]) => world.isEnabled(fault));
     let at = this.chance.next() * possible.reduce((sum, [, weight]) => sum + weight, 0);
     for (const [fault, weight, act] of possible) {
       at -= weight;
@@ -94,7 +94,7 @@ export class Nemesis {
   }
 
   /** Prefers the leader, where faults have the most impact. */
-  private victim(): Machine {
+  private pickVictim(): Machine {
     const leader = this.cluster.leader();
     if (leader !== undefined && this.chance.happens(0.5)) return leader;
     return this.chance.pick(this.cluster.machines)!;
@@ -103,10 +103,10 @@ export class Nemesis {
   private partition(): void {
     const { machines, network, world } = this.cluster;
     world.counts.partition++;
-    const mixed = this.chance.shuffled(machines);
-    const size = this.chance.between(1, mixed.length - 1);
-    for (const one of mixed.slice(0, size)) {
-      for (const other of mixed.slice(size)) {
+    const shuffled = this.chance.shuffle(machines);
+    const size = this.chance.between(1, shuffled.length - 1);
+    for (const one of shuffled.slice(0, size)) {
+      for (const other of shuffled.slice(size)) {
         network.block(one.name, other.name);
         network.block(other.name, one.name);
       }
@@ -117,19 +117,19 @@ export class Nemesis {
   private oneWay(victim: Machine): void {
     const { machines, network, world } = this.cluster;
     world.counts['one-way']++;
-    const deaf = this.chance.happens(0.5);
+    const blocksInbound = this.chance.happens(0.5);
     for (const other of machines) {
       if (other === victim || this.chance.happens(0.2)) continue;
-      if (deaf) network.block(other.name, victim.name);
+      if (blocksInbound) network.block(other.name, victim.name);
       else network.block(victim.name, other.name);
     }
     this.healLater();
   }
 
   private healLater(): void {
-    const storm = ++this.storms;
-    this.plan(this.chance.between(100, 900), () => {
-      if (storm === this.storms || this.chance.happens(0.5)) this.cluster.network.heal();
+    const storm = ++this.partitionCount;
+    this.schedule(this.chance.between(100, 900), () => {
+      if (storm === this.partitionCount || this.chance.happens(0.5)) this.cluster.network.heal();
     });
   }
 
@@ -137,13 +137,13 @@ export class Nemesis {
     if (victim.member === null || victim.paused) return;
     this.cluster.world.counts.pause++;
     victim.pause();
-    this.plan(this.chance.between(50, 700), () => victim.resume());
+    this.schedule(this.chance.between(50, 700), () => victim.resume());
   }
 
   private skew(victim: Machine): void {
     this.cluster.world.counts.skew++;
     victim.tickPeriod = this.chance.pick([4, 7, 13, 20, 35])!;
-    this.plan(this.chance.between(300, 2000), () => (victim.tickPeriod = TICK));
+    this.schedule(this.chance.between(300, 2000), () => (victim.tickPeriod = TICK_MS));
   }
 
   private powerLoss(victim: Machine): void {
@@ -156,16 +156,17 @@ export class Nemesis {
     }
   }
 
-  private crash(victim: Machine, power: boolean): void {
+  private crash(victim: Machine, losesPower: boolean): void {
     if (victim.member === null) return;
-    victim.crash(power);
+    victim.crash(losesPower);
     this.startLater(victim);
   }
 
   private startLater(victim: Machine): void {
     this.cluster.world.later(this.chance.between(10, 600), () => {
       // Startup can be interrupted too, and the next start has to handle what it left behind.
-      if (this.busy && victim.member === null && this.chance.happens(0.15)) victim.disk.dieAfter(this.chance.below(4));
+      if (this.isRunning && victim.member === null && this.chance.happens(0.15))
+        victim.disk.dieAfter(this.chance.below(4));
       victim.restart();
     });
   }
@@ -188,18 +189,18 @@ export class Nemesis {
   private slowDisk(victim: Machine): void {
     this.cluster.world.counts['slow-disk']++;
     victim.diskDelay = this.chance.between(30, 300);
-    this.plan(this.chance.between(200, 1500), () => (victim.diskDelay = 4));
+    this.schedule(this.chance.between(200, 1500), () => (victim.diskDelay = 4));
   }
 
   /** Routine maintenance, not a fault: checkpoints the database and compacts the log. */
-  private keepHouse(machine: Machine): void {
+  private scheduleMaintenance(machine: Machine): void {
     this.cluster.world.later(this.chance.wait(150), () => {
       if (this.chance.happens(0.6)) machine.database.checkpoint();
       const keep = this.chance.pick([0, 5, 40, 200])!;
-      machine.happen((member) => {
-        if (member.cutLog(keep)) this.cluster.world.counts['log compactions']++;
+      machine.run((member) => {
+        if (member.compactLog(keep)) this.cluster.world.counts['log compactions']++;
       });
-      this.keepHouse(machine);
+      this.scheduleMaintenance(machine);
     });
   }
 }

@@ -1,13 +1,13 @@
 import { isJoint, membersOf } from '@config-guardian/raft';
 import type { Configuration, MemberChange, MemberId, MembershipChange } from '@config-guardian/raft';
-import type { Chance } from './chance';
+import type { Random } from './random';
 import type { Cluster } from './cluster';
 import type { Machine } from './machine';
 
 /** Adds, promotes, demotes, removes and replaces members, and transfers leadership, one operation at a time. */
 export class Operator {
-  private readonly chance: Chance;
-  private busy = true;
+  private readonly chance: Random;
+  private isRunning = true;
 
   constructor(
     private readonly cluster: Cluster,
@@ -18,12 +18,12 @@ export class Operator {
   }
 
   stop(): void {
-    this.busy = false;
+    this.isRunning = false;
   }
 
   private next(): void {
     this.cluster.world.later(this.chance.wait(this.meanWait), () => {
-      if (!this.busy) return;
+      if (!this.isRunning) return;
       this.act();
       this.next();
     });
@@ -40,7 +40,7 @@ export class Operator {
   private transfer(leader: Machine): void {
     const to = this.chance.pick(leader.view.configuration.voters);
     if (to === undefined) return;
-    leader.happen((member) => {
+    leader.run((member) => {
       if (!member.node.transferLeadership(to).ok) return;
       this.cluster.world.counts.transfers++;
       this.cluster.world.trace(leader.id, `starts a leadership transfer to ${to}`);
@@ -51,7 +51,7 @@ export class Operator {
     const { world } = this.cluster;
     // Choose the change when the leader handles it. After a pause that is later, and a member may have been lost in the
     // meantime.
-    leader.happen((member) => {
+    leader.run((member) => {
       const { configuration } = leader.view;
       const lost = membersOf(configuration).find((id) => this.cluster.machineOf(id) === undefined);
       const change = this.nextChange(configuration, lost);
@@ -66,7 +66,7 @@ export class Operator {
   private nextChange(configuration: Configuration, lost: MemberId | undefined): MembershipChange | null {
     if (isJoint(configuration)) return null;
     if (lost !== undefined) return this.replacement(lost);
-    const changes = this.someChanges(configuration);
+    const changes = this.randomChanges(configuration);
     if (changes.length === 0) return null;
     const transition = this.chance.happens(0.6) ? 'auto' : 'joint';
     return { type: 'change', changes, transition };
@@ -82,25 +82,25 @@ export class Operator {
     return { type: 'change', changes, transition: this.chance.happens(0.7) ? 'auto' : 'joint' };
   }
 
-  private someChanges({ voters, learners }: Configuration): MemberChange[] {
+  private randomChanges({ voters, learners }: Configuration): MemberChange[] {
     const { chance, cluster } = this;
     // With one voter permanently lost, removing another could leave no majority.
     if (cluster.lostVoters().length > 0) return [];
     const target = cluster.world.options.nodes;
-    const sound = cluster.machines.filter(({ damaged }) => !damaged);
-    const spare = chance.pick(sound.filter(({ id }) => !voters.includes(id) && !learners.includes(id)));
+    const healthy = cluster.machines.filter(({ damaged }) => !damaged);
+    const spare = chance.pick(healthy.filter(({ id }) => !voters.includes(id) && !learners.includes(id)));
     const voter = chance.pick(voters)!;
-    const learner = chance.pick(learners.filter((id) => sound.some((machine) => machine.id === id)));
-    const out: MemberChange = { type: chance.happens(0.5) ? 'remove' : 'add-learner', member: voter };
+    const learner = chance.pick(learners.filter((id) => healthy.some((machine) => machine.id === id)));
+    const removal: MemberChange = { type: chance.happens(0.5) ? 'remove' : 'add-learner', member: voter };
     const mayShrink = voters.length > (chance.happens(0.2) ? 2 : target - 1);
-    if (learner !== undefined && chance.happens(0.25)) return [{ type: 'add-voter', member: learner }, out];
+    if (learner !== undefined && chance.happens(0.25)) return [{ type: 'add-voter', member: learner }, removal];
     if (learner !== undefined && (voters.length < target || chance.happens(0.3))) {
       return [{ type: 'add-voter', member: learner }];
     }
-    if (mayShrink && chance.happens(0.5)) return [out];
+    if (mayShrink && chance.happens(0.5)) return [removal];
     if (learner !== undefined && chance.happens(0.3)) return [{ type: 'remove', member: learner }];
     if (spare !== undefined) return [{ type: chance.happens(0.75) ? 'add-learner' : 'add-voter', member: spare.id }];
-    return mayShrink ? [out] : [];
+    return mayShrink ? [removal] : [];
   }
 
   /** Reuses the machine of a removed member, whose old messages may still be in flight. */

@@ -26,17 +26,17 @@ export class SimulationThread {
   ): Promise<Programs[Program]['outcome']> {
     const worker = (this.worker ??= new Worker(join(__dirname, 'worker.cjs')));
     return new Promise((resolve, reject) => {
-      const ended = (outcome: Programs[Program]['outcome']): void => {
-        worker.off('error', failed);
+      const onMessage = (outcome: Programs[Program]['outcome']): void => {
+        worker.off('error', onError);
         resolve(outcome);
       };
-      const failed = (error: unknown): void => {
+      const onError = (error: unknown): void => {
         // An error terminates the thread. The next run starts a new one.
         this.worker = undefined;
         reject(error instanceof Error ? error : new Error(String(error)));
       };
-      worker.once('message', ended);
-      worker.once('error', failed);
+      worker.once('message', onMessage);
+      worker.once('error', onError);
       worker.postMessage({ program, mutant, options });
     });
   }
@@ -53,10 +53,10 @@ export async function inParallel<T>(
   work: (item: T, thread: SimulationThread) => Promise<void>,
 ): Promise<void> {
   const queue = items[Symbol.iterator]();
-  const one = async (): Promise<void> => {
+  const runThread = async (): Promise<void> => {
     const thread = new SimulationThread();
     for (let next = queue.next(); next.done !== true; next = queue.next()) await work(next.value, thread);
     await thread.end();
   };
-  await Promise.all(Array.from({ length: threads }, one));
+  await Promise.all(Array.from({ length: threads }, runThread));
 }

@@ -34,9 +34,9 @@ describe('the simulator', () => {
 
   it('injects only the selected faults', () => {
     const { counts } = simulate({ seed: 4, nodes: 3, steps: 4000, faults: ['loss', 'pause'] });
-    const done = FAULTS.filter((fault) => counts[fault] > 0);
+    const injected = FAULTS.filter((fault) => counts[fault] > 0);
     // The database only loses commits on a power loss, which is disabled here.
-    expect(done).toEqual(['loss', 'pause']);
+    expect(injected).toEqual(['loss', 'pause']);
   });
 
   it('parses its arguments', () => {

@@ -3,7 +3,7 @@ import { Violation } from './checker/violation';
 import { Clients } from './clients';
 import { Cluster } from './cluster';
 import type { Counts } from './faults';
-import { healedProgress } from './liveness';
+import { checkLiveness } from './liveness';
 import { Nemesis } from './nemesis';
 import { Operator } from './operator';
 import type { WorldOptions } from './world';
@@ -21,7 +21,7 @@ export interface Outcome {
 }
 
 const INSPECT_EVERY = 5000;
-export const FEWEST_ELECTIONS = 5;
+export const MIN_ELECTIONS = 5;
 
 /** Simulates one cluster. The result depends only on the options. */
 export function simulate(options: WorldOptions): Outcome {
@@ -33,14 +33,14 @@ export function simulate(options: WorldOptions): Outcome {
     const clients = new Clients(cluster, world.chance.between(8, 30));
     const operator = new Operator(cluster, world.chance.between(150, 600));
     const nemesis = new Nemesis(cluster, world.chance.between(60, 220));
-    while (world.events < options.steps || fewElections(cluster)) {
+    while (world.events < options.steps || needsMoreElections(cluster)) {
       world.step();
       if (world.events % INSPECT_EVERY === 0) inspect(cluster);
     }
     operator.stop();
     clients.stop();
     nemesis.stop();
-    recovery = healedProgress(cluster, clients);
+    recovery = checkLiveness(cluster, clients);
     inspect(cluster);
   } catch (error) {
     if (error instanceof Violation) failure = { invariant: error.invariant, detail: error.detail };
@@ -52,14 +52,14 @@ export function simulate(options: WorldOptions): Outcome {
   }
   const { checker, counts, events, exceptions, hash, now } = world;
   counts.elections = checker.elections;
-  counts.commits = checker.decided.lastIndex;
+  counts.commits = checker.committed.lastIndex;
   counts.reads = checker.reads.checked;
   return { seed: options.seed, events, milliseconds: now, counts, exceptions, hash, recovery, failure };
 }
 
 /** A seed with too few elections runs longer, up to four times its normal length. */
-function fewElections({ world }: Cluster): boolean {
-  return world.checker.elections < FEWEST_ELECTIONS && world.events < 4 * world.options.steps;
+function needsMoreElections({ world }: Cluster): boolean {
+  return world.checker.elections < MIN_ELECTIONS && world.events < 4 * world.options.steps;
 }
 
 /** Runs the real recovery code on every disk, as if all machines crashed now and lost their unsynced data. */
@@ -67,7 +67,7 @@ function inspect(cluster: Cluster): void {
   for (const machine of cluster.machines) {
     if (machine.damaged || machine.member === null) continue;
     const log = WriteAheadLog.open(machine.disk.asIfCrashed(), '/log', { segmentBytes: 8192, frameBytes: 4096 });
-    cluster.world.checker.inspected(machine.view, log);
+    cluster.world.checker.checkRecoverable(machine.view, log);
     cluster.world.counts.inspections++;
   }
 }

@@ -1,6 +1,6 @@
 import type { FileSystem, OpenFile } from '../../libs/raft-node/src/disk/file-system';
 import { SimulatedDisk } from '@config-guardian/raft-node/testing';
-import type { Chance } from './chance';
+import type { Random } from './random';
 
 interface Image {
   durable: Buffer;
@@ -90,7 +90,7 @@ export class WatchedDisk implements FileSystem {
   }
 
   /** Flips a random bit before the last batch. Returns false if there is nothing to flip yet. */
-  flipBit(chance: Chance): boolean {
+  flipBit(chance: Random): boolean {
     const paths = [...this.names.keys()].filter((path) => path.endsWith('.wal')).sort();
     const path = chance.pick(paths);
     if (path === undefined) return false;

@@ -1,9 +1,9 @@
 import type { Configuration, RaftOptions } from '@config-guardian/raft';
-import { Chance } from './chance';
+import { Random } from './random';
 import { Checker } from './checker/checker';
 import { EventQueue } from './event-queue';
 import type { Counts, Fault } from './faults';
-import { FAULTS, noCounts } from './faults';
+import { FAULTS, emptyCounts } from './faults';
 
 export interface WorldOptions {
   readonly seed: number;
@@ -24,15 +24,15 @@ export interface WorldOptions {
 export type CoreOptions = Omit<RaftOptions, 'id' | 'storage' | 'random' | 'applied'>;
 
 /** Milliseconds of simulated time. */
-export const TICK = 10;
+export const TICK_MS = 10;
 
 /** The state shared by all parts of a simulation: time, randomness, counters and the invariant checker. */
 export class World {
   now = 0;
   events = 0;
   exceptions = 0;
-  readonly counts: Counts = noCounts();
-  readonly chance: Chance;
+  readonly counts: Counts = emptyCounts();
+  readonly chance: Random;
   readonly queue = new EventQueue();
   readonly checker: Checker;
   readonly core: CoreOptions;
@@ -41,19 +41,19 @@ export class World {
 
   constructor(
     readonly options: WorldOptions,
-    readonly formedWith: Configuration,
+    readonly initialConfiguration: Configuration,
   ) {
-    this.chance = new Chance(options.seed);
-    this.checker = new Checker(formedWith);
+    this.chance = new Random(options.seed);
+    this.checker = new Checker(initialConfiguration);
     this.enabled = new Set(options.faults ?? FAULTS);
-    this.core = someOptions(this.chance.fork());
+    this.core = randomOptions(this.chance.fork());
   }
 
   get tracing(): boolean {
     return this.options.trace !== undefined;
   }
 
-  may(fault: Fault): boolean {
+  isEnabled(fault: Fault): boolean {
     return this.enabled.has(fault);
   }
 
@@ -71,8 +71,8 @@ export class World {
     return true;
   }
 
-  trace(who: string, what: string): void {
-    this.options.trace?.(`${String(this.now).padStart(7)} ms  ${who.padEnd(6)} ${what}`);
+  trace(source: string, message: string): void {
+    this.options.trace?.(`${String(this.now).padStart(7)} ms  ${source.padEnd(6)} ${message}`);
   }
 
   /** Mixes a value into the fingerprint. Identical runs have the same fingerprint. */
@@ -86,7 +86,7 @@ export class World {
 }
 
 /** Limits small enough that each one is reached. */
-function someOptions(chance: Chance): CoreOptions {
+function randomOptions(chance: Random): CoreOptions {
   const maxSizePerMsg = chance.between(200, 4000);
   return {
     electionTicks: 10,

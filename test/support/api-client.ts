@@ -1,8 +1,8 @@
-import { patienceMs } from './eventually';
-import { checkAnswer } from './openapi-answers';
+import { waitTimeoutMs } from './eventually';
+import { checkResponse } from './openapi-responses';
 import { adminEmail, adminPassword } from './remote-world';
 
-export interface Answer<Body = Record<string, unknown>> {
+export interface ApiResponse<Body = Record<string, unknown>> {
   readonly status: number;
   readonly body: Body;
   readonly headers: Headers;
@@ -25,8 +25,8 @@ export class ApiClient {
     path: string,
     body?: unknown,
     headers: Readonly<Record<string, string>> = {},
-  ): Promise<Answer<Body>> {
-    const answer = await fetch(`${this.url}${path}`, {
+  ): Promise<ApiResponse<Body>> {
+    const response = await fetch(`${this.url}${path}`, {
       method,
       headers: {
         ...(this.#token !== '' && { authorization: this.authorization }),
@@ -34,24 +34,25 @@ export class ApiClient {
         ...headers,
       },
       ...(body !== undefined && { body: JSON.stringify(body) }),
-      signal: AbortSignal.timeout(patienceMs),
+      signal: AbortSignal.timeout(waitTimeoutMs),
     });
-    const text = await answer.text();
-    const { status } = answer;
-    const [type = ''] = (answer.headers.get('content-type') ?? '').split(';');
-    checkAnswer(method.toLowerCase(), path, { status, type: type.trim(), text });
-    return { status, body: (text === '' ? {} : JSON.parse(text)) as Body, headers: answer.headers };
+    const text = await response.text();
+    const { status } = response;
+    const [type = ''] = (response.headers.get('content-type') ?? '').split(';');
+    checkResponse(method.toLowerCase(), path, { status, type: type.trim(), text });
+    return { status, body: (text === '' ? {} : JSON.parse(text)) as Body, headers: response.headers };
   }
 
   /** Like `send`, but returns the body and rejects unless the request succeeds. */
-  async ask<Body = Record<string, unknown>>(method: string, path: string, body?: unknown): Promise<Body> {
-    const answer = await this.send<Body>(method, path, body);
-    if (answer.status >= 300) throw new Error(`${method} ${path}: ${answer.status} ${JSON.stringify(answer.body)}`);
-    return answer.body;
+  async call<Body = Record<string, unknown>>(method: string, path: string, body?: unknown): Promise<Body> {
+    const response = await this.send<Body>(method, path, body);
+    if (response.status >= 300)
+      throw new Error(`${method} ${path}: ${response.status} ${JSON.stringify(response.body)}`);
+    return response.body;
   }
 
   async logIn(email = adminEmail, password = adminPassword): Promise<void> {
-    const { accessToken } = await this.ask<{ accessToken: string }>('POST', '/v1/auth/login', { email, password });
+    const { accessToken } = await this.call<{ accessToken: string }>('POST', '/v1/auth/login', { email, password });
     this.#token = accessToken;
   }
 }

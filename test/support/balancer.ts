@@ -13,7 +13,7 @@ export class Balancer {
     private readonly server: Server,
     readonly url: string,
   ) {
-    server.on('connection', (near) => this.#join(near));
+    server.on('connection', (client) => this.#proxy(client));
   }
 
   static async start(): Promise<Balancer> {
@@ -29,14 +29,14 @@ export class Balancer {
     await once(this.server, 'close');
   }
 
-  #join(near: Socket): void {
+  #proxy(client: Socket): void {
     const url = this.urls[this.#next++ % this.urls.length];
-    if (url === undefined) return void near.destroy();
+    if (url === undefined) return void client.destroy();
     const { port, hostname } = new URL(url);
-    const far = connect(Number(port), hostname);
+    const upstream = connect(Number(port), hostname);
     for (const [one, other] of [
-      [near, far],
-      [far, near],
+      [client, upstream],
+      [upstream, client],
     ] as const) {
       this.#sockets.add(one);
       one.on('error', () => other.destroy());

@@ -34,7 +34,7 @@ export class Changesets {
   /**
    * Proposes a changeset that passed validation but lost a race, so that it is rejected on apply. Resolves with its ID.
    */
-  async beaten(...projects: readonly TestProject[]): Promise<string> {
+  async proposeConflicting(...projects: readonly TestProject[]): Promise<string> {
     const id = randomUUID();
     const { userId: actorId } = this.world.admin;
     const context = { commandId: id, actorId, requestId: id, trace: null, fingerprint: id, idempotencyKey: null };
@@ -42,8 +42,10 @@ export class Changesets {
       ...({ operation: 'delete', projectId, key: 'gone', expectedVersion: 1, ifMatch: null } as const),
     }));
     const payload = { changesetId: id, title: 'Too late', note: null, reverts: null, items };
-    const asked = { ...context, deadline: Deadline.after(30_000) } as unknown as RequestContext;
-    await expect(this.world.app.get(ConsensusService).execute(applyChangeset, payload, asked)).rejects.toMatchObject({
+    const requestContext = { ...context, deadline: Deadline.after(30_000) } as unknown as RequestContext;
+    await expect(
+      this.world.app.get(ConsensusService).execute(applyChangeset, payload, requestContext),
+    ).rejects.toMatchObject({
       code: 'config-not-found',
     });
     return id;
@@ -55,8 +57,11 @@ export class Changesets {
 }
 
 export const update = (project: TestProject, key: string, port: unknown, expectedVersion = 1): Item => ({
-  ...{ projectId: project.id, key, operation: 'update' },
-  ...{ content: { port }, expectedVersion },
+  projectId: project.id,
+  key,
+  operation: 'update',
+  content: { port },
+  expectedVersion,
 });
 
 export const remove = (project: TestProject, key: string): Item => ({

@@ -1,12 +1,12 @@
-import { CheckedChanges } from '../../apps/server/src/configs/checked-changes';
+import { ChangeValidator } from '../../apps/server/src/configs/change-validator';
 import { ConfigsService } from '../../apps/server/src/configs/configs.service';
 import type { ConfigHistory } from '../../apps/server/src/configs/config-history';
 import { SchemaChangesService } from '../../apps/server/src/configs/schema-changes.service';
 import { SchemaImpact } from '../../apps/server/src/configs/schema-impact';
-import { parseEnvironment } from '../../apps/server/src/common/settings/env';
+import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import type { JsonValue } from '@config-guardian/values';
 import type { History } from '../../apps/server/src/consensus/history';
-import { HeldSchemas } from '../../apps/server/src/schemas/held-schemas';
+import { SchemaHolds } from '../../apps/server/src/schemas/schema-holds';
 import { SchemaChecks } from '../../apps/server/src/schemas/schema-checks';
 import { SchemasService } from '../../apps/server/src/schemas/schemas.service';
 import { SchemaValidator } from '../../apps/server/src/schemas/validation/schema-validator';
@@ -24,7 +24,7 @@ export async function closeValidator(): Promise<void> {
   validator = new SchemaValidator();
   await closed.close();
 }
-const environment = parseEnvironment({ MAX_CONTENT_BYTES: '1KiB' });
+const environment = parseSettings({ MAX_CONTENT_BYTES: '1KiB' });
 
 /** Builds the services on one state machine. `beforeApply` runs between validating a proposal and applying it. */
 export function services(
@@ -32,20 +32,20 @@ export function services(
   beforeApply: (round: number) => Promise<unknown> | undefined = () => undefined,
 ) {
   let round = 0;
-  const held = new HeldSchemas(consensusOf(machine), machine.events);
+  const heldSchemas = new SchemaHolds(consensusOf(machine), machine.events);
   const build = (consensus: ReturnType<typeof consensusOf>) => {
-    const checks = new SchemaChecks(consensus, validator, held, environment);
+    const checks = new SchemaChecks(consensus, validator, heldSchemas, environment);
     const history = {} as ConfigHistory;
     const secrets = secretsOf(consensus, machine.events);
     const impact = new SchemaImpact(consensus, checks, validator, secrets.values);
     return {
       schemas: new SchemasService(consensus, {} as History, checks, environment),
-      changes: new SchemaChangesService(consensus, checks, impact, held),
-      configs: new ConfigsService(consensus, new CheckedChanges(consensus, checks, history, secrets.checked), history),
+      changes: new SchemaChangesService(consensus, checks, impact, heldSchemas),
+      configs: new ConfigsService(consensus, new ChangeValidator(consensus, checks, history, secrets.checked), history),
     };
   };
   const quiet = consensusOf(machine);
-  const disturbed: ReturnType<typeof consensusOf> = Object.create(quiet, {
+  const intercepted: ReturnType<typeof consensusOf> = Object.create(quiet, {
     execute: {
       value: async (...proposal: Parameters<typeof quiet.execute>) => {
         await beforeApply(++round);
@@ -53,7 +53,7 @@ export function services(
       },
     },
   }) as typeof quiet;
-  return { ...build(disturbed), consensus: disturbed, quiet: build(quiet), rounds: () => round };
+  return { ...build(intercepted), consensus: intercepted, quiet: build(quiet), rounds: () => round };
 }
 
 export const maximum = (limit: number): JsonValue => ({ type: 'integer', maximum: limit });

@@ -14,7 +14,7 @@ type Result = Readonly<Record<string, unknown>>;
 type ExpectedEvents = readonly string[] | ((result: Result, applied: Applied) => readonly string[]);
 
 const projectOf = (item: object | undefined): string => (item as ChangesetItemEntity).projectId;
-const madeVersion = (item: object | undefined): boolean => {
+const createdVersion = (item: object | undefined): boolean => {
   const { version, previousVersion } = item as ChangesetItemEntity;
   return version !== previousVersion;
 };
@@ -23,12 +23,12 @@ const times = (count: unknown, type: string): string[] => Array.from({ length: N
 const revokedRoles = ({ changes }: Applied): number =>
   changes.filter(({ table, after }) => table.name === roles.name && after === undefined).length;
 /** The number of projects that were removed, soft-deleted or restored. */
-const goneProjects = ({ changes }: Applied): number =>
+const affectedProjects = ({ changes }: Applied): number =>
   changes.filter(({ table, after }) => table.name === deletions.name || (table.name === projects.name && !after))
     .length;
 const createdUsers = ({ changes }: Applied): number =>
   changes.filter(({ table, before, after }) => table.name === users.name && !before && after).length;
-const endedLogins = ({ changes }: Applied): number =>
+const endedSessions = ({ changes }: Applied): number =>
   changes.filter(({ table, after }) => table.name === refreshFamilies.name && after === undefined).length;
 
 /**
@@ -36,19 +36,49 @@ const endedLogins = ({ changes }: Applied): number =>
  * polls the webhooks.
  */
 export const commandsWithoutEvents: readonly string[] = [
-  ...['cluster.raise-version', 'cluster.succeed'],
-  ...['webhook.create', 'webhook.update', 'webhook.delete', 'webhook.rotate-secret', 'webhook.disable'],
-  ...['webhook.note-progress', 'webhook.encrypt-urls', 'token.create', 'token.revoke', 'token.note-use'],
+  'cluster.raise-version',
+  'cluster.succeed',
+  'webhook.create',
+  'webhook.update',
+  'webhook.delete',
+  'webhook.rotate-secret',
+  'webhook.disable',
+  'webhook.note-progress',
+  'webhook.encrypt-urls',
+  'token.create',
+  'token.revoke',
+  'token.note-use',
   // Consumers of change requests read their events from the history.
-  ...['request.open', 'request.edit', 'request.approve', 'request.reject', 'request.withdraw', 'request.stop'],
-  ...['request.confirm', 'protection.set', 'protection.lift'],
-  ...['secret.delete', 'secret.reseal'],
+  'request.open',
+  'request.edit',
+  'request.approve',
+  'request.reject',
+  'request.withdraw',
+  'request.stop',
+  'request.confirm',
+  'protection.set',
+  'protection.lift',
+  'secret.delete',
+  'secret.reseal',
   // Permissions are looked up on demand.
-  ...['account.link', 'account.name', 'account.renew', 'account.change-groups', 'account.refuse', 'login-grant.give'],
-  ...['account.note-failed-check', 'account.suspend', 'account.resume', 'user.unlink'],
-  ...['group-role.set', 'group-role.revoke'],
+  'account.link',
+  'account.name',
+  'account.renew',
+  'account.change-groups',
+  'account.refuse',
+  'login-grant.give',
+  'account.note-failed-check',
+  'account.suspend',
+  'account.resume',
+  'user.unlink',
+  'group-role.set',
+  'group-role.revoke',
   // These purge resources that were soft-deleted at least a day ago.
-  ...['project.remove-part', 'project.remove', 'schema.remove', 'webhook.remove', 'user.remove'],
+  'project.remove-part',
+  'project.remove',
+  'schema.remove',
+  'webhook.remove',
+  'user.remove',
 ];
 
 /** The events of all other commands. Rows deleted by a cascade emit no events of their own. */
@@ -60,12 +90,13 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'user.restore': ['user.restored'],
   'user.reset-password': ['user.updated'],
   // A session beyond the limit evicts the least recently used one.
-  'session.begin': (_result, applied) => [...times(endedLogins(applied), 'session.ended'), 'session.begun'],
+  'session.begin': (_result, applied) => [...times(endedSessions(applied), 'session.ended'), 'session.begun'],
   'account.sign-in': (_result, applied) => [
-    ...[...times(createdUsers(applied), 'user.created'), ...times(endedLogins(applied), 'session.ended')],
+    ...times(createdUsers(applied), 'user.created'),
+    ...times(endedSessions(applied), 'session.ended'),
     'session.begun',
   ],
-  'login-grant.take': (_result, applied) => [...times(endedLogins(applied), 'session.ended'), 'session.begun'],
+  'login-grant.take': (_result, applied) => [...times(endedSessions(applied), 'session.ended'), 'session.begun'],
   'session.renew': ({ reused }) => [reused === true ? 'session.ended' : 'session.renewed'],
   'session.end': ({ userId }) => (userId === null ? [] : ['session.ended']),
   'session.purge-expired': ({ purged }) => times(purged, 'session.ended'),
@@ -73,8 +104,8 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'environment.create': ['project.created'],
   'project.update': ['project.updated'],
   // Environments are deleted and restored with their project.
-  'project.delete': (_result, applied) => times(goneProjects(applied), 'project.deleted'),
-  'project.restore': (_result, applied) => times(goneProjects(applied), 'project.restored'),
+  'project.delete': (_result, applied) => times(affectedProjects(applied), 'project.deleted'),
+  'project.restore': (_result, applied) => times(affectedProjects(applied), 'project.restored'),
   'api-key.regenerate': ['api-key.regenerated'],
   'api-key.expire': ({ expired }) => (Number(expired) > 0 ? ['api-key.expired'] : []),
   'role.grant': ['role.granted'],
@@ -100,7 +131,7 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
     Array.from(
       new Set(
         changes.flatMap(({ table, after }) =>
-          table.name === changesetItems.name && madeVersion(after) ? [projectOf(after)] : [],
+          table.name === changesetItems.name && createdVersion(after) ? [projectOf(after)] : [],
         ),
       ),
       () => 'configs.changed',
@@ -117,17 +148,17 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
 };
 
 /** The events that the entry must emit. Rejected and duplicate commands emit none. */
-function wantedEvents({ type, actor }: Envelope, applied: Applied): readonly object[] {
+function expectedEvents({ type, actor }: Envelope, applied: Applied): readonly object[] {
   const { index, outcome, duplicate } = applied;
   if (duplicate || outcome?.status !== 'applied' || commandsWithoutEvents.includes(type)) return [];
-  const told = eventsOfCommands[type] ?? [`no expected events are defined for ${type}`];
-  const types = typeof told === 'function' ? told((outcome.result ?? {}) as Result, applied) : told;
+  const definition = eventsOfCommands[type] ?? [`no expected events are defined for ${type}`];
+  const types = typeof definition === 'function' ? definition((outcome.result ?? {}) as Result, applied) : definition;
   return types.map((event) => ({ type: event, index, actorId: actor }));
 }
 
 /** Returns the events that are missing, unexpected, or have the wrong index or actor. */
 export function eventDifferences(envelope: Envelope, applied: Applied): readonly string[] {
-  const found = JSON.stringify(applied.events.map(({ type, index, actorId }) => ({ type, index, actorId })));
-  const wanted = JSON.stringify(wantedEvents(envelope, applied));
-  return found === wanted ? [] : [`${envelope.type} at ${applied.index}: ${found} instead of ${wanted}`];
+  const actual = JSON.stringify(applied.events.map(({ type, index, actorId }) => ({ type, index, actorId })));
+  const expected = JSON.stringify(expectedEvents(envelope, applied));
+  return actual === expected ? [] : [`${envelope.type} at ${applied.index}: ${actual} instead of ${expected}`];
 }

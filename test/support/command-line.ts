@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { shellCode } from '../../apps/cli/src/command-line/signals';
+import { toShellExitCode } from '../../apps/cli/src/command-line/signals';
 import type { TestProject, World } from './world';
 
 /** `TEST_CG` selects another executable to test, such as the output of `npm run build:standalone`. */
@@ -13,7 +13,7 @@ const program = (): readonly [string, ...string[]] => {
   return other === undefined ? [process.execPath, join(process.cwd(), 'dist', 'apps', 'cli', 'cg.js')] : [other];
 };
 
-export interface CommandEnd {
+export interface CommandOutput {
   /** The exit code as a shell reports it: 130 after Ctrl-C. */
   readonly code: number;
   /** Stdout. On a terminal it includes stderr. */
@@ -21,7 +21,7 @@ export interface CommandEnd {
   readonly err: string;
 }
 
-interface TerminalEnd extends CommandEnd {
+interface TerminalOutput extends CommandOutput {
   /** The raw output, including progress messages that were later erased. */
   readonly written: string;
 }
@@ -39,25 +39,25 @@ export class CommandLine {
 
   /** A user who is logged in as the node's administrator with a token. */
   static in(world: World, project?: TestProject): CommandLine {
-    const project_ = project && { CG_PROJECT: project.name };
-    return new CommandLine({ CG_URL: world.url, CG_TOKEN: world.admin.accessToken, ...project_ });
+    const projectVariable = project && { CG_PROJECT: project.name };
+    return new CommandLine({ CG_URL: world.url, CG_TOKEN: world.admin.accessToken, ...projectVariable });
   }
 
-  cg(...given: readonly string[]): Promise<CommandEnd> {
-    return this.with({}, '', ...given);
+  cg(...args: readonly string[]): Promise<CommandOutput> {
+    return this.with({}, '', ...args);
   }
 
   /** Runs `cg` with extra variables and piped stdin. */
-  with(variables: Variables, input: string, ...given: readonly string[]): Promise<CommandEnd> {
-    const child = this.start(given, variables);
+  with(variables: Variables, input: string, ...args: readonly string[]): Promise<CommandOutput> {
+    const child = this.start(args, variables);
     child.stdin?.end(input);
-    return endOf(child);
+    return waitForExit(child);
   }
 
   /** Starts `cg` without waiting for it to exit. With `detached` it has no terminal, even if the tests have one. */
-  start(given: readonly string[], variables: Variables = {}, detached = false): ChildProcess {
+  start(args: readonly string[], variables: Variables = {}, detached = false): ChildProcess {
     const [name, ...words] = program();
-    return spawn(name, [...words, ...given], { ...this.#options(variables), stdio: 'pipe', detached });
+    return spawn(name, [...words, ...args], { ...this.#options(variables), stdio: 'pipe', detached });
   }
 
   /** The command and spawn options of `cg`, for tests that start it through another program. */
@@ -67,11 +67,11 @@ export class CommandLine {
 
   /** Runs `cg` in a pseudo-terminal. When each prompt appears, types its answer or calls its callback. */
   async onTerminal(
-    given: readonly string[],
+    args: readonly string[],
     answers: readonly (readonly [prompt: string, typed: string | ((seen: string) => void)])[] = [],
     variables: Variables = {},
-  ): Promise<TerminalEnd> {
-    const words = [...program(), ...given].map((word) => `'${word.replaceAll("'", `'\\''`)}'`);
+  ): Promise<TerminalOutput> {
+    const words = [...program(), ...args].map((word) => `'${word.replaceAll("'", `'\\''`)}'`);
     const child = spawn('script', ['-qec', `exec ${words.join(' ')}`, '/dev/null'], {
       ...this.#options({ SHELL: '/bin/sh', TERM: 'xterm-256color', ...variables }),
       stdio: 'pipe',
@@ -88,20 +88,20 @@ export class CommandLine {
       seen = '';
       waiting.shift();
     });
-    const { code, out, err } = await endOf(child);
+    const { code, out, err } = await waitForExit(child);
     const written = out.replaceAll('\r\n', '\n');
     return { code, out: written.replace(/\r\x1b\[K(?:[^\r\n]* …)?/g, ''), err, written };
   }
 
   /** Runs a script in `bash`. `programs` are extra shell scripts to put on its PATH next to `cg`. */
-  bash(script: string, variables: Variables, programs: Variables = {}): Promise<CommandEnd> {
+  bash(script: string, variables: Variables, programs: Variables = {}): Promise<CommandOutput> {
     const bin = join(this.folder, '.bin');
     mkdirSync(bin, { recursive: true });
     const all = { cg: `exec '${program().join("' '")}' "$@"`, ...programs };
     for (const [name, text] of Object.entries(all))
       writeFileSync(join(bin, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
     const { cwd, env } = this.#options(variables);
-    return endOf(
+    return waitForExit(
       spawn('bash', ['-eo', 'pipefail', '-c', script], { cwd, env: { ...env, PATH: `${bin}:${env['PATH']}` } }),
     );
   }
@@ -114,10 +114,10 @@ export class CommandLine {
     return readFileSync(join(this.folder, path), 'utf8');
   }
 
-  async git(...given: readonly string[]): Promise<string> {
-    const own = ['-c', 'user.name=Ada', '-c', 'user.email=ada@example.com', '-c', 'init.defaultBranch=main'];
-    const { code, out, err } = await endOf(spawn('git', [...own, ...given], this.#options({})));
-    if (code !== 0) throw new Error(`git ${given.join(' ')}: ${err}`);
+  async git(...args: readonly string[]): Promise<string> {
+    const gitOptions = ['-c', 'user.name=Ada', '-c', 'user.email=ada@example.com', '-c', 'init.defaultBranch=main'];
+    const { code, out, err } = await waitForExit(spawn('git', [...gitOptions, ...args], this.#options({})));
+    if (code !== 0) throw new Error(`git ${args.join(' ')}: ${err}`);
     return out.trim();
   }
 
@@ -132,10 +132,10 @@ export class CommandLine {
   }
 }
 
-export async function endOf(child: ChildProcess): Promise<CommandEnd> {
+export async function waitForExit(child: ChildProcess): Promise<CommandOutput> {
   let [out, err] = ['', ''];
   child.stdout?.setEncoding('utf8').on('data', (text: string) => (out += text));
   child.stderr?.setEncoding('utf8').on('data', (text: string) => (err += text));
-  const [code, signal] = (await once(child, 'close')) as Parameters<typeof shellCode>;
-  return { code: shellCode(code, signal), out, err };
+  const [code, signal] = (await once(child, 'close')) as Parameters<typeof toShellExitCode>;
+  return { code: toShellExitCode(code, signal), out, err };
 }

@@ -1,4 +1,4 @@
-import { approvalsFeature } from '../../apps/server/src/approvals/approvals.feature';
+import { changeRequestCoreFeature } from '../../apps/server/src/change-requests/core/change-request-core.feature';
 import { Deadline } from '../../apps/server/src/common/deadline';
 import type { RequestContext } from '../../apps/server/src/common/http/request-context';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
@@ -17,6 +17,7 @@ import { rolesFeature } from '../../apps/server/src/roles/roles.feature';
 import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
 import { closureOf, versionOf } from '../../apps/server/src/schemas/schema.rules';
 import { schemasFeature } from '../../apps/server/src/schemas/schemas.feature';
+import { secretsCoreFeature } from '../../apps/server/src/secrets/core/secrets-core.feature';
 import { secretsFeature } from '../../apps/server/src/secrets/secrets.feature';
 import { createFirstAdmin } from '../../apps/server/src/users/commands/create-first-admin.command';
 import { createUser } from '../../apps/server/src/users/commands/create-user.command';
@@ -37,9 +38,10 @@ export function aConfigMachine(...more: readonly Feature[]): MachineWithLog {
     rolesFeature,
     projectsFeature,
     schemasFeature,
-    approvalsFeature,
-    secretsFeature,
+    changeRequestCoreFeature,
+    secretsCoreFeature,
     configsFeature,
+    secretsFeature,
     changesetsFeature,
     environmentsFeature,
     ...more,
@@ -74,7 +76,7 @@ export function addConfig(machine: MachineWithLog, projectId: string, key: strin
   return machine.run(createConfig, { projectId, key, schemaId, content, closure }, root);
 }
 
-export function aContext(actorId = 'root', over: Partial<RequestContext> = {}): RequestContext {
+export function aContext(actorId = 'root', overrides: Partial<RequestContext> = {}): RequestContext {
   const commandId = `request ${Math.random()}`;
   return {
     requestId: commandId,
@@ -88,7 +90,7 @@ export function aContext(actorId = 'root', over: Partial<RequestContext> = {}): 
     actorId,
     commandId,
     apiKeyProjectId: null,
-    ...over,
+    ...overrides,
   };
 }
 
@@ -105,8 +107,8 @@ export function consensusOf(machine: MachineWithLog, beforeApply: () => void = (
     waitForFlush: () => Promise.resolve(),
     barrier: () => Promise.resolve(machine.index),
     findRepeated: ConsensusService.prototype.findRepeated,
-    keptOutcome: ({ commandId }: RequestContext) => window.find(commandId),
-    requireUnderstood: ConsensusService.prototype.requireUnderstood,
+    findStoredOutcome: ({ commandId }: RequestContext) => window.find(commandId),
+    requireSupported: ConsensusService.prototype.requireSupported,
     checkPermission: (...[permission, actorId, subject]: Parameters<ConsensusService['checkPermission']>) =>
       registry.checkPermission(machine.state, permission, actorId, subject),
     execute<Payload extends object, Result extends CommandResult>(

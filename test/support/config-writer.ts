@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Answer, ApiClient } from './api-client';
-import { UndocumentedAnswer } from './openapi-answers';
+import type { ApiResponse, ApiClient } from './api-client';
+import { UndocumentedResponse } from './openapi-responses';
 
 export interface Revision {
   readonly version: number;
@@ -22,7 +22,7 @@ export class ConfigWriter {
   /** The highest number whose write was acknowledged. */
   acknowledged = 0;
   /** Response counts by status code. Requests without a response count as `none`. */
-  readonly answers = new Map<number | 'none', number>();
+  readonly statusCounts = new Map<number | 'none', number>();
   readonly faults: string[] = [];
   #verified = 0;
   #running: Promise<void> | undefined;
@@ -37,7 +37,7 @@ export class ConfigWriter {
   ) {}
 
   async create(schemaId: string): Promise<void> {
-    await this.client.ask('POST', this.configs, { key: this.key, schemaId, content: this.#content(0) });
+    await this.client.call('POST', this.configs, { key: this.key, schemaId, content: this.#content(0) });
   }
 
   start(): void {
@@ -65,25 +65,25 @@ export class ConfigWriter {
     const body = { content: this.#content(n), ...(this.options.expectsVersion && { expectedVersion: n }) };
     const headers = { 'idempotency-key': `${this.key}-${n}`, ...(!this.options.expectsVersion && { 'if-match': '*' }) };
     for (;;) {
-      const answer = await this.client
+      const response = await this.client
         .send('PUT', `${this.configs}/${this.key}`, body, headers)
-        .catch(this.#unanswered);
+        .catch(this.#onNoResponse);
       if (this.faults.length > 0) return;
-      const status = answer?.status ?? 'none';
-      this.answers.set(status, (this.answers.get(status) ?? 0) + 1);
-      if (answer?.status === 200) return this.#acknowledge(n, answer);
-      const mayRetry = answer === undefined || answer.headers.has('retry-after') || answer.status === 504;
-      if (!mayRetry) return void this.faults.push(`${this.key} ${n}: ${status} ${JSON.stringify(answer.body)}`);
+      const status = response?.status ?? 'none';
+      this.statusCounts.set(status, (this.statusCounts.get(status) ?? 0) + 1);
+      if (response?.status === 200) return this.#acknowledge(n, response);
+      const mayRetry = response === undefined || response.headers.has('retry-after') || response.status === 504;
+      if (!mayRetry) return void this.faults.push(`${this.key} ${n}: ${status} ${JSON.stringify(response.body)}`);
       if (this.#abandoned) return;
       await wait(100);
     }
   }
 
-  readonly #unanswered = (error: unknown): void => {
-    if (error instanceof UndocumentedAnswer) this.faults.push(error.message);
+  readonly #onNoResponse = (error: unknown): void => {
+    if (error instanceof UndocumentedResponse) this.faults.push(error.message);
   };
 
-  #acknowledge(n: number, { body }: Answer): void {
+  #acknowledge(n: number, { body }: ApiResponse): void {
     if (body['version'] !== n + 1)
       this.faults.push(`${this.key}: ${n} was acknowledged as version ${String(body['version'])}`);
     this.acknowledged = n;
@@ -120,14 +120,19 @@ export class ConfigWriter {
       cursor = page.nextCursor;
     }
     const fresh = found.filter(({ version }) => version > this.#verified).reverse();
-    const expected = Array.from({ length: this.acknowledged + 1 - this.#verified }, (_, at) => this.#verified + 1 + at);
-    const [versions, wanted] = [fresh.map(({ version }) => version).join(), expected.join()];
-    const wrong = fresh.filter(({ version, content }) => content?.n !== version - 1 || content.writer !== this.key);
+    const expected = Array.from(
+      { length: this.acknowledged + 1 - this.#verified },
+      (_, index) => this.#verified + 1 + index,
+    );
+    const [versions, expectedVersions] = [fresh.map(({ version }) => version).join(), expected.join()];
+    const mismatched = fresh.filter(
+      ({ version, content }) => content?.n !== version - 1 || content.writer !== this.key,
+    );
     this.#verified = this.acknowledged + 1;
     return [
       ...this.faults,
-      ...(versions === wanted ? [] : [`${this.key}: versions ${versions} instead of ${wanted}`]),
-      ...wrong.map((revision) => `${this.key}: ${JSON.stringify(revision)}`),
+      ...(versions === expectedVersions ? [] : [`${this.key}: versions ${versions} instead of ${expectedVersions}`]),
+      ...mismatched.map((revision) => `${this.key}: ${JSON.stringify(revision)}`),
     ];
   }
 }

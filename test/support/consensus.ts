@@ -4,7 +4,7 @@ import { ConsensusService } from '../../apps/server/src/consensus/consensus.serv
 import type { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
 import { NodeObservation } from '../../apps/server/src/consensus/node-observation';
 import { DomainEvents } from '../../apps/server/src/consensus/domain-events';
-import { GivenIndexes } from '../../apps/server/src/consensus/succession/given-indexes';
+import { IssuedIndexes } from '../../apps/server/src/consensus/succession/issued-indexes';
 import { Deadline } from '../../apps/server/src/common/deadline';
 import type { RequestContext } from '../../apps/server/src/common/http/request-context';
 import type { MachineWithLog } from './state-machine';
@@ -24,13 +24,13 @@ export function aConsensus(
         return machine.position.index;
       },
     },
-    givenIndexes: new GivenIndexes('cluster-1', () => machine),
+    issuedIndexes: new IssuedIndexes('cluster-1', () => machine),
     barrier: {
       waitForIndex: () => Promise.resolve(machine.position.index),
       isAheadOfAll: (index: number) => Promise.resolve(index > machine.position.index),
     },
     waitForFlush: () => undefined,
-    persister: { refusal: () => undefined },
+    persister: { findUnstorable: () => undefined },
     log: {
       status: () => ({ role: 'leader', members }) as LogStatus,
       propose: (data: Uint8Array) => {
@@ -46,7 +46,7 @@ export function aConsensus(
 
 let requests = 0;
 
-export function aContext(given: Partial<RequestContext> = {}): RequestContext {
+export function aContext(overrides: Partial<RequestContext> = {}): RequestContext {
   const id = `request-${++requests}`;
   return {
     requestId: id,
@@ -60,6 +60,6 @@ export function aContext(given: Partial<RequestContext> = {}): RequestContext {
     actorId: null,
     commandId: id,
     apiKeyProjectId: null,
-    ...given,
+    ...overrides,
   };
 }

@@ -7,25 +7,25 @@ const folder = join('dist', 'console');
 const loadedBy = (page: string): readonly string[] =>
   [...page.matchAll(/\/assets\/([\w.-]+\.(?:js|css))/g)].map(([, name = '']) => name);
 
-const weigh = (names: readonly string[]): number =>
+const gzippedSize = (names: readonly string[]): number =>
   names.reduce((sum, name) => sum + gzipSync(readFileSync(join(folder, 'assets', name))).byteLength, 0);
 
-interface Weight {
+interface BundleSize {
   readonly firstScreen: number;
   readonly everything: number;
 }
 
 /** The gzipped size of the built console, in bytes. */
-export function consoleWeight(): Weight {
+export function consoleBundleSize(): BundleSize {
   const all = readdirSync(join(folder, 'assets')).filter((name) => /\.(js|css)$/.test(name));
   return {
-    firstScreen: weigh(loadedBy(readFileSync(join(folder, 'index.html'), 'utf8'))),
-    everything: weigh(all),
+    firstScreen: gzippedSize(loadedBy(readFileSync(join(folder, 'index.html'), 'utf8'))),
+    everything: gzippedSize(all),
   };
 }
 
 /** The size budget. */
-export const mostWeight: Weight = { firstScreen: 250_000, everything: 600_000 };
+export const maxBundleSize: BundleSize = { firstScreen: 250_000, everything: 600_000 };
 
 /** The status codes of /console and of each asset that it loads. */
 export async function servedConsole(url: string): Promise<readonly number[]> {

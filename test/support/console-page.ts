@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
 import { launchChromium } from './documentation-page';
-import { eventually, patienceMs } from './eventually';
+import { eventually, waitTimeoutMs } from './eventually';
 import type { World } from './world';
 
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
@@ -25,7 +25,7 @@ export const closeSharedBrowser = async (): Promise<void> => (await launching)?.
 /** A console user with an isolated browser context, who finds elements by their visible text. */
 export class ConsoleUser {
   /** Warnings, errors and exceptions on the browser console, including content security policy violations. */
-  readonly complaints: string[] = [];
+  readonly browserErrors: string[] = [];
 
   private constructor(
     readonly url: string,
@@ -51,7 +51,7 @@ export class ConsoleUser {
     { width = 1280, ...options }: { readonly width?: number; readonly timezoneId?: string } = {},
   ): Promise<ConsoleUser> {
     const context = await browser.newContext({ viewport: { width, height: 900 }, ...options });
-    context.setDefaultTimeout(patienceMs);
+    context.setDefaultTimeout(waitTimeoutMs);
     return new ConsoleUser(url, context, await context.newPage());
   }
 
@@ -85,7 +85,7 @@ export class ConsoleUser {
    * Navigates client-side, which is six times faster than a page load. Goes through an unknown page, so that nothing of
    * the previous screen remains.
    */
-  async follow(path: string): Promise<void> {
+  async navigate(path: string): Promise<void> {
     const goTo = (next: string) =>
       this.page.evaluate(`history.pushState({}, '', ${JSON.stringify(`/console${next}`)})`);
     await goTo('/nowhere');
@@ -94,7 +94,7 @@ export class ConsoleUser {
   }
 
   /** The serious and critical accessibility violations that axe finds. */
-  async hindrances(page = this.page): Promise<readonly string[]> {
+  async a11yViolations(page = this.page): Promise<readonly string[]> {
     // Wait for transitions, because axe reads semi-transparent text as low contrast. Poll from outside, because the
     // page's CSP forbids evaluating code. An editor's blinking cursor never stops, so it is ignored.
     const isMoving = `document.getAnimations().some(
@@ -113,21 +113,21 @@ export class ConsoleUser {
    * Checks accessibility on a desktop in light mode and on a phone in dark mode, and that nothing overflows a phone or
    * a tablet.
    */
-  async hindrancesEverywhere(): Promise<readonly string[]> {
+  async a11yViolationsOnAllDevices(): Promise<readonly string[]> {
     const { page } = this;
-    const desk = page.viewportSize() ?? { width: 1280, height: 900 };
-    const onDesk = await this.hindrances();
+    const desktop = page.viewportSize() ?? { width: 1280, height: 900 };
+    const onDesktop = await this.a11yViolations();
     await page.emulateMedia({ colorScheme: 'dark' });
     await page.setViewportSize(phone);
-    const onPhone = await this.hindrances();
+    const onPhone = await this.a11yViolations();
     const isWider = () => page.evaluate<boolean>('document.documentElement.scrollWidth > innerWidth');
-    const standsOut = [];
-    if (await isWider()) standsOut.push('wider than a phone');
+    const overflows = [];
+    if (await isWider()) overflows.push('wider than a phone');
     await page.setViewportSize(tablet);
-    if (await isWider()) standsOut.push('wider than a tablet');
+    if (await isWider()) overflows.push('wider than a tablet');
     await page.emulateMedia({ colorScheme: 'light' });
-    await page.setViewportSize(desk);
-    return [...onDesk, ...onPhone.map((each) => `phone, dark: ${each}`), ...standsOut];
+    await page.setViewportSize(desktop);
+    return [...onDesktop, ...onPhone.map((each) => `phone, dark: ${each}`), ...overflows];
   }
 
   close(): Promise<void> {
@@ -138,9 +138,9 @@ export class ConsoleUser {
     page.on('console', (message) => {
       // Browsers log every failed readiness check. On a busy machine that is not the page's fault.
       if (message.location().url.endsWith('/ready')) return;
-      if (message.type() === 'error' || message.type() === 'warning') this.complaints.push(message.text());
+      if (message.type() === 'error' || message.type() === 'warning') this.browserErrors.push(message.text());
     });
-    page.on('pageerror', (error) => this.complaints.push(String(error)));
+    page.on('pageerror', (error) => this.browserErrors.push(String(error)));
   }
 }
 
@@ -153,10 +153,10 @@ export const field = (page: Page, label: string): Locator => page.getByRole('tex
 export async function publish(page: Page, note = ''): Promise<void> {
   await page.getByRole('button', { name: 'Review' }).click();
   if (note) await page.getByLabel('Reason', { exact: true }).fill(note);
-  const [answer] = await Promise.all([
+  const [response] = await Promise.all([
     page.waitForResponse((each) => each.request().method() === 'PUT' && /\/configs\//.test(each.url()) && each.ok()),
     page.getByRole('button', { name: 'Publish', exact: true }).click(),
   ]);
-  const { version } = (await answer.json()) as { readonly version: number };
+  const { version } = (await response.json()) as { readonly version: number };
   await page.getByText(`Version ${version} published`).waitFor();
 }

@@ -1,15 +1,15 @@
 import type { Browser, Page } from 'playwright-core';
 import { ConsoleUser, sharedBrowser } from './console-page';
 import { withoutChromium } from './documentation-page';
-import { describeUnless, installedByGate } from './lacking';
-import { sharedWorld } from './one-node';
+import { describeUnless, requiredInCi } from './skip-reasons';
+import { sharedWorld } from './shared-node';
 import type { World } from './world';
 
 /** `describe` for tests that need a browser. */
 export const describeConsole = (name: string, suite: () => void): void =>
-  describeUnless(installedByGate(withoutChromium), name, suite);
+  describeUnless(requiredInCi(withoutChromium), name, suite);
 
-interface ConsolePlace {
+interface ConsoleFixture {
   /** The node and browser shared by all suites that run together. */
   readonly world: World;
   readonly browser: Browser;
@@ -19,12 +19,12 @@ interface ConsolePlace {
 }
 
 /** Sets up the suite's fixtures before its first test. */
-export function inConsole(give: (place: ConsolePlace) => void): void {
+export function setUpConsole(onReady: (fixture: ConsoleFixture) => void): void {
   let user: ConsoleUser | undefined;
   beforeAll(async () => {
     const [world, browser] = await Promise.all([sharedWorld(), sharedBrowser()]);
     user = await ConsoleUser.signedIn(browser, world);
-    give({ world, browser, user, page: user.page });
+    onReady({ world, browser, user, page: user.page });
   });
   afterAll(() => user?.close());
 }

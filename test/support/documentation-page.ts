@@ -1,17 +1,17 @@
 import { existsSync } from 'node:fs';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { chromium } from 'playwright-core';
-import { patienceMs } from './eventually';
-import type { Lacking } from './lacking';
+import { waitTimeoutMs } from './eventually';
+import type { SkipReason } from './skip-reasons';
 
 /** The headless shell comes first, because it is about 25% faster. */
-const usualPlaces = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'].map(
+const candidatePaths = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'].map(
   (name) => `/usr/bin/${name}`,
 );
 
-const chromiumPath = process.env['CHROMIUM'] ?? usualPlaces.find((path) => existsSync(path));
+const chromiumPath = process.env['CHROMIUM'] ?? candidatePaths.find((path) => existsSync(path));
 
-export const withoutChromium: Lacking =
+export const withoutChromium: SkipReason =
   chromiumPath === undefined
     ? 'Chromium is not installed: install it (apt-get install --no-install-recommends chromium-headless-shell) or set CHROMIUM'
     : undefined;
@@ -23,23 +23,23 @@ export const launchChromium = (args: readonly string[] = []): Promise<Browser> =
 /** Drives Swagger UI in a real browser by clicking and typing. */
 export class DocumentationPage {
   /** Console errors, content security policy violations, exceptions and failed requests. */
-  readonly complaints: string[] = [];
+  readonly browserErrors: string[] = [];
 
   private constructor(
     private readonly browser: Browser,
     readonly page: Page,
   ) {
     page.on('console', (message) => {
-      if (message.type() === 'error' || message.type() === 'warning') this.complaints.push(message.text());
+      if (message.type() === 'error' || message.type() === 'warning') this.browserErrors.push(message.text());
     });
-    page.on('pageerror', (error) => this.complaints.push(String(error)));
-    page.on('requestfailed', (request) => this.complaints.push(`${request.url()} failed`));
+    page.on('pageerror', (error) => this.browserErrors.push(String(error)));
+    page.on('requestfailed', (request) => this.browserErrors.push(`${request.url()} failed`));
   }
 
   static async open(url: string): Promise<DocumentationPage> {
     const browser = await launchChromium();
     const page = await browser.newPage({ viewport: { width: 1280, height: 1000 } });
-    page.setDefaultTimeout(patienceMs);
+    page.setDefaultTimeout(waitTimeoutMs);
     const documentation = new DocumentationPage(browser, page);
     await page.goto(url);
     await page.locator('.opblock').first().waitFor();
@@ -65,19 +65,19 @@ export class DocumentationPage {
       await text.fill(JSON.stringify(edit(JSON.parse(await text.inputValue()) as object), null, 2));
     }
     await operation.getByRole('button', { name: 'Execute' }).click();
-    const answer = operation.locator('.live-responses-table');
-    const status = await firstLine(answer.locator('tbody .response-col_status'));
-    const body = await answer.locator('.highlight-code code').first().innerText();
+    const response = operation.locator('.live-responses-table');
+    const status = await firstLine(response.locator('tbody .response-col_status'));
+    const body = await response.locator('.highlight-code code').first().innerText();
     return { status, body: JSON.parse(body) as Record<string, unknown> };
   }
 
   /** Enters the token in the Authorize dialog. */
   async authorize(token: string): Promise<void> {
     await this.page.locator('.auth-wrapper .btn.authorize').click();
-    const dialogue = this.page.locator('.dialog-ux');
-    await dialogue.getByLabel('auth-bearer-value').fill(token);
-    await dialogue.getByLabel('Apply credentials').first().click();
-    await dialogue.getByRole('button', { name: 'Close' }).last().click();
+    const dialog = this.page.locator('.dialog-ux');
+    await dialog.getByLabel('auth-bearer-value').fill(token);
+    await dialog.getByLabel('Apply credentials').first().click();
+    await dialog.getByRole('button', { name: 'Close' }).last().click();
   }
 }
 

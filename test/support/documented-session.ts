@@ -67,7 +67,7 @@ const volatile: Readonly<Record<string, RegExp>> = {
 };
 
 /** An event stream's heartbeat, which a busy machine may be slow enough to receive. */
-const signOfLife = /^: still here\nage: \d+\nid: \d+\n\n/gm;
+const heartbeat = /^: still here\nage: \d+\nid: \d+\n\n/gm;
 
 /** Replaces values that vary between runs with numbered placeholders, so that equal IDs stay equal. */
 export function normalised(outputs: readonly string[]): readonly string[] {
@@ -85,7 +85,7 @@ export function normalised(outputs: readonly string[]): readonly string[] {
   return outputs.map((output) =>
     Object.entries(volatile).reduce(
       (text, [kind, pattern]) => text.replace(pattern, (value) => nameOf(kind, value)),
-      output.replace(signOfLife, ''),
+      output.replace(heartbeat, ''),
     ),
   );
 }

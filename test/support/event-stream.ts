@@ -12,7 +12,7 @@ export interface StreamOptions {
   readonly lastEventId?: string;
 }
 
-const patienceMs = 120_000;
+const timeoutMs = 120_000;
 
 /**
  * A server-sent events client that follows the HTML standard: it ignores an event that does not end with a blank line.
@@ -39,7 +39,7 @@ export class EventStream {
     this.closed = new Promise((resolve) =>
       response.once('close', () => {
         this.hasEnded = true;
-        this.#tell();
+        this.#wakeWaiters();
         resolve();
       }),
     );
@@ -48,8 +48,8 @@ export class EventStream {
   /** Resolves once the response headers arrive, whatever the status. */
   static open(url: string, { headers = {}, lastEventId }: StreamOptions = {}): Promise<EventStream> {
     return new Promise((resolve, reject) => {
-      const own = lastEventId === undefined ? {} : { 'Last-Event-ID': lastEventId };
-      const outgoing = request(url, { headers: { ...headers, ...own }, agent: false });
+      const resumeHeader = lastEventId === undefined ? {} : { 'Last-Event-ID': lastEventId };
+      const outgoing = request(url, { headers: { ...headers, ...resumeHeader }, agent: false });
       outgoing.on('error', reject);
       outgoing.once('response', (response) => resolve(new EventStream(outgoing, response, lastEventId)));
       outgoing.end();
@@ -61,16 +61,16 @@ export class EventStream {
   }
 
   /** Resolves with the first result of `find` that is neither undefined nor false. */
-  async until<Found>(what: string, find: () => Found | undefined | false): Promise<Found> {
-    const deadline = performance.now() + patienceMs;
+  async until<Found>(description: string, find: () => Found | undefined | false): Promise<Found> {
+    const deadline = performance.now() + timeoutMs;
     for (;;) {
       const found = find();
       if (found !== undefined && found !== false) return found;
-      const leftMs = deadline - performance.now();
-      if (leftMs <= 0)
-        throw new Error(`timed out waiting for ${what}; events: ${JSON.stringify(this.events).slice(0, 2_000)}`);
+      const remainingMs = deadline - performance.now();
+      if (remainingMs <= 0)
+        throw new Error(`timed out waiting for ${description}; events: ${JSON.stringify(this.events).slice(0, 2_000)}`);
       await new Promise<void>((resolve) => {
-        const timer = setTimeout(resolve, leftMs);
+        const timer = setTimeout(resolve, remainingMs);
         this.#waiting.push(() => {
           clearTimeout(timer);
           resolve();
@@ -97,7 +97,7 @@ export class EventStream {
     const blocks = (this.#rest + text).split('\n\n');
     this.#rest = blocks.pop() ?? '';
     for (const block of blocks) this.#readBlock(block.split('\n'));
-    this.#tell();
+    this.#wakeWaiters();
   }
 
   #readBlock(lines: readonly string[]): void {
@@ -116,7 +116,7 @@ export class EventStream {
     });
   }
 
-  #tell(): void {
+  #wakeWaiters(): void {
     for (const wake of this.#waiting.splice(0)) wake();
   }
 }

@@ -5,7 +5,7 @@ import { inspect } from 'node:util';
  * The timeout for work that takes seconds of CPU time, since a process gets only part of a core on a busy machine. It
  * is shorter than the test timeout.
  */
-export const patienceMs = 240_000;
+export const waitTimeoutMs = 240_000;
 
 /** Records a state for the failure message, and returns it. */
 type Seen = <State>(state: State) => State;
@@ -18,13 +18,13 @@ type Found<T> = Exclude<T, undefined | false>;
  * (seen) => seen(await roleOf(node)) === 'leader')`.
  */
 export function eventually<T>(find: Find<T>): Promise<Found<T>>;
-export function eventually<T>(what: string, find: Find<T>, withinMs?: number): Promise<Found<T>>;
+export function eventually<T>(description: string, find: Find<T>, withinMs?: number): Promise<Found<T>>;
 export async function eventually<T>(
-  what: string | Find<T>,
-  find = what as Find<T>,
-  withinMs = patienceMs,
+  description: string | Find<T>,
+  find = description as Find<T>,
+  withinMs = waitTimeoutMs,
 ): Promise<Found<T>> {
-  const began = performance.now();
+  const startedAt = performance.now();
   let last = '';
   const seen: Seen = (state) => {
     last = `\nlast seen: ${typeof state === 'string' ? state : inspect(state, { depth: 6, maxArrayLength: 20 })}`;
@@ -33,10 +33,10 @@ export async function eventually<T>(
   for (;;) {
     const found = await find(seen);
     if (found !== undefined && found !== false) return found as Found<T>;
-    const passedMs = performance.now() - began;
-    if (passedMs > withinMs)
-      throw new Error(`timed out after ${withinMs / 1000} s waiting until: ${String(what)}${last}`);
+    const elapsedMs = performance.now() - startedAt;
+    if (elapsedMs > withinMs)
+      throw new Error(`timed out after ${withinMs / 1000} s waiting until: ${String(description)}${last}`);
     // Back off, because polling slows down whatever it is waiting for.
-    await wait(Math.min(250, Math.max(5, passedMs / 20)));
+    await wait(Math.min(250, Math.max(5, elapsedMs / 20)));
   }
 }

@@ -1,1 +1,1 @@
-export { createRegistry } from '../../apps/server/src/every-feature';
+export { createRegistry } from '../../apps/server/src/features';

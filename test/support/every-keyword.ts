@@ -2,7 +2,7 @@ import { dialectOf } from '../../apps/server/src/schemas/validation/dialect';
 import type { Draft } from '../../apps/server/src/schemas/validation/validation.types';
 
 /** A stored schema, with documents that are valid against it. */
-export interface TriedSchema {
+export interface SampleSchema {
   readonly name: string;
   readonly text: string;
   readonly documents: readonly { readonly name: string; readonly text: string }[];
@@ -18,8 +18,8 @@ const isUntil2019 = (draft: Draft): boolean => draft !== '2020-12';
 
 /** One property for each way in which a schema can describe a value. */
 function parts(draft: Draft): Readonly<Record<string, Part>> {
-  const defined = draft.startsWith('20') ? '$defs' : 'definitions';
-  const port = { $ref: `#/${defined}/port` };
+  const definitionsKeyword = draft.startsWith('20') ? '$defs' : 'definitions';
+  const port = { $ref: `#/${definitionsKeyword}/port` };
   const others = { type: 'string' };
   const exclusive =
     draft === 'draft-04'
@@ -28,7 +28,12 @@ function parts(draft: Draft): Readonly<Record<string, Part>> {
   return {
     text: {
       schema: {
-        ...{ type: 'string', title: 'A text', description: 'For people', default: 'abc', minLength: 2, maxLength: 9 },
+        type: 'string',
+        title: 'A text',
+        description: 'For people',
+        default: 'abc',
+        minLength: 2,
+        maxLength: 9,
         pattern: '^a',
       },
       values: ['abc'],
@@ -50,8 +55,13 @@ function parts(draft: Draft): Readonly<Record<string, Part>> {
     },
     group: {
       schema: {
-        ...{ type: 'object', required: ['a'], minProperties: 1, maxProperties: 4, properties: { a: port } },
-        ...{ patternProperties: { '^x-': { type: 'boolean' } }, additionalProperties: others },
+        type: 'object',
+        required: ['a'],
+        minProperties: 1,
+        maxProperties: 4,
+        properties: { a: port },
+        patternProperties: { '^x-': { type: 'boolean' } },
+        additionalProperties: others,
         dependencies: { b: ['a'], c: { required: ['b'] } },
       },
       values: [{ a: 1, 'x-a': true, b: 'b', c: 'c' }],
@@ -118,7 +128,7 @@ const since2019: Readonly<Record<string, Part>> = {
 };
 
 /** A schema with every keyword of a draft, and documents that together exercise all of it. */
-export function everyKeyword(draft: Draft): TriedSchema {
+export function everyKeyword(draft: Draft): SampleSchema {
   const all = {
     ...parts(draft),
     ...(draft !== 'draft-04' && since06),
@@ -136,8 +146,8 @@ export function everyKeyword(draft: Draft): TriedSchema {
   const text = JSON.stringify(schema);
   const missing = [...dialectOf(draft).keywords.keys()].filter((keyword) => !text.includes(`"${keyword}":`));
   if (missing.length > 0) throw new Error(`the schema for ${draft} does not use ${missing.join(', ')}`);
-  const most = Math.max(...Object.values(all).map(({ values }) => values.length));
-  const documents = Array.from({ length: most }, (_, n) => ({
+  const documentCount = Math.max(...Object.values(all).map(({ values }) => values.length));
+  const documents = Array.from({ length: documentCount }, (_, n) => ({
     name: `number ${n + 1}`,
     text: JSON.stringify(
       Object.fromEntries(Object.entries(all).map(([name, { values }]) => [name, values[n % values.length]])),

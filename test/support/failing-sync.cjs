@@ -5,11 +5,11 @@
 const fs = require('node:fs');
 const { dirname, join } = require('node:path');
 
-const order = join(dirname(process.env.DATA_DIR), 'fail-next-sync');
+const triggerFile = join(dirname(process.env.DATA_DIR), 'fail-next-sync');
 const { fdatasyncSync } = fs;
 
 fs.fdatasyncSync = (descriptor) => {
-  if (!fs.existsSync(order)) return fdatasyncSync(descriptor);
-  fs.rmSync(order);
+  if (!fs.existsSync(triggerFile)) return fdatasyncSync(descriptor);
+  fs.rmSync(triggerFile);
   throw Object.assign(new Error('EIO: i/o error, fdatasync'), { errno: -5, code: 'EIO', syscall: 'fdatasync' });
 };

@@ -3,5 +3,5 @@
  * not wait a real minute. Timers are not affected.
  */
 const now = Date.now.bind(Date);
-const began = now();
-Date.now = () => began + 20 * (now() - began);
+const startedAt = now();
+Date.now = () => startedAt + 20 * (now() - startedAt);

@@ -8,37 +8,40 @@ export const allowedOrigin = 'https://console.example.com';
  * A node that serves simple reads on the fast path, bypassing the route, and the counters that show it did: the
  * responses look the same.
  */
-export interface FastPlace {
+export interface FastPathFixture {
   readonly world: () => RemoteWorld;
   /** A project whose config `app` is at version 1. */
   readonly project: () => TestProject;
   /** The number of reads served on the fast path. */
-  readonly answered: () => Promise<number>;
+  readonly servedCount: () => Promise<number>;
   /** Resolves with false if a busy machine made the read fall back to the route. Repeat the read in that case. */
-  readonly answeredOneMore: (from: number) => Promise<boolean>;
-  readonly answeredNoMore: (from: number) => Promise<void>;
+  readonly servedOneMore: (from: number) => Promise<boolean>;
+  readonly servedNoMore: (from: number) => Promise<void>;
 }
 
-type Ask = (send: () => PromiseLike<Response>) => Promise<Response>;
+type CheckedSend = (send: () => PromiseLike<Response>) => Promise<Response>;
 
 /**
  * Returns functions that send a request and assert that it was served by the fast path (`fast`) or by the route
  * (`slow`).
  */
-export function counted({ answered, answeredOneMore, answeredNoMore }: FastPlace): { fast: Ask; slow: Ask } {
-  const fast: Ask = async (send) => {
+export function pathAssertions({ servedCount, servedOneMore, servedNoMore }: FastPathFixture): {
+  fast: CheckedSend;
+  slow: CheckedSend;
+} {
+  const fast: CheckedSend = async (send) => {
     for (let attempt = 1; attempt <= 3; attempt++) {
-      const from = await answered();
-      const answer = await send();
-      if (await answeredOneMore(from)) return answer;
+      const from = await servedCount();
+      const response = await send();
+      if (await servedOneMore(from)) return response;
     }
     throw new Error('the read fell back to the route three times');
   };
-  const slow: Ask = async (send) => {
-    const from = await answered();
-    const answer = await send();
-    await answeredNoMore(from);
-    return answer;
+  const slow: CheckedSend = async (send) => {
+    const from = await servedCount();
+    const response = await send();
+    await servedNoMore(from);
+    return response;
   };
   return { fast, slow };
 }
@@ -52,9 +55,9 @@ export function toComparable({ status, headers, text }: Response) {
 }
 
 /** The shared tests for every fast-path implementation. */
-export function fastReadCases(place: FastPlace): void {
-  const { fast, slow } = counted(place);
-  const path = (query = ''): string => `/v1/read/${place.project().apiKey}/app${query}`;
+export function fastReadCases(fixture: FastPathFixture): void {
+  const { fast, slow } = pathAssertions(fixture);
+  const path = (query = ''): string => `/v1/read/${fixture.project().apiKey}/app${query}`;
 
   it.each([
     ['get', '', '?raw=false', {}],
@@ -73,15 +76,15 @@ export function fastReadCases(place: FastPlace): void {
     ['get', '', '?raw=false', { Origin: 'https://elsewhere.example.com' }],
     ['get', '', '?raw=false', { Origin: 'null' }],
   ] as const)("%s %s matches the route's response to %s %j", async (method, query, other, headers) => {
-    const [one, route] = [
-      await fast(() => place.world().http(method, path(query)).set(headers)),
-      await slow(() => place.world().http(method, path(other)).set(headers)),
+    const [fastResponse, route] = [
+      await fast(() => fixture.world().http(method, path(query)).set(headers)),
+      await slow(() => fixture.world().http(method, path(other)).set(headers)),
     ];
-    expect(toComparable(one)).toEqual(toComparable(route));
-    expect(toComparable(one).hasAge).toBe(query.includes('local'));
+    expect(toComparable(fastResponse)).toEqual(toComparable(route));
+    expect(toComparable(fastResponse).hasAge).toBe(query.includes('local'));
     const { Origin: origin } = headers as { Origin?: string };
-    expect(one.headers['access-control-allow-origin']).toBe(origin === allowedOrigin ? origin : undefined);
-    expect(one.headers).toMatchObject({
+    expect(fastResponse.headers['access-control-allow-origin']).toBe(origin === allowedOrigin ? origin : undefined);
+    expect(fastResponse.headers).toMatchObject({
       vary: 'Origin, X-API-Key, Accept-Encoding',
       'access-control-expose-headers': expect.stringContaining('ETag'),
     });
@@ -89,26 +92,29 @@ export function fastReadCases(place: FastPlace): void {
 
   it("accepts the key in a header, and echoes the caller's request ID", async () => {
     const send = (query: string) =>
-      place
+      fixture
         .world()
         .http('get', `/v1/read/app${query}`)
-        .set({ 'X-API-Key': place.project().apiKey, 'X-Request-Id': 'mine-1' });
-    const answer = await fast(() => send(''));
-    expect(answer.body).toMatchObject({ key: 'app', version: 1, content: { port: 8080, text: 'ü😀' } });
-    expect(answer.headers['x-request-id']).toBe('mine-1');
-    expect((await slow(() => send('?raw=false'))).text).toBe(answer.text);
+        .set({ 'X-API-Key': fixture.project().apiKey, 'X-Request-Id': 'mine-1' });
+    const response = await fast(() => send(''));
+    expect(response.body).toMatchObject({ key: 'app', version: 1, content: { port: 8080, text: 'ü😀' } });
+    expect(response.headers['x-request-id']).toBe('mine-1');
+    expect((await slow(() => send('?raw=false'))).text).toBe(response.text);
   });
 
   it('never returns data older than an acknowledged write, and is counted under its route', async () => {
-    const configs = `/v1/projects/${place.project().id}/configs`;
+    const configs = `/v1/projects/${fixture.project().id}/configs`;
     for (let version = 1; version <= 5; version++) {
       const content = { port: version };
-      const { body } = await place.world().asAdmin('put', `${configs}/app`).send({ content, expectedVersion: version });
-      const answer = await fast(() => place.world().http('get', path()));
-      expect(answer.body).toEqual({ key: 'app', version: version + 1, content });
-      expect(answer.headers['etag']).toBe(`"${body.modIndex}"`);
+      const { body } = await fixture
+        .world()
+        .asAdmin('put', `${configs}/app`)
+        .send({ content, expectedVersion: version });
+      const response = await fast(() => fixture.world().http('get', path()));
+      expect(response.body).toEqual({ key: 'app', version: version + 1, content });
+      expect(response.headers['etag']).toBe(`"${body.modIndex}"`);
     }
-    const { text } = await place.world().http('get', '/metrics');
+    const { text } = await fixture.world().http('get', '/metrics');
     expect(text).toMatch(/_count\{method="GET",route="\/v1\/read\/:apiKey\/:key",status="200"\} \d/);
   });
 
@@ -116,18 +122,18 @@ export function fastReadCases(place: FastPlace): void {
     ['an unknown config key', () => `${path()}-not-there`, 404, 'config-not-found'],
     ['an unknown API key', () => `/v1/read/cfg_${'x'.repeat(43)}/app`, 401, 'invalid-api-key'],
     ['an unknown parameter', () => path('?consistency=local&x=1'), 400, 'validation-failed'],
-  ])('falls back to the route for %s', async (_what, wanted, status, code) => {
-    const answer = await slow(() => place.world().http('get', wanted()));
-    expect(answer.status).toBe(status);
-    expect(answer.body.code).toBe(code);
+  ])('falls back to the route for %s', async (_what, pathOf, status, code) => {
+    const response = await slow(() => fixture.world().http('get', pathOf()));
+    expect(response.status).toBe(status);
+    expect(response.body.code).toBe(code);
   });
 
   it('rejects an API key as soon as it is rotated', async () => {
-    const other = await place.world().aProject();
-    await place.world().aConfig(other, await place.world().aSchema(true), 'app');
-    const read = (apiKey: string) => place.world().http('get', `/v1/read/${apiKey}/app`);
+    const other = await fixture.world().aProject();
+    await fixture.world().aConfig(other, await fixture.world().aSchema(true), 'app');
+    const read = (apiKey: string) => fixture.world().http('get', `/v1/read/${apiKey}/app`);
     await fast(() => read(other.apiKey).expect(200));
-    const regenerated = await place
+    const regenerated = await fixture
       .world()
       .asAdmin('post', `/v1/projects/${other.id}/api-key/regenerate`)
       .send({})

@@ -5,19 +5,19 @@ import { configs } from '../../apps/server/src/configs/configs.table';
 import type { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
 import { DomainEvents } from '../../apps/server/src/consensus/domain-events';
 import type { Applied } from '../../apps/server/src/consensus/state-machine';
-import { GivenIndexes } from '../../apps/server/src/consensus/succession/given-indexes';
+import { IssuedIndexes } from '../../apps/server/src/consensus/succession/issued-indexes';
 import { hashApiKey } from '../../apps/server/src/projects/api-key';
 import { apiKeys, projects } from '../../apps/server/src/projects/projects.table';
 import { FrameReader } from '../../apps/server/src/read/workers/frames';
 import type { FromNode } from '../../apps/server/src/read/workers/messages';
 import { ReadFeed } from '../../apps/server/src/read/workers/read-feed';
-import type { SecretValues } from '../../apps/server/src/secrets/secret-values';
+import type { SecretValues } from '../../apps/server/src/secrets/core/secret-values';
 import { Replica } from '../../apps/server/src/read/workers/replica';
 import { WorkerChannel } from '../../apps/server/src/read/workers/worker-channel';
 import type { MachineWithLog } from './state-machine';
 
 export const keys = ['a', 'b', 'c', 'd'];
-export const minted = ['0', '1', '2'].map((n) => `cfg_${n.padStart(43, 'x')}`);
+export const testApiKeys = ['0', '1', '2'].map((n) => `cfg_${n.padStart(43, 'x')}`);
 
 /** A connection that accepts one chunk per event loop turn, so that the node experiences backpressure. */
 class SlowWire extends Duplex {
@@ -35,20 +35,20 @@ class SlowWire extends Duplex {
   override _read(): void {}
 }
 
-interface Question {
+interface PendingBarrier {
   readonly replica: Replica;
-  least: number;
+  minIndex: number;
 }
 
 /** The configs here reference no secrets. */
-const noSecrets = { tryFill: (row: object) => row } as unknown as SecretValues;
+const noSecrets = { tryResolve: (row: object) => row } as unknown as SecretValues;
 
 /** A node with an in-memory log, and the read workers that it feeds. */
 export class FedWorkers {
   readonly replicas: Replica[] = [];
   readonly gate = new Readiness();
   /** Read barriers that have not been sent yet, with the index that each must reflect. */
-  readonly questions = new Set<Question>();
+  readonly questions = new Set<PendingBarrier>();
   /** Changes to apply just before a read barrier is confirmed, in the same event loop turn. */
   readonly beforeConfirmed: (() => void)[] = [];
   /** The number of configs in each message. */
@@ -78,7 +78,7 @@ export class FedWorkers {
           return isApplied();
         },
       },
-      givenIndexes: new GivenIndexes('cluster-1', () => machine.machine),
+      issuedIndexes: new IssuedIndexes('cluster-1', () => machine.machine),
       observed: { onBarrier: () => undefined },
       barrier: { wasConfirmed: true, ageMs: 0, confirm: () => Promise.resolve(this.beforeConfirmed.shift()?.()) },
       onApplied: (listener: (applied: Applied) => void) => this.#listeners.push(listener),
@@ -90,8 +90,8 @@ export class FedWorkers {
   join(): void {
     const replica: Replica = new Replica((question, level) => {
       this.#feed.confirm(channel, question, level);
-      for (const one of this.questions)
-        if (one.replica === replica && this.questions.delete(one)) one.least = this.#applied;
+      for (const pending of this.questions)
+        if (pending.replica === replica && this.questions.delete(pending)) pending.minIndex = this.#applied;
     });
     const reader = new FrameReader((received) => {
       const message = received as FromNode;
@@ -134,9 +134,9 @@ export class FedWorkers {
     if (!replica.isServing) return;
     // A worker keeps the configs of a deleted project, but no API key gives access to them.
     const isDeleted = this.#deletedAt.has(replica.index);
-    const told = keys.map((key) => (isDeleted ? null : (replica.config('p1', key)?.modIndex ?? null)));
-    const opens = minted.map((apiKey) => replica.projectOf(apiKey) !== undefined);
-    expect(JSON.stringify({ told, opens })).toBe(this.#states.get(replica.index));
+    const modIndexes = keys.map((key) => (isDeleted ? null : (replica.config('p1', key)?.modIndex ?? null)));
+    const validKeys = testApiKeys.map((apiKey) => replica.projectOf(apiKey) !== undefined);
+    expect(JSON.stringify({ told: modIndexes, opens: validKeys })).toBe(this.#states.get(replica.index));
   }
 
   close(): void {
@@ -146,8 +146,8 @@ export class FedWorkers {
   #state(): string {
     const { state } = this.machine;
     if (state.of(projects).get('p1') === undefined) this.#deletedAt.add(this.machine.index);
-    const told = keys.map((key) => state.of(configs).get('p1', key)?.modIndex ?? null);
-    const opens = minted.map((apiKey) => state.of(apiKeys).get(hashApiKey(apiKey)) !== undefined);
-    return JSON.stringify({ told, opens });
+    const modIndexes = keys.map((key) => state.of(configs).get('p1', key)?.modIndex ?? null);
+    const validKeys = testApiKeys.map((apiKey) => state.of(apiKeys).get(hashApiKey(apiKey)) !== undefined);
+    return JSON.stringify({ told: modIndexes, opens: validKeys });
   }
 }

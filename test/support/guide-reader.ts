@@ -86,6 +86,7 @@ export class GuideReader {
     const stepsOf = (text: string) => sessionOf(text).filter(({ needs = '' }) => !missingTools.includes(needs));
 
     for (const [, name = '', content = ''] of markdown.matchAll(fileBlock))
+      // oxlint-disable-next-line react/rules-of-hooks -- `useFreePorts` replaces text; it is not a React hook.
       writeFileSync(join(this.directory, name), useFreePorts(content.replaceAll(documentedUrl, this.url)));
 
     const steps = stepsOf(markdown);

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Configuration } from 'oidc-provider';
 
-export interface ProvidedAccount {
+export interface ProviderAccount {
   readonly email?: string;
   readonly email_verified?: boolean;
   readonly name?: string;
@@ -16,7 +16,7 @@ export interface ProvidedAccount {
 export const providerClient = { id: 'config-guardian', secret: 'a secret between two servers' };
 
 /** Suppresses the library's warnings about settings that are fine in a test. */
-async function quietly<Made>(make: () => Promise<Made>): Promise<Made> {
+async function withoutWarnings<Result>(make: () => Promise<Result>): Promise<Result> {
   const { warn } = console;
   console.warn = () => undefined;
   try {
@@ -29,11 +29,11 @@ async function quietly<Made>(make: () => Promise<Made>): Promise<Made> {
 /** A local, certified OpenID provider whose accounts a test can change. */
 export class IdentityProvider {
   /** Keyed by login name. A removed account is rejected from then on. */
-  readonly accounts = new Map<string, ProvidedAccount>();
+  readonly accounts = new Map<string, ProviderAccount>();
   /** The refresh tokens issued so far. */
   readonly refreshTokens: string[] = [];
   /** The number of requests received. */
-  asked = 0;
+  requestCount = 0;
   /** If set, every request gets this status code, to simulate an outage. */
   failure: number | null = null;
 
@@ -51,7 +51,7 @@ export class IdentityProvider {
     server.listen(0, '127.0.0.1');
     await once(server, 'listening');
     const issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const own = new IdentityProvider(server, issuer);
+    const instance = new IdentityProvider(server, issuer);
     const configuration: Configuration = {
       clients: [
         {
@@ -67,22 +67,29 @@ export class IdentityProvider {
       cookies: { keys: ['keys of a test'] },
       jwks: { keys: [{ ...generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' }) }] },
       ttl: {
-        ...{ Interaction: 600, Session: 3600, Grant: 3600, AccessToken: 600, RefreshToken: 86_400, IdToken: 600 },
+        Interaction: 600,
+        Session: 3600,
+        Grant: 3600,
+        AccessToken: 600,
+        RefreshToken: 86_400,
+        IdToken: 600,
       },
       findAccount: (_context, sub) => {
-        const account = own.accounts.get(sub);
+        const account = instance.accounts.get(sub);
         return account && { accountId: sub, claims: async () => ({ sub, ...account }) };
       },
     };
-    const provider = await quietly(async () => new (await import('oidc-provider')).default(issuer, configuration));
-    provider.on('refresh_token.saved', ({ jti }) => own.refreshTokens.push(jti));
-    const answer = provider.callback();
+    const provider = await withoutWarnings(
+      async () => new (await import('oidc-provider')).default(issuer, configuration),
+    );
+    provider.on('refresh_token.saved', ({ jti }) => instance.refreshTokens.push(jti));
+    const handle = provider.callback();
     server.on('request', (request, response) => {
-      own.asked++;
-      if (own.failure === null) void answer(request, response);
-      else response.writeHead(own.failure).end();
+      instance.requestCount++;
+      if (instance.failure === null) void handle(request, response);
+      else response.writeHead(instance.failure).end();
     });
-    return own;
+    return instance;
   }
 
   async close(): Promise<void> {

@@ -23,10 +23,10 @@ export class InstalledPackage {
   }
 
   /** Runs a command in the folder, and returns its combined stdout and stderr. */
-  async type(command: string): Promise<string> {
+  async run(command: string): Promise<string> {
     const options = { cwd: this.folder, env: this.#environment(), maxBuffer: 16 * 1024 ** 2 };
-    const typed = run('bash', ['-euo', 'pipefail', '-c', `exec 2>&1\n${command}`], options);
-    const { stdout } = await typed.catch((error: Error & { stdout: string }) => {
+    const running = run('bash', ['-euo', 'pipefail', '-c', `exec 2>&1\n${command}`], options);
+    const { stdout } = await running.catch((error: Error & { stdout: string }) => {
       throw new Error(`${error.message}\n${error.stdout}`, { cause: error });
     });
     return stdout;
@@ -51,7 +51,7 @@ export class InstalledPackage {
 
   isReady(): Promise<boolean> {
     return fetch(`${this.url}/ready`).then(
-      (answer) => answer.ok,
+      (response) => response.ok,
       () => false,
     );
   }

@@ -4,6 +4,7 @@ import { useTestServer } from './postgres-server';
 
 /** Starts one PostgreSQL for all workers. Each suite creates its own database in it. */
 export default async function setUp({ collectCoverage }: Pick<Config, 'collectCoverage'> = {}): Promise<void> {
+  // oxlint-disable-next-line react/rules-of-hooks -- `useTestServer` sets up PostgreSQL; it is not a React hook.
   await Promise.all([useTestServer(), collectCoverage && compileCounters()]);
 }
 

@@ -16,7 +16,7 @@ const LONGEST = [
   'git-url',
   'shared-database',
   'api',
-  'secret-marks',
+  'secret-leaks',
   'next-release',
   'console-outages',
   'installed',
@@ -25,8 +25,8 @@ const LONGEST = [
   'readme',
   'clients',
   'operation',
-  'planted-database-bugs',
-  'log',
+  'database-mutations',
+  'raft-node',
   'older-postgres',
   'durability',
   'redaction',
@@ -43,23 +43,23 @@ const LONGEST = [
   'access',
   'database',
   'features',
-  'machine',
+  'io',
   'console-editing',
-  'read-workers-ends',
+  'read-workers-lifecycle',
   'migration-commands',
   'backup-commands',
-  'forms',
   'configs',
 ];
 /** Projects that start whole nodes come first. */
-const PROJECTS = ['long', 'deploy', 'e2e', 'integrations', 'units'];
+const PROJECTS = ['slow', 'e2e', 'integration', 'unit'];
 
-const placeOf = (list, name) => (list.includes(name) ? list.indexOf(name) : list.length);
+const rankIn = (list, name) => (list.includes(name) ? list.indexOf(name) : list.length);
 
 module.exports = class extends Sequencer {
   sort(tests) {
-    const project = ({ context }) => placeOf(PROJECTS, context.config.displayName.name);
-    const length = ({ path }) => placeOf(LONGEST, basename(path).split('.')[0]);
+    const project = ({ context }) => rankIn(PROJECTS, context.config.displayName.name);
+    const length = ({ path }) => rankIn(LONGEST, basename(path).split('.')[0]);
+    // oxlint-disable-next-line typescript/no-misused-promises -- Jest's default sequencer sorts synchronously.
     return [...super.sort(tests)].sort((a, b) => length(a) - length(b) || project(a) - project(b));
   }
 };

@@ -5,6 +5,7 @@ exports.createTransformer = (options) => {
   const transformer = createTransformer(options);
   return {
     ...transformer,
-    getCacheKey: (source, file, asked) => transformer.getCacheKey(source, file, { ...asked, configString: '' }),
+    getCacheKey: (source, file, transformOptions) =>
+      transformer.getCacheKey(source, file, { ...transformOptions, configString: '' }),
   };
 };

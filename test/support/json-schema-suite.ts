@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Lacking } from './lacking';
+import type { SkipReason } from './skip-reasons';
 
 /** Where Debian's package installs the official test suite, which is not part of this repository. */
 const debianFolder = '/usr/share/perl5/auto/share/dist/Test-JSON-Schema-Acceptance';
@@ -8,7 +8,7 @@ const debianFolder = '/usr/share/perl5/auto/share/dist/Test-JSON-Schema-Acceptan
 /** The folder that contains the suite's `tests` and `remotes`. */
 export const suiteFolder = process.env['JSON_SCHEMA_TEST_SUITE'] ?? debianFolder;
 
-export const withoutSuite: Lacking = existsSync(join(suiteFolder, 'tests'))
+export const withoutSuite: SkipReason = existsSync(join(suiteFolder, 'tests'))
   ? undefined
   : `the suite is not in ${suiteFolder}: install it (apt-get install --no-install-recommends ` +
     'libtest-json-schema-acceptance-perl) or set JSON_SCHEMA_TEST_SUITE to a checkout of JSON-Schema-Test-Suite';

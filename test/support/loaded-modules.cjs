@@ -5,6 +5,9 @@ process.on('exit', () => {
   if (!isMainThread) return;
   const loaded = Object.keys(require.cache);
   // prom-client loads @opentelemetry/api, which does nothing on its own.
-  const ofTelemetry = loaded.filter((path) => /@opentelemetry.(?!api[/\\])/.test(path));
-  require('node:fs').writeSync(2, `loaded modules: ${loaded.length}, of OpenTelemetry's SDK: ${ofTelemetry.length}\n`);
+  const telemetryModules = loaded.filter((path) => /@opentelemetry.(?!api[/\\])/.test(path));
+  require('node:fs').writeSync(
+    2,
+    `loaded modules: ${loaded.length}, of OpenTelemetry's SDK: ${telemetryModules.length}\n`,
+  );
 });

@@ -33,8 +33,8 @@ export async function entriesAfter(
       get appliedIndex() {
         return entries.at(-1)?.index ?? start;
       },
-      apply: (taken) =>
-        taken.map((entry) => (entries.push({ ...entry, data: entry.data && Buffer.from(entry.data) }), null)),
+      apply: (batch) =>
+        batch.map((entry) => (entries.push({ ...entry, data: entry.data && Buffer.from(entry.data) }), null)),
       ready: () => Promise.resolve(),
     });
     await log.stop();

@@ -1,9 +1,9 @@
-import { parseEnvironment } from '../../apps/server/src/common/settings/env';
+import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import type { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
 import type { DomainEvents } from '../../apps/server/src/consensus/domain-events';
 import { Keyring } from '../../apps/server/src/encryption/keyring';
-import { CheckedSecrets } from '../../apps/server/src/secrets/checked-secrets';
-import { SecretValues } from '../../apps/server/src/secrets/secret-values';
+import { SecretValidation } from '../../apps/server/src/secrets/core/secret-validation';
+import { SecretValues } from '../../apps/server/src/secrets/core/secret-values';
 
 export const secretsKeys = `a:${'k'.repeat(32)}`;
 
@@ -12,9 +12,9 @@ export function secretsOf(
   consensus: ConsensusService,
   events: DomainEvents,
   keys = secretsKeys,
-): { readonly values: SecretValues; readonly checked: CheckedSecrets; readonly keyring: Keyring } {
-  const settings = parseEnvironment({ SECRETS_KEYS: keys });
+): { readonly values: SecretValues; readonly checked: SecretValidation; readonly keyring: Keyring } {
+  const settings = parseSettings({ SECRETS_KEYS: keys });
   const keyring = new Keyring(settings);
   const values = new SecretValues(consensus, events, keyring, settings);
-  return { values, keyring, checked: new CheckedSecrets(consensus, values) };
+  return { values, keyring, checked: new SecretValidation(consensus, values) };
 }

@@ -6,16 +6,16 @@ import { eventually } from './eventually';
 
 /** A fake mailer endpoint for user notices. It can be told to reject them. */
 export class Mailer {
-  readonly told: Readonly<Record<string, unknown>>[] = [];
-  refusals = 0;
-  isWilling = true;
+  readonly notices: Readonly<Record<string, unknown>>[] = [];
+  rejectedCount = 0;
+  isAccepting = true;
   readonly #server: Server = createServer((request, response) => {
     let text = '';
     request.setEncoding('utf8').on('data', (part: string) => (text += part));
     request.on('end', () => {
-      if (this.isWilling) this.told.push(JSON.parse(text) as Readonly<Record<string, unknown>>);
-      else this.refusals += 1;
-      response.writeHead(this.isWilling ? 204 : 503).end();
+      if (this.isAccepting) this.notices.push(JSON.parse(text) as Readonly<Record<string, unknown>>);
+      else this.rejectedCount += 1;
+      response.writeHead(this.isAccepting ? 204 : 503).end();
     });
   });
 
@@ -25,12 +25,12 @@ export class Mailer {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}/notices?token=of-the-mailer`;
   }
 
-  about = (userId: string) => this.told.filter((notice) => notice['userId'] === userId);
+  noticesFor = (userId: string) => this.notices.filter((notice) => notice['userId'] === userId);
 
   /** Waits for at least `count` notices about the user, and returns them all. */
-  heard = (userId: string, count: number) =>
+  waitForNotices = (userId: string, count: number) =>
     eventually(`${count} notices have arrived`, async () =>
-      this.about(userId).length >= count ? this.about(userId) : undefined,
+      this.noticesFor(userId).length >= count ? this.noticesFor(userId) : undefined,
     );
 
   close(): void {

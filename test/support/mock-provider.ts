@@ -4,7 +4,7 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import type { ProvidedAccount } from './identity-provider';
+import type { ProviderAccount } from './identity-provider';
 import { providerClient } from './identity-provider';
 import type { OAuthError, ProviderProfile } from './provider-profiles';
 
@@ -27,7 +27,7 @@ const errorReply = ({ status, error, description }: OAuthError): Reply => ({
 /** An OIDC provider on loopback that behaves like the product described by its profile. */
 export class MockProvider {
   /** Keyed by subject, which is also the username. */
-  readonly accounts = new Map<string, ProvidedAccount>();
+  readonly accounts = new Map<string, ProviderAccount>();
   /** The query of each authorization request. */
   readonly authorizations: URLSearchParams[] = [];
   /** Injects faults: the returned error replaces the endpoint's response for that subject. */

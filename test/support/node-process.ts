@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { eventually, patienceMs } from './eventually';
+import { eventually, waitTimeoutMs } from './eventually';
 import { freePort } from './free-port';
 import { createNodeDatabase } from './postgres';
 
@@ -12,12 +12,12 @@ const entry = join(process.cwd(), 'dist', 'apps', 'server', 'src', 'main.js');
 export const preloadVariable = 'TEST_PRELOAD';
 
 /** The Node.js arguments for a process that runs the built server or one of its commands. */
-export function preloaded(): readonly string[] {
+export function preloadArgs(): readonly string[] {
   const preload = process.env[preloadVariable];
   return preload === undefined ? [] : ['--require', preload];
 }
 
-export interface NodeEnd {
+export interface NodeExit {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
   /** The time from the signal until the process exited. */
@@ -43,8 +43,8 @@ export class NodeProcess {
     script = entry,
   ): Promise<NodeProcess> {
     const port = await freePort();
-    const own = { DATA_DIR: dataDir, PORT: String(port), LOG_LEVEL: 'warn', REQUEST_TIMEOUT: '5m', ...variables };
-    return new NodeProcess(`http://127.0.0.1:${port}`, own, script);
+    const env = { DATA_DIR: dataDir, PORT: String(port), LOG_LEVEL: 'warn', REQUEST_TIMEOUT: '5m', ...variables };
+    return new NodeProcess(`http://127.0.0.1:${port}`, env, script);
   }
 
   /**
@@ -80,7 +80,7 @@ export class NodeProcess {
   }
 
   /** Starts the process and waits until it is ready. */
-  async start(withinMs = patienceMs): Promise<void> {
+  async start(withinMs = waitTimeoutMs): Promise<void> {
     const child = this.launch();
     const hasStarted = (seen: (output: string) => string): Promise<boolean> => {
       seen(this.#output);
@@ -94,7 +94,7 @@ export class NodeProcess {
   /** Starts the process without waiting. */
   launch(): ChildProcess {
     const { PATH, HOME, TMPDIR } = process.env;
-    const child = spawn(process.execPath, [...preloaded(), this.script], {
+    const child = spawn(process.execPath, [...preloadArgs(), this.script], {
       env: { PATH, HOME, ...(TMPDIR !== undefined && { TMPDIR }), ...this.variables },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
@@ -112,35 +112,35 @@ export class NodeProcess {
 
   async isReady(): Promise<boolean> {
     return fetch(`${this.url}/ready`).then(
-      (answer) => answer.ok,
+      (response) => response.ok,
       () => false,
     );
   }
 
   /** Resolves once the process has exited on its own and all its output has arrived. */
-  async ended(): Promise<Pick<NodeEnd, 'code' | 'signal'>> {
+  async ended(): Promise<Pick<NodeExit, 'code' | 'signal'>> {
     if (!this.#child) throw new Error('the node is not running');
     const [code, signal] = (await once(this.#child, 'close')) as [number | null, NodeJS.Signals | null];
     return { code, signal };
   }
 
-  kill(): Promise<NodeEnd> {
-    return this.#end('SIGKILL');
+  kill(): Promise<NodeExit> {
+    return this.#terminate('SIGKILL');
   }
 
   /** Stops the process gracefully and waits for it to exit, without a timeout. */
-  stop(): Promise<NodeEnd> {
-    return this.#end('SIGTERM');
+  stop(): Promise<NodeExit> {
+    return this.#terminate('SIGTERM');
   }
 
-  async #end(signal: NodeJS.Signals): Promise<NodeEnd> {
+  async #terminate(signal: NodeJS.Signals): Promise<NodeExit> {
     const child = this.#child;
     if (!child || !this.isRunning) return { code: child?.exitCode ?? null, signal: child?.signalCode ?? null, ms: 0 };
     this.#child = undefined;
-    const began = performance.now();
-    const ended = once(child, 'exit') as Promise<[number | null, NodeJS.Signals | null]>;
+    const startedAt = performance.now();
+    const exited = once(child, 'exit') as Promise<[number | null, NodeJS.Signals | null]>;
     child.kill(signal);
-    const [code, by] = await ended;
-    return { code, signal: by, ms: performance.now() - began };
+    const [code, exitSignal] = await exited;
+    return { code, signal: exitSignal, ms: performance.now() - startedAt };
   }
 }

@@ -7,10 +7,10 @@ export const supportedReleases = [20, 24] as const;
 export async function nodeOf(release: (typeof supportedReleases)[number], folder: InstalledPackage): Promise<string> {
   if (process.version.startsWith(`v${release}.`)) return process.execPath;
   const name = `node-${process.platform}-${process.arch}@${release}`;
-  const printed = await folder.type(`npx --yes --package=${name} -- node -p process.execPath`);
+  const printed = await folder.run(`npx --yes --package=${name} -- node -p process.execPath`);
   // npm may print other lines first.
   const found = printed.trim().split('\n').at(-1) ?? '';
-  const version = await folder.type(`${found} --version`);
+  const version = await folder.run(`${found} --version`);
   if (!version.startsWith(`v${release}.`)) throw new Error(`${name} installed Node.js ${version}`);
   return found;
 }

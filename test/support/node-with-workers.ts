@@ -1,16 +1,16 @@
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { FastPlace } from './fast-read-cases';
+import type { FastPathFixture } from './fast-read-cases';
 import { NodeProcess } from './node-process';
 import { temporaryDirectory } from './postgres-directory';
 import type { TestProject } from './remote-world';
 import { adminEmail, adminPassword, logIn, RemoteWorld } from './remote-world';
 
 /** Longer than the 500 ms interval at which workers report their counters. */
-const toldMs = 700;
+const reportDelayMs = 700;
 
 /** A real node with two read workers. */
-export class NodeWithWorkers implements FastPlace {
+export class NodeWithWorkers implements FastPathFixture {
   readonly count = 2;
   #world: RemoteWorld | undefined;
   #project: TestProject | undefined;
@@ -28,10 +28,10 @@ export class NodeWithWorkers implements FastPlace {
       ADMIN_PASSWORD: adminPassword,
       ...variables,
     });
-    const place = new NodeWithWorkers(node, directory);
+    const fixture = new NodeWithWorkers(node, directory);
     await node.start();
-    await place.#prepare();
-    return place;
+    await fixture.#prepare();
+    return fixture;
   }
 
   readonly world = (): RemoteWorld => this.#world as RemoteWorld;
@@ -44,8 +44,8 @@ export class NodeWithWorkers implements FastPlace {
 
   /** Updates the config, and returns its new version. */
   async update(content: unknown): Promise<number> {
-    const asked = this.world().asAdmin('put', `/v1/projects/${this.project().id}/configs/app`).set('If-Match', '*');
-    return (await asked.send({ content }).expect(200)).body.version as number;
+    const request = this.world().asAdmin('put', `/v1/projects/${this.project().id}/configs/app`).set('If-Match', '*');
+    return (await request.send({ content }).expect(200)).body.version as number;
   }
 
   async aConfig(key: string, content: unknown): Promise<void> {
@@ -57,22 +57,22 @@ export class NodeWithWorkers implements FastPlace {
     );
   }
 
-  readonly answered = async (): Promise<number> => {
+  readonly servedCount = async (): Promise<number> => {
     const { text } = await this.world().http('get', '/metrics');
     return Number(/^config_guardian_read_worker_answers_total (\d+)$/m.exec(text)?.[1]);
   };
 
-  readonly answeredOneMore = async (from: number): Promise<boolean> => {
-    const patience = performance.now() + 15_000;
-    while ((await this.answered()) === from && performance.now() < patience) await wait(20);
-    const now = await this.answered();
+  readonly servedOneMore = async (from: number): Promise<boolean> => {
+    const deadline = performance.now() + 15_000;
+    while ((await this.servedCount()) === from && performance.now() < deadline) await wait(20);
+    const now = await this.servedCount();
     expect(now).toBeLessThanOrEqual(from + 1);
     return now > from;
   };
 
-  readonly answeredNoMore = async (from: number): Promise<void> => {
-    await wait(toldMs);
-    expect(await this.answered()).toBe(from);
+  readonly servedNoMore = async (from: number): Promise<void> => {
+    await wait(reportDelayMs);
+    expect(await this.servedCount()).toBe(from);
   };
 
   async close(): Promise<void> {

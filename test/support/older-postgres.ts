@@ -4,13 +4,13 @@ import { binariesIn, debianFolder } from '../../apps/server/src/database/embedde
 import { majorVersion } from '../../apps/server/src/database/embedded-postgres/postgres-cluster';
 
 /** The first version with `pg_backup_start`, which `PairServer` uses. */
-const oldest = 15;
+const minVersion = 15;
 
 /** The newest system PostgreSQL that is older than the embedded one. */
 export function olderPostgres(): { readonly version: string; readonly directory: string } | undefined {
   const versions = existsSync(debianFolder) ? readdirSync(debianFolder) : [];
   return versions
-    .filter((version) => Number(version) >= oldest && Number(version) < Number(majorVersion))
+    .filter((version) => Number(version) >= minVersion && Number(version) < Number(majorVersion))
     .map((version) => ({ version, directory: join(debianFolder, version) }))
     .filter(({ directory }) => {
       const { postgres, initdb } = binariesIn(directory);

@@ -19,9 +19,9 @@ export function openApiDocument(): string {
     const json = JSON.stringify(parse(yaml));
     mkdirSync(cache, { recursive: true });
     // Write and then rename, because other workers may read it at any time.
-    const draft = `${file}.${randomUUID()}`;
-    writeFileSync(draft, json);
-    renameSync(draft, file);
+    const tempFile = `${file}.${randomUUID()}`;
+    writeFileSync(tempFile, json);
+    renameSync(tempFile, file);
     return json;
   }
 }

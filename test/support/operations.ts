@@ -39,15 +39,15 @@ export function allOperations(): readonly Operation[] {
       path,
       success: Math.min(...Object.keys(operation.responses).map(Number)),
       query: (operation.parameters ?? []).filter((parameter) => parameter.in === 'query').map(({ name }) => name),
-      members: membersOf(operation, components),
+      members: bodyFieldsOf(operation, components),
     })),
   );
 }
 
-function membersOf({ requestBody }: DocumentedOperation, { schemas }: Document['components']): readonly string[] {
+function bodyFieldsOf({ requestBody }: DocumentedOperation, { schemas }: Document['components']): readonly string[] {
   const name = requestBody?.content['application/json']?.schema.$ref?.replace(/^.*\//, '') ?? '';
   return Object.keys(schemas[name]?.properties ?? {});
 }
 
-export const filled = (path: string, parameters: Readonly<Record<string, string | number>>): string =>
-  path.replace(/\{([^}]+)\}/g, (_place, name: string) => encodeURIComponent(parameters[name] ?? `no-${name}`));
+export const fillPath = (path: string, parameters: Readonly<Record<string, string | number>>): string =>
+  path.replace(/\{([^}]+)\}/g, (_match, name: string) => encodeURIComponent(parameters[name] ?? `no-${name}`));

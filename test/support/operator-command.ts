@@ -2,27 +2,27 @@ import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { preloaded } from './node-process';
+import { preloadArgs } from './node-process';
 
-export interface CommandEnd {
+export interface CommandExit {
   readonly code: number | null;
   readonly output: string;
 }
 
 /** Runs a built operator command in its own process, with only the given environment variables. */
 export class OperatorCommand {
-  readonly ended: Promise<CommandEnd>;
+  readonly ended: Promise<CommandExit>;
   readonly #child: ChildProcess;
 
   constructor(
     entry: 'backup-command' | 'migration-command' | 'recover' | 'reset-password' | 'restore',
-    given: readonly string[],
+    args: readonly string[],
     variables: object,
     input = '',
   ) {
     const { PATH, HOME, TMPDIR } = process.env;
     const file = join(process.cwd(), 'dist', 'apps', 'server', 'src', `${entry}.js`);
-    this.#child = spawn(process.execPath, [...preloaded(), file, ...given], {
+    this.#child = spawn(process.execPath, [...preloadArgs(), file, ...args], {
       env: { PATH, HOME, ...(TMPDIR !== undefined && { TMPDIR }), ...variables },
       stdio: 'pipe',
     });
@@ -39,7 +39,7 @@ export class OperatorCommand {
     return this;
   }
 
-  kill(): Promise<CommandEnd> {
+  kill(): Promise<CommandExit> {
     this.#child.kill('SIGKILL');
     return this.ended;
   }

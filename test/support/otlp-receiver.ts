@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { eventually, patienceMs } from './eventually';
+import { eventually, waitTimeoutMs } from './eventually';
 
 type Value = { stringValue?: string; intValue?: number | string; doubleValue?: number; boolValue?: boolean };
 interface Attribute {
@@ -72,7 +72,7 @@ export class OtlpReceiver {
   /** Whether responses never end. */
   isEndless = false;
   /** The bytes written to endless responses. */
-  saidBytes = 0;
+  endlessBytes = 0;
   readonly #server: Server;
 
   private constructor() {
@@ -84,17 +84,17 @@ export class OtlpReceiver {
         this.headers.push(request.headers);
         if (this.status === 200) this.#readBody(body);
         response.writeHead(this.status, { 'Content-Type': 'application/json' });
-        if (this.isEndless) this.#goOn(response);
+        if (this.isEndless) this.#writeForever(response);
         else response.end('{}');
       });
     });
   }
 
-  #goOn(response: ServerResponse): void {
+  #writeForever(response: ServerResponse): void {
     const part = Buffer.alloc(64 * 1024, ' ');
     const more = (): void => {
       while (!response.destroyed) {
-        this.saidBytes += part.length;
+        this.endlessBytes += part.length;
         if (!response.write(part)) return void response.once('drain', more);
       }
     };
@@ -112,11 +112,11 @@ export class OtlpReceiver {
   }
 
   /** Resolves with the trace's spans once all of `names` have arrived. Each is either `name` or `node name`. */
-  async trace(id: string, names: readonly string[], withinMs = patienceMs): Promise<readonly ReceivedSpan[]> {
+  async trace(id: string, names: readonly string[], withinMs = waitTimeoutMs): Promise<readonly ReceivedSpan[]> {
     const findSpans = (seen: (names: ReadonlySet<string>) => ReadonlySet<string>): false | readonly ReceivedSpan[] => {
       const spans = this.spans.filter(({ trace }) => trace === id);
-      const have = seen(new Set(spans.flatMap(({ node, name }) => [name, `${node} ${name}`])));
-      return names.every((name) => have.has(name)) && spans;
+      const arrived = seen(new Set(spans.flatMap(({ node, name }) => [name, `${node} ${name}`])));
+      return names.every((name) => arrived.has(name)) && spans;
     };
     return eventually(`the trace has ${names.join(', ')}`, findSpans, withinMs);
   }
@@ -130,10 +130,10 @@ export class OtlpReceiver {
     this.text += body;
     const { resourceSpans = [], resourceMetrics = [] } = JSON.parse(body) as OtlpBody;
     for (const { resource, scopeSpans } of resourceSpans) {
-      const about = valuesOf(resource.attributes);
-      this.resources.push(about);
-      const node = String(about['service.instance.id']);
-      for (const span of scopeSpans.flatMap(({ spans }) => spans)) this.spans.push(received(node, span));
+      const attributes = valuesOf(resource.attributes);
+      this.resources.push(attributes);
+      const node = String(attributes['service.instance.id']);
+      for (const span of scopeSpans.flatMap(({ spans }) => spans)) this.spans.push(toReceivedSpan(node, span));
     }
     for (const { resource, scopeMetrics } of resourceMetrics) {
       this.resources.push(valuesOf(resource.attributes));
@@ -142,7 +142,7 @@ export class OtlpReceiver {
   }
 }
 
-function received(node: string, span: OtlpSpan): ReceivedSpan {
+function toReceivedSpan(node: string, span: OtlpSpan): ReceivedSpan {
   return {
     node,
     trace: span.traceId,

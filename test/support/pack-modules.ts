@@ -32,37 +32,37 @@ export async function packModules(): Promise<void> {
 function key(): string {
   const hash = createHash('sha256').update(`${process.version} ${process.arch} ${root}`);
   for (const file of [...helpers, join(root, 'node_modules', '.package-lock.json')]) hash.update(readFileSync(file));
-  return hash.update(packagesAskedFor().join()).digest('hex').slice(0, 16);
+  return hash.update(requiredPackages().join()).digest('hex').slice(0, 16);
 }
 
-function packagesAskedFor(): readonly string[] {
+function requiredPackages(): readonly string[] {
   const dist = join(root, 'dist');
   const files = (readdirSync(dist, { recursive: true }) as string[]).filter(
     (name) => name.endsWith('.js') && !name.startsWith('console'),
   );
-  const asked = files.flatMap(
+  const required = files.flatMap(
     (name) => readFileSync(join(dist, name), 'utf8').match(/\brequire\("[^."][^"]*"\)/g) ?? [],
   );
-  return [...new Set(asked)].sort();
+  return [...new Set(required)].sort();
 }
 
 async function write(directory: string): Promise<void> {
   mkdirSync(parent, { recursive: true });
-  const draft = mkdtempSync(join(parent, 'draft-'));
+  const tempDirectory = mkdtempSync(join(parent, 'draft-'));
   try {
-    await record(draft);
+    await record(tempDirectory);
     // Another test run may have finished first.
-    if (!existsSync(directory)) renameSync(draft, directory);
+    if (!existsSync(directory)) renameSync(tempDirectory, directory);
   } finally {
-    rmSync(draft, { recursive: true, force: true });
+    rmSync(tempDirectory, { recursive: true, force: true });
   }
 }
 
 /** Records the loaded modules first, then V8's code cache for them. */
-async function record(draft: string): Promise<void> {
-  const preload = join(draft, 'preload.cjs');
-  const call = (helper: string, how: string): string =>
-    `require(${JSON.stringify(join(__dirname, helper))}).${how}(__dirname);\n`;
+async function record(tempDirectory: string): Promise<void> {
+  const preload = join(tempDirectory, 'preload.cjs');
+  const call = (helper: string, method: string): string =>
+    `require(${JSON.stringify(join(__dirname, helper))}).${method}(__dirname);\n`;
   for (const text of [call('record-modules.cjs', 'into'), call('packed-modules.cjs', 'use')]) {
     writeFileSync(preload, `${text}require(${JSON.stringify(join(__dirname, 'quick-passwords.cjs'))});\n`);
     process.env[preloadVariable] = preload;

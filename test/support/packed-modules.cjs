@@ -12,7 +12,7 @@ const importModuleDynamically = vm.constants.USE_MAIN_CONTEXT_DEFAULT_LOADER;
  * `npm run build` ends each file with the hash of its source. V8 alone would accept cached code for any source of the
  * same length.
  */
-const markOf = (text) => text.slice(-66);
+const sourceHashOf = (text) => text.slice(-66);
 
 /** If `directory` has no code cache yet, the process writes one when it exits. */
 exports.use = (directory) => {
@@ -49,22 +49,22 @@ exports.use = (directory) => {
     if (body === undefined) {
       if (!ours.has(filename)) return loadFromDisk(module, filename);
       const text = readFileSync(filename, 'utf8');
-      body = compile(Module.wrap(text.replace(/^#!.*/, '')), filename, markOf(text));
+      body = compile(Module.wrap(text.replace(/^#!.*/, '')), filename, sourceHashOf(text));
     }
     body.call(module.exports, module.exports, requireOf(module, links[filename]), module, filename, dirname(filename));
   };
   for (const extension of ['.js', '.cjs', '.mjs']) Module._extensions[extension] = load;
   if (isWritten) return;
   process.on('exit', () => {
-    const made = [...compiled].map(([name, { script, mark }]) => [name, { data: script.createCachedData(), mark }]);
-    writeFileSync(codeFile, serialize(new Map(made)));
+    const entries = [...compiled].map(([name, { script, mark }]) => [name, { data: script.createCachedData(), mark }]);
+    writeFileSync(codeFile, serialize(new Map(entries)));
   });
 };
 
 function requireOf(module, known = {}) {
   const require = (request) => {
-    const there = Module._cache[known[request]];
-    return there?.loaded ? there.exports : module.require(request);
+    const cached = Module._cache[known[request]];
+    return cached?.loaded ? cached.exports : module.require(request);
   };
   require.resolve = (request, options) => Module._resolveFilename(request, module, false, options);
   require.main = process.mainModule;

@@ -5,7 +5,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { eventually } from './eventually';
-import { installedByGate, withoutTools } from './lacking';
+import { requiredInCi, withoutTools } from './skip-reasons';
 import { freePort } from './free-port';
 import { isRoot, queryOnce } from './postgres-directory';
 import { TcpProxy } from './tcp-proxy';
@@ -13,7 +13,7 @@ import { TcpProxy } from './tcp-proxy';
 // Debian installs it in a folder that is only on root's PATH.
 process.env['PATH'] = `${process.env['PATH']}${delimiter}/usr/sbin`;
 const missing = withoutTools('pgbouncer');
-export const withoutPgBouncer = installedByGate(missing && `${missing} (apt-get install pgbouncer)`);
+export const withoutPgBouncer = requiredInCi(missing && `${missing} (apt-get install pgbouncer)`);
 
 export type PoolMode = 'session' | 'transaction' | 'statement';
 
@@ -36,7 +36,7 @@ export class PgBouncer {
   static async before(databaseUrl: string, mode: PoolMode, options: PoolerOptions = {}): Promise<PgBouncer> {
     const { tls, opensSessionEachTime = false } = options;
     // The test server's socket accepts only its own OS user, so the pooler connects through a proxy.
-    const proxy = await TcpProxy.before(databaseUrl);
+    const proxy = await TcpProxy.inFrontOf(databaseUrl);
     const { port: serverPort, username, pathname } = new URL(proxy.url);
     const port = await freePort();
     const directory = mkdtempSync(join(tmpdir(), 'pgbouncer-'));
@@ -58,15 +58,15 @@ export class PgBouncer {
     const child = spawn('pgbouncer', ['--quiet', file], { stdio: ['ignore', 'ignore', 'inherit'], ...account });
     const url = `postgresql://${username}@127.0.0.1:${port}${pathname}`;
     const bouncer = new PgBouncer(url, child, proxy, directory);
-    const own = tls ? `${url}?sslmode=no-verify` : url;
-    await eventually('the pooler responds', () => queryOnce(own, 'SELECT 1').catch(() => undefined));
+    const probeUrl = tls ? `${url}?sslmode=no-verify` : url;
+    await eventually('the pooler responds', () => queryOnce(probeUrl, 'SELECT 1').catch(() => undefined));
     return bouncer;
   }
 
   async close(): Promise<void> {
-    const ended = once(this.child, 'exit');
+    const exited = once(this.child, 'exit');
     this.child.kill('SIGKILL');
-    await ended;
+    await exited;
     await this.proxy.close();
     rmSync(this.directory, { recursive: true });
   }

@@ -27,20 +27,22 @@ export class PlainBrowser {
     let [url, form] = [address, body];
     for (let steps = 0; steps < 20; steps++) {
       if (until(url)) return { url, status: 0, text: '' };
-      const answer = await fetch(url, {
+      const response = await fetch(url, {
         method: form ? 'POST' : 'GET',
         headers: {
           // Close the connection, so that each request can reach a different node.
-          ...{ accept: 'text/html,*/*;q=0.8', cookie: this.cookiesAt(url), connection: 'close' },
+          accept: 'text/html,*/*;q=0.8',
+          cookie: this.cookiesAt(url),
+          connection: 'close',
           ...(form && { 'content-type': 'application/x-www-form-urlencoded' }),
         },
         redirect: 'manual',
         ...(form && { body: form.toString() }),
       });
-      this.#keep(url, answer.headers.getSetCookie());
-      const next = answer.headers.get('location');
-      const text = await answer.text();
-      if (next === null) return { url, status: answer.status, text };
+      this.#storeCookies(url, response.headers.getSetCookie());
+      const next = response.headers.get('location');
+      const text = await response.text();
+      if (next === null) return { url, status: response.status, text };
       [url, form] = [new URL(next, url).href, undefined];
     }
     throw new Error(`too many redirects, the last one to ${url}`);
@@ -59,17 +61,17 @@ export class PlainBrowser {
     return this.open(new URL(action, url).href, { body, ...(until && { until }) });
   }
 
-  #keep(url: string, lines: readonly string[]): void {
+  #storeCookies(url: string, lines: readonly string[]): void {
     const { host } = new URL(url);
-    const kept = this.#cookies.get(host) ?? new Map<string, string>();
-    this.#cookies.set(host, kept);
+    const jar = this.#cookies.get(host) ?? new Map<string, string>();
+    this.#cookies.set(host, jar);
     for (const line of lines) {
-      const [pair = '', ...terms] = line.split(';');
+      const [pair = '', ...attributes] = line.split(';');
       const equals = pair.indexOf('=');
       const [name, value] = [pair.slice(0, equals).trim(), pair.slice(equals + 1)];
-      const isOver = value === '' || terms.some((term) => /^\s*max-age=0$/i.test(term));
-      if (isOver) kept.delete(name);
-      else kept.set(name, value);
+      const isExpired = value === '' || attributes.some((term) => /^\s*max-age=0$/i.test(term));
+      if (isExpired) jar.delete(name);
+      else jar.set(name, value);
     }
   }
 }

@@ -7,14 +7,14 @@ import { runningProcess } from '../../apps/server/src/database/embedded-postgres
 
 export const isRoot = process.geteuid?.() === 0;
 
-const enoughBytes = 2 * 1024 ** 3;
+const minFreeBytes = 2 * 1024 ** 3;
 
 /** A RAM-backed directory if it is large enough: a container's /dev/shm often has only 64 MB. */
 export function fastDirectory(): string {
   try {
     accessSync('/dev/shm', constants.W_OK);
     const { bavail, bsize } = statfsSync('/dev/shm');
-    return bavail * bsize >= enoughBytes ? '/dev/shm' : tmpdir();
+    return bavail * bsize >= minFreeBytes ? '/dev/shm' : tmpdir();
   } catch {
     return tmpdir();
   }
@@ -25,17 +25,17 @@ export function fastDirectory(): string {
  * can enter it, because the server does not run as root.
  */
 export function temporaryDirectory(parent = fastDirectory()): { readonly path: string; remove(): void } {
-  let made: string | undefined;
+  let created: string | undefined;
   return {
     get path() {
-      if (made === undefined) {
-        made = mkdtempSync(join(parent, 'embedded-postgres-'));
-        chmodSync(made, 0o711);
+      if (created === undefined) {
+        created = mkdtempSync(join(parent, 'embedded-postgres-'));
+        chmodSync(created, 0o711);
       }
-      return made;
+      return created;
     },
     remove: () => {
-      if (made !== undefined) rmSync(made, { recursive: true, force: true, maxRetries: 5 });
+      if (created !== undefined) rmSync(created, { recursive: true, force: true, maxRetries: 5 });
     },
   };
 }

@@ -13,8 +13,8 @@ export type HostReport =
   | { readonly event: 'failed'; readonly message: string }
   | { readonly event: 'stopped' };
 
-function report(what: HostReport): void {
-  process.stdout.write(`${JSON.stringify(what)}\n`);
+function report(hostReport: HostReport): void {
+  process.stdout.write(`${JSON.stringify(hostReport)}\n`);
 }
 
 async function main(): Promise<void> {
@@ -27,8 +27,8 @@ async function main(): Promise<void> {
   const shutDown = async (): Promise<void> => {
     // If the signal had also reached PostgreSQL, it would have stopped by now.
     await new Promise((resolve) => setTimeout(resolve, 500));
-    const answer = await client.query('SELECT 1');
-    report({ event: 'worked-after-signal', rows: answer.rowCount ?? 0 });
+    const result = await client.query('SELECT 1');
+    report({ event: 'worked-after-signal', rows: result.rowCount ?? 0 });
     await client.end();
     await database.stop();
     report({ event: 'stopped' });

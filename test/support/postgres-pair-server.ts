@@ -1,20 +1,20 @@
 import { copyFile, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { initialise } from '../../apps/server/src/database/embedded-postgres/postgres-cluster';
+import { runInitdb } from '../../apps/server/src/database/embedded-postgres/postgres-cluster';
 import { Postmaster } from '../../apps/server/src/database/embedded-postgres/postmaster';
 import { postgresProcessesOf } from '../../apps/server/src/database/embedded-postgres/running-process';
-import { handOver } from '../../apps/server/src/database/embedded-postgres/server-account';
+import { chownRecursively } from '../../apps/server/src/database/embedded-postgres/server-account';
 import type { RunnableServer } from '../../apps/server/src/database/embedded-postgres/server-account';
 import { ServerLog } from '../../apps/server/src/database/embedded-postgres/server-log';
 import { Client } from 'pg';
-import { eventually, patienceMs } from './eventually';
+import { eventually, waitTimeoutMs } from './eventually';
 import { FrozenPostgres } from './frozen-postgres';
 import { queryOnce } from './postgres-directory';
 
 const administrator = 'config_guardian';
 
 /** Folders whose files each server creates at startup, so a copy does not need them. */
-const ownFolders = [
+const excludedFolders = [
   'pg_dynshmem',
   'pg_notify',
   'pg_replslot',
@@ -24,9 +24,9 @@ const ownFolders = [
   'pg_subtrans',
   'pg_wal',
 ];
-const ownFiles = ['backup_label', 'postgresql.auto.conf', 'postmaster.opts', 'postmaster.pid', 'standby.signal'];
+const excludedFiles = ['backup_label', 'postgresql.auto.conf', 'postmaster.opts', 'postmaster.pid', 'standby.signal'];
 
-export interface PairServerPlace {
+export interface PairServerOptions {
   readonly name: string;
   readonly directory: string;
   readonly port: number;
@@ -45,14 +45,14 @@ export class PairServer {
   readonly #log: ServerLog;
   #postmaster: Postmaster | undefined;
 
-  constructor(private readonly place: PairServerPlace) {
-    this.address = `127.0.0.1:${place.port}`;
-    this.#cluster = join(place.directory, place.name);
-    this.#log = new ServerLog(join(place.directory, `${place.name}.log`), () => undefined);
+  constructor(private readonly options: PairServerOptions) {
+    this.address = `127.0.0.1:${options.port}`;
+    this.#cluster = join(options.directory, options.name);
+    this.#log = new ServerLog(join(options.directory, `${options.name}.log`), () => undefined);
   }
 
   get name(): string {
-    return this.place.name;
+    return this.options.name;
   }
 
   get isRunning(): boolean {
@@ -75,9 +75,9 @@ export class PairServer {
 
   /** Creates an empty server that trusts all local users. */
   async initialise(): Promise<void> {
-    await this.#emptied();
-    await handOver(this.#cluster, this.place.runnable.account);
-    await initialise(this.#cluster, this.place.runnable, { sync: false });
+    await this.#reset();
+    await chownRecursively(this.#cluster, this.options.runnable.account);
+    await runInitdb(this.#cluster, this.options.runnable, { sync: false });
     const trusted = [
       'local all all trust',
       'host all all 127.0.0.1/32 trust',
@@ -88,7 +88,7 @@ export class PairServer {
 
   /** Copies the data of another server, which may be running, and replicates from it after the next start. */
   async copy(source: PairServer): Promise<void> {
-    await this.#emptied();
+    await this.#reset();
     const client = new Client({ connectionString: source.url });
     client.on('error', () => undefined); // the query in progress rejects with the same error
     await client.connect();
@@ -100,10 +100,10 @@ export class PairServer {
     } finally {
       await client.end();
     }
-    for (const folder of ownFolders) await mkdir(join(this.#cluster, folder), { mode: 0o700 });
+    for (const folder of excludedFolders) await mkdir(join(this.#cluster, folder), { mode: 0o700 });
     await writeFile(join(this.#cluster, 'standby.signal'), '');
     await this.#writeSource(source);
-    await handOver(this.#cluster, this.place.runnable.account);
+    await chownRecursively(this.#cluster, this.options.runnable.account);
   }
 
   /** Points a running standby at `source`. Without a source it silently stops receiving. */
@@ -117,16 +117,21 @@ export class PairServer {
   }
 
   async start(): Promise<void> {
-    const { port, isSynced, runnable } = this.place;
+    const { port, isSynced, runnable } = this.options;
     const settings = {
-      ...{ listen_addresses: '127.0.0.1', port: String(port), unix_socket_directories: '' },
-      ...{ max_connections: '200', timezone: 'UTC', log_timezone: 'UTC' },
+      listen_addresses: '127.0.0.1',
+      port: String(port),
+      unix_socket_directories: '',
+      max_connections: '200',
+      timezone: 'UTC',
+      log_timezone: 'UTC',
       ...(!isSynced && { fsync: 'off' }),
       // Keep enough WAL for a returning standby, and make it retry often.
-      ...{ wal_keep_size: '256MB', wal_retrieve_retry_interval: '50ms' },
+      wal_keep_size: '256MB',
+      wal_retrieve_retry_interval: '50ms',
     };
     this.#postmaster = Postmaster.spawn(runnable, this.#cluster, settings, this.#log);
-    if (!(await this.#postmaster.ready(patienceMs, new AbortController().signal)))
+    if (!(await this.#postmaster.ready(waitTimeoutMs, new AbortController().signal)))
       throw new Error(`${this.name} did not start:\n${await this.#log.since(0)}`);
   }
 
@@ -170,9 +175,9 @@ export class PairServer {
   async kill(): Promise<void> {
     const postmaster = this.#postmaster;
     if (postmaster === undefined) return;
-    const left = (): number[] => postgresProcessesOf(this.#cluster, postmaster.processId);
+    const remaining = (): number[] => postgresProcessesOf(this.#cluster, postmaster.processId);
     await eventually(`${this.name} has exited`, () => {
-      const processes = left();
+      const processes = remaining();
       for (const processId of processes) signal(processId, 'SIGKILL');
       return processes.length === 0;
     });
@@ -192,7 +197,7 @@ export class PairServer {
     await writeFile(join(this.#cluster, 'postgresql.auto.conf'), `primary_conninfo = '${connection ?? ''}'\n`);
   }
 
-  async #emptied(): Promise<void> {
+  async #reset(): Promise<void> {
     await this.kill();
     await rm(this.#cluster, { recursive: true, force: true, maxRetries: 5 });
     await mkdir(this.#cluster, { mode: 0o700 });
@@ -214,7 +219,7 @@ function signal(processId: number, name: NodeJS.Signals): void {
 async function copyTree(from: string, to: string, isTop = true): Promise<void> {
   for (const entry of await readdir(from, { withFileTypes: true })) {
     const [source, target] = [join(from, entry.name), join(to, entry.name)];
-    if (isTop && (ownFolders.includes(entry.name) || ownFiles.includes(entry.name))) continue;
+    if (isTop && (excludedFolders.includes(entry.name) || excludedFiles.includes(entry.name))) continue;
     if (entry.isDirectory()) {
       await mkdir(target, { mode: 0o700 });
       await copyTree(source, target, false);

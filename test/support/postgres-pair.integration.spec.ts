@@ -78,11 +78,11 @@ describe('a pair of PostgreSQL servers', () => {
     const link = await pair.link();
     const waiting = await open(pair.urlOf(link));
     await pair.failOver('hangs');
-    let isAnswered = false;
-    const asked = waiting.query('SELECT 1').finally(() => (isAnswered = true));
+    let hasSettled = false;
+    const pending = waiting.query('SELECT 1').finally(() => (hasSettled = true));
     await queryOnce(pair.urlOf(link), "INSERT INTO note VALUES ('after')");
-    expect(isAnswered).toBe(false);
-    const ended = expect(asked).rejects.toThrow();
+    expect(hasSettled).toBe(false);
+    const ended = expect(pending).rejects.toThrow();
     await pair.complete();
     await ended;
   });

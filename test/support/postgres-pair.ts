@@ -50,8 +50,8 @@ export class PostgresPair {
     await removeAbandoned(place, prefix);
     const directory = await mkdtemp(join(place, `${prefix}${process.pid}-`));
     await chmod(directory, 0o711);
-    const ours = await findRunnableServer(directory, join(directory, 'none'), installedBinaries());
-    const runnable = binaries === undefined ? ours : { ...ours, binaries: binariesIn(binaries) };
+    const embedded = await findRunnableServer(directory, join(directory, 'none'), installedBinaries());
+    const runnable = binaries === undefined ? embedded : { ...embedded, binaries: binariesIn(binaries) };
     const server = async (name: string): Promise<PairServer> =>
       new PairServer({ name, directory, port: await freePort(), runnable, isSynced });
     const pair = new PostgresPair(directory, [await server('first'), await server('second')]);
@@ -97,23 +97,23 @@ export class PostgresPair {
    * primary does not wait for a standby until `complete` is called.
    */
   async failOver(old: OldPrimary = 'dies'): Promise<number> {
-    const began = performance.now();
+    const startedAt = performance.now();
     if (old === 'dies') await this.#primary.kill();
     if (old === 'hangs') this.#primary.freeze();
     await this.#standby.promote();
     [this.#primary, this.#standby] = [this.#standby, this.#primary];
-    const tookMs = performance.now() - began;
-    this.leadToPrimary();
+    const tookMs = performance.now() - startedAt;
+    this.routeToPrimary();
     return tookMs;
   }
 
-  leadToPrimary(): void {
-    for (const link of this.#links) link.leadTo(this.#primary.address);
+  routeToPrimary(): void {
+    for (const link of this.#links) link.redirectTo(this.#primary.address);
   }
 
   /** Points every second link back to the old primary, like a load balancer or DNS resolver with stale data. */
-  misleadSome(): void {
-    for (const [place, link] of this.#links.entries()) if (place % 2 === 0) link.leadTo(this.#standby.address);
+  routeSomeToOldPrimary(): void {
+    for (const [place, link] of this.#links.entries()) if (place % 2 === 0) link.redirectTo(this.#standby.address);
   }
 
   /** Rebuilds the other server as a standby and turns on synchronous replication. */

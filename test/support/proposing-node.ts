@@ -28,7 +28,7 @@ export interface Attempt {
 
 type Result = Promise<Executed<object | null>>;
 
-interface Waiting {
+interface PendingProposal {
   readonly data: Uint8Array;
   resolve(value: { index: number; term: number; result: Applied }): void;
   reject(error: unknown): void;
@@ -42,12 +42,12 @@ export class ProposingNode {
   readonly log: CommittedEntry[] = [];
   readonly applied: Applied[] = [];
   readonly service: ConsensusService;
-  #waiting: Waiting[] = [];
+  #pending: PendingProposal[] = [];
   #atMs = Date.UTC(2026, 0, 1);
 
   constructor(
     readonly machine = new StateMachine(createRegistry()),
-    refusal: (changes: readonly RowChange[]) => string | undefined = () => undefined,
+    findUnstorable: (changes: readonly RowChange[]) => string | undefined = () => undefined,
   ) {
     const index = (): number => machine.position.index;
     const node = {
@@ -57,10 +57,10 @@ export class ProposingNode {
           return index();
         },
       },
-      persister: { refusal },
+      persister: { findUnstorable },
       clock: new LogClock(() => undefined),
       log: {
-        propose: (data: Uint8Array) => new Promise((resolve, reject) => this.#waiting.push({ data, resolve, reject })),
+        propose: (data: Uint8Array) => new Promise((resolve, reject) => this.#pending.push({ data, resolve, reject })),
       },
     };
     this.service = new ConsensusService(node as unknown as ConsensusNode);
@@ -70,29 +70,29 @@ export class ProposingNode {
    * Dry-runs and proposes the command. Settles after the next commit, or immediately if the command never reaches the
    * log.
    */
-  propose(attempt: Attempt): Result {
-    const { command, payload, isSystem = false } = attempt;
+  propose(proposed: Attempt): Result {
+    const { command, payload, isSystem = false } = proposed;
     if (isSystem) return this.service.executeAsSystem(command, payload);
-    return this.service.execute(command, payload, contextOf(attempt));
+    return this.service.execute(command, payload, toRequestContext(proposed));
   }
 
   /** Returns the outcome that the command would have in the current state. */
-  dryRun(attempt: Attempt): Outcome {
-    return this.service.dryRun(attempt.command, attempt.payload, contextOf(attempt));
+  dryRun(proposed: Attempt): Outcome {
+    return this.service.dryRun(proposed.command, proposed.payload, toRequestContext(proposed));
   }
 
   /** Applies the pending entries as if a snapshot had been installed, so the proposers never learn their outcomes. */
-  install(): void {
-    const unknown = new LogError('outcome-unknown', 'timed out waiting for the entry to commit');
-    for (const waiting of this.#waiting) waiting.resolve = () => waiting.reject(unknown);
+  installSnapshot(): void {
+    const unknownOutcome = new LogError('outcome-unknown', 'timed out waiting for the entry to commit');
+    for (const pending of this.#pending) pending.resolve = () => pending.reject(unknownOutcome);
     this.commit();
   }
 
   /** Commits and applies all pending proposals in order. Rethrows any error that would halt the node. */
   commit(elapsedMs = 1): void {
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const proposal of waiting) {
+    const pending = this.#pending;
+    this.#pending = [];
+    for (const proposal of pending) {
       const { data, reject } = proposal;
       this.#atMs += elapsedMs;
       const index = this.machine.position.index + 1;
@@ -110,7 +110,7 @@ export class ProposingNode {
   }
 }
 
-function contextOf({ actor, tokenId, commandId, fingerprint }: Attempt): RequestContext {
+function toRequestContext({ actor, tokenId, commandId, fingerprint }: Attempt): RequestContext {
   const token = tokenId === undefined ? {} : { token: { tokenId } };
   const context = { requestId: commandId, trace: null, actorId: actor, ...token, commandId, fingerprint };
   return { ...context, deadline: Deadline.after(60_000) } as RequestContext;

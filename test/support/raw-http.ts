@@ -1,7 +1,7 @@
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 
-export interface RawAnswer {
+export interface RawResponse {
   readonly status: number;
   readonly head: string;
   readonly body: string;
@@ -11,21 +11,21 @@ export interface RawAnswer {
  * Sends raw bytes, for requests that no client library would send. Resolves with everything that the server sent before
  * closing the connection.
  */
-export async function sendRaw(url: string, ...parts: readonly (string | Uint8Array)[]): Promise<RawAnswer> {
+export async function sendRaw(url: string, ...parts: readonly (string | Uint8Array)[]): Promise<RawResponse> {
   const { hostname, port } = new URL(url);
   const socket = connect(Number(port), hostname);
   for (const part of parts) socket.write(part);
-  return answerOf(socket);
+  return readResponse(socket);
 }
 
-export async function answerOf(socket: Socket): Promise<RawAnswer> {
-  const text = await received(socket);
+export async function readResponse(socket: Socket): Promise<RawResponse> {
+  const text = await readUntilClosed(socket);
   const end = text.indexOf('\r\n\r\n');
   const head = text.slice(0, end);
   return { status: Number(/^HTTP\/1\.1 (\d{3})/.exec(head)?.[1]), head, body: text.slice(end + 4) };
 }
 
-function received(socket: Socket): Promise<string> {
+function readUntilClosed(socket: Socket): Promise<string> {
   const chunks: Buffer[] = [];
   let failure: Error | undefined;
   return new Promise((resolve, reject) => {

@@ -1,7 +1,7 @@
 import { Test } from '@nestjs/testing';
 import type { NestExpressApplication } from '@nestjs/platform-express';
 import { PinoLogger } from 'nestjs-pino';
-import { ENVIRONMENT } from '../../apps/server/src/common/settings/env';
+import { SETTINGS } from '../../apps/server/src/common/settings/settings';
 import { contextMiddleware } from '../../apps/server/src/common/http/middleware/context.middleware';
 import { ProblemDetailsFilter } from '../../apps/server/src/common/http/problem-details.filter';
 import { StrictValidationPipe } from '../../apps/server/src/common/http/strict-validation.pipe';
@@ -12,16 +12,16 @@ import { FailureLimits } from '../../apps/server/src/limits/failure-limit';
 import { RequestLimits } from '../../apps/server/src/limits/request-limits';
 import { ApiKeyAuthentication, ApiKeyStrategy } from '../../apps/server/src/projects/api-key-authentication';
 import { ApiKeys } from '../../apps/server/src/projects/api-keys';
-import { PreparedAnswers } from '../../apps/server/src/read/prepared-answers';
+import { ResponseCache } from '../../apps/server/src/read/response-cache';
 import { ProjectRevisions } from '../../apps/server/src/read/project-revisions';
 import { ReadAdmission } from '../../apps/server/src/read/read-admission';
 import { ReadLimit } from '../../apps/server/src/read/read-limit';
 import { ReadEndpoint } from '../../apps/server/src/read/read-endpoint';
 import { ReadController } from '../../apps/server/src/read/read.controller';
 import { ReadService } from '../../apps/server/src/read/read.service';
-import { WaitingReads } from '../../apps/server/src/read/watch/waiting-reads';
+import { LongPolls } from '../../apps/server/src/read/watch/long-polls';
 import { Watchers } from '../../apps/server/src/read/watch/watchers';
-import { SecretValues } from '../../apps/server/src/secrets/secret-values';
+import { SecretValues } from '../../apps/server/src/secrets/core/secret-values';
 import { aConsensus } from './consensus';
 import { secretsOf } from './machine-secrets';
 import type { MachineWithLog } from './state-machine';
@@ -42,12 +42,21 @@ export async function aReadApp(machine: MachineWithLog): Promise<ReadApp> {
       { provide: DomainEvents, useValue: events },
       { provide: RequestLimits, useValue: new RequestLimits() },
       { provide: FailureLimits, useValue: new FailureLimits() },
-      { provide: ENVIRONMENT, useValue: { rateLimitRead: null } },
+      { provide: SETTINGS, useValue: { rateLimitRead: null } },
       { provide: Readiness, useValue: { reason: null } },
       { provide: PinoLogger, useValue: { error: () => undefined } },
       { provide: SecretValues, useValue: secretsOf(consensus, events).values },
-      ...[ReadAdmission, ReadLimit, ReadEndpoint, ReadService, PreparedAnswers, ProjectRevisions],
-      ...[ApiKeyAuthentication, ApiKeyStrategy, ApiKeys, Watchers, WaitingReads],
+      ReadAdmission,
+      ReadLimit,
+      ReadEndpoint,
+      ReadService,
+      ResponseCache,
+      ProjectRevisions,
+      ApiKeyAuthentication,
+      ApiKeyStrategy,
+      ApiKeys,
+      Watchers,
+      LongPolls,
     ],
   }).compile();
   const app = module.createNestApplication<NestExpressApplication>({ bodyParser: false });

@@ -2,17 +2,18 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import type { NodeProcess } from './node-process';
 
 /** Returns the PIDs of the node's read workers. */
-export function workersOf(node: Pick<NodeProcess, 'pid'>): readonly number[] {
-  return processes()
+export function findWorkerPids(node: Pick<NodeProcess, 'pid'>): readonly number[] {
+  return listWorkerProcesses()
     .filter(({ parent }) => parent === node.pid)
     .map(({ processId }) => processId);
 }
 
-export const isRunning = (processId: number): boolean => processes().some((one) => one.processId === processId);
+export const isRunning = (processId: number): boolean =>
+  listWorkerProcesses().some((worker) => worker.processId === processId);
 
 /** Returns the path of the Unix socket on which the node serves its workers. */
-export function socketOf(node: Pick<NodeProcess, 'pid'>): string {
-  const own = new Set(
+export function findWorkerSocket(node: Pick<NodeProcess, 'pid'>): string {
+  const inodes = new Set(
     readdirSync(`/proc/${node.pid}/fd`).map((fd) => {
       try {
         return /^socket:\[(\d+)\]$/.exec(readlinkSync(`/proc/${node.pid}/fd/${fd}`))?.[1];
@@ -23,12 +24,12 @@ export function socketOf(node: Pick<NodeProcess, 'pid'>): string {
     }),
   );
   const sockets = readFileSync('/proc/net/unix', 'utf8').matchAll(/ (\d+) (\/\S*\/node)$/gm);
-  const [, , path] = [...sockets].find(([, inode]) => own.has(inode)) ?? [];
+  const [, , path] = [...sockets].find(([, inode]) => inodes.has(inode)) ?? [];
   if (path === undefined) throw new Error('the node has no worker socket');
   return path;
 }
 
-function processes(): readonly { readonly processId: number; readonly parent: number }[] {
+function listWorkerProcesses(): readonly { readonly processId: number; readonly parent: number }[] {
   return readdirSync('/proc').flatMap((name) => {
     if (!/^\d+$/.test(name)) return [];
     try {

@@ -5,12 +5,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { eventually } from './eventually';
-import { installedByGate, withoutTools } from './lacking';
+import { requiredInCi, withoutTools } from './skip-reasons';
 import { freePort } from './free-port';
 import { fastDirectory } from './postgres-directory';
 
 const missing = withoutTools('redis-server');
-export const withoutRedis = installedByGate(missing && `${missing} (apt-get install redis-server)`);
+export const withoutRedis = requiredInCi(missing && `${missing} (apt-get install redis-server)`);
 
 /** Without this, ioredis waits two seconds for an already closed connection to close. */
 const disconnectTimeout = 50;
@@ -19,8 +19,8 @@ const disconnectTimeout = 50;
 export class RedisServer {
   readonly url: string;
   #child: ChildProcess | undefined;
-  #own: Redis | undefined;
-  readonly #opened: Redis[] = [];
+  #client: Redis | undefined;
+  readonly #clients: Redis[] = [];
 
   private constructor(
     readonly port: number,
@@ -38,24 +38,24 @@ export class RedisServer {
 
   /** The connection that the test uses to read and modify data. */
   get client(): Redis {
-    this.#own ??= this.open();
-    return this.#own;
+    this.#client ??= this.open();
+    return this.#client;
   }
 
   /** Opens another connection, which keeps reconnecting until it is closed. */
   open(): Redis {
     const client = new Redis(this.url, { retryStrategy: () => 50, disconnectTimeout }).on('error', () => undefined);
-    this.#opened.push(client);
+    this.#clients.push(client);
     return client;
   }
 
   async start(): Promise<void> {
-    const place = ['--port', String(this.port), '--bind', '127.0.0.1', '--dir', this.directory, '--save', ''];
-    const child = spawn('redis-server', [...place, '--appendfsync', 'always', ...this.options], { stdio: 'ignore' });
+    const args = ['--port', String(this.port), '--bind', '127.0.0.1', '--dir', this.directory, '--save', ''];
+    const child = spawn('redis-server', [...args, '--appendfsync', 'always', ...this.options], { stdio: 'ignore' });
     this.#child = child;
     await eventually('redis-server responds', () => {
       if (child.exitCode !== null) throw new Error(`redis-server did not start (exit code ${child.exitCode})`);
-      return this.#answers();
+      return this.#isResponding();
     });
   }
 
@@ -63,9 +63,9 @@ export class RedisServer {
     const child = this.#child;
     this.#child = undefined;
     if (!child || child.exitCode !== null || child.signalCode !== null) return;
-    const ended = once(child, 'exit');
+    const exited = once(child, 'exit');
     child.kill('SIGKILL');
-    await ended;
+    await exited;
   }
 
   /** Pauses the server: it still accepts connections but does not respond. */
@@ -78,12 +78,12 @@ export class RedisServer {
   }
 
   async close(): Promise<void> {
-    for (const client of this.#opened) client.disconnect();
+    for (const client of this.#clients) client.disconnect();
     await this.kill();
     rmSync(this.directory, { recursive: true, force: true });
   }
 
-  async #answers(): Promise<boolean> {
+  async #isResponding(): Promise<boolean> {
     const probe = new Redis(this.url, { lazyConnect: true, retryStrategy: null, disconnectTimeout }).on(
       'error',
       () => undefined,

@@ -4,6 +4,7 @@ const { start } = require('../../dist/apps/server/src/operator/start.js');
 
 process.setMaxListeners(0);
 
+// oxlint-disable-next-line typescript/no-misused-promises -- An unhandled rejection should crash this test process.
 process.on('message', async (variables) => {
   const result = { code: null, stderr: '' };
   process.env = variables;

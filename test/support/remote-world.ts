@@ -1,7 +1,7 @@
 import request from 'supertest';
 import { eventually } from './eventually';
 import { manyJsonTexts } from './json-texts';
-import { checkAnswer } from './openapi-answers';
+import { checkResponse } from './openapi-responses';
 
 /** The administrator that a node creates on first start. */
 export const adminEmail = 'admin@example.com';
@@ -52,7 +52,7 @@ export class RemoteWorld {
   http(method: Method, path: string): request.Test {
     return request(this.url)
       [method](path)
-      .expect((answer) => checkAnswer(method, path, answer));
+      .expect((response) => checkResponse(method, path, response));
   }
 
   as(session: Pick<Session, 'accessToken'>, method: Method, path: string): request.Test {
@@ -64,13 +64,13 @@ export class RemoteWorld {
   }
 
   /** Waits until the node is ready. It can be briefly unready on a busy machine. */
-  async untilReady(): Promise<void> {
+  async waitUntilReady(): Promise<void> {
     await eventually('the node is ready', async () => (await this.http('get', '/ready')).status === 200);
   }
 
   async aUser({ isAdmin = false, email = `${unique('user')}@example.com` } = {}): Promise<Session> {
     const password = 'correct horse battery';
-    await this.#make('/v1/users', { email, password, isAdmin });
+    await this.#create('/v1/users', { email, password, isAdmin });
     return this.logIn(email, password);
   }
 
@@ -79,18 +79,18 @@ export class RemoteWorld {
   }
 
   async aProject(name = unique('project')): Promise<TestProject> {
-    const { id, apiKey } = await this.#make<TestProject>('/v1/projects', { name });
+    const { id, apiKey } = await this.#create<TestProject>('/v1/projects', { name });
     return { id, name, apiKey };
   }
 
   async aMember(project: TestProject, role: 'admin' | 'editor' | 'viewer'): Promise<Session> {
     const user = await this.aUser();
-    await this.#make(`/v1/projects/${project.id}/roles`, { userId: user.userId, role });
+    await this.#create(`/v1/projects/${project.id}/roles`, { userId: user.userId, role });
     return user;
   }
 
   aSchema(content: unknown = portSchema, name = unique('schema')): Promise<TestSchema> {
-    return this.#make('/v1/schemas', { name, content });
+    return this.#create('/v1/schemas', { name, content });
   }
 
   aConfig(
@@ -99,30 +99,30 @@ export class RemoteWorld {
     key = unique('config'),
     content: unknown = { port: 8080 },
   ): Promise<{ key: string; version: number; modIndex: number }> {
-    return this.#make(`/v1/projects/${project.id}/configs`, { key, schemaId: schema.id, content });
+    return this.#create(`/v1/projects/${project.id}/configs`, { key, schemaId: schema.id, content });
   }
 
   /**
    * Creates a config with many values that cover every JSON notation. `canonical` is the text that every response must
    * contain.
    */
-  async aConfigAsWritten(
+  async aConfigWithEveryNotation(
     { id }: Pick<TestProject, 'id'>,
     key = unique('config'),
-  ): Promise<{ key: string; shown: string }> {
-    const { sent, shown } = manyJsonTexts(50);
+  ): Promise<{ key: string; canonical: string }> {
+    const { sent, canonical } = manyJsonTexts(50);
     const schema = await this.aSchema(true);
     await this.asAdmin('post', `/v1/projects/${id}/configs`)
       .type('application/json')
       .send(`{"key":"${key}","schemaId":"${schema.id}","content":${sent}}`)
       .expect(201);
-    return { key, shown };
+    return { key, canonical };
   }
 
   /** Retries on 503, as clients do: a node that is too busy to validate the content has written nothing. */
-  #make<T>(path: string, wanted: object): Promise<T> {
+  #create<T>(path: string, input: object): Promise<T> {
     return eventually(`POST ${path} is accepted`, async () => {
-      const { status, body } = await this.asAdmin('post', path).send(wanted);
+      const { status, body } = await this.asAdmin('post', path).send(input);
       if (status === 503) return undefined;
       expect({ status, body }).toMatchObject({ status: 201 });
       return body as T;
@@ -132,7 +132,7 @@ export class RemoteWorld {
 
 export async function logIn(url: string, email: string, password: string): Promise<Session> {
   const path = '/v1/auth/login';
-  const asked = request(url).post(path).send({ email, password });
-  const { body } = await asked.expect(200).expect((answer) => checkAnswer('post', path, answer));
+  const pending = request(url).post(path).send({ email, password });
+  const { body } = await pending.expect(200).expect((response) => checkResponse('post', path, response));
   return { userId: body.user.id, email, password, accessToken: body.accessToken, refreshToken: body.refreshToken };
 }

@@ -7,26 +7,26 @@ const stamp = {
 };
 
 /** Fully populated rows of the real tables, for tests that bypass the business rules. */
-export const aUserRow = (id: string, more: object = {}) => ({
+export const aUserRow = (id: string, overrides: object = {}) => ({
   id,
   email: `${id}@example.com`,
   name: null,
   passwordHash: 'hash',
   isAdmin: false,
   ...stamp,
-  ...more,
+  ...overrides,
 });
 
-export const aProjectRow = (id: string, more: object = {}) => ({
+export const aProjectRow = (id: string, overrides: object = {}) => ({
   id,
   name: `name of ${id}`,
   description: null,
   apiKeyHint: 'abcd',
   ...stamp,
-  ...more,
+  ...overrides,
 });
 
-export const aSchemaRow = (id: string, more: object = {}) => ({
+export const aSchemaRow = (id: string, overrides: object = {}) => ({
   id,
   name: `name of ${id}`,
   description: 'a schema',
@@ -35,10 +35,10 @@ export const aSchemaRow = (id: string, more: object = {}) => ({
   version: 1,
   content: '{"type":"object"}',
   ...stamp,
-  ...more,
+  ...overrides,
 });
 
-export const aConfigRow = (projectId: string, key: string, more: object = {}) => ({
+export const aConfigRow = (projectId: string, key: string, overrides: object = {}) => ({
   projectId,
   key,
   schemaId: 'schema-1',
@@ -46,10 +46,10 @@ export const aConfigRow = (projectId: string, key: string, more: object = {}) =>
   version: 1,
   content: '{"a":1}',
   ...stamp,
-  ...more,
+  ...overrides,
 });
 
-export const aWebhookRow = (projectId: string, id: string, more: object = {}) => ({
+export const aWebhookRow = (projectId: string, id: string, overrides: object = {}) => ({
   id,
   projectId,
   url: 'https://hooks.example.com/',
@@ -57,7 +57,7 @@ export const aWebhookRow = (projectId: string, id: string, more: object = {}) =>
   events: 'config.changed',
   disabledReason: null,
   ...stamp,
-  ...more,
+  ...overrides,
 });
 
 export const aSenderRow = (webhookId: string) => ({
@@ -81,7 +81,7 @@ export const aDeliveryRow = (webhookId: string, index: number) => ({
   modIndex: 0,
 });
 
-export const aRevisionRow = (projectId: string, key: string, version: number, more: object = {}) => ({
+export const aRevisionRow = (projectId: string, key: string, version: number, overrides: object = {}) => ({
   projectId,
   key,
   version,
@@ -93,5 +93,5 @@ export const aRevisionRow = (projectId: string, key: string, version: number, mo
   modIndex: 0,
   createdAt: stamp.createdAt,
   createdBy: null,
-  ...more,
+  ...overrides,
 });

@@ -4,28 +4,28 @@ import { parseStored } from '@config-guardian/values';
 import { SchemaValidator } from '../../apps/server/src/schemas/validation/schema-validator';
 import type { ValidationError } from '../../apps/server/src/schemas/validation/validation.types';
 import { drafts } from '../../apps/server/src/schemas/validation/validation.types';
-import type { TriedSchema } from './every-keyword';
+import type { SampleSchema } from './every-keyword';
 import { everyKeyword } from './every-keyword';
 
 const store = join(__dirname, '..', 'schemastore');
 
 /** The schemas from schemastore.org. */
-export const storedSchemas = (): readonly TriedSchema[] =>
+export const storedSchemas = (): readonly SampleSchema[] =>
   readdirSync(store, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => ({
       name,
       text: readFileSync(join(store, name, 'schema.json'), 'utf8'),
-      documents: textsIn(join(store, name, 'valid')),
+      documents: readDocuments(join(store, name, 'valid')),
     }));
 
-const textsIn = (folder: string): TriedSchema['documents'] =>
+const readDocuments = (folder: string): SampleSchema['documents'] =>
   existsSync(folder)
     ? readdirSync(folder).map((name) => ({ name, text: readFileSync(join(folder, name), 'utf8') }))
     : [];
 
 /** The schemastore.org schemas, plus one schema per draft that uses every keyword. */
-export const triedSchemas = (): readonly TriedSchema[] => [...storedSchemas(), ...drafts.map(everyKeyword)];
+export const triedSchemas = (): readonly SampleSchema[] => [...storedSchemas(), ...drafts.map(everyKeyword)];
 
 /** Validates config contents the same way as the node. */
 export class Judge {
@@ -39,12 +39,12 @@ export class Judge {
       bundle = { root: { key: `schema-${this.#bundles.size}@1`, text: schema }, references: closure };
       this.#bundles.set(schema, bundle);
     }
-    const verdicts: (readonly ValidationError[])[] = [];
-    while (verdicts.length < contents.length) {
-      const found = await this.#validator.validateMany(bundle, contents.slice(verdicts.length));
-      verdicts.push(...found.map(({ errors }) => errors));
+    const results: (readonly ValidationError[])[] = [];
+    while (results.length < contents.length) {
+      const batch = await this.#validator.validateMany(bundle, contents.slice(results.length));
+      results.push(...batch.map(({ errors }) => errors));
     }
-    return verdicts;
+    return results;
   }
 
   close(): Promise<void> {

@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 
-export interface ProviderAnswer {
+export interface ProviderResponse {
   readonly status?: number;
   readonly body: object;
 }
@@ -16,10 +16,10 @@ const encode = (part: object): string => Buffer.from(JSON.stringify(part)).toStr
 
 /** A mock OpenID provider that returns whatever a test specifies, including invalid responses. */
 export class SigningProvider {
-  readonly #own = aKey();
-  readonly #foreign = aKey();
+  readonly #key = aKey();
+  readonly #foreignKey = aKey();
   /** The token endpoint's response to a login or a refresh. */
-  tokens: (form: URLSearchParams) => ProviderAnswer = () => ({ status: 500, body: {} });
+  tokens: (form: URLSearchParams) => ProviderResponse = () => ({ status: 500, body: {} });
   userinfo: object = {};
   /** Overrides for the discovery document. */
   metadata: object = {};
@@ -35,9 +35,9 @@ export class SigningProvider {
     const server = createServer();
     server.listen(0, '127.0.0.1');
     await once(server, 'listening');
-    const own = new SigningProvider(server, `http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-    server.on('request', (request, response) => void own.#answer(request, response));
-    return own;
+    const provider = new SigningProvider(server, `http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+    server.on('request', (request, response) => void provider.#respond(request, response));
+    return provider;
   }
 
   async close(): Promise<void> {
@@ -48,32 +48,37 @@ export class SigningProvider {
 
   /** With `isForged`, signs the token with a key that does not belong to this provider. */
   idToken(claims: object, { isForged = false } = {}): string {
-    return signed(claims, (isForged ? this.#foreign : this.#own).privateKey);
+    return signJwt(claims, (isForged ? this.#foreignKey : this.#key).privateKey);
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const form = new URLSearchParams(await text(request));
     const { issuer } = this;
-    const jwk = { ...this.#own.publicKey.export({ format: 'jwk' }), kid: 'one', alg: 'RS256', use: 'sig' };
+    const jwk = { ...this.#key.publicKey.export({ format: 'jwk' }), kid: 'one', alg: 'RS256', use: 'sig' };
     const metadata = {
-      ...{ issuer, authorization_endpoint: `${issuer}/auth`, token_endpoint: `${issuer}/token` },
-      ...{ jwks_uri: `${issuer}/jwks`, userinfo_endpoint: `${issuer}/me`, response_types_supported: ['code'] },
-      ...{ subject_types_supported: ['public'], id_token_signing_alg_values_supported: ['RS256'] },
+      issuer,
+      authorization_endpoint: `${issuer}/auth`,
+      token_endpoint: `${issuer}/token`,
+      jwks_uri: `${issuer}/jwks`,
+      userinfo_endpoint: `${issuer}/me`,
+      response_types_supported: ['code'],
+      subject_types_supported: ['public'],
+      id_token_signing_alg_values_supported: ['RS256'],
       ...this.metadata,
     };
-    const answers: Readonly<Record<string, () => ProviderAnswer>> = {
+    const routes: Readonly<Record<string, () => ProviderResponse>> = {
       '/.well-known/openid-configuration': () => ({ body: metadata }),
       '/jwks': () => ({ body: { keys: [jwk] } }),
       '/me': () => ({ body: this.userinfo }),
       '/token': () => this.tokens(form),
       ...(this.unavailablePath !== undefined && { [this.unavailablePath]: () => ({ status: 503, body: {} }) }),
     };
-    const { status = 200, body } = answers[request.url ?? '']?.() ?? { status: 404, body: {} };
+    const { status = 200, body } = routes[request.url ?? '']?.() ?? { status: 404, body: {} };
     response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
   }
 }
 
-function signed(claims: object, key: KeyObject): string {
+function signJwt(claims: object, key: KeyObject): string {
   const text = `${encode({ alg: 'RS256', kid: 'one' })}.${encode(claims)}`;
   return `${text}.${sign('sha256', Buffer.from(text), key).toString('base64url')}`;
 }

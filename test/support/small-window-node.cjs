@@ -4,15 +4,15 @@
  */
 const { join } = require('node:path');
 const server = join(process.cwd(), 'dist', 'apps', 'server', 'src');
-const { parseEnvironment } = require(join(server, 'common', 'settings', 'env.js'));
+const { parseSettings } = require(join(server, 'common', 'settings', 'settings.js'));
 const { createApp } = require(join(server, 'create-app.js'));
 
 async function main() {
   const { SMALL_WINDOW, ...variables } = process.env;
-  const environment = parseEnvironment(variables);
-  const app = await createApp({ environment, onFatal: fail, windowLength: Number(SMALL_WINDOW) });
+  const settings = parseSettings(variables);
+  const app = await createApp({ settings, onFatal: fail, windowLength: Number(SMALL_WINDOW) });
   process.on('SIGTERM', () => void app.close().then(() => process.exit(0), fail));
-  await app.listen(environment.port, environment.host);
+  await app.listen(settings.port, settings.host);
 }
 
 function fail(error) {

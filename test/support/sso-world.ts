@@ -1,9 +1,9 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { AccountRenewals } from '../../apps/server/src/accounts/account-renewals';
+import { AccountCheckScheduler } from '../../apps/server/src/sso/account-check-scheduler';
 import { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
-import type { PageLogin, TestProvider } from './company-accounts';
-import { CompanyAccounts } from './company-accounts';
-import type { ProvidedAccount } from './identity-provider';
+import type { ConsoleSession, TestProvider } from './sso-setup';
+import { SsoSetup } from './sso-setup';
+import type { ProviderAccount } from './identity-provider';
 import type { World } from './world';
 import { aWorld, unique } from './world';
 
@@ -18,7 +18,7 @@ export interface SsoUser {
   readonly login: string;
   readonly email: string;
   readonly id: string;
-  readonly console: PageLogin;
+  readonly console: ConsoleSession;
   readonly cli: Credential;
   readonly apiToken: Credential;
 }
@@ -30,7 +30,7 @@ export const noAccess = { console: 401, cli: 401, apiToken: 401 };
 /** A node with SSO, its identity provider, and a clock that the test advances. Members of `operators` are admins. */
 export class SsoWorld<Provider extends TestProvider> {
   private constructor(
-    readonly company: CompanyAccounts<Provider>,
+    readonly sso: SsoSetup<Provider>,
     readonly world: World,
   ) {}
 
@@ -38,29 +38,29 @@ export class SsoWorld<Provider extends TestProvider> {
     startProvider: (publicUrl: string) => Promise<Provider>,
     variables: Readonly<Record<string, string>> = {},
   ): Promise<SsoWorld<Provider>> {
-    const company = await CompanyAccounts.with(startProvider);
-    const world = await aWorld({ ...company.variables, OIDC_ADMIN_GROUP: 'operators', ...variables });
-    company.serve(world);
-    return new SsoWorld(company, world);
+    const sso = await SsoSetup.with(startProvider);
+    const world = await aWorld({ ...sso.variables, OIDC_ADMIN_GROUP: 'operators', ...variables });
+    sso.serve(world);
+    return new SsoWorld(sso, world);
   }
 
   get provider(): Provider {
-    return this.company.provider;
+    return this.sso.provider;
   }
 
   async close(): Promise<void> {
     await this.world.close();
-    await this.company.close();
+    await this.sso.close();
   }
 
-  aUser(account?: ProvidedAccount): Promise<SsoUser> {
-    return this.signIn(this.company.aPerson(account));
+  aUser(account?: ProviderAccount): Promise<SsoUser> {
+    return this.signIn(this.sso.anAccount(account));
   }
 
   /** Signs in to the console, uses that session to log in `cg`, and creates an API token. */
   async signIn({ login, email }: Pick<SsoUser, 'login' | 'email'>): Promise<SsoUser> {
     const { world } = this;
-    const session = await this.company.loginOf(login);
+    const session = await this.sso.newSession(login);
     if (!session.user) throw new Error(`${login} could not sign in`);
     const { id } = session.user;
     const secret = randomBytes(32).toString('base64url');
@@ -84,10 +84,10 @@ export class SsoWorld<Provider extends TestProvider> {
   }
 
   /** Advances the clock in steps, letting the leader finish the due checks after each step. */
-  async pass(minutes: number, stepMinutes = 1): Promise<void> {
+  async advanceClock(minutes: number, stepMinutes = 1): Promise<void> {
     const { clock } = this.world.app.get(ConsensusNode);
-    const renewals = this.world.app.get(AccountRenewals);
-    for (let passed = 0; passed < minutes; passed += stepMinutes) {
+    const renewals = this.world.app.get(AccountCheckScheduler);
+    for (let elapsed = 0; elapsed < minutes; elapsed += stepMinutes) {
       await renewals.checkDueAccounts();
       clock.follow(clock.now + stepMinutes * minuteMs);
       await renewals.checkDueAccounts();

@@ -93,7 +93,7 @@ export class MachineWithLog {
   }
 
   /** Applies the command and returns its rejection code. Throws if it is not rejected. */
-  refused<Payload extends object, Result extends CommandResult>(
+  expectRejection<Payload extends object, Result extends CommandResult>(
     command: CommandDefinition<Payload, Result>,
     payload: Payload,
     options?: RunOptions,

@@ -2,10 +2,10 @@ import type { DataSource } from 'typeorm';
 import type { CommittedEntry } from '@config-guardian/raft-node';
 import { refreshFamilyOfUser } from '../../apps/server/src/users/refresh-families.table';
 import {
-  baseOfProject,
-  configOfProject,
-  configOfSchema,
-  tombstoneOfProject,
+  configBaseProjectRef,
+  configProjectRef,
+  configSchemaRef,
+  tombstoneProjectRef,
 } from '../../apps/server/src/configs/configs.table';
 import { defineCommand, theSystem } from '../../apps/server/src/consensus/command';
 import { CommandRegistry } from '../../apps/server/src/consensus/command.registry';
@@ -17,12 +17,12 @@ import { shapeRow } from '../../apps/server/src/consensus/state/row-shape';
 import type { TableDefinition, VersionedRow } from '../../apps/server/src/consensus/state/table-definition';
 import { layoutOf, quote, rowReader, selectList } from '../../apps/server/src/database/table-layout';
 import {
-  apiKeyOfProject,
-  environmentOfProject,
-  parentOfEnvironment,
+  apiKeyProjectRef,
+  environmentProjectRef,
+  environmentParentRef,
 } from '../../apps/server/src/projects/projects.table';
 import { roleOfUser } from '../../apps/server/src/roles/roles.table';
-import { referenceOfSchema, referenceToSchema } from '../../apps/server/src/schemas/schemas.table';
+import { referenceSourceRef, referenceTargetRef } from '../../apps/server/src/schemas/schemas.table';
 import { tokenOfProject, tokenOfUser } from '../../apps/server/src/tokens/tokens.table';
 import { createRegistry } from './every-feature';
 
@@ -33,13 +33,13 @@ export interface RowChanges {
   readonly append?: readonly (readonly [table: string, row: object])[];
 }
 
-const ofConsensus: readonly object[] = consensusFeature.tables;
+const consensusTables: readonly object[] = consensusFeature.tables;
 const tables = createRegistry().tables.filter(
-  (table) => !ofConsensus.includes(table),
+  (table) => !consensusTables.includes(table),
 ) as unknown as readonly TableDefinition<VersionedRow, string>[];
 
-const tableNamed = (name: string): TableDefinition<VersionedRow, string> => {
-  const table = tables.find((known) => known.name === name);
+const getTable = (name: string): TableDefinition<VersionedRow, string> => {
+  const table = tables.find((candidate) => candidate.name === name);
   if (!table) throw new Error(`no table ${name}`);
   return table;
 };
@@ -50,10 +50,10 @@ const changeRows = defineCommand<RowChanges, null>({
   version: 1,
   requires: theSystem,
   apply(state, { put = [], remove = [], append = [] }, { index }) {
-    for (const [name, row] of put) state.of(tableNamed(name)).put({ ...row, modIndex: index });
-    for (const [name, ...key] of remove) state.of(tableNamed(name)).delete(...key);
+    for (const [name, row] of put) state.of(getTable(name)).put({ ...row, modIndex: index });
+    for (const [name, ...key] of remove) state.of(getTable(name)).delete(...key);
     for (const [name, row] of append) {
-      state.append(tableNamed(name) as unknown as TableDefinition<object, never>, { ...row, modIndex: index });
+      state.append(getTable(name) as unknown as TableDefinition<object, never>, { ...row, modIndex: index });
     }
     return null;
   },
@@ -65,18 +65,18 @@ export const aRowRegistry = (): CommandRegistry =>
     tables,
     references: [
       refreshFamilyOfUser,
-      apiKeyOfProject,
-      environmentOfProject,
-      parentOfEnvironment,
+      apiKeyProjectRef,
+      environmentProjectRef,
+      environmentParentRef,
       roleOfUser,
       tokenOfUser,
       tokenOfProject,
-      referenceOfSchema,
-      referenceToSchema,
-      configOfProject,
-      configOfSchema,
-      tombstoneOfProject,
-      baseOfProject,
+      referenceSourceRef,
+      referenceTargetRef,
+      configProjectRef,
+      configSchemaRef,
+      tombstoneProjectRef,
+      configBaseProjectRef,
     ],
     commands: [changeRows],
   });
@@ -101,11 +101,11 @@ export function changeEntry(index: number, payload: RowChanges, id = `command-${
   return { index, term: 1, at: Date.UTC(2026, 0, 1) + index, data };
 }
 
-export const inOrder = (rows: readonly object[]): readonly string[] =>
-  rows.map((row) => JSON.stringify(sorted(row))).sort();
+export const normalizeRows = (rows: readonly object[]): readonly string[] =>
+  rows.map((row) => JSON.stringify(sortedEntries(row))).sort();
 
 /** An optional column that was added later is absent from the row in memory but null in the database. */
-const sorted = (row: object): [string, unknown][] =>
+const sortedEntries = (row: object): [string, unknown][] =>
   Object.entries(row)
     .filter(([, value]) => value !== null)
     .sort(([a], [b]) => (a < b ? -1 : 1));
@@ -113,7 +113,7 @@ const sorted = (row: object): [string, unknown][] =>
 /** Returns the current rows of every table, for comparison with `databaseRows`. */
 export function stateRows(machine: StateMachine): Readonly<Record<string, readonly string[]>> {
   return Object.fromEntries(
-    [...machine.state.tables].map((table) => [table.definition.name, inOrder([...table.rows()])]),
+    [...machine.state.tables].map((table) => [table.definition.name, normalizeRows([...table.rows()])]),
   );
 }
 
@@ -122,13 +122,13 @@ export async function databaseRows(
   dataSource: DataSource,
   kind: 'current' | 'history' = 'current',
 ): Promise<Readonly<Record<string, readonly string[]>>> {
-  const wanted = aRowRegistry().tables.filter((table) => table.kind === kind);
-  const found = wanted.map(async (table) => {
+  const selected = aRowRegistry().tables.filter((table) => table.kind === kind);
+  const results = selected.map(async (table) => {
     const { name, entity } = table;
     const layout = layoutOf(dataSource, entity);
     const rows = await dataSource.query<Record<string, unknown>[]>(`SELECT ${selectList(layout)} FROM ${quote(name)}`);
-    const read = rows.map(rowReader(layout));
-    return [name, inOrder(kind === 'current' ? read.map((row) => shapeRow(table, row)) : read)] as const;
+    const parsed = rows.map(rowReader(layout));
+    return [name, normalizeRows(kind === 'current' ? parsed.map((row) => shapeRow(table, row)) : parsed)] as const;
   });
-  return Object.fromEntries(await Promise.all(found));
+  return Object.fromEntries(await Promise.all(results));
 }

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandLine } from './command-line';
 import { eventually } from './eventually';
-import type { Lacking } from './lacking';
+import type { SkipReason } from './skip-reasons';
 
 /** The shell command that starts the test service. */
 export const server = `'${process.execPath}' '${join(__dirname, 'supervised-server.cjs')}'`;
@@ -13,7 +13,7 @@ export const server = `'${process.execPath}' '${join(__dirname, 'supervised-serv
 /** Runs a command as PID 1 of a new PID namespace, as a container runtime does. */
 export const asPid1 = ['unshare', '--map-root-user', '--pid', '--fork', '--mount-proc'] as const;
 
-export function withoutPidNamespaces(): Lacking {
+export function withoutPidNamespaces(): SkipReason {
   const [name, ...args] = asPid1;
   return spawnSync(name, [...args, 'true']).status === 0 ? undefined : 'unshare cannot create a PID namespace here';
 }
@@ -42,7 +42,7 @@ export class Supervisor {
   }
 
   /** Waits for the text to appear on stdout or stderr. */
-  async prints(text: string): Promise<void> {
+  async waitForOutput(text: string): Promise<void> {
     await eventually(`it prints ${text}`, (seen) => {
       const output = seen(this.out + this.err);
       if (output.includes('EADDRINUSE')) throw new Error(`Two instances of the service are running:\n${output}`);

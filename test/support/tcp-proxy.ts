@@ -18,13 +18,13 @@ export class TcpProxy {
     private readonly database: string,
     private readonly socketPath: string,
   ) {
-    this.#server = createServer((near) => this.#join(near));
+    this.#server = createServer((downstream) => this.#forward(downstream));
   }
 
-  static async before(databaseUrl: string): Promise<TcpProxy> {
+  static async inFrontOf(databaseUrl: string): Promise<TcpProxy> {
     const [, user = '', database = '', query] = /^postgresql:\/\/([^@]*)@\/([^?]*)\?(.*)$/.exec(databaseUrl) ?? [];
-    const place = new URLSearchParams(query);
-    const proxy = new TcpProxy(user, database, `${place.get('host')}/.s.PGSQL.${place.get('port')}`);
+    const params = new URLSearchParams(query);
+    const proxy = new TcpProxy(user, database, `${params.get('host')}/.s.PGSQL.${params.get('port')}`);
     await proxy.open();
     return proxy;
   }
@@ -56,13 +56,13 @@ export class TcpProxy {
     for (const socket of this.#sockets) socket.resume();
   }
 
-  #join(near: Socket): void {
+  #forward(downstream: Socket): void {
     // Drop a connection that arrives during `close`, which would otherwise wait for it.
-    if (!this.#server.listening) return void near.destroy();
-    const far = connect(this.socketPath);
+    if (!this.#server.listening) return void downstream.destroy();
+    const upstream = connect(this.socketPath);
     for (const [socket, other] of [
-      [near, far],
-      [far, near],
+      [downstream, upstream],
+      [upstream, downstream],
     ] as const) {
       this.#sockets.add(socket);
       socket.on('data', (chunk) => other.write(chunk));

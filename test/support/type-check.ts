@@ -34,18 +34,18 @@ export async function typeErrors(files: Readonly<Record<string, string>>): Promi
 }
 
 /** Escapes the line separators that JSON allows in strings but TypeScript treats as line breaks. */
-const escaped = (text: string): string =>
-  text.replaceAll(/[\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16)}`);
+const escapeSeparators = (text: string): string =>
+  text.replaceAll(/[\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16)}`);
 
 /**
  * Formats a JSON value as an expression. Keys are computed, because a literal `__proto__` key would set the object's
  * prototype.
  */
-export function expressionOf(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(expressionOf).join(', ')}]`;
-  if (typeof value !== 'object' || value === null) return escaped(JSON.stringify(value));
-  const members = Object.entries(value).map(
-    ([name, one]) => `[${escaped(JSON.stringify(name))}]: ${expressionOf(one)}`,
+export function toExpression(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(toExpression).join(', ')}]`;
+  if (typeof value !== 'object' || value === null) return escapeSeparators(JSON.stringify(value));
+  const fields = Object.entries(value).map(
+    ([name, item]) => `[${escapeSeparators(JSON.stringify(name))}]: ${toExpression(item)}`,
   );
-  return `{ ${members.join(', ')} }`;
+  return `{ ${fields.join(', ')} }`;
 }

@@ -5,9 +5,9 @@ import { createRegistry } from './every-feature';
 
 /** Returns a data source that has the metadata of every table but cannot run queries. */
 export async function anUnconnectedDataSource(): Promise<DataSource> {
-  const nowhere = { url: 'postgres://nowhere/none', poolMax: 1, connectTimeoutMs: 1, statementTimeoutMs: 1 };
+  const options = { url: 'postgres://nowhere/none', poolMax: 1, connectTimeoutMs: 1, statementTimeoutMs: 1 };
   const entities = [...createRegistry().tables.map(({ entity }) => entity), RaftMetaEntity];
-  const dataSource = createDataSource(nowhere, entities);
+  const dataSource = createDataSource(options, entities);
   // `initialize` calls this after connecting, and there is no public API to call it separately.
   await (dataSource as unknown as { buildMetadatas(): Promise<void> }).buildMetadatas();
   return dataSource;

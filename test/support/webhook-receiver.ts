@@ -17,7 +17,7 @@ export interface ReceivedEvent {
   };
 }
 
-export interface Received {
+export interface ReceivedDelivery {
   readonly id: string;
   readonly path: string | undefined;
   readonly headers: IncomingHttpHeaders;
@@ -25,23 +25,23 @@ export interface Received {
   readonly event: ReceivedEvent;
 }
 
-type Answer = (response: ServerResponse, received: Received) => void;
-export const answering =
-  (status: number): Answer =>
+type Responder = (response: ServerResponse, received: ReceivedDelivery) => void;
+export const respondWith =
+  (status: number): Responder =>
   (response) =>
     void response.writeHead(status).end();
 /** A webhook receiver on loopback that records every delivery. */
 export class WebhookReceiver {
-  readonly received: Received[] = [];
+  readonly received: ReceivedDelivery[] = [];
 
   private constructor(
     private readonly server: Server,
-    public answer: Answer,
+    public answer: Responder,
   ) {}
 
-  static async start(answer: Answer = answering(204)): Promise<WebhookReceiver> {
+  static async start(respond: Responder = respondWith(204)): Promise<WebhookReceiver> {
     const server = createServer();
-    const receiver = new WebhookReceiver(server, answer);
+    const receiver = new WebhookReceiver(server, respond);
     server.on('request', (request, response) => {
       const chunks: Buffer[] = [];
       request.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -68,8 +68,12 @@ export class WebhookReceiver {
   }
 
   /** Waits for a delivery that matches the predicate. */
-  until(what: string, isIt: (received: Received) => boolean, patienceMs?: number): Promise<Received> {
-    return eventually(`the receiver gets ${what}`, () => this.received.find(isIt), patienceMs);
+  waitFor(
+    description: string,
+    predicate: (received: ReceivedDelivery) => boolean,
+    timeoutMs?: number,
+  ): Promise<ReceivedDelivery> {
+    return eventually(`the receiver gets ${description}`, () => this.received.find(predicate), timeoutMs);
   }
 
   async stop(): Promise<void> {
@@ -82,6 +86,6 @@ export class WebhookReceiver {
  * Verifies the delivery with the Standard Webhooks library, as a real receiver would. Throws if the signature is
  * invalid.
  */
-export function verified(secret: string, { body, headers }: Received): ReceivedEvent {
+export function verifyDelivery(secret: string, { body, headers }: ReceivedDelivery): ReceivedEvent {
   return new Webhook(secret).verify(body, headers as Record<string, string>) as ReceivedEvent;
 }

@@ -3,7 +3,7 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { NestExpressApplication } from '@nestjs/platform-express';
-import { parseEnvironment } from '../../apps/server/src/common/settings/env';
+import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import type { AppOptions } from '../../apps/server/src/app.module';
 import { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
 import { createApp } from '../../apps/server/src/create-app';
@@ -24,7 +24,7 @@ export interface WorldOptions {
   /** Overrides the log's disk or its queue limits. */
   readonly log?: AppOptions['log'];
   /** Maps the database URL to the one that the node connects to, such as a proxy that the test can close. */
-  readonly reachDatabase?: (databaseUrl: string) => Promise<string>;
+  readonly mapDatabaseUrl?: (databaseUrl: string) => Promise<string>;
 }
 
 /** The whole application on a real PostgreSQL database and a real log, with fixture factories. */
@@ -42,13 +42,13 @@ export class World extends RemoteWorld {
 
   static async create(
     variables: Readonly<Record<string, string>> = {},
-    { log, reachDatabase }: WorldOptions = {},
+    { log, mapDatabaseUrl }: WorldOptions = {},
   ): Promise<World> {
     const database = await createTestDatabase(await migratedTemplate());
     const directory = mkdtempSync(join(fastDirectory(), 'config-guardian-'));
-    const environment = parseEnvironment({
+    const environment = parseSettings({
       DATA_DIR: directory,
-      DATABASE_URL: (await reachDatabase?.(database.url)) ?? database.url,
+      DATABASE_URL: (await mapDatabaseUrl?.(database.url)) ?? database.url,
       ADMIN_EMAIL: adminEmail,
       ADMIN_PASSWORD: adminPassword,
       LOG_LEVEL: process.env['TEST_LOG_LEVEL'] ?? 'silent',
@@ -59,7 +59,7 @@ export class World extends RemoteWorld {
       ...variables,
     });
     const fatal: Error[] = [];
-    const app = await createApp({ environment, onFatal: (error) => fatal.push(error), log });
+    const app = await createApp({ settings: environment, onFatal: (error) => fatal.push(error), log });
     const close = async (): Promise<void> => {
       await app.close();
       await database.drop();

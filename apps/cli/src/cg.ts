@@ -1,5 +1,5 @@
 import { agentCommand } from './agent/agent.command';
-import { anEmptyProgram } from './command-line/a-command';
+import { createRootCommand } from './command-line/define-command';
 import { disableDebuggerSignal } from './command-line/no-debugger';
 import { runUnderInit } from './programs/init-process';
 import { run } from './run';
@@ -9,9 +9,9 @@ disableDebuggerSignal();
 // argument.
 if (process.argv.includes('agent') || process.argv.includes('run')) runUnderInit();
 
-void run(process.argv.slice(2), async (given) =>
+void run(process.argv.slice(2), async (args) =>
   // The agent runs for months, so it does not load the other commands.
-  given[0] === 'agent'
-    ? anEmptyProgram().addCommand(agentCommand())
-    : (await import('./program.later.js')).completedProgram(given),
+  args[0] === 'agent'
+    ? createRootCommand().addCommand(agentCommand())
+    : (await import('./program.later.js')).createProgramWithCompletion(args),
 );

@@ -6,7 +6,7 @@ import { loginCommand } from './account/login.command';
 import { logoutCommand } from './account/logout.command';
 import { whoamiCommand } from './account/whoami.command';
 import { agentCommand } from './agent/agent.command';
-import { anEmptyProgram } from './command-line/a-command';
+import { createRootCommand } from './command-line/define-command';
 import { withExamples } from './command-line/examples';
 import { addCompletion } from './completion/completion';
 import { compareCommand } from './configs/compare-configs.command';
@@ -22,9 +22,14 @@ import { applyCommand } from './directory/apply-directory.command';
 import { diffCommand } from './directory/diff-directory.command';
 import { pullCommand } from './directory/pull-directory.command';
 import { projectCommand } from './projects/projects.command';
-import { approveCommand, publishCommand, rejectCommand, withdrawCommand } from './requests/decide-request.commands';
-import { protectCommand } from './requests/protect.command';
-import { requestsCommand } from './requests/requests.command';
+import {
+  approveCommand,
+  publishCommand,
+  rejectCommand,
+  withdrawCommand,
+} from './change-requests/decide-request.commands';
+import { protectCommand } from './change-requests/protect.command';
+import { requestsCommand } from './change-requests/requests.command';
 import { schemaCommand } from './schemas/schemas.command';
 import { secretCommand } from './secrets/secrets.command';
 import { roleCommand } from './users/roles.command';
@@ -67,8 +72,8 @@ const groups: Readonly<Record<string, readonly (() => Command)[]>> = {
 
 const examples = ['cg login https://config.example.com', 'cg list -p shop', "cg set 'checkout#/port' 9090 -p shop"];
 
-export function program(): Command {
-  const all = withExamples(anEmptyProgram(), examples)
+export function createProgram(): Command {
+  const root = withExamples(createRootCommand(), examples)
     .description('Manage Config Guardian from the command line.')
     .showHelpAfterError('Run `cg --help` to list the commands.')
     .addHelpText(
@@ -76,15 +81,15 @@ export function program(): Command {
       '\nExit codes: 0 success, 1 differences or invalid content, 2 error, 4 login required, 130 interrupted.',
     );
   for (const [heading, commands] of Object.entries(groups)) {
-    all.commandsGroup(heading);
-    for (const command of commands) all.addCommand(command());
+    root.commandsGroup(heading);
+    for (const command of commands) root.addCommand(command());
   }
-  return all.commandsGroup('Shell:').helpCommand('help [command]', 'Show help for a command');
+  return root.commandsGroup('Shell:').helpCommand('help [command]', 'Show help for a command');
 }
 
 /** Builds the program with shell completion. */
-export async function completedProgram(given: readonly string[]): Promise<Command> {
-  const all = program();
-  await addCompletion(all, given);
-  return all;
+export async function createProgramWithCompletion(args: readonly string[]): Promise<Command> {
+  const root = createProgram();
+  await addCompletion(root, args);
+  return root;
 }

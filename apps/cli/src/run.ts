@@ -1,28 +1,28 @@
 import type { Command } from 'commander';
 import { CommanderError } from 'commander';
-import { Refusal } from './api/refusal';
-import { Unreachable } from './api/unreachable';
-import { endWithoutOutput } from './command-line/new-secret';
-import { endBySignals } from './command-line/signals';
-import { exitCodes, Stopped } from './command-line/stopped';
+import { ApiError } from './api/api-error';
+import { ConnectionError } from './api/unreachable';
+import { exitOnOutputError } from './command-line/new-secret';
+import { exitOnSignals } from './command-line/signals';
+import { exitCodes, CommandError } from './command-line/command-error';
 import type { Lines } from './command-line/terminal-text';
 import { printMessage } from './command-line/terminal-text';
-import { Mistake } from './files/file-format';
+import { FormatError } from './files/file-format';
 import { describeSystemError } from './files/system-error';
 
 /** Loads the commands that these arguments may need. */
-type Load = (given: readonly string[]) => Promise<Command>;
+type LoadProgram = (args: readonly string[]) => Promise<Command>;
 
 /** Runs a command. Data goes to stdout and errors go to stderr. */
-export async function run(given: readonly string[], program: Load): Promise<void> {
-  endBySignals();
-  endWithoutOutput();
+export async function run(args: readonly string[], loadProgram: LoadProgram): Promise<void> {
+  exitOnSignals();
+  exitOnOutputError();
   // A closed stderr must not abort the command halfway.
   process.stderr.on('error', () => undefined);
   try {
-    const all = await program(given);
-    if (given.length === 0) all.outputHelp();
-    else await all.parseAsync(given[0] === '--version' ? ['-V'] : given, { from: 'user' });
+    const root = await loadProgram(args);
+    if (args.length === 0) root.outputHelp();
+    else await root.parseAsync(args[0] === '--version' ? ['-V'] : args, { from: 'user' });
   } catch (error) {
     if (error instanceof CommanderError) {
       // Commander has already printed the message. It also throws for --help and --version.
@@ -36,15 +36,15 @@ export async function run(given: readonly string[], program: Load): Promise<void
 }
 
 function describeFailure(error: unknown): readonly [message: Lines, exitCode: number] {
-  if (error instanceof Stopped) return [error.lines, exitCodes[error.why]];
-  if (error instanceof Mistake) return [error.lines, exitCodes.differs];
-  if (error instanceof Unreachable) return [error.message, exitCodes.failed];
-  if (error instanceof Refusal) {
+  if (error instanceof CommandError) return [error.lines, exitCodes[error.reason]];
+  if (error instanceof FormatError) return [error.lines, exitCodes.differs];
+  if (error instanceof ConnectionError) return [error.message, exitCodes.failed];
+  if (error instanceof ApiError) {
     if (error.status === 401) return [error.message, exitCodes['login-needed']];
-    return [error.lines, error.isOfContent ? exitCodes.differs : exitCodes.failed];
+    return [error.lines, error.isContentError ? exitCodes.differs : exitCodes.failed];
   }
   if (!(error instanceof Error)) return [String(error), exitCodes.failed];
   // A stack trace would not help with a system error such as EACCES.
-  const isOfSystem = (error as NodeJS.ErrnoException).code !== undefined;
-  return [isOfSystem ? describeSystemError(error) : (error.stack ?? error.message).split('\n'), exitCodes.failed];
+  const isSystemError = (error as NodeJS.ErrnoException).code !== undefined;
+  return [isSystemError ? describeSystemError(error) : (error.stack ?? error.message).split('\n'), exitCodes.failed];
 }

@@ -1,34 +1,34 @@
 import { Skeleton } from '@mantine/core';
 import { createRootRoute, createRoute, createRouter, lazyRouteComponent, redirect } from '@tanstack/react-router';
-import { consoleUrl } from './address';
-import { Broken } from './shell/broken';
-import { NotHere } from './shell/not-here';
+import { consoleUrl } from './urls';
+import { ErrorScreen } from './shell/error-screen';
+import { NotFound } from './shell/not-found';
 import { Page } from './shell/page';
 import { ProjectFrame } from './shell/project-frame';
-import { searchOfTexts, textsIn } from './shell/search-texts';
+import { stringSearchOptions, stringParams } from './shell/search-params';
 import { readActivitySearch } from './screens/activity/activity-search';
 import { readAuditSearch } from './screens/audit/audit-search';
 import { ConfigsScreen } from './screens/configs/configs-screen';
 import { ProjectsScreen } from './screens/projects/projects-screen';
 import type { ConfigSearch } from './screens/config/config-search';
 import { readConfigSearch } from './screens/config/config-search';
-import { readProgramLoginSearch } from './screens/program-login/program-login-search';
-import { readRequestSearch, readRequestsSearch } from './screens/requests/requests-search';
+import { readCliLoginSearch } from './screens/cli-login/cli-login-search';
+import { readRequestSearch, readRequestsSearch } from './screens/change-requests/requests-search';
 import { readNewSchemaSearch, readSchemaSearch } from './schema-table/schema-search';
 import { Notices } from './ui/notices';
 
-const root = createRootRoute({ component: Page, notFoundComponent: NotHere });
+const root = createRootRoute({ component: Page, notFoundComponent: NotFound });
 
 const projects = createRoute({
   getParentRoute: () => root,
   path: '/',
-  validateSearch: (search) => textsIn(search, 'q'),
+  validateSearch: (search) => stringParams(search, 'q'),
   component: ProjectsScreen,
 });
 
 const project = createRoute({ getParentRoute: () => root, path: 'projects/$projectId', component: ProjectFrame });
 
-const projectStart = createRoute({
+const projectIndex = createRoute({
   getParentRoute: () => project,
   path: '/',
   beforeLoad: ({ params }) => {
@@ -39,7 +39,7 @@ const projectStart = createRoute({
 const configs = createRoute({
   getParentRoute: () => project,
   path: 'configs',
-  validateSearch: (search) => textsIn(search, 'q', 'prefix'),
+  validateSearch: (search) => stringParams(search, 'q', 'prefix'),
   component: ConfigsScreen,
 });
 
@@ -57,7 +57,7 @@ const newConfig = createRoute({
 });
 
 /** Less frequently used screens are lazy-loaded. */
-const inProject = {
+const projectRoutes = {
   activity: createRoute({
     getParentRoute: () => project,
     path: 'activity',
@@ -67,19 +67,19 @@ const inProject = {
   changes: createRoute({
     getParentRoute: () => project,
     path: 'changes',
-    component: lazyRouteComponent(() => import('./screens/changes/changes-screen'), 'ChangesScreen'),
+    component: lazyRouteComponent(() => import('./screens/drafts/drafts-screen'), 'DraftsScreen'),
   }),
   requests: createRoute({
     getParentRoute: () => project,
     path: 'requests',
     validateSearch: readRequestsSearch,
-    component: lazyRouteComponent(() => import('./screens/requests/requests-screen'), 'RequestsScreen'),
+    component: lazyRouteComponent(() => import('./screens/change-requests/requests-screen'), 'RequestsScreen'),
   }),
   request: createRoute({
     getParentRoute: () => project,
     path: 'requests/$requestId',
     validateSearch: readRequestSearch,
-    component: lazyRouteComponent(() => import('./screens/requests/request-screen'), 'RequestScreen'),
+    component: lazyRouteComponent(() => import('./screens/change-requests/request-screen'), 'RequestScreen'),
   }),
   protection: createRoute({
     getParentRoute: () => project,
@@ -89,7 +89,7 @@ const inProject = {
   compare: createRoute({
     getParentRoute: () => project,
     path: 'compare',
-    validateSearch: (search) => textsIn(search, 'left', 'right', 'at'),
+    validateSearch: (search) => stringParams(search, 'left', 'right', 'at'),
     component: lazyRouteComponent(() => import('./screens/compare/compare-screen'), 'CompareScreen'),
   }),
   environments: createRoute({
@@ -130,7 +130,7 @@ const inProject = {
   }),
 };
 
-const ofAll = {
+const globalRoutes = {
   activity: createRoute({
     getParentRoute: () => root,
     path: 'activity',
@@ -141,18 +141,18 @@ const ofAll = {
     getParentRoute: () => root,
     path: 'requests',
     validateSearch: readRequestsSearch,
-    component: lazyRouteComponent(() => import('./screens/requests/requests-screen'), 'RequestsScreen'),
+    component: lazyRouteComponent(() => import('./screens/change-requests/requests-screen'), 'RequestsScreen'),
   }),
   request: createRoute({
     getParentRoute: () => root,
     path: 'requests/$requestId',
     validateSearch: readRequestSearch,
-    component: lazyRouteComponent(() => import('./screens/requests/request-screen'), 'RequestScreen'),
+    component: lazyRouteComponent(() => import('./screens/change-requests/request-screen'), 'RequestScreen'),
   }),
   schemas: createRoute({
     getParentRoute: () => root,
     path: 'schemas',
-    validateSearch: (search) => textsIn(search, 'q'),
+    validateSearch: (search) => stringParams(search, 'q'),
     component: lazyRouteComponent(() => import('./screens/schemas/schemas-screen'), 'SchemasScreen'),
   }),
   schema: createRoute({
@@ -170,13 +170,13 @@ const ofAll = {
   search: createRoute({
     getParentRoute: () => root,
     path: 'search',
-    validateSearch: (search) => textsIn(search, 'q'),
+    validateSearch: (search) => stringParams(search, 'q'),
     component: lazyRouteComponent(() => import('./screens/search/search-screen'), 'SearchScreen'),
   }),
   users: createRoute({
     getParentRoute: () => root,
     path: 'users',
-    validateSearch: (search) => textsIn(search, 'q'),
+    validateSearch: (search) => stringParams(search, 'q'),
     component: lazyRouteComponent(() => import('./screens/users/users-screen'), 'UsersScreen'),
   }),
   audit: createRoute({
@@ -200,25 +200,25 @@ const ofAll = {
     path: 'signed-in',
     component: lazyRouteComponent(() => import('./screens/sign-in/signed-in-screen'), 'SignedInScreen'),
   }),
-  programLogin: createRoute({
+  cliLogin: createRoute({
     getParentRoute: () => root,
     path: 'cg',
-    validateSearch: readProgramLoginSearch,
-    component: lazyRouteComponent(() => import('./screens/program-login/program-login-screen'), 'ProgramLoginScreen'),
+    validateSearch: readCliLoginSearch,
+    component: lazyRouteComponent(() => import('./screens/cli-login/cli-login-screen'), 'CliLoginScreen'),
   }),
 };
 
 export const router = createRouter({
   routeTree: root.addChildren([
     projects,
-    project.addChildren([projectStart, configs, config, newConfig, ...Object.values(inProject)]),
-    ...Object.values(ofAll),
+    project.addChildren([projectIndex, configs, config, newConfig, ...Object.values(projectRoutes)]),
+    ...Object.values(globalRoutes),
   ]),
   basepath: consoleUrl.pathname,
-  ...searchOfTexts,
+  ...stringSearchOptions,
   defaultPreload: 'intent',
   scrollRestoration: true,
-  defaultErrorComponent: Broken,
+  defaultErrorComponent: ErrorScreen,
   // Loading a screen's code can take a while on a slow network.
   defaultPendingComponent: () => <Skeleton h={320} role="status" aria-label="Loading" />,
   defaultPendingMs: 400,

@@ -9,8 +9,16 @@ export const theme = createTheme({
   colors: {
     // Slightly blue, to match the borders and text of the light scheme.
     dark: [
-      ...['#e3e6ea', '#b9c1cb', '#a9b4c0', '#7d8793', '#3d444e'],
-      ...['#2c3139', '#22262d', '#16181d', '#121418', '#0d0e11'],
+      '#e3e6ea',
+      '#b9c1cb',
+      '#a9b4c0',
+      '#7d8793',
+      '#3d444e',
+      '#2c3139',
+      '#22262d',
+      '#16181d',
+      '#121418',
+      '#0d0e11',
     ] as unknown as MantineColorsTuple,
   },
   autoContrast: true,

@@ -8,20 +8,20 @@ import { AuditModule } from './audit/audit.module';
 import { AccessGuard } from './auth/access.guard';
 import { BackupModule } from './backup/backup.module';
 import { SettingsModule } from './common/settings/settings.module';
-import type { Environment } from './common/settings/env';
-import { AnswerInterceptor } from './common/http/answer.interceptor';
+import type { Settings } from './common/settings/settings';
+import { ResponseInterceptor } from './common/http/response.interceptor';
 import { ProblemDetailsFilter } from './common/http/problem-details.filter';
 import { loggerModule } from './common/logger';
 import { ProblemsController } from './common/problems/problems.controller';
 import { ComparisonModule } from './comparison/comparison.module';
-import { configTrail } from './configs/config-trail';
+import { configAuditLookup } from './configs/config-audit-lookup';
 import { ConsoleModule } from './console/console.module';
 import { ConsensusModule } from './consensus/consensus.module';
 import type { ConsensusOptions } from './consensus/consensus.options';
 import { ConsensusService } from './consensus/consensus.service';
 import { databaseFault } from './database/database-fault';
 import { EncryptionModule } from './encryption/encryption.module';
-import { createRegistry, everyFeatureModule } from './every-feature';
+import { createRegistry, loadFeatureModules } from './features';
 import { HealthModule } from './health/health.module';
 import { DeletionsModule } from './deletions/deletions.module';
 import { InstancesModule } from './instances/instances.module';
@@ -31,40 +31,44 @@ import { ReadModule } from './read/read.module';
 import { tracesTarget } from './common/settings/otlp-target';
 import { RedisModule } from './redis/redis.module';
 import { TelemetryModule } from './telemetry/telemetry.module';
+import { SsoSignInModule } from './sso/console/sso-sign-in.module';
 import { TransferModule } from './transfer/transfer.module';
+import { UndoModule } from './undo/undo.module';
 
 export interface AppOptions {
-  readonly environment: Environment;
+  readonly settings: Settings;
   readonly onFatal: (error: Error) => void;
   readonly log?: ConsensusOptions['log'];
   readonly windowLength?: ConsensusOptions['windowLength'];
 }
 
 /** Modules without tables of their own. Express matches routes in order, so the busiest ones come first. */
-const first = [HealthModule, ReadModule];
-const last = [
-  ...[
-    TransferModule,
-    ComparisonModule,
-    ActivityModule,
-    InstancesModule,
-    DeletionsModule,
-    AuditModule.with(configTrail),
-    MirrorModule,
-  ],
-  ...[BackupModule, TelemetryModule, ConsoleModule],
+const hotPathModules = [HealthModule, ReadModule];
+const remainingModules = [
+  TransferModule,
+  ComparisonModule,
+  ActivityModule,
+  UndoModule,
+  InstancesModule,
+  DeletionsModule,
+  AuditModule.with(configAuditLookup),
+  MirrorModule,
+  BackupModule,
+  TelemetryModule,
+  ConsoleModule,
+  SsoSignInModule,
 ];
 
 /** The composition root: all modules, plus the global filter, guard and interceptor. */
 @Module({})
 export class AppModule {
-  static async with({ environment, onFatal, log, windowLength }: AppOptions): Promise<DynamicModule> {
-    const { consensus, nodeId, dataDir, heartbeatMs, electionMs } = environment;
+  static async with({ settings, onFatal, log, windowLength }: AppOptions): Promise<DynamicModule> {
+    const { consensus, nodeId, dataDir, heartbeatMs, electionMs } = settings;
     return {
       module: AppModule,
       imports: [
-        SettingsModule.with(environment),
-        loggerModule(environment.logLevel, tracesTarget(environment) !== null),
+        SettingsModule.with(settings),
+        loggerModule(settings.logLevel, tracesTarget(settings) !== null),
         RedisModule,
         LimitsModule,
         ConsensusModule.forRoot({
@@ -79,9 +83,9 @@ export class AppModule {
           windowLength,
         }),
         EncryptionModule,
-        ...first,
-        ...(await everyFeatureModule()),
-        ...last,
+        ...hotPathModules,
+        ...(await loadFeatureModules()),
+        ...remainingModules,
       ],
       controllers: [ProblemsController],
       providers: [
@@ -94,7 +98,7 @@ export class AppModule {
         {
           provide: APP_INTERCEPTOR,
           useFactory: (reflector: Reflector, consensus: ConsensusService) =>
-            new AnswerInterceptor(
+            new ResponseInterceptor(
               reflector,
               () => consensus.appliedIndex,
               () => consensus.stateAgeMs,

@@ -14,7 +14,7 @@ export function watchLogDirectory(directory: string, onRemoved: (message: string
       ({ code }: NodeJS.ErrnoException) => code === 'ENOENT',
     );
     if (isMissing && wasMissing) {
-      clearInterval(watch);
+      clearInterval(timer);
       onRemoved(
         `${directory} was removed while the node was running. Exiting, because new writes would be lost. If the ` +
           'directory was moved, move it back. Otherwise replace this node, or restore a backup if it is the only ' +
@@ -23,6 +23,6 @@ export function watchLogDirectory(directory: string, onRemoved: (message: string
     }
     wasMissing = isMissing;
   };
-  const watch = setInterval(() => void checkDirectory(), checkIntervalMs);
-  watch.unref();
+  const timer = setInterval(() => void checkDirectory(), checkIntervalMs);
+  timer.unref();
 }

@@ -2,15 +2,15 @@ import './common/no-debugger';
 import 'reflect-metadata';
 import { revertMigration } from './database/revert-migration';
 import { runMigrations } from './database/run-migrations';
-import { onDatabase, runCommand, say, WrongUsage } from './operator/operator-command';
+import { withDatabase, runCommand, printLines, UsageError } from './operator/operator-command';
 
 /** Implements `npm run migration:run` and `npm run migration:revert`, for the database of a stopped node. */
-async function migrate(way: string | undefined): Promise<void> {
-  if (way !== 'run' && way !== 'revert') throw new WrongUsage(`Usage: node ${process.argv[1]} run|revert`);
-  await onDatabase(async (dataSource) => {
-    if (way === 'revert') return say(`Reverted ${await revertMigration(dataSource)}.`);
-    const done = await runMigrations(dataSource);
-    say(done.length === 0 ? 'No pending migrations.' : `Ran ${done.join(', ')}.`);
+async function migrate(direction: string | undefined): Promise<void> {
+  if (direction !== 'run' && direction !== 'revert') throw new UsageError(`Usage: node ${process.argv[1]} run|revert`);
+  await withDatabase(async (dataSource) => {
+    if (direction === 'revert') return printLines(`Reverted ${await revertMigration(dataSource)}.`);
+    const applied = await runMigrations(dataSource);
+    printLines(applied.length === 0 ? 'No pending migrations.' : `Ran ${applied.join(', ')}.`);
   });
 }
 

@@ -1,7 +1,7 @@
 import type { OpenAPIObject } from '@nestjs/swagger';
 
 const database = { host: 'db.internal', port: 5432 };
-const someone = { email: 'ada@example.com', password: 'correct horse battery staple', name: 'Ada Lovelace' };
+const user = { email: 'ada@example.com', password: 'correct horse battery staple', name: 'Ada Lovelace' };
 
 /**
  * Example bodies that work on /docs as they are, or after one obvious edit. Bodies generated from field examples would
@@ -9,8 +9,8 @@ const someone = { email: 'ada@example.com', password: 'correct horse battery sta
  */
 const bodies: Readonly<Record<string, unknown>> = {
   login: { email: 'admin@example.com', password: 'the contents of DATA_DIR/admin-password' },
-  createUser: someone,
-  registerUser: someone,
+  createUser: user,
+  registerUser: user,
   updateUser: { name: 'Ada King' },
   grantRole: { email: 'ada@example.com', role: 'editor' },
   createProject: { name: 'shop', description: 'Settings for the shop' },

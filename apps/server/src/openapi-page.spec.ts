@@ -9,14 +9,14 @@ const text = readFileSync(join(__dirname, '..', '..', '..', 'openapi', 'openapi.
 const document = parse(text) as OpenAPIObject;
 
 /** Lists the error responses that Swagger UI would render with an example each. */
-const shownErrors = (shown: OpenAPIObject): readonly string[] =>
-  operationsOf(shown).flatMap(({ operationId, responses }) =>
+const errorExamples = (api: OpenAPIObject): readonly string[] =>
+  operationsOf(api).flatMap(({ operationId, responses }) =>
     Object.entries(responses).flatMap(([status, response]) =>
       JSON.stringify(response).includes('application/problem+json') ? `${operationId} ${status}` : [],
     ),
   );
-const filledIn = (shown: OpenAPIObject): readonly string[] =>
-  operationsOf(shown).flatMap(({ operationId, parameters = [] }) =>
+const parameterExamples = (api: OpenAPIObject): readonly string[] =>
+  operationsOf(api).flatMap(({ operationId, parameters = [] }) =>
     parameters.flatMap((parameter) =>
       /"example":/.test(JSON.stringify(parameter)) && 'name' in parameter ? `${operationId} ${parameter.name}` : [],
     ),
@@ -24,13 +24,13 @@ const filledIn = (shown: OpenAPIObject): readonly string[] =>
 
 describe('the document served to /docs', () => {
   it('has no error examples, which would make each operation several screens tall', () => {
-    expect(shownErrors(document).length).toBeGreaterThan(operationsOf(document).length);
-    expect(shownErrors(documentForPage(document))).toEqual([]);
+    expect(errorExamples(document).length).toBeGreaterThan(operationsOf(document).length);
+    expect(errorExamples(documentForPage(document))).toEqual([]);
   });
 
   it('has no parameter examples, which Swagger UI would send as values', () => {
-    expect(filledIn(document).length).toBeGreaterThan(0);
-    expect(filledIn(documentForPage(document))).toEqual([]);
+    expect(parameterExamples(document).length).toBeGreaterThan(0);
+    expect(parameterExamples(documentForPage(document))).toEqual([]);
   });
 
   it('contains no placeholder domain', () => {

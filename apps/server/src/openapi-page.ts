@@ -2,10 +2,11 @@ import type { OpenAPIObject } from '@nestjs/swagger';
 import { operationsOf } from './openapi-examples';
 
 /** Builds a function that runs in the browser. It is sent as source text, so it cannot use anything from this file. */
-const inBrowser = (parameters: string, body: string): unknown => new Function(parameters, body);
+// oxlint-disable-next-line typescript/no-implied-eval -- The source is constant and runs only in the browser.
+const browserFunction = (parameters: string, body: string): unknown => new Function(parameters, body);
 
 /** Filters operations by path, name and summary. Swagger UI's own filter matches only tags. */
-const findOperations = inBrowser(
+const findOperations = browserFunction(
   'groups, phrase',
   `
   const words = phrase.toLowerCase().split(/\\s+/);
@@ -19,7 +20,7 @@ const findOperations = inBrowser(
 );
 
 /** Prefixes requests with the page's base path, in case a proxy serves the API under a subpath. */
-const requestInterceptor = inBrowser(
+const requestInterceptor = browserFunction(
   'request',
   `
   const { origin, pathname } = location;
@@ -31,7 +32,7 @@ const requestInterceptor = inBrowser(
  * Keeps the access token across reloads until the tab is closed. API keys are never stored, because they are
  * long-lived.
  */
-const onComplete = inBrowser(
+const onComplete = browserFunction(
   '',
   `
   const saved = sessionStorage.getItem('bearer');
@@ -66,8 +67,17 @@ export const pageStyle = `
 
 /** The tags that newcomers need first, in order. The rest follow alphabetically. */
 const firstTags = [
-  ...['Authentication', 'Users', 'Projects', 'Roles', 'Schemas', 'Configs', 'Changesets', 'Environments', 'Read'],
-  ...['Cluster', 'Audit'],
+  'Authentication',
+  'Users',
+  'Projects',
+  'Roles',
+  'Schemas',
+  'Configs',
+  'Changesets',
+  'Environments',
+  'Read',
+  'Cluster',
+  'Audit',
 ];
 
 /** Swagger UI options. Tags are reordered here, because linters require the document to list them alphabetically. */
@@ -81,7 +91,7 @@ export function pageOptions(): Readonly<Record<string, unknown>> {
     plugins: [{ fn: { opsFilter: findOperations } }],
     onComplete,
     requestInterceptor,
-    tagsSorter: inBrowser(
+    tagsSorter: browserFunction(
       'a, b',
       `
   const rank = (tag) => (${JSON.stringify(firstTags)}.indexOf(tag) + 1 || Infinity);

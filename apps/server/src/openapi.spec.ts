@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OpenAPIObject } from '@nestjs/swagger';
 import { parse } from 'yaml';
-import { parseEnvironment } from './common/settings/env';
+import { parseSettings } from './common/settings/settings';
 import { problems } from './common/problems/problems';
 import { createApp } from './create-app';
 import { openApiDocument, openApiYaml } from './openapi';
@@ -12,8 +12,8 @@ const committed = readFileSync(join(root, 'openapi', 'openapi.yaml'), 'utf8');
 
 async function generated(): Promise<OpenAPIObject> {
   // Provide a secret, so that none is generated in the data directory.
-  const environment = parseEnvironment({ LOG_LEVEL: 'silent', JWT_SECRETS: `none:${'x'.repeat(32)}` });
-  const app = await createApp({ environment, onFatal: () => undefined });
+  const settings = parseSettings({ LOG_LEVEL: 'silent', JWT_SECRETS: `none:${'x'.repeat(32)}` });
+  const app = await createApp({ settings, onFatal: () => undefined });
   return openApiDocument(app);
 }
 
@@ -26,7 +26,7 @@ const operationsOf = (document: OpenAPIObject) =>
   );
 
 describe('the OpenAPI document', () => {
-  it('matches the committed file (regenerate it with npm run openapi)', async () => {
+  it('matches the committed file (regenerate it with npm run generate -- openapi)', async () => {
     expect(openApiYaml(await generated())).toBe(committed);
   });
 
@@ -39,11 +39,11 @@ describe('the OpenAPI document', () => {
         name,
         true,
       ]);
-      const isOpen =
+      const isPublic =
         /^\/v1\/auth\/(login|refresh|logout|exchange)$/.test(path) ||
         path === '/v1/watch/{apiKey}' ||
         path.startsWith('/v1/read');
-      expect([name, isOpen || (operation.security ?? []).length > 0]).toEqual([name, true]);
+      expect([name, isPublic || (operation.security ?? []).length > 0]).toEqual([name, true]);
     }
   });
 
@@ -52,9 +52,12 @@ describe('the OpenAPI document', () => {
       const parameters = (operation.parameters ?? []).flatMap((parameter) =>
         'name' in parameter ? parameter.name : [],
       );
-      const isChange = parameters.includes('Idempotency-Key');
-      if (isChange)
-        expect([name, parameters.filter((each) => /consistency|maxStaleness|minIndex/.test(each))]).toEqual([name, []]);
+      const isWrite = parameters.includes('Idempotency-Key');
+      if (isWrite)
+        expect([name, parameters.filter((parameter) => /consistency|maxStaleness|minIndex/.test(parameter))]).toEqual([
+          name,
+          [],
+        ]);
       else if (name.startsWith('GET /v1/'))
         expect([name, parameters]).toEqual([name, expect.arrayContaining(['consistency', 'maxStaleness', 'minIndex'])]);
     }

@@ -4,7 +4,7 @@ import { DocumentBuilder, SwaggerModule } from '@nestjs/swagger';
 import type { Express, Request } from 'express';
 import { stringify } from 'yaml';
 import { release } from './common/release';
-import { everyTag } from './every-feature';
+import { featureTags } from './features';
 import { addExampleBodies, operationsOf } from './openapi-examples';
 import { documentForPage, pageOptions, pageStyle } from './openapi-page';
 
@@ -23,7 +23,7 @@ const description = `A configuration service in which every change is validated 
 Errors are RFC 9457 problem documents whose \`type\` links to a page that says what to do ([full list](/problems)).`;
 
 const tags: Readonly<Record<string, string>> = {
-  ...everyTag,
+  ...featureTags,
   Read: 'The read API for services, authenticated with an API key.',
   Audit: 'The hash-chained audit log of every applied command.',
   Operations: 'Health probes, metrics and the problem catalogue.',
@@ -67,11 +67,11 @@ function describeParameters(document: OpenAPIObject): void {
 }
 
 /** Marks log indexes as int64, because client generators map a plain `integer` to 32 bits. */
-function widenIndexes(part: object, name = ''): void {
-  if ('type' in part && part.type === 'integer' && /index$/i.test(name)) Object.assign(part, { format: 'int64' });
-  const nameInside = 'name' in part ? String(part.name) : name;
-  for (const [member, inside] of Object.entries(part) as [string, unknown][])
-    if (typeof inside === 'object' && inside !== null) widenIndexes(inside, member === 'schema' ? nameInside : member);
+function widenIndexes(node: object, name = ''): void {
+  if ('type' in node && node.type === 'integer' && /index$/i.test(name)) Object.assign(node, { format: 'int64' });
+  const parameterName = 'name' in node ? String(node.name) : name;
+  for (const [key, child] of Object.entries(node) as [string, unknown][])
+    if (typeof child === 'object' && child !== null) widenIndexes(child, key === 'schema' ? parameterName : key);
 }
 
 /** Generates the document from the code. `openapi/openapi.yaml` is the committed copy. */
@@ -92,6 +92,7 @@ export function openApiDocument(app: NestExpressApplication): OpenAPIObject {
       { type: 'apiKey', in: 'header', name: 'X-API-Key', description: "A project's API key, for the read API." },
       'apiKey',
     );
+  // oxlint-disable-next-line typescript/require-array-sort-compare -- Entries sort as "name,description", which orders the tags by name.
   for (const [name, description] of Object.entries(tags).sort()) builder.addTag(name, description);
   const document = SwaggerModule.createDocument(app, builder.build(), { autoTagControllers: false });
   describeParameters(document);
@@ -109,19 +110,19 @@ export const openApiYaml = (document: OpenAPIObject): string =>
  */
 export function serveOpenApi(app: NestExpressApplication): void {
   let document: OpenAPIObject | undefined;
-  const lazily = (): OpenAPIObject => (document ??= openApiDocument(app));
+  const getDocument = (): OpenAPIObject => (document ??= openApiDocument(app));
   const isForUi = (path: string): boolean => path.endsWith('/swagger-ui-init.js');
   const http = app.getHttpAdapter().getInstance() as Express;
   // Redirect /docs/ to /docs: the page loads its assets from the relative path `./docs/...`, so that it works under a
   // proxy's subpath.
   http.get('/docs', (request, response, next) => (request.path.endsWith('/') ? response.redirect('../docs') : next()));
-  SwaggerModule.setup('docs', app, lazily, {
+  SwaggerModule.setup('docs', app, getDocument, {
     jsonDocumentUrl: 'openapi.json',
     yamlDocumentUrl: 'openapi.yaml',
     customSiteTitle: 'Config Guardian API',
     customCss: pageStyle,
-    patchDocumentOnRequest: <Incoming, Outgoing>(request: Incoming, _response: Outgoing, whole: OpenAPIObject) =>
-      isForUi((request as Request).path) ? documentForPage(whole) : whole,
+    patchDocumentOnRequest: <Incoming, Outgoing>(request: Incoming, _response: Outgoing, fullDocument: OpenAPIObject) =>
+      isForUi((request as Request).path) ? documentForPage(fullDocument) : fullDocument,
     swaggerOptions: pageOptions(),
   });
   http.get('/', (request, response) =>

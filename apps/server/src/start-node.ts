@@ -5,15 +5,15 @@ import type { AddressInfo } from 'node:net';
 import { join, resolve } from 'node:path';
 import { DirectoryInUse, lockDirectory, LogMismatch } from '@config-guardian/raft-node';
 import type { NestExpressApplication } from '@nestjs/platform-express';
-import type { Environment } from './common/settings/env';
-import { boundConnections, boundsOf } from './common/http/bounded-connections';
+import type { Settings } from './common/settings/settings';
+import { enforceConnectionLimits, connectionLimitsOf } from './common/http/connection-limits';
 import { OpenRequests } from './common/http/open-requests';
-import { limitWaiting } from './common/http/server-limits';
-import { holdsNode } from './common/node-directory';
-import { say } from './common/say';
-import { settings } from './common/settings/env';
-import { WrongSetting } from './common/settings/setting';
-import { requireTimelyCertificate } from './common/tls/certificates';
+import { setServerTimeouts } from './common/http/server-limits';
+import { containsNode } from './common/node-directory';
+import { printText } from './common/print';
+import { settingDefinitions } from './common/settings/settings';
+import { InvalidSettingError } from './common/settings/setting';
+import { requireValidPeerCertificate } from './common/tls/certificates';
 import { ConsensusNode } from './consensus/consensus-node';
 import { createApp } from './create-app';
 import { generateMissingKey } from './encryption/node-keys';
@@ -23,26 +23,32 @@ import { stopNode } from './stop-node';
 import type { StopSignals } from './stop-signals';
 import { LoginHint } from './users/login-hint';
 
-const notHere: ReadonlySet<string> = new Set(['EADDRNOTAVAIL', 'EAFNOSUPPORT', 'EAI_AGAIN', 'EINVAL', 'ENOTFOUND']);
+const invalidHostCodes: ReadonlySet<string> = new Set([
+  'EADDRNOTAVAIL',
+  'EAFNOSUPPORT',
+  'EAI_AGAIN',
+  'EINVAL',
+  'ENOTFOUND',
+]);
 
 /** Starts the node and its HTTP server, and arranges a graceful shutdown on a stop signal. */
-export async function startNode(environment: Environment, signals: StopSignals): Promise<void> {
-  requireTimelyCertificate(environment);
-  await requireFreeAddress(environment);
-  const isNew = !holdsNode(environment.dataDir);
-  const newKeyPath = generateMissingKey(environment);
+export async function startNode(settings: Settings, signals: StopSignals): Promise<void> {
+  requireValidPeerCertificate(settings);
+  await requireFreeAddress(settings);
+  const isNew = !containsNode(settings.dataDir);
+  const newKeyPath = generateMissingKey(settings);
   if (newKeyPath !== undefined) announceKey(newKeyPath);
-  const app = await createApp({ environment, onFatal: exitAtOnce });
+  const app = await createApp({ settings, onFatal: exitOnFatalError });
   const server: Server = app.getHttpServer();
   const requests = OpenRequests.of(server);
-  signals.answerWith((signal) => stopNode(app, requests, signal));
-  limitWaiting(server, environment.keepAliveMs);
+  signals.onStop((signal) => stopNode(app, requests, signal));
+  setServerTimeouts(server, settings.keepAliveMs);
   // Read workers enforce their own connection limits.
-  if (environment.readWorkers === 0) boundConnections(server, boundsOf(environment));
-  let port = environment.port;
+  if (settings.readWorkers === 0) enforceConnectionLimits(server, connectionLimitsOf(settings));
+  let port = settings.port;
   try {
     if (!signals.stopping) await app.init();
-    if (!signals.stopping) port = await listen(app, environment);
+    if (!signals.stopping) port = await listen(app, settings);
     // The node already responds during startup, to report what it is waiting for.
     await app.get(ConsensusNode).started;
   } catch (error) {
@@ -50,39 +56,41 @@ export async function startNode(environment: Environment, signals: StopSignals):
     if (!signals.stopping) throw error;
   }
   if (signals.stopping) return;
-  const { consensus, dataDir } = environment;
-  if (consensus !== 'database') watchLogDirectory(resolve(dataDir, 'log'), endAtOnce);
+  const { consensus, dataDir } = settings;
+  if (consensus !== 'database') watchLogDirectory(resolve(dataDir, 'log'), exitImmediately);
   const login = await app.get(LoginHint, { strict: false }).text();
-  if (!signals.stopping) announce(environment, port, login, isNew);
+  if (!signals.stopping) printBanner(settings, port, login, isNew);
 }
 
 /** Checks the port before starting the database, so that a mistake is reported immediately and changes nothing. */
-async function requireFreeAddress({ port, host, dataDir }: Environment): Promise<void> {
+async function requireFreeAddress({ port, host, dataDir }: Settings): Promise<void> {
   const probe = createServer();
   try {
     await once(probe.listen(port, host), 'listening');
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') await refuseSecondStart(dataDir);
-    throw unusableAddress(error, port, host);
+    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') await requireNotRunning(dataDir);
+    throw explainListenError(error, port, host);
   }
   await new Promise((resolve) => probe.close(resolve));
 }
 
 /** Reports that this node is already running, which is more helpful than "port in use". */
-async function refuseSecondStart(dataDir: string): Promise<void> {
-  if (!holdsNode(dataDir)) return;
+async function requireNotRunning(dataDir: string): Promise<void> {
+  if (!containsNode(dataDir)) return;
   try {
     const unlock = await lockDirectory(join(dataDir, 'log'));
     unlock();
   } catch (error) {
     if (!(error instanceof DirectoryInUse)) throw error;
-    const where = error.pid === undefined ? '' : ` (process ${error.pid})`;
-    throw new Error(`this node is already running${where}, with its data in ${resolve(dataDir)}.`, { cause: error });
+    const processSuffix = error.pid === undefined ? '' : ` (process ${error.pid})`;
+    throw new Error(`this node is already running${processSuffix}, with its data in ${resolve(dataDir)}.`, {
+      cause: error,
+    });
   }
 }
 
 /** Returns the port, which the system chooses if PORT is 0. */
-async function listen(app: NestExpressApplication, { port, host, readWorkers }: Environment): Promise<number> {
+async function listen(app: NestExpressApplication, { port, host, readWorkers }: Settings): Promise<number> {
   const server: Server = app.getHttpServer();
   try {
     if (readWorkers > 0) return await app.get(ReadWorkers, { strict: false }).listen(server);
@@ -90,34 +98,36 @@ async function listen(app: NestExpressApplication, { port, host, readWorkers }: 
     return (server.address() as AddressInfo).port;
   } catch (error) {
     await app.close();
-    throw unusableAddress(error, port, host);
+    throw explainListenError(error, port, host);
   }
 }
 
-function unusableAddress(error: unknown, port: number, host: string): unknown {
+function explainListenError(error: unknown, port: number, host: string): unknown {
   const { code = '' } = error as NodeJS.ErrnoException;
-  const wrongPort = (takes: string) => new WrongSetting('PORT', JSON.stringify(String(port)), takes);
+  const invalidPort = (expected: string) => new InvalidSettingError('PORT', JSON.stringify(String(port)), expected);
   if (code === 'EADDRINUSE') {
-    const byDefault = String(port) === settings.port.fallback ? `${port} is the default; ` : '';
+    const defaultNote = String(port) === settingDefinitions.port.fallback ? `${port} is the default; ` : '';
     const other = port === 9000 ? 9001 : 9000;
-    return wrongPort(`a free port on ${host} (${byDefault}try PORT=${other})`);
+    return invalidPort(`a free port on ${host} (${defaultNote}try PORT=${other})`);
   }
-  if (code === 'EACCES') return wrongPort('a port that this user is allowed to listen on');
-  return notHere.has(code) ? new WrongSetting('HOST', JSON.stringify(host), 'an address of this machine') : error;
+  if (code === 'EACCES') return invalidPort('a port that this user is allowed to listen on');
+  return invalidHostCodes.has(code)
+    ? new InvalidSettingError('HOST', JSON.stringify(host), 'an address of this machine')
+    : error;
 }
 
 /** Printed before startup continues, so that a later failure cannot swallow the only notice. */
 function announceKey(path: string): void {
   const advice = 'Back up this file: backups do not contain it, and their secrets cannot be decrypted without it.';
-  say(process.stdout, `Created the encryption key for secrets in ${path}\n${advice}\n`);
+  printText(process.stdout, `Created the encryption key for secrets in ${path}\n${advice}\n`);
 }
 
-function announce(environment: Environment, port: number, login: string, isNew: boolean): void {
-  const { host, tlsCert, dataDir, consensus } = environment;
+function printBanner(settings: Settings, port: number, login: string, isNew: boolean): void {
+  const { host, tlsCert, dataDir, consensus } = settings;
   const url = `${tlsCert === null ? 'http' : 'https'}://${host.includes(':') ? `[${host}]` : host}:${port}`;
   const data =
     consensus === 'database' ? 'the database in DATABASE_URL' : `${resolve(dataDir)}${isNew ? ' (new)' : ''}`;
-  say(
+  printText(
     process.stdout,
     `\nConfig Guardian  ${url}\nAPI docs         ${url}/docs\nData in          ${data}\nLog in as        ${login}\n\n`,
   );
@@ -127,12 +137,12 @@ function announce(environment: Environment, port: number, login: string, isNew: 
  * The disk or the state can no longer be trusted, so exit without flushing. Recovery starts from what is known to be
  * durable.
  */
-function exitAtOnce(error: Error): void {
+function exitOnFatalError(error: Error): void {
   // For a log mismatch, the message says what to do and the stack would not help.
-  endAtOnce(error instanceof LogMismatch ? error.message : (error.stack ?? error.message));
+  exitImmediately(error instanceof LogMismatch ? error.message : (error.stack ?? error.message));
 }
 
-function endAtOnce(err: string): never {
-  say(process.stderr, `${JSON.stringify({ level: 60, time: Date.now(), msg: 'the node must stop', err })}\n`);
+function exitImmediately(err: string): never {
+  printText(process.stderr, `${JSON.stringify({ level: 60, time: Date.now(), msg: 'the node must stop', err })}\n`);
   process.exit(1);
 }

@@ -3,21 +3,21 @@ import type { NestExpressApplication } from '@nestjs/platform-express';
 import type { Server } from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { OpenRequests } from './common/http/open-requests';
-import { logIsWritten } from './common/log-lines';
+import { flushLog } from './common/log-destination';
 import { ConsensusNode } from './consensus/consensus-node';
-import { handOverLeadership } from './consensus/hand-over';
+import { tryTransferLeadership } from './consensus/leadership-transfer';
 import { ReadWorkers } from './read/workers/read-workers';
 import { Watchers } from './read/watch/watchers';
 
 /** A leadership transfer takes a few round trips. If it takes longer, no other node is able to take over. */
-const handOverMs = 1_500;
+const transferTimeoutMs = 1_500;
 /**
  * The grace period for in-flight requests. The persister and the database have their own timeouts; the total stays
  * under ten seconds.
  */
-const requestsMs = 3_000;
-const lastAnswersMs = 200;
-const atMostMs = 9_000;
+const drainTimeoutMs = 3_000;
+const lastResponsesMs = 200;
+const shutdownTimeoutMs = 9_000;
 
 /**
  * Shuts down gracefully: transfers leadership, stops accepting connections, finishes in-flight requests, then closes
@@ -30,62 +30,64 @@ export async function stopNode(
   signal: NodeJS.Signals,
 ): Promise<never> {
   const logger = new Logger('Shutdown');
-  const began = performance.now();
-  const late = setTimeout(() => {
-    logger.error(`shutdown did not finish within ${atMostMs} ms; exiting, the next start will recover from the log`);
+  const startedAt = performance.now();
+  const forceExitTimer = setTimeout(() => {
+    logger.error(
+      `shutdown did not finish within ${shutdownTimeoutMs} ms; exiting, the next start will recover from the log`,
+    );
     process.exit(1);
-  }, atMostMs);
-  late.unref();
+  }, shutdownTimeoutMs);
+  forceExitTimer.unref();
   logger.log(`received ${signal}; shutting down with ${requests.size} requests in flight`);
   try {
-    await handOver(app.get(ConsensusNode, { strict: false }), logger);
+    await stepDown(app.get(ConsensusNode, { strict: false }), logger);
     // Watchers would otherwise keep the server open for a long time.
     app.get(Watchers, { strict: false }).stop();
-    await endWorkers(app.get(ReadWorkers, { strict: false }), requests, logger);
-    await endRequests(app.getHttpServer(), requests, logger);
+    await stopWorkers(app.get(ReadWorkers, { strict: false }), requests, logger);
+    await drainRequests(app.getHttpServer(), requests, logger);
     await app.close();
   } catch (error) {
     logger.error(`shutdown failed: ${String(error)}`);
-    await logIsWritten();
+    await flushLog();
     process.exit(1);
   }
-  logger.log(`shutdown completed in ${Math.round(performance.now() - began)} ms`);
-  await logIsWritten();
+  logger.log(`shutdown completed in ${Math.round(performance.now() - startedAt)} ms`);
+  await flushLog();
   process.exit(0);
 }
 
 /** Runs while this node is still serving, so that clients who are turned away find a cluster with a leader. */
-async function handOver(node: ConsensusNode, logger: Logger): Promise<void> {
+async function stepDown(node: ConsensusNode, logger: Logger): Promise<void> {
   if (!node.isStarted) return;
   const { role, voters } = node.log.status();
   if (role !== 'leader' || voters.length < 2) return;
-  if (await handOverLeadership(node.log, { to: null, timeoutMs: handOverMs }, logger))
+  if (await tryTransferLeadership(node.log, { to: null, timeoutMs: transferTimeoutMs }, logger))
     logger.log(`transferred leadership to ${node.log.status().leaderId}`);
 }
 
 /** Stop the workers first: the requests that they forwarded are answered over connections that are closed next. */
-async function endWorkers(workers: ReadWorkers, requests: OpenRequests, logger: Logger): Promise<void> {
-  if (workers.living === 0) return workers.kill();
+async function stopWorkers(workers: ReadWorkers, requests: OpenRequests, logger: Logger): Promise<void> {
+  if (workers.listeningCount === 0) return workers.kill();
   const ended = workers.stop();
-  await Promise.race([ended, wait(requestsMs, undefined, { ref: false })]);
-  if (workers.living > 0) {
-    logger.warn(`${requests.size} requests did not finish within ${requestsMs} ms; failing them`);
-    requests.answerTheRest();
-    await Promise.race([ended, wait(2 * lastAnswersMs, undefined, { ref: false })]);
+  await Promise.race([ended, wait(drainTimeoutMs, undefined, { ref: false })]);
+  if (workers.listeningCount > 0) {
+    logger.warn(`${requests.size} requests did not finish within ${drainTimeoutMs} ms; failing them`);
+    requests.failRemaining();
+    await Promise.race([ended, wait(2 * lastResponsesMs, undefined, { ref: false })]);
   }
   workers.kill();
 }
 
-async function endRequests(server: Server, requests: OpenRequests, logger: Logger): Promise<void> {
+async function drainRequests(server: Server, requests: OpenRequests, logger: Logger): Promise<void> {
   const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-  requests.hangUpAfterEach();
+  requests.disableKeepAlive();
   server.closeIdleConnections();
-  await Promise.race([requests.waitUntilEmpty(), wait(requestsMs, undefined, { ref: false })]);
+  await Promise.race([requests.waitUntilEmpty(), wait(drainTimeoutMs, undefined, { ref: false })]);
   if (requests.size > 0) {
-    logger.warn(`${requests.size} requests did not finish within ${requestsMs} ms; failing them`);
-    requests.answerTheRest();
+    logger.warn(`${requests.size} requests did not finish within ${drainTimeoutMs} ms; failing them`);
+    requests.failRemaining();
   }
   // Wait for the last responses, then close the remaining connections.
-  await Promise.race([closed, wait(lastAnswersMs, undefined, { ref: false })]);
+  await Promise.race([closed, wait(lastResponsesMs, undefined, { ref: false })]);
   server.closeAllConnections();
 }

@@ -1,9 +1,9 @@
-import { say } from './common/say';
+import { printText } from './common/print';
 
 type Stop = (signal: NodeJS.Signals) => Promise<never>;
 
 /** By default, these would kill the process or open Node's inspector to every local user. */
-const meaningless = ['SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const;
+const ignoredSignals = ['SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const;
 
 /**
  * Handles SIGTERM and SIGINT for the whole life of the process. As PID 1 in a container, a process without a listener
@@ -16,7 +16,7 @@ export class StopSignals {
 
   constructor() {
     for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => this.#begin(signal));
-    for (const signal of meaningless) process.on(signal, () => this.#onSignal(signal));
+    for (const signal of ignoredSignals) process.on(signal, () => this.#onSignal(signal));
   }
 
   /** Set once the process has been asked to stop. Further signals have no effect. */
@@ -24,7 +24,7 @@ export class StopSignals {
     return this.#stopping;
   }
 
-  answerWith(stop: Stop): void {
+  onStop(stop: Stop): void {
     this.#stop = stop;
   }
 
@@ -36,6 +36,6 @@ export class StopSignals {
     // The terminal was closed.
     if (signal === 'SIGHUP' && process.stdout.isTTY) return this.#begin(signal);
     const msg = `ignoring ${signal}: certificates are reloaded automatically when their files change; use SIGTERM to stop the node`;
-    say(process.stdout, `${JSON.stringify({ level: 40, time: Date.now(), msg })}\n`);
+    printText(process.stdout, `${JSON.stringify({ level: 40, time: Date.now(), msg })}\n`);
   }
 }

@@ -1,14 +1,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { parseEnvironment } from './common/settings/env';
+import { parseSettings } from './common/settings/settings';
 import { createApp } from './create-app';
 import { openApiDocument, openApiYaml } from './openapi';
 
-/** `npm run openapi`: generates openapi/openapi.yaml from the code, without starting a node. */
+/** `npm run generate -- openapi`: generates openapi/openapi.yaml from the code, without starting a node. */
 async function main(): Promise<void> {
   // Provide a secret, so that none is generated in the data directory.
-  const environment = parseEnvironment({ LOG_LEVEL: 'silent', JWT_SECRETS: `none:${'x'.repeat(32)}` });
+  const settings = parseSettings({ LOG_LEVEL: 'silent', JWT_SECRETS: `none:${'x'.repeat(32)}` });
   const app = await createApp({
-    environment,
+    settings,
     onFatal: (error) => {
       throw error;
     },

@@ -5,7 +5,7 @@ export class ApiKey {
   #current: string | undefined;
   #accepted: string | undefined;
   /** The current key's project, as reported by a node. */
-  #told: { readonly apiKey: string | undefined; readonly project: string } | undefined;
+  #reportedProject: { readonly apiKey: string | undefined; readonly project: string } | undefined;
 
   constructor(
     private readonly read: () => Promise<string>,
@@ -23,7 +23,7 @@ export class ApiKey {
     try {
       this.#current = await this.read();
     } catch (error) {
-      this.warn(`Cannot reload the API key: ${error instanceof Error ? error.message : error}`);
+      this.warn(`Cannot reload the API key: ${error instanceof Error ? error.message : String(error)}`);
     }
     return this.#current !== before;
   }
@@ -41,12 +41,14 @@ export class ApiKey {
    */
   async project(): Promise<string> {
     const apiKey = await this.current();
-    return this.#told?.apiKey === apiKey ? this.#told.project : (markPattern.exec(apiKey)?.[1] ?? hashOf(apiKey));
+    return this.#reportedProject?.apiKey === apiKey
+      ? this.#reportedProject.project
+      : (projectPrefix.exec(apiKey)?.[1] ?? hashOf(apiKey));
   }
 
   /** Records the project that a node, or this key's cache file, reports. */
   learnProject(project: string): void {
-    this.#told = { apiKey: this.#current, project };
+    this.#reportedProject = { apiKey: this.#current, project };
   }
 
   /** Identifies the key in the cache file without revealing it. */
@@ -56,6 +58,6 @@ export class ApiKey {
 }
 
 /** All keys of a project share this prefix. */
-const markPattern = /^cfg_([0-9a-f]{12})/;
+const projectPrefix = /^cfg_([0-9a-f]{12})/;
 
 const hashOf = (apiKey: string): string => createHash('sha256').update(apiKey).digest('hex');

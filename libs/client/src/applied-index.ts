@@ -5,26 +5,26 @@ import type { LiveValues } from './live-values';
  * listeners run synchronously. With `saysApplied`, it is the index that the service has confirmed.
  */
 export class AppliedIndex {
-  #said = 0;
+  #confirmed = 0;
   #history = 0;
 
   constructor(
     private readonly values: LiveValues,
-    readonly isSaid: boolean,
+    readonly isManual: boolean,
   ) {}
 
   get value(): number {
     const { index, changedAt, history } = this.values;
-    if (!this.isSaid) return index;
-    const said = this.#history === history ? this.#said : 0;
+    if (!this.isManual) return index;
+    const confirmed = this.#history === history ? this.#confirmed : 0;
     // If no value has changed since the confirmed index, later indexes need no confirmation.
-    return said >= changedAt ? index : said;
+    return confirmed >= changedAt ? index : confirmed;
   }
 
   /** Ignores an index that is ahead of the values: it belongs to the history from before a backup was restored. */
-  say(index: number): void {
+  confirm(index: number): void {
     if (index > this.values.index) return;
-    this.#said = index;
+    this.#confirmed = index;
     this.#history = this.values.history;
   }
 }

@@ -7,7 +7,7 @@ import type { LiveValues, ProjectValues } from './live-values';
 import { parseProject } from './received-config';
 
 /** The first line of the file. The second line has the format of a `GET /v1/read` response. */
-interface Head {
+interface CacheHeader {
   readonly format: 1;
   /** SHA-256 of the API key. */
   readonly apiKey: string;
@@ -20,9 +20,9 @@ interface Head {
   readonly hash: string;
 }
 
-const writeAfterMs = 1_000;
+const writeDelayMs = 1_000;
 /** A temporary file older than this is abandoned: no write takes that long. */
-const leftOverMs = 60_000;
+const abandonedAfterMs = 60_000;
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 /**
@@ -32,7 +32,7 @@ const hashOf = (text: string): string => createHash('sha256').update(text).diges
 export class CacheFile {
   #cancel: (() => void) | undefined;
   #writing: Promise<void> = Promise.resolve();
-  #isTidy = false;
+  #hasRemovedLeftovers = false;
 
   constructor(
     private readonly path: string,
@@ -55,7 +55,7 @@ export class CacheFile {
 
   /** Schedules a write, so that changes in quick succession are written together. */
   save(values: LiveValues): void {
-    this.#cancel ??= this.clock.after(writeAfterMs, () => void this.flush(values));
+    this.#cancel ??= this.clock.after(writeDelayMs, () => void this.flush(values));
   }
 
   /** Resolves once the values are on disk. A failure is logged as a warning. */
@@ -71,19 +71,19 @@ export class CacheFile {
   async #parse(text: string): Promise<ProjectValues> {
     const end = text.indexOf('\n');
     const body = text.slice(end + 1);
-    const head = headIn(text.slice(0, Math.max(end, 0)));
-    if (!head || head.hash !== hashOf(body)) throw new Error('it is corrupt or was not written by this library');
+    const header = parseHeader(text.slice(0, Math.max(end, 0)));
+    if (!header || header.hash !== hashOf(body)) throw new Error('it is corrupt or was not written by this library');
     // The API key may have been rotated since, so another key of the same project is accepted too.
-    if (head.apiKey === (await this.apiKey.hash())) {
-      if (head.project !== undefined) this.apiKey.learnProject(head.project);
-    } else if (head.project !== (await this.apiKey.project()))
+    if (header.apiKey === (await this.apiKey.hash())) {
+      if (header.project !== undefined) this.apiKey.learnProject(header.project);
+    } else if (header.project !== (await this.apiKey.project()))
       throw new Error('it was written with another API key, which may belong to a different project');
     const missing =
-      head.keys === null ? [] : (this.keys ?? ['the whole project']).filter((key) => !head.keys?.includes(key));
+      header.keys === null ? [] : (this.keys ?? ['the whole project']).filter((key) => !header.keys?.includes(key));
     if (missing.length > 0) throw new Error(`it does not include ${missing.join(', ')}`);
     const configs = parseProject(body).filter(({ key }) => this.keys === null || this.keys.includes(key));
     const { index } = JSON.parse(body) as { readonly index: number };
-    const ageMs = Math.max(0, this.clock.date() - head.currentAt);
+    const ageMs = Math.max(0, this.clock.date() - header.currentAt);
     return { index, configs, ageMs, project: await this.apiKey.project() };
   }
 
@@ -98,19 +98,19 @@ export class CacheFile {
     );
     const body = `{"index":${values.index},"items":[${items.join()}]}`;
     const currentAt = Math.round(this.clock.date() - values.ageMs);
-    const head: Head = { format: 1, apiKey, project, keys: this.keys, currentAt, hash: hashOf(body) };
+    const header: CacheHeader = { format: 1, apiKey, project, keys: this.keys, currentAt, hash: hashOf(body) };
     await mkdir(dirname(this.path), { recursive: true });
-    await replaceFile(this.path, `${JSON.stringify(head)}\n${body}`);
-    if (!this.#isTidy) await removeLeftovers(this.path, this.clock.date() - leftOverMs);
-    this.#isTidy = true;
+    await replaceFile(this.path, `${JSON.stringify(header)}\n${body}`);
+    if (!this.#hasRemovedLeftovers) await removeLeftovers(this.path, this.clock.date() - abandonedAfterMs);
+    this.#hasRemovedLeftovers = true;
   }
 }
 
-function headIn(line: string): Head | undefined {
+function parseHeader(line: string): CacheHeader | undefined {
   try {
-    const head = JSON.parse(line) as Partial<Head> | null;
-    const isWhole = typeof head?.currentAt === 'number' && (head.keys === null || Array.isArray(head.keys));
-    return head?.format === 1 && isWhole ? (head as Head) : undefined;
+    const header = JSON.parse(line) as Partial<CacheHeader> | null;
+    const isComplete = typeof header?.currentAt === 'number' && (header.keys === null || Array.isArray(header.keys));
+    return header?.format === 1 && isComplete ? (header as CacheHeader) : undefined;
   } catch {
     return undefined;
   }
@@ -118,18 +118,18 @@ function headIn(line: string): Head | undefined {
 
 /** Replaces the file atomically: readers see either the old or the new content, even after a power loss. */
 async function replaceFile(path: string, text: string): Promise<void> {
-  const own = `${path}.${randomBytes(6).toString('hex')}.new`;
+  const tempPath = `${path}.${randomBytes(6).toString('hex')}.new`;
   try {
-    const file = await open(own, 'wx', 0o600);
+    const file = await open(tempPath, 'wx', 0o600);
     try {
       await file.writeFile(text);
       await file.sync();
     } finally {
       await file.close();
     }
-    await rename(own, path);
+    await rename(tempPath, path);
   } catch (error) {
-    await rm(own, { force: true });
+    await rm(tempPath, { force: true });
     throw error;
   }
 }
@@ -137,11 +137,11 @@ async function replaceFile(path: string, text: string): Promise<void> {
 /** Removes temporary files left by killed processes. Skips recent ones, which another process may still be writing. */
 async function removeLeftovers(path: string, before: number): Promise<void> {
   const names = await readdir(dirname(path));
-  const isOwn = (name: string): boolean =>
+  const isTempFile = (name: string): boolean =>
     name.startsWith(`${basename(path)}.`) && /^[0-9a-f]{12}\.new$/.test(name.slice(basename(path).length + 1));
-  for (const file of names.filter(isOwn).map((name) => join(dirname(path), name))) {
-    const found = await stat(file).catch(() => undefined);
-    if (found && found.mtimeMs < before) await rm(file, { force: true });
+  for (const file of names.filter(isTempFile).map((name) => join(dirname(path), name))) {
+    const stats = await stat(file).catch(() => undefined);
+    if (stats && stats.mtimeMs < before) await rm(file, { force: true });
   }
 }
 

@@ -5,7 +5,7 @@ import type { StreamBlock } from './event-parser';
 import { EventParser } from './event-parser';
 import type { LiveValues } from './live-values';
 import type { NodeRequests } from './node-requests';
-import { silenceMs, watchSilence } from './node-requests';
+import { idleTimeoutMs, startIdleTimer } from './node-requests';
 import { parseChanges, parseConfig, parseProject } from './received-config';
 
 /**
@@ -15,7 +15,7 @@ import { parseChanges, parseConfig, parseProject } from './received-config';
 export type StreamEnd = 'ended' | 'silent' | 'outdated' | 'garbled';
 
 /** A node whose state is older than this has lost contact with the cluster. */
-const mostAgeMs = 15_000;
+const maxNodeAgeMs = 15_000;
 
 /** Streams changes from one node, starting at the current index. */
 export class ChangeStream {
@@ -28,13 +28,13 @@ export class ChangeStream {
     private readonly clock: Clock,
     keys: readonly string[] | null,
     /** Provides the headers that identify this client. */
-    private readonly caller: { readonly headers: Readonly<Record<string, string>> },
+    private readonly identity: { readonly headers: Readonly<Record<string, string>> },
   ) {
     this.#path = keys === null ? '/v1/watch' : `/v1/watch?keys=${keys.join()}`;
   }
 
   /** Resolves with the reason once the stream ends. If it cannot be opened, rejects like `NodeRequests.open`. */
-  async follow(node: URL, signal: AbortSignal, onSign: () => void): Promise<StreamEnd> {
+  async watch(node: URL, signal: AbortSignal, onActivity: () => void): Promise<StreamEnd> {
     const { values } = this;
     const apiKey = await this.apiKey.current();
     // The API key may now belong to another project, for which the current index is meaningless. Index 0 requests a
@@ -44,27 +44,27 @@ export class ChangeStream {
     const canResume = isSameProject && values.unavailable.length === 0;
     const response = await this.requests.open(node, apiKey, {
       path: this.#path,
-      headers: { 'Last-Event-ID': canResume ? String(values.index) : '0', ...this.caller.headers },
-      patienceMs: silenceMs,
+      headers: { 'Last-Event-ID': canResume ? String(values.index) : '0', ...this.identity.headers },
+      timeoutMs: idleTimeoutMs,
       signal,
     });
     const project = await this.#projectOf(response);
     if (isSameProject) values.project = project;
     return new Promise((resolve) => {
       let end: StreamEnd | undefined;
-      const stop = (why: StreamEnd): void => {
-        end ??= why;
+      const stop = (reason: StreamEnd): void => {
+        end ??= reason;
         response.destroy();
       };
-      const silence = watchSilence(this.clock, () => stop('silent'));
+      const idleTimer = startIdleTimer(this.clock, () => stop('silent'));
       const parser = new EventParser((block) => {
         if (end !== undefined || signal.aborted) return;
         this.#handleBlock(block, project);
-        if (Number(block.age) > mostAgeMs) stop('outdated');
+        if (Number(block.age) > maxNodeAgeMs) stop('outdated');
       });
       response.on('data', (chunk: Buffer) => {
-        silence.heard();
-        onSign();
+        idleTimer.heard();
+        onActivity();
         try {
           parser.push(chunk);
         } catch {
@@ -73,7 +73,7 @@ export class ChangeStream {
       });
       response.on('error', () => undefined);
       response.once('close', () => {
-        silence.stop();
+        idleTimer.stop();
         resolve(end ?? 'ended');
       });
     });
@@ -81,8 +81,8 @@ export class ChangeStream {
 
   /** Older nodes do not report the project. */
   #projectOf({ headers }: IncomingMessage): Promise<string> {
-    const [told = ''] = String(headers['x-config-scope'] ?? '').split('-');
-    if (told !== '') this.apiKey.learnProject(told);
+    const [reported = ''] = String(headers['x-config-scope'] ?? '').split('-');
+    if (reported !== '') this.apiKey.learnProject(reported);
     return this.apiKey.project();
   }
 
@@ -90,7 +90,7 @@ export class ChangeStream {
     const index = Number(id);
     if (id !== undefined && !Number.isSafeInteger(index)) throw new SyntaxError(`not a log index: ${id}`);
     if (data !== undefined) this.#handleEvent(index, event, data, project);
-    else if (id !== undefined) this.values.reach(index);
+    else if (id !== undefined) this.values.advanceTo(index);
     if (age !== undefined) this.values.confirm(Number(age));
   }
 

@@ -1,10 +1,10 @@
-import { HeldValue } from './held-value';
+import { ConfigValue } from './config-value';
 import type { ReceivedConfig } from './received-config';
 
 export interface StoredChange {
   readonly key: string;
-  readonly before: HeldValue | undefined;
-  readonly after: HeldValue | undefined;
+  readonly before: ConfigValue | undefined;
+  readonly after: ConfigValue | undefined;
 }
 
 /** All changes at one log index. */
@@ -15,17 +15,17 @@ export interface StoredChanges {
 
 /** Holds the values and the log index that they reflect. Falls back to defaults for missing configs. */
 export class ConfigStore {
-  #configs = new Map<string, HeldValue>();
+  #configs = new Map<string, ConfigValue>();
   #index = 0;
 
-  constructor(private readonly defaults: ReadonlyMap<string, HeldValue> = new Map()) {}
+  constructor(private readonly defaults: ReadonlyMap<string, ConfigValue> = new Map()) {}
 
   /** The log index up to which all changes are included; initially 0. */
   get index(): number {
     return this.#index;
   }
 
-  get(key: string): HeldValue | undefined {
+  get(key: string): ConfigValue | undefined {
     return this.#configs.get(key) ?? this.defaults.get(key);
   }
 
@@ -34,7 +34,7 @@ export class ConfigStore {
   }
 
   /** The configs without the defaults. */
-  get configs(): ReadonlyMap<string, HeldValue> {
+  get configs(): ReadonlyMap<string, ConfigValue> {
     return this.#configs;
   }
 
@@ -44,12 +44,12 @@ export class ConfigStore {
    */
   replace(index: number, configs: readonly ReceivedConfig[]): StoredChanges {
     const previous = this.#configs;
-    const next = new Map<string, HeldValue>();
+    const next = new Map<string, ConfigValue>();
     for (const { key, version, text } of configs) {
       if (text === null) continue;
-      const value = new HeldValue(text, version);
-      const kept = previous.get(key);
-      next.set(key, kept && value.isLike(kept) ? kept : value);
+      const value = new ConfigValue(text, version);
+      const existing = previous.get(key);
+      next.set(key, existing && value.equals(existing) ? existing : value);
     }
     const keys = new Set([...previous.keys(), ...next.keys()]);
     const changed = [...keys].filter((key) => previous.get(key) !== next.get(key));
@@ -62,18 +62,21 @@ export class ConfigStore {
     const before = new Map(configs.map(({ key }) => [key, this.get(key)]));
     for (const { key, version, text } of configs) {
       if (text === null) this.#configs.delete(key);
-      else this.#configs.set(key, new HeldValue(text, version));
+      else this.#configs.set(key, new ConfigValue(text, version));
     }
     this.#index = index;
-    return { index, changes: [...before].map(([key, was]) => ({ key, before: was, after: this.get(key) })) };
+    return {
+      index,
+      changes: [...before].map(([key, previousValue]) => ({ key, before: previousValue, after: this.get(key) })),
+    };
   }
 
   /** Advances the index without changing any value. */
-  reach(index: number): void {
+  advanceTo(index: number): void {
     this.#index = Math.max(this.#index, index);
   }
 
-  #switchTo(index: number, configs: Map<string, HeldValue>, changed: readonly string[]): StoredChanges {
+  #switchTo(index: number, configs: Map<string, ConfigValue>, changed: readonly string[]): StoredChanges {
     const before = changed.map((key) => this.get(key));
     this.#configs = configs;
     this.#index = index;

@@ -1,12 +1,12 @@
 import { ConfigError } from './config-error';
-import { takeRead } from './connection';
+import { applyRead } from './connection';
 import type { LiveValues } from './live-values';
-import { Refused } from './node-requests';
+import { NodeResponseError } from './node-requests';
 import type { Nodes } from './nodes';
 import type { ReceivedConfig } from './received-config';
 import type { ProjectReads } from './project-reads';
 
-const patienceMs = 5_000;
+const timeoutMs = 5_000;
 
 /** Uses linearizable reads to confirm that a value is still current. */
 export class Confirmations {
@@ -32,21 +32,21 @@ export class Confirmations {
   }
 
   async #confirmAt(node: URL, key: string): Promise<void> {
-    const asked = { consistency: 'linearizable', patienceMs, signal: this.signal, holds: true } as const;
-    const newest = await this.reads.one(node, key, asked).catch(asMissing);
-    if (this.#isKnown(key, newest)) return;
+    const request = { consistency: 'linearizable', timeoutMs, signal: this.signal, holds: true } as const;
+    const latest = await this.reads.one(node, key, request).catch(ignoreNotFound);
+    if (this.#isCurrent(key, latest)) return;
     // Read all values, because updating only one could expose half of a changeset.
     const before = this.values.index;
-    takeRead(this.values, await this.reads.all(node, asked), before);
+    applyRead(this.values, await this.reads.all(node, request), before);
   }
 
-  #isKnown(key: string, newest: ReceivedConfig | undefined): boolean {
-    const held = this.values.configs.get(key);
-    return held?.version === newest?.version && held?.text === (newest?.text ?? undefined);
+  #isCurrent(key: string, latest: ReceivedConfig | undefined): boolean {
+    const current = this.values.configs.get(key);
+    return current?.version === latest?.version && current?.text === (latest?.text ?? undefined);
   }
 }
 
-function asMissing(error: unknown): undefined {
-  if (error instanceof Refused && error.code === 'config-not-found') return undefined;
+function ignoreNotFound(error: unknown): undefined {
+  if (error instanceof NodeResponseError && error.code === 'config-not-found') return undefined;
   throw error;
 }

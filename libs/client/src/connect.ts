@@ -1,7 +1,7 @@
 import { ApiKey } from './api-key';
 import { AppliedIndex } from './applied-index';
 import { AppliedReports } from './applied-reports';
-import { BackOff } from './back-off';
+import { Backoff } from './backoff';
 import { CacheFile } from './cache-file';
 import { ChangeStream } from './change-stream';
 import type { Clock } from './clock';
@@ -9,9 +9,9 @@ import { systemClock } from './clock';
 import { ConfigError } from './config-error';
 import { Confirmations } from './confirmations';
 import { Connection, describeUnavailable } from './connection';
-import { FirstRead } from './first-read';
+import { InitialRead } from './initial-read';
 import { LiveConfigs } from './live-configs';
-import type { Upkeep } from './live-configs';
+import type { ConfigSession } from './live-configs';
 import { LiveValues } from './live-values';
 import { NodeRequests } from './node-requests';
 import { Nodes } from './nodes';
@@ -20,12 +20,12 @@ import { parseOptions } from './options';
 import { ProjectReads } from './project-reads';
 
 /** Dependencies that tests can replace. */
-export interface Surroundings {
+export interface Runtime {
   readonly clock: Clock;
   readonly random: () => number;
 }
 
-const real: Surroundings = { clock: systemClock, random: Math.random };
+const systemRuntime: Runtime = { clock: systemClock, random: Math.random };
 
 /**
  * Connects to Config Guardian and resolves with a project's configs, which are then kept up to date. If no node
@@ -35,43 +35,43 @@ const real: Surroundings = { clock: systemClock, random: Math.random };
 export function connect<Configs extends object = AnyConfigs>(
   options: ConnectOptions<Configs>,
 ): Promise<LiveConfigs<Configs>> {
-  return connectIn<Configs>(options, real);
+  return connectWithRuntime<Configs>(options, systemRuntime);
 }
 
-export async function connectIn<Configs extends object>(
+export async function connectWithRuntime<Configs extends object>(
   options: ConnectOptions<Configs>,
-  surroundings: Surroundings,
+  runtime: Runtime,
 ): Promise<LiveConfigs<Configs>> {
-  const session = new Session(parseOptions(options), surroundings);
+  const session = new Session(parseOptions(options), runtime);
   await session.start();
   return new LiveConfigs<Configs>(session.values, session);
 }
 
 /** Wires up one client and manages its lifecycle. */
-class Session implements Upkeep {
+class Session implements ConfigSession {
   readonly values: LiveValues;
-  readonly #first: FirstRead;
+  readonly #initialRead: InitialRead;
   readonly #connection: Connection;
   readonly #confirmations: Confirmations;
   readonly #applied: AppliedIndex;
   readonly #reports: AppliedReports;
   readonly #cache: CacheFile | undefined;
-  readonly #end = new AbortController();
+  readonly #shutdown = new AbortController();
 
   constructor(
     private readonly settings: Settings,
-    private readonly surroundings: Surroundings,
+    private readonly runtime: Runtime,
   ) {
-    const { clock, random } = surroundings;
+    const { clock, random } = runtime;
     const { keys, warn, cacheFile } = settings;
     const values = (this.values = new LiveValues(clock, settings.defaults, warn));
     const apiKey = new ApiKey(settings.apiKey, warn);
     const requests = new NodeRequests(settings, clock);
     const nodes = new Nodes(settings.urls, random);
     const reads = new ProjectReads(requests, apiKey, clock, keys);
-    const backOff = new BackOff(random);
+    const backoff = new Backoff(random);
     const applied = (this.#applied = new AppliedIndex(values, settings.saysApplied));
-    const reports = new AppliedReports(settings, requests, nodes, apiKey, surroundings, applied);
+    const reports = new AppliedReports(settings, requests, nodes, apiKey, runtime, applied);
     const stream = new ChangeStream(requests, apiKey, values, clock, keys, reports);
     const onPoll = (): void => reports.scheduleReport();
     // The cache file records the API key that it was written with. Rewrite it now, in case the process is killed before
@@ -82,29 +82,41 @@ class Session implements Upkeep {
     this.#reports = reports;
     // Accept a partial read only with explicit keys. Otherwise the service could mistake a config that is missing from
     // `keys()` for a deleted one.
-    this.#first = new FirstRead(reads, nodes, apiKey, backOff, clock, keys !== null);
+    this.#initialRead = new InitialRead(reads, nodes, apiKey, backoff, clock, keys !== null);
     this.#connection = new Connection({
-      ...{ stream, reads, values, nodes, apiKey, backOff, clock, random, warn, onPoll, onNewKey },
+      stream,
+      reads,
+      values,
+      nodes,
+      apiKey,
+      backOff: backoff,
+      clock,
+      random,
+      warn,
+      onPoll,
+      onNewKey,
     });
-    this.#confirmations = new Confirmations(reads, nodes, values, this.#end.signal);
+    this.#confirmations = new Confirmations(reads, nodes, values, this.#shutdown.signal);
     this.#cache = cacheFile === null ? undefined : new CacheFile(cacheFile, keys, apiKey, clock, warn);
   }
 
   async start(): Promise<void> {
-    const { clock } = this.surroundings;
+    const { clock } = this.runtime;
     const { waitMs } = this.settings;
     const wait = new AbortController();
     // This timer bounds the wait even if something hangs, and is the only thing that keeps the process alive.
     const cancel = clock.after(waitMs, () => wait.abort(), 'holds');
-    const isOver = new Promise<undefined>((resolve) => wait.signal.addEventListener('abort', () => resolve(undefined)));
-    const kept = await Promise.race([this.#cache?.read(), isOver]);
-    if (kept) this.values.load(kept);
-    const read = await Promise.race([this.#first.within(waitMs, wait.signal), isOver]);
+    const timedOut = new Promise<undefined>((resolve) =>
+      wait.signal.addEventListener('abort', () => resolve(undefined)),
+    );
+    const cached = await Promise.race([this.#cache?.read(), timedOut]);
+    if (cached) this.values.load(cached);
+    const read = await Promise.race([this.#initialRead.run(waitMs, wait.signal), timedOut]);
     cancel();
     wait.abort();
-    if (read && (read.isConfirmed || read.index >= this.values.index)) this.values.begin(read);
-    else this.#standIn();
-    this.#followNodes();
+    if (read && (read.isConfirmed || read.index >= this.values.index)) this.values.initialize(read);
+    else this.#fallBack();
+    this.#startWatching();
   }
 
   confirm(key: string): Promise<void> {
@@ -112,49 +124,50 @@ class Session implements Upkeep {
   }
 
   sayApplied(index: number): void {
-    if (!this.#applied.isSaid)
+    if (!this.#applied.isManual)
       throw new ConfigError('invalid-option', 'sayApplied requires the saysApplied option of connect.');
-    this.#applied.say(index);
+    this.#applied.confirm(index);
     this.#reports.scheduleReport();
   }
 
   async close(): Promise<void> {
     // Close the stream first: a stream opened after the leave report would be listed as a lost instance.
-    this.#end.abort();
-    await this.#reports.sayGoodbye();
+    this.#shutdown.abort();
+    await this.#reports.reportLeaving();
     await this.#cache?.flush(this.values);
   }
 
-  #followNodes(): void {
+  #startWatching(): void {
     const { values } = this;
     if (values.source === 'live') this.#cache?.save(values);
     values.onChange(() => {
       this.#cache?.save(values);
-      if (!this.#applied.isSaid) this.#reports.scheduleReport();
+      if (!this.#applied.isManual) this.#reports.scheduleReport();
     });
-    void this.#connection.run(this.#end.signal);
+    void this.#connection.run(this.#shutdown.signal);
   }
 
   /** Falls back to the cached values or the defaults when no node has sent newer ones. */
-  #standIn(): void {
+  #fallBack(): void {
     const { keys, defaults, warn, waitMs } = this.settings;
     const { source } = this.values;
-    const reasons = [...this.#first.problems.values()].join('; ').trim() || `no node responded within ${waitMs} ms`;
-    const said = /[.?]$/.test(reasons) ? reasons : `${reasons}.`;
-    const { partial } = this.#first;
+    const reasons =
+      [...this.#initialRead.problems.values()].join('; ').trim() || `no node responded within ${waitMs} ms`;
+    const detail = /[.?]$/.test(reasons) ? reasons : `${reasons}.`;
+    const { partial } = this.#initialRead;
     // With a cache, the connection catches up right after startup, when listeners can see the changes.
     if (partial && source !== 'cache') {
-      this.values.replacePartly(partial);
-      return warn(describeUnavailable(partial.unavailable, said));
+      this.values.replacePartial(partial);
+      return warn(describeUnavailable(partial.unavailable, detail));
     }
-    const lacking = keys?.filter((key) => !defaults.has(key)) ?? [];
-    if (source === 'cache') return warn(`Started with cached values, which may be stale: ${said}`);
-    if (defaults.size > 0 && lacking.length === 0) return warn(`Started with the defaults: ${said}`);
+    const withoutDefault = keys?.filter((key) => !defaults.has(key)) ?? [];
+    if (source === 'cache') return warn(`Started with cached values, which may be stale: ${detail}`);
+    if (defaults.size > 0 && withoutDefault.length === 0) return warn(`Started with the defaults: ${detail}`);
     const noDefaults =
-      lacking.length > 0 && defaults.size > 0 ? `no defaults for ${lacking.join(', ')}` : 'no defaults';
+      withoutDefault.length > 0 && defaults.size > 0 ? `no defaults for ${withoutDefault.join(', ')}` : 'no defaults';
     throw new ConfigError(
       'no-values',
-      `Could not load the configs from any node, and there are no cached values and ${noDefaults}: ${said}`,
+      `Could not load the configs from any node, and there are no cached values and ${noDefaults}: ${detail}`,
     );
   }
 }

@@ -1,32 +1,32 @@
 import type { ApiKey } from './api-key';
-import type { BackOff } from './back-off';
+import type { Backoff } from './backoff';
 import type { ChangeStream } from './change-stream';
 import type { Clock } from './clock';
 import type { LiveValues, ProjectValues } from './live-values';
-import { isKeyMissing, Refused, silenceMs } from './node-requests';
+import { isKeyMissing, NodeResponseError, idleTimeoutMs } from './node-requests';
 import type { Nodes } from './nodes';
-import { pause } from './pause';
+import { sleep } from './sleep';
 import type { ProjectReads } from './project-reads';
 
 const second = 1_000;
 /** The client falls back to polling after this long without a stream. */
 const fallBackAfterMs = 120 * second;
-const pollEveryMs = 10 * second;
-const streamAgainAfterMs = 300 * second;
+const pollIntervalMs = 10 * second;
+const streamRetryIntervalMs = 300 * second;
 /** The retry delay after the API key is rejected, which needs manual intervention. */
-const refusedKeyPauseMs = 30 * second;
+const rejectedKeyDelayMs = 30 * second;
 /** The polling interval while no node can decrypt one of the configs. */
 const partialPollMs = 5 * second;
 /** A stream that ends sooner than this counts as a failure of its node. */
-const steadyMs = 10 * second;
+const minStableStreamMs = 10 * second;
 
-export interface ConnectionParts {
+export interface ConnectionDependencies {
   readonly stream: ChangeStream;
   readonly reads: ProjectReads;
   readonly values: LiveValues;
   readonly nodes: Nodes;
   readonly apiKey: ApiKey;
-  readonly backOff: BackOff;
+  readonly backOff: Backoff;
   readonly clock: Clock;
   readonly random: () => number;
   readonly warn: (message: string) => void;
@@ -41,104 +41,110 @@ export interface ConnectionParts {
  * single loop, so there is never more than one connection or attempt at a time.
  */
 export class Connection {
-  #streamedAt: number;
-  #streamAgainAt = 0;
+  #lastStreamActivityAt: number;
+  #nextStreamAttemptAt = 0;
   /** Whether no node has responded since the connection was lost. In that case it is unknown whether streams work. */
-  #wasAway = true;
+  #wasDisconnected = true;
   /**
    * The nodes that rejected the API key on their last attempt. A freshly installed node knows no keys, even though the
    * others do.
    */
-  readonly #refusing = new Set<URL>();
+  readonly #rejectingNodes = new Set<URL>();
   /** The last node in this round that could not decrypt a secret. */
-  #withoutKey: { readonly node: URL; readonly reason: string } | undefined;
+  #decryptionFailure: { readonly node: URL; readonly reason: string } | undefined;
   /** The last warning, cleared once the connection recovers. */
-  #warned: string | undefined;
+  #lastWarning: string | undefined;
 
-  constructor(private readonly parts: ConnectionParts) {
-    this.#streamedAt = parts.clock.now();
+  constructor(private readonly deps: ConnectionDependencies) {
+    this.#lastStreamActivityAt = deps.clock.now();
   }
 
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      const pauseMs = await this.#once(signal).catch((error: unknown) => this.#afterFailure(error, signal));
-      if (pauseMs > 0) await pause(this.parts.clock, pauseMs, signal);
+      const delayMs = await this.#attempt(signal).catch((error: unknown) => this.#handleFailure(error, signal));
+      if (delayMs > 0) await sleep(this.deps.clock, delayMs, signal);
     }
   }
 
   /** Makes one attempt. Resolves with the delay before the next one. */
-  #once(signal: AbortSignal): Promise<number> {
-    const now = this.parts.clock.now();
-    const isWithoutStream = now - this.#streamedAt >= fallBackAfterMs;
-    if (isWithoutStream && now < this.#streamAgainAt) return this.#poll(signal);
-    this.#streamAgainAt = now + streamAgainAfterMs;
-    return this.#follow(signal);
+  #attempt(signal: AbortSignal): Promise<number> {
+    const now = this.deps.clock.now();
+    const isWithoutStream = now - this.#lastStreamActivityAt >= fallBackAfterMs;
+    if (isWithoutStream && now < this.#nextStreamAttemptAt) return this.#poll(signal);
+    this.#nextStreamAttemptAt = now + streamRetryIntervalMs;
+    return this.#stream(signal);
   }
 
-  async #follow(signal: AbortSignal): Promise<number> {
-    const { stream, nodes, apiKey, backOff, clock, onNewKey } = this.parts;
-    const beganAt = clock.now();
-    const end = await stream.follow(nodes.current, signal, () => {
-      this.#streamedAt = clock.now();
-      this.#wasAway = true;
-      this.#warned = undefined;
-      this.#withoutKey = undefined;
-      this.#refusing.clear();
+  async #stream(signal: AbortSignal): Promise<number> {
+    const { stream, nodes, apiKey, backOff, clock, onNewKey } = this.deps;
+    const startedAt = clock.now();
+    const end = await stream.watch(nodes.current, signal, () => {
+      this.#lastStreamActivityAt = clock.now();
+      this.#wasDisconnected = true;
+      this.#lastWarning = undefined;
+      this.#decryptionFailure = undefined;
+      this.#rejectingNodes.clear();
       if (apiKey.accept()) onNewKey();
     });
-    const wasSteady = clock.now() - beganAt >= steadyMs;
-    if (wasSteady) {
+    const wasStable = clock.now() - startedAt >= minStableStreamMs;
+    if (wasStable) {
       backOff.reset();
       nodes.beginRound();
     }
-    if (end !== 'ended' || !wasSteady) nodes.moveOn();
+    if (end !== 'ended' || !wasStable) nodes.advance();
     return backOff.next();
   }
 
   async #poll(signal: AbortSignal): Promise<number> {
-    const { reads, nodes, values, apiKey, backOff, random, onPoll, onNewKey } = this.parts;
+    const { reads, nodes, values, apiKey, backOff, random, onPoll, onNewKey } = this.deps;
     const before = values.index;
-    const news = await reads.news(nodes.current, { consistency: 'linearizable', patienceMs: silenceMs, signal });
+    const update = await reads.ifChanged(nodes.current, {
+      consistency: 'linearizable',
+      timeoutMs: idleTimeoutMs,
+      signal,
+    });
     if (signal.aborted) return 0;
     backOff.reset();
     nodes.beginRound();
-    this.#withoutKey = undefined;
-    takeRead(values, news, before);
+    this.#decryptionFailure = undefined;
+    applyRead(values, update, before);
     onPoll();
     if (apiKey.accept()) onNewKey();
-    if (this.#wasAway) this.#streamAgainAt = 0;
+    if (this.#wasDisconnected) this.#nextStreamAttemptAt = 0;
     else
       this.#warn(
         'Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead.',
       );
-    this.#wasAway = false;
-    return pollEveryMs * (0.8 + 0.2 * random());
+    this.#wasDisconnected = false;
+    return pollIntervalMs * (0.8 + 0.2 * random());
   }
 
-  async #afterFailure(error: unknown, signal: AbortSignal): Promise<number> {
+  async #handleFailure(error: unknown, signal: AbortSignal): Promise<number> {
     if (signal.aborted) return 0;
-    const { nodes, apiKey, backOff, values } = this.parts;
+    const { nodes, apiKey, backOff, values } = this.deps;
     const message = error instanceof Error ? error.message : String(error);
-    if (error instanceof Refused && error.status === 401) {
+    if (error instanceof NodeResponseError && error.status === 401) {
       if (await apiKey.renew()) return backOff.next();
-      this.#refusing.add(nodes.current);
-    } else this.#refusing.delete(nodes.current);
-    if (this.#refusing.size === nodes.count) {
-      nodes.moveOn();
+      this.#rejectingNodes.add(nodes.current);
+    } else this.#rejectingNodes.delete(nodes.current);
+    if (this.#rejectingNodes.size === nodes.count) {
+      nodes.advance();
       this.#warn(`The API key was rejected, so the values are no longer updated: ${message}`);
-      return refusedKeyPauseMs * (1 + this.parts.random());
+      return rejectedKeyDelayMs * (1 + this.deps.random());
     }
-    if (isKeyMissing(error)) this.#withoutKey = { node: nodes.current, reason: message };
-    this.#wasAway ||= !(error instanceof Refused) || isKeyMissing(error);
-    nodes.moveOn();
-    if (values.ageMs > fallBackAfterMs && !this.#withoutKey)
+    if (isKeyMissing(error)) this.#decryptionFailure = { node: nodes.current, reason: message };
+    this.#wasDisconnected ||= !(error instanceof NodeResponseError) || isKeyMissing(error);
+    nodes.advance();
+    if (values.ageMs > fallBackAfterMs && !this.#decryptionFailure)
       this.#warn(`Cannot watch any node, so the values are becoming stale: ${message}`);
-    if (error instanceof Refused && error.status === 429) return Math.max(error.retryAfterMs, backOff.next());
-    if (!nodes.wereAllAsked) return 0;
+    if (error instanceof NodeResponseError && error.status === 429) return Math.max(error.retryAfterMs, backOff.next());
+    if (!nodes.allTried) return 0;
     nodes.beginRound();
-    const withoutKey = this.#withoutKey;
-    this.#withoutKey = undefined;
-    return withoutKey ? this.#pollPartially(withoutKey.node, withoutKey.reason, signal) : backOff.next();
+    const decryptionFailure = this.#decryptionFailure;
+    this.#decryptionFailure = undefined;
+    return decryptionFailure
+      ? this.#pollPartially(decryptionFailure.node, decryptionFailure.reason, signal)
+      : backOff.next();
   }
 
   /**
@@ -146,13 +152,13 @@ export class Connection {
    * next attempt.
    */
   async #pollPartially(node: URL, reason: string, signal: AbortSignal): Promise<number> {
-    const { reads, values, random, warn } = this.parts;
+    const { reads, values, random, warn } = this.deps;
     const { index, unavailable: before } = values;
     try {
-      const read = await reads.partial(node, { consistency: 'linearizable', patienceMs: silenceMs, signal });
+      const read = await reads.partial(node, { consistency: 'linearizable', timeoutMs: idleTimeoutMs, signal });
       if (signal.aborted) return 0;
-      if (read.unavailable.length > 0) values.replacePartly(read);
-      else takeRead(values, read, index);
+      if (read.unavailable.length > 0) values.replacePartial(read);
+      else applyRead(values, read, index);
     } catch (error) {
       // Nodes before 0.4.0 serve all configs or none.
       if (isKeyMissing(error) && before.length === 0) values.unavailable = values.keys;
@@ -164,9 +170,9 @@ export class Connection {
 
   /** Warns only once per outage. */
   #warn(message: string): void {
-    if (this.#warned !== undefined) return;
-    this.#warned = message;
-    this.parts.warn(message);
+    if (this.#lastWarning !== undefined) return;
+    this.#lastWarning = message;
+    this.deps.warn(message);
   }
 }
 
@@ -179,14 +185,14 @@ export function describeUnavailable(keys: readonly string[], reason: string): st
  * Applies the result of a linearizable read. Within one cluster, it is never older than the index known when the
  * request was sent, but changes that arrived in the meantime may be newer.
  */
-export function takeRead(
+export function applyRead(
   values: LiveValues,
   { configs, index, ageMs, project }: Omit<ProjectValues, 'configs'> & Partial<ProjectValues>,
   knownBefore: number,
 ): void {
-  const isOfAnotherHistory = index < knownBefore;
-  if (configs && (isOfAnotherHistory || index >= values.index))
+  const isDifferentHistory = index < knownBefore;
+  if (configs && (isDifferentHistory || index >= values.index))
     return values.replace({ configs, index, ageMs, project });
-  values.reach(index);
+  values.advanceTo(index);
   values.confirm(ageMs);
 }

@@ -38,7 +38,7 @@ export class EventParser {
   }
 
   #readLine(line: string): void {
-    if (line === '') return this.#end();
+    if (line === '') return this.#dispatch();
     const colon = line.indexOf(':');
     const name = colon < 0 ? line : line.slice(0, colon);
     // Ignore comments, which have no name, and `retry`, because this client has its own backoff.
@@ -48,7 +48,7 @@ export class EventParser {
     this.#block[name as Field] = before === undefined ? value : `${before}\n${value}`;
   }
 
-  #end(): void {
+  #dispatch(): void {
     const { id, event, data, age } = this.#block;
     this.#block = {};
     this.onBlock({ id, event, data, age });

@@ -3,22 +3,22 @@ import { systemClock } from './clock';
 import { LiveConfigs } from './live-configs';
 import { LiveValues } from './live-values';
 import type { AnyConfigs } from './options';
-import { jsonOf } from './options';
+import { toJsonText } from './options';
 import type { ReceivedConfig } from './received-config';
 
 /** A frozen clock, so that test values never become stale, even with fake timers. */
-const stillClock: Clock = { ...systemClock, now: () => 0 };
+const frozenClock: Clock = { ...systemClock, now: () => 0 };
 
 /** Configs whose values a test can set. Everything else behaves as it does with a real cluster. */
 export class SettableConfigs<Configs extends object = AnyConfigs> extends LiveConfigs<Configs> {
-  readonly #given: LiveValues;
+  readonly #liveValues: LiveValues;
   readonly #versions = new Map<string, number>();
 
   constructor(initial: Partial<Configs>) {
-    const values = new LiveValues(stillClock, new Map(), (message) => process.emitWarning(message));
+    const values = new LiveValues(frozenClock, new Map(), (message) => process.emitWarning(message));
     super(values, { confirm: () => Promise.resolve(), sayApplied: () => undefined, close: () => Promise.resolve() });
-    this.#given = values;
-    values.begin({ index: 1, configs: this.#toReceived(initial), ageMs: 0, project: '' });
+    this.#liveValues = values;
+    values.initialize({ index: 1, configs: this.#toReceived(initial), ageMs: 0, project: '' });
   }
 
   /**
@@ -28,15 +28,15 @@ export class SettableConfigs<Configs extends object = AnyConfigs> extends LiveCo
   set(values: Partial<Configs>): void;
   set(first: string | Partial<Configs>, value?: unknown): void {
     const changed = typeof first === 'string' ? { [first]: value } : first;
-    this.#given.change(this.#given.index + 1, this.#toReceived(changed));
-    this.#given.confirm(0);
+    this.#liveValues.change(this.#liveValues.index + 1, this.#toReceived(changed));
+    this.#liveValues.confirm(0);
   }
 
   #toReceived(values: object): readonly ReceivedConfig[] {
     return Object.entries(values).map(([key, value]) => {
       const version = (this.#versions.get(key) ?? 0) + 1;
       this.#versions.set(key, version);
-      return { key, version, text: value === undefined ? null : jsonOf(key, value) };
+      return { key, version, text: value === undefined ? null : toJsonText(key, value) };
     });
   }
 }

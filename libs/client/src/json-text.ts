@@ -5,17 +5,17 @@ const [openObject, closeObject, openArray, closeArray] = [0x7b, 0x7d, 0x5b, 0x5d
  * A range in a JSON text. Values are sliced out verbatim, because parsing would round numbers that JavaScript cannot
  * represent.
  */
-export interface JsonPart {
+export interface JsonRange {
   readonly start: number;
   readonly end: number;
 }
 
-export interface JsonMember extends JsonPart {
+export interface JsonField extends JsonRange {
   readonly name: string;
 }
 
 /** Yields the fields of the object that starts at `from`. The text must be valid JSON. */
-export function* jsonMembers(text: string, from = 0): Generator<JsonMember> {
+export function* jsonFields(text: string, from = 0): Generator<JsonField> {
   let at = skipSpace(text, skipSpace(text, from) + 1);
   while (text.charCodeAt(at) !== closeObject) {
     const endOfName = endOfString(text, at);
@@ -27,7 +27,7 @@ export function* jsonMembers(text: string, from = 0): Generator<JsonMember> {
 }
 
 /** Yields the items of the array that starts at `from`. The text must be valid JSON. */
-export function* jsonItems(text: string, from = 0): Generator<JsonPart> {
+export function* jsonItems(text: string, from = 0): Generator<JsonRange> {
   let start = skipSpace(text, skipSpace(text, from) + 1);
   while (text.charCodeAt(start) !== closeArray) {
     const end = endOfValue(text, start);

@@ -1,5 +1,5 @@
 import type { StoredChange, StoredChanges } from './config-store';
-import type { HeldValue } from './held-value';
+import type { ConfigValue } from './config-value';
 
 /** A config that was created, changed or deleted. */
 export interface ConfigChange<Value = unknown> {
@@ -15,26 +15,26 @@ export interface ConfigChange<Value = unknown> {
 }
 
 export type Listener = (change: ConfigChange) => unknown;
-export type ListenerToAll = (changes: readonly ConfigChange[]) => unknown;
+export type GlobalListener = (changes: readonly ConfigChange[]) => unknown;
 
 /** Notifies listeners of changes. An exception in one listener affects neither the others nor the process. */
 export class Listeners {
-  readonly #ofKeys = new Map<string, Set<Listener>>();
-  readonly #toAll = new Set<ListenerToAll>();
+  readonly #byKey = new Map<string, Set<Listener>>();
+  readonly #global = new Set<GlobalListener>();
   /** The changes since the process last ran. */
   #missed: StoredChanges | undefined;
 
   constructor(private readonly warn: (message: string) => void) {}
 
   /** Stores changes to replay to new listeners. Pass undefined to discard them. */
-  keepMissed(changes: StoredChanges | undefined): void {
+  setMissedChanges(changes: StoredChanges | undefined): void {
     this.#missed = changes;
   }
 
   /** Returns a function that removes the listener. */
   add(key: string, listener: Listener): () => void {
-    const listeners = this.#ofKeys.get(key) ?? new Set();
-    this.#ofKeys.set(key, listeners.add(listener));
+    const listeners = this.#byKey.get(key) ?? new Set();
+    this.#byKey.set(key, listeners.add(listener));
     const missed = this.#missed?.changes.find((change) => change.key === key);
     if (missed && this.#missed) {
       const change = toChange(missed, this.#missed.index);
@@ -42,56 +42,59 @@ export class Listeners {
     }
     return () => {
       listeners.delete(listener);
-      if (listeners.size === 0 && this.#ofKeys.get(key) === listeners) this.#ofKeys.delete(key);
+      if (listeners.size === 0 && this.#byKey.get(key) === listeners) this.#byKey.delete(key);
     };
   }
 
-  addToAll(listener: ListenerToAll): () => void {
-    this.#toAll.add(listener);
+  addGlobal(listener: GlobalListener): () => void {
+    this.#global.add(listener);
     if (this.#missed) {
       const { changes, index } = this.#missed;
       const all = changes.map((change) => toChange(change, index));
-      queueMicrotask(() => this.#toAll.has(listener) && this.#call('all configs', () => listener(all)));
+      queueMicrotask(() => this.#global.has(listener) && this.#call('all configs', () => listener(all)));
     }
-    return () => void this.#toAll.delete(listener);
+    return () => void this.#global.delete(listener);
   }
 
   notify({ index, changes }: StoredChanges): void {
     if (changes.length === 0) return;
     // Values are parsed only if there is a listener.
     for (const change of changes) {
-      const listeners = this.#ofKeys.get(change.key);
+      const listeners = this.#byKey.get(change.key);
       if (!listeners) continue;
-      const one = toChange(change, index);
-      for (const listener of [...listeners]) this.#call(change.key, () => listener(one));
+      const configChange = toChange(change, index);
+      for (const listener of [...listeners]) this.#call(change.key, () => listener(configChange));
     }
-    if (this.#toAll.size === 0) return;
+    if (this.#global.size === 0) return;
     const all = changes.map((change) => toChange(change, index));
-    for (const listener of [...this.#toAll]) this.#call('all configs', () => listener(all));
+    for (const listener of [...this.#global]) this.#call('all configs', () => listener(all));
   }
 
   clear(): void {
-    this.#ofKeys.clear();
-    this.#toAll.clear();
+    this.#byKey.clear();
+    this.#global.clear();
     this.#missed = undefined;
   }
 
-  #call(what: string, listener: () => unknown): void {
-    const failed = (error: unknown): void =>
-      this.warn(`A listener for ${what} failed: ${error instanceof Error ? (error.stack ?? error.message) : error}`);
+  #call(subject: string, listener: () => unknown): void {
+    const onError = (error: unknown): void =>
+      this.warn(
+        `A listener for ${subject} failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
+      );
     try {
       const result = listener();
-      if (result instanceof Promise) result.catch(failed);
+      if (result instanceof Promise) result.catch(onError);
     } catch (error) {
-      failed(error);
+      onError(error);
     }
   }
 }
 
-const valueOf = (held: HeldValue | undefined): unknown => held?.value;
+const valueOf = (stored: ConfigValue | undefined): unknown => stored?.value;
 
 const toChange = ({ key, before, after }: StoredChange, index: number): ConfigChange => ({
-  ...{ key, index },
+  key,
+  index,
   before: valueOf(before),
   after: valueOf(after),
   version: after?.version ?? null,

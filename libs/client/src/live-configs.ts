@@ -1,9 +1,9 @@
 import { ConfigError } from './config-error';
-import type { HeldValue } from './held-value';
-import type { ConfigChange, Listener, ListenerToAll } from './listeners';
+import type { ConfigValue } from './config-value';
+import type { ConfigChange, Listener, GlobalListener } from './listeners';
 import type { LiveValues, Source } from './live-values';
 import type { AnyConfigs } from './options';
-import { refuse } from './options';
+import { rejectOption } from './options';
 
 /** The result of `get` is deeply frozen. */
 export type Frozen<Value> = Value extends (...parameters: never[]) => unknown
@@ -37,25 +37,25 @@ export interface GetOptions {
 type Key<Configs> = keyof Configs & string;
 
 /** The connection behind a `LiveConfigs`. */
-export interface Upkeep {
+export interface ConfigSession {
   /** Resolves once the values are as recent as those of a quorum. */
   confirm(key: string): Promise<void>;
   sayApplied(index: number): void;
   close(): Promise<void>;
 }
 
-const leastMaxAgeMs = 15_000;
+const minMaxAgeMs = 15_000;
 
 /** A project's configs, kept up to date. */
 export class LiveConfigs<Configs extends object = AnyConfigs> {
   readonly #values: LiveValues;
-  readonly #upkeep: Upkeep;
+  readonly #session: ConfigSession;
   #closing: Promise<void> | undefined;
 
   /** Use `connect` in services and `fromValues` in tests instead of this constructor. */
-  constructor(values: LiveValues, upkeep: Upkeep) {
+  constructor(values: LiveValues, session: ConfigSession) {
     this.#values = values;
-    this.#upkeep = upkeep;
+    this.#session = session;
   }
 
   /** The source and maximum age of the values. */
@@ -70,8 +70,8 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
    */
   get<K extends Key<Configs>>(key: K, options?: GetOptions): Frozen<Configs[K]> {
     if (options?.maxAgeMs !== undefined) this.#requireAge(options.maxAgeMs);
-    const held = this.#values.find(key) ?? this.#missing(key);
-    return held.value as Frozen<Configs[K]>;
+    const config = this.#values.find(key) ?? this.#throwMissing(key);
+    return config.value as Frozen<Configs[K]>;
   }
 
   /** Whether `get` has a value for the key. */
@@ -86,7 +86,7 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
 
   /** Returns the content as JSON text, with full precision for numbers that JavaScript would round. */
   text(key: Key<Configs>): string {
-    return (this.#values.find(key) ?? this.#missing(key)).text;
+    return (this.#values.find(key) ?? this.#throwMissing(key)).text;
   }
 
   /** Returns a config's version, or undefined if it does not exist, even if it has a default. */
@@ -98,10 +98,10 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
   on<K extends Key<Configs>>(key: K, listener: (change: ConfigChange<Frozen<Configs[K]>>) => unknown): () => void;
   /** Calls the listener after every change, with all configs that changed together. */
   on(listener: (changes: readonly ConfigChange[]) => unknown): () => void;
-  on(first: string | ListenerToAll, listener?: unknown): () => void {
+  on(first: string | GlobalListener, listener?: unknown): () => void {
     const { listeners } = this.#values;
-    if (typeof first === 'function') return listeners.addToAll(first);
-    if (typeof listener !== 'function') refuse('on', listener, 'a function to call after each change');
+    if (typeof first === 'function') return listeners.addGlobal(first);
+    if (typeof listener !== 'function') rejectOption('on', listener, 'a function to call after each change');
     return listeners.add(first, listener as Listener);
   }
 
@@ -111,7 +111,7 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
    */
   async confirm<K extends Key<Configs>>(key: K): Promise<Frozen<Configs[K]>> {
     if (this.#closing) throw new ConfigError('closed', 'The client is closed, so it can no longer contact the nodes.');
-    await this.#upkeep.confirm(key);
+    await this.#session.confirm(key);
     return this.get(key);
   }
 
@@ -120,32 +120,32 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
    * all values. Requires the `saysApplied` option.
    */
   sayApplied(index: number): void {
-    this.#upkeep.sayApplied(index);
+    this.#session.sayApplied(index);
   }
 
   /** Closes the connection and removes all listeners. The last values remain readable. */
   close(): Promise<void> {
     this.#values.listeners.clear();
-    return (this.#closing ??= this.#upkeep.close());
+    return (this.#closing ??= this.#session.close());
   }
 
   #requireAge(maxAgeMs: number): void {
-    if (!(maxAgeMs >= leastMaxAgeMs))
-      refuse('maxAgeMs', maxAgeMs, `at least ${leastMaxAgeMs}, because nodes confirm the values every ten seconds`);
+    if (!(maxAgeMs >= minMaxAgeMs))
+      rejectOption('maxAgeMs', maxAgeMs, `at least ${minMaxAgeMs}, because nodes confirm the values every ten seconds`);
     const { ageMs, source } = this.#values;
     if (ageMs <= maxAgeMs) return;
     const age = Number.isFinite(ageMs) ? `may be ${Math.ceil(ageMs)} ms old` : 'were never confirmed';
     throw new ConfigError('too-old', `The values (${source}) ${age}, but maxAgeMs is ${maxAgeMs}.`);
   }
 
-  #missing(key: string): HeldValue {
+  #throwMissing(key: string): ConfigValue {
     if (this.#values.unavailable.includes(key))
       throw new ConfigError(
         'unavailable',
         `No node can decrypt the secrets of ${key}. Correct SECRETS_KEYS on the nodes.`,
       );
-    const others = [...this.#values.configs.keys()].slice(0, 5).join(', ');
-    const there = others === '' ? 'This client has no configs' : `Known configs include ${others}`;
-    throw new ConfigError('no-config', `Config ${JSON.stringify(key)} does not exist and has no default. ${there}.`);
+    const knownKeys = [...this.#values.configs.keys()].slice(0, 5).join(', ');
+    const hint = knownKeys === '' ? 'This client has no configs' : `Known configs include ${knownKeys}`;
+    throw new ConfigError('no-config', `Config ${JSON.stringify(key)} does not exist and has no default. ${hint}.`);
   }
 }

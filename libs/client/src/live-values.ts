@@ -1,7 +1,7 @@
 import type { Clock } from './clock';
 import type { StoredChanges } from './config-store';
 import { ConfigStore } from './config-store';
-import type { HeldValue } from './held-value';
+import type { ConfigValue } from './config-value';
 import { Listeners } from './listeners';
 import type { ReceivedConfig } from './received-config';
 
@@ -24,7 +24,7 @@ export interface PartialValues extends ProjectValues {
 }
 
 /** How long changes since the last run are replayed to new listeners. */
-const missedMs = 60_000;
+const replayWindowMs = 60_000;
 
 /**
  * The values with their source and age. Every update from a node or the cache file is applied here atomically, and then
@@ -48,7 +48,7 @@ export class LiveValues {
 
   constructor(
     private readonly clock: Clock,
-    defaults: ReadonlyMap<string, HeldValue>,
+    defaults: ReadonlyMap<string, ConfigValue>,
     warn: (message: string) => void,
   ) {
     this.#store = new ConfigStore(defaults);
@@ -67,7 +67,7 @@ export class LiveValues {
     return this.clock.now() - this.#currentAt;
   }
 
-  get configs(): ReadonlyMap<string, HeldValue> {
+  get configs(): ReadonlyMap<string, ConfigValue> {
     return this.#store.configs;
   }
 
@@ -76,11 +76,11 @@ export class LiveValues {
   }
 
   /** Registers a callback that runs after each change, once the listeners have been called. */
-  onChange(changed: () => void): void {
-    this.#onChange = changed;
+  onChange(callback: () => void): void {
+    this.#onChange = callback;
   }
 
-  find(key: string): HeldValue | undefined {
+  find(key: string): ConfigValue | undefined {
     return this.#store.get(key);
   }
 
@@ -94,28 +94,28 @@ export class LiveValues {
   }
 
   /** Applies the first snapshot from a node. Changes since the last run are kept for listeners that are added later. */
-  begin(all: ProjectValues): void {
+  initialize(snapshot: ProjectValues): void {
     const wasLoaded = this.#source === 'cache';
-    const changes = this.#replace(all);
+    const changes = this.#replace(snapshot);
     if (!wasLoaded || changes.changes.length === 0) return;
-    this.listeners.keepMissed(changes);
-    this.clock.after(missedMs, () => this.listeners.keepMissed(undefined));
+    this.listeners.setMissedChanges(changes);
+    this.clock.after(replayWindowMs, () => this.listeners.setMissedChanges(undefined));
   }
 
   /** Replaces the whole state. The new index may be lower, because the state may come from another cluster. */
-  replace(all: ProjectValues): void {
-    this.#announceChanges(this.#replace(all));
+  replace(snapshot: ProjectValues): void {
+    this.#announceChanges(this.#replace(snapshot));
   }
 
   /**
    * Updates the configs that could be served and keeps the others. The index does not advance, because the values are
    * not complete up to the new one. The age keeps growing while any value may be stale.
    */
-  replacePartly({ configs, unavailable, ageMs, project }: PartialValues): void {
+  replacePartial({ configs, unavailable, ageMs, project }: PartialValues): void {
     const isSameProject = this.project === project;
     const kept = (isSameProject ? unavailable : []).flatMap((key) => {
-      const held = this.configs.get(key);
-      return held ? [{ key, version: held.version ?? 0, text: held.text }] : [];
+      const existing = this.configs.get(key);
+      return existing ? [{ key, version: existing.version ?? 0, text: existing.text }] : [];
     });
     const changes = this.#replace({
       index: isSameProject ? this.index : 0,
@@ -137,8 +137,8 @@ export class LiveValues {
   }
 
   /** Advances the index without changing any value. */
-  reach(index: number): void {
-    this.#store.reach(index);
+  advanceTo(index: number): void {
+    this.#store.advanceTo(index);
   }
 
   /** Records that the node's last message was current `ageMs` ago. */

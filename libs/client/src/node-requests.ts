@@ -7,10 +7,10 @@ import { beginRequest } from './outgoing-request';
 import { release } from './release';
 
 /** A node could not be reached or did not respond in time. */
-export class Unreachable extends Error {}
+export class NodeConnectionError extends Error {}
 
 /** A node returned an error. */
-export class Refused extends Error {
+export class NodeResponseError extends Error {
   constructor(
     readonly status: number,
     /** The last segment of the problem type, such as `no-leader`. */
@@ -23,8 +23,8 @@ export class Refused extends Error {
 }
 
 /** Whether a node rejected a request because it cannot decrypt a secret. */
-export const isKeyMissing = (error: unknown): error is Refused =>
-  error instanceof Refused && error.code === 'secrets-key-missing';
+export const isKeyMissing = (error: unknown): error is NodeResponseError =>
+  error instanceof NodeResponseError && error.code === 'secrets-key-missing';
 
 export interface NodeRequest {
   readonly method?: 'GET' | 'POST';
@@ -33,22 +33,22 @@ export interface NodeRequest {
   readonly headers?: OutgoingHttpHeaders;
   readonly body?: string;
   /** The timeout for the response headers. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   readonly signal: AbortSignal;
   /** Whether the request keeps the process alive. */
   readonly holds?: boolean;
 }
 
-export interface Answer {
+export interface NodeResponse {
   readonly status: number;
   readonly headers: IncomingMessage['headers'];
   readonly body: string;
 }
 
-const connectMs = 3_000;
+const connectTimeoutMs = 3_000;
 /** Nodes send a heartbeat every ten seconds. */
-export const silenceMs = 15_000;
-const mostProblemBytes = 64 * 1024;
+export const idleTimeoutMs = 15_000;
+const maxProblemBytes = 64 * 1024;
 const userAgent = `config-guardian-client/${release} node/${process.versions.node}`;
 
 /** Sends requests to one node at a time. */
@@ -65,55 +65,66 @@ export class NodeRequests {
   async open(node: URL, apiKey: string, request: NodeRequest): Promise<IncomingMessage> {
     const response = await this.#send(node, apiKey, request);
     if (response.statusCode === 200) return response;
-    throw refusal(this.#nameOf(node), response, await this.#bodyOf(response, mostProblemBytes));
+    throw toResponseError(this.#nameOf(node), response, await this.#readBody(response, maxProblemBytes));
   }
 
   /** Resolves with the complete response if its status code is 2xx or 304. */
-  async ask(node: URL, apiKey: string, request: NodeRequest): Promise<Answer> {
+  async request(node: URL, apiKey: string, request: NodeRequest): Promise<NodeResponse> {
     const response = await this.#send(node, apiKey, request);
     const { statusCode: status = 0, headers } = response;
-    const isGood = (status >= 200 && status < 300) || status === 304;
-    const body = await this.#bodyOf(response, isGood ? Infinity : mostProblemBytes);
-    if (!isGood) throw refusal(this.#nameOf(node), response, body);
+    const isSuccess = (status >= 200 && status < 300) || status === 304;
+    const body = await this.#readBody(response, isSuccess ? Infinity : maxProblemBytes);
+    if (!isSuccess) throw toResponseError(this.#nameOf(node), response, body);
     return { status, headers, body };
   }
 
   #send(node: URL, apiKey: string, request: NodeRequest): Promise<IncomingMessage> {
-    const { method = 'GET', path, headers = {}, body = '', patienceMs, signal, holds = false } = request;
+    const { method = 'GET', path, headers = {}, body = '', timeoutMs, signal, holds = false } = request;
     const proxy = this.settings.proxies.get(node);
-    const end = new AbortController();
-    const cancelled = (): void => end.abort(signal.reason);
+    const controller = new AbortController();
+    const onAbort = (): void => controller.abort(signal.reason);
     return new Promise((resolve, reject) => {
       const outgoing = beginRequest(new URL(node.pathname.replace(/\/$/, '') + path, node), {
-        ...{ method, holds, proxy, signal: end.signal, agents: this.#agents, tls: this.settings.tls },
+        method,
+        holds,
+        proxy,
+        signal: controller.signal,
+        agents: this.#agents,
+        tls: this.settings.tls,
         headers: {
-          ...{ 'X-API-Key': apiKey, 'User-Agent': userAgent, ...headers },
+          'X-API-Key': apiKey,
+          'User-Agent': userAgent,
+          ...headers,
           ...(method === 'POST' && { 'Content-Type': 'application/json', 'Content-Length': Buffer.byteLength(body) }),
         },
       });
-      if (signal.aborted) cancelled();
-      signal.addEventListener('abort', cancelled);
-      const giveUp = (after: number, what: string) => () =>
-        end.abort(new Unreachable(`${this.#nameOf(node)} ${what} within ${Math.round(after)} ms`));
-      const firstMs = Math.min(connectMs, patienceMs);
-      let cancel = this.clock.after(firstMs, giveUp(firstMs, 'did not accept the connection'));
+      if (signal.aborted) onAbort();
+      signal.addEventListener('abort', onAbort);
+      const timeOut = (afterMs: number, failure: string) => () =>
+        controller.abort(new NodeConnectionError(`${this.#nameOf(node)} ${failure} within ${Math.round(afterMs)} ms`));
+      const connectLimitMs = Math.min(connectTimeoutMs, timeoutMs);
+      let cancel = this.clock.after(connectLimitMs, timeOut(connectLimitMs, 'did not accept the connection'));
       onConnected(outgoing, () => {
         cancel();
-        cancel = this.clock.after(patienceMs, giveUp(patienceMs, 'did not respond'));
+        cancel = this.clock.after(timeoutMs, timeOut(timeoutMs, 'did not respond'));
       });
       outgoing.once('response', (response) => {
         cancel();
         resolve(response);
       });
-      const over = (): void => {
+      const cleanUp = (): void => {
         cancel();
-        signal.removeEventListener('abort', cancelled);
+        signal.removeEventListener('abort', onAbort);
       };
       // A request that never got a connection may not emit `close`.
-      outgoing.once('close', over).on('error', (error) => {
-        over();
-        const { reason } = end.signal;
-        reject(reason instanceof Unreachable ? reason : new Unreachable(`${this.#nameOf(node)}: ${causeOf(error)}`));
+      outgoing.once('close', cleanUp).on('error', (error) => {
+        cleanUp();
+        const { reason } = controller.signal;
+        reject(
+          reason instanceof NodeConnectionError
+            ? reason
+            : new NodeConnectionError(`${this.#nameOf(node)}: ${describeCause(error)}`),
+        );
       });
       outgoing.end(body);
     });
@@ -126,40 +137,40 @@ export class NodeRequests {
   }
 
   /** A node that stops sending in the middle of a response counts as unreachable. */
-  #bodyOf(response: IncomingMessage, mostBytes: number): Promise<string> {
+  #readBody(response: IncomingMessage, maxBytes: number): Promise<string> {
     return new Promise((resolve, reject) => {
       const chunks: Buffer[] = [];
       let bytes = 0;
-      const silence = watchSilence(this.clock, () =>
+      const idleTimer = startIdleTimer(this.clock, () =>
         response.destroy(new Error('timed out while reading the response')),
       );
       response.on('data', (chunk: Buffer) => {
-        silence.heard();
+        idleTimer.heard();
         bytes += chunk.length;
-        if (bytes <= mostBytes) chunks.push(chunk);
+        if (bytes <= maxBytes) chunks.push(chunk);
       });
       response.once('close', () => {
-        silence.stop();
+        idleTimer.stop();
         if (response.complete) resolve(Buffer.concat(chunks).toString());
-        else reject(new Unreachable('the response was interrupted'));
+        else reject(new NodeConnectionError('the response was interrupted'));
       });
-      response.on('error', (error) => reject(new Unreachable(causeOf(error))));
+      response.on('error', (error) => reject(new NodeConnectionError(describeCause(error))));
     });
   }
 }
 
 /** Calls `onSilence` once `heard` has not been called for 15 seconds. */
-export function watchSilence(clock: Clock, onSilence: () => void): { heard(): void; stop(): void } {
+export function startIdleTimer(clock: Clock, onSilence: () => void): { heard(): void; stop(): void } {
   let lastAt = clock.now();
   let cancel = (): void => undefined;
   const wait = (ms: number): void => {
     cancel = clock.after(ms, () => {
-      const leftMs = lastAt + silenceMs - clock.now();
-      if (leftMs > 0) wait(leftMs);
+      const remainingMs = lastAt + idleTimeoutMs - clock.now();
+      if (remainingMs > 0) wait(remainingMs);
       else onSilence();
     });
   };
-  wait(silenceMs);
+  wait(idleTimeoutMs);
   return { heard: () => void (lastAt = clock.now()), stop: () => cancel() };
 }
 
@@ -170,20 +181,25 @@ function onConnected(outgoing: ClientRequest, connected: () => void): void {
 }
 
 /** If a host name has several addresses, the error is an AggregateError with one message per address. */
-function causeOf(error: Error & { readonly code?: string; readonly errors?: readonly Error[] }): string {
+function describeCause(error: Error & { readonly code?: string; readonly errors?: readonly Error[] }): string {
   return error.errors?.map(({ message }) => message).join(', ') ?? (error.message || (error.code ?? error.name));
 }
 
-function refusal(node: string, { statusCode = 0, headers }: IncomingMessage, body: string): Refused {
-  const { type, detail, title } = problemIn(body);
+function toResponseError(node: string, { statusCode = 0, headers }: IncomingMessage, body: string): NodeResponseError {
+  const { type, detail, title } = parseProblem(body);
   const code = typeof type === 'string' ? type.split('/').at(-1) : undefined;
-  const elsewhere = headers.location === undefined ? '' : `with a redirect to ${headers.location}`;
-  const told = detail ?? title ?? (code === undefined ? 'this is not a Config Guardian response' : code);
+  const redirect = headers.location === undefined ? '' : ` with a redirect to ${headers.location}`;
+  const description = detail ?? title ?? (code === undefined ? 'this is not a Config Guardian response' : code);
   const retryAfterMs = (Number(headers['retry-after']) || 0) * 1_000;
-  return new Refused(statusCode, code, retryAfterMs, `${node} returned HTTP ${statusCode}${elsewhere}: ${told}`);
+  return new NodeResponseError(
+    statusCode,
+    code,
+    retryAfterMs,
+    `${node} returned HTTP ${statusCode}${redirect}: ${String(description)}`,
+  );
 }
 
-function problemIn(body: string): { type?: unknown; detail?: unknown; title?: unknown } {
+function parseProblem(body: string): { type?: unknown; detail?: unknown; title?: unknown } {
   try {
     const problem: unknown = JSON.parse(body);
     return typeof problem === 'object' && problem !== null ? problem : {};

@@ -1,13 +1,13 @@
 /** The nodes in random order, which spreads clients across the cluster. A client stays with one node until it fails. */
 export class Nodes {
   readonly #urls: readonly URL[];
-  #place = 0;
-  #asked = 1;
+  #position = 0;
+  #attempts = 1;
 
   constructor(urls: readonly URL[], random: () => number) {
     this.#urls = urls
       .map((url) => ({ url, rank: random() }))
-      .sort((one, other) => one.rank - other.rank)
+      .sort((a, b) => a.rank - b.rank)
       .map(({ url }) => url);
   }
 
@@ -16,25 +16,25 @@ export class Nodes {
   }
 
   get current(): URL {
-    return this.#urls[this.#place] as URL;
+    return this.#urls[this.#position] as URL;
   }
 
   /** All nodes, starting with the current one. */
   fromCurrent(): readonly URL[] {
-    return [...this.#urls.slice(this.#place), ...this.#urls.slice(0, this.#place)];
+    return [...this.#urls.slice(this.#position), ...this.#urls.slice(0, this.#position)];
   }
 
   /** Whether every node has been tried since the last success. */
-  get wereAllAsked(): boolean {
-    return this.#asked > this.count;
+  get allTried(): boolean {
+    return this.#attempts > this.count;
   }
 
-  moveOn(): void {
-    this.#place = (this.#place + 1) % this.count;
-    this.#asked += 1;
+  advance(): void {
+    this.#position = (this.#position + 1) % this.count;
+    this.#attempts += 1;
   }
 
   beginRound(): void {
-    this.#asked = 1;
+    this.#attempts = 1;
   }
 }

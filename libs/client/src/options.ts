@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import type { SecureContextOptions } from 'node:tls';
 import { ConfigError } from './config-error';
-import { HeldValue } from './held-value';
+import { ConfigValue } from './config-value';
 import { findProxy, parseProxy } from './proxies';
 
 /** Maps each config key to the type of its content. */
@@ -49,7 +49,7 @@ export interface Settings {
   readonly keys: readonly string[] | null;
   readonly cacheFile: string | null;
   readonly waitMs: number;
-  readonly defaults: ReadonlyMap<string, HeldValue>;
+  readonly defaults: ReadonlyMap<string, ConfigValue>;
   readonly tls: NonNullable<ConnectOptions['tls']>;
   /** The proxy of each node that has one. */
   readonly proxies: ReadonlyMap<URL, URL>;
@@ -57,27 +57,37 @@ export interface Settings {
   readonly warn: (message: string) => void;
 }
 
-const known: Readonly<Record<keyof ConnectOptions, true>> = {
-  ...{ urls: true, apiKey: true, app: true, instance: true, keys: true, cacheFile: true, waitMs: true },
-  ...{ defaults: true, tls: true, proxy: true, saysApplied: true, warn: true },
+const knownOptions: Readonly<Record<keyof ConnectOptions, true>> = {
+  urls: true,
+  apiKey: true,
+  app: true,
+  instance: true,
+  keys: true,
+  cacheFile: true,
+  waitMs: true,
+  defaults: true,
+  tls: true,
+  proxy: true,
+  saysApplied: true,
+  warn: true,
 };
 const keyPattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
-const [mostKeys, mostNameBytes, mostWaitMs] = [200, 64, 600_000];
+const [maxKeys, maxNameBytes, maxWaitMs] = [200, 64, 600_000];
 
 /** Validates the options. Throws `invalid-option` with the option's name and the expected value. */
 export function parseOptions<Configs extends object>(options: ConnectOptions<Configs>): Settings {
   if (typeof options !== 'object' || options === null)
-    refuse('options', options, 'an object with urls, apiKey and app');
-  const strange = Object.keys(options).find((name) => !(name in known));
-  if (strange !== undefined)
+    rejectOption('options', options, 'an object with urls, apiKey and app');
+  const unknownOption = Object.keys(options).find((name) => !(name in knownOptions));
+  if (unknownOption !== undefined)
     throw new ConfigError(
       'invalid-option',
-      `Unknown option ${strange}. Valid options: ${Object.keys(known).join(', ')}.`,
+      `Unknown option ${unknownOption}. Valid options: ${Object.keys(knownOptions).join(', ')}.`,
     );
   const {
     apiKey,
     app,
-    instance = hostname().slice(0, mostNameBytes),
+    instance = hostname().slice(0, maxNameBytes),
     cacheFile = null,
     waitMs = 5_000,
     defaults,
@@ -86,70 +96,75 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     saysApplied = false,
     warn = emitWarning,
   } = options;
-  if (typeof apiKey !== 'function') keyOf(apiKey);
-  if (cacheFile !== null && !isText(cacheFile)) refuse('cacheFile', cacheFile, 'a file path');
-  if (typeof waitMs !== 'number' || !(waitMs >= 1 && waitMs <= mostWaitMs))
-    refuse('waitMs', waitMs, `a number of milliseconds from 1 to ${mostWaitMs}`);
-  if (typeof saysApplied !== 'boolean') refuse('saysApplied', saysApplied, 'true or false');
-  if (typeof warn !== 'function') refuse('warn', warn, 'a function that takes a string');
-  const urls = urlsOf(options.urls);
+  if (typeof apiKey !== 'function') parseApiKey(apiKey);
+  if (cacheFile !== null && !isNonEmptyString(cacheFile)) rejectOption('cacheFile', cacheFile, 'a file path');
+  if (typeof waitMs !== 'number' || !(waitMs >= 1 && waitMs <= maxWaitMs))
+    rejectOption('waitMs', waitMs, `a number of milliseconds from 1 to ${maxWaitMs}`);
+  if (typeof saysApplied !== 'boolean') rejectOption('saysApplied', saysApplied, 'true or false');
+  if (typeof warn !== 'function') rejectOption('warn', warn, 'a function that takes a string');
+  const urls = parseUrls(options.urls);
   return {
-    ...{ urls, proxies: proxiesOf(urls, proxy, warn) },
-    apiKey: async () => keyOf(typeof apiKey === 'function' ? await apiKey() : apiKey),
-    app: nameOf('app', app),
-    instance: nameOf('instance', instance),
-    keys: options.keys === undefined ? null : keysOf(options.keys),
-    ...{ cacheFile, waitMs, tls },
-    defaults: defaultsOf(defaults ?? {}),
-    ...{ saysApplied, warn },
+    urls,
+    proxies: resolveProxies(urls, proxy, warn),
+    apiKey: async () => parseApiKey(typeof apiKey === 'function' ? await apiKey() : apiKey),
+    app: parseName('app', app),
+    instance: parseName('instance', instance),
+    keys: options.keys === undefined ? null : parseKeys(options.keys),
+    cacheFile,
+    waitMs,
+    tls,
+    defaults: parseDefaults(defaults ?? {}),
+    saysApplied,
+    warn,
   };
 }
 
-export function defaultsOf(values: object): ReadonlyMap<string, HeldValue> {
+export function parseDefaults(values: object): ReadonlyMap<string, ConfigValue> {
   return new Map(
     Object.entries(values)
       .filter(([, value]) => value !== undefined)
-      .map(([key, value]) => [requireKey('defaults', key), new HeldValue(jsonOf(key, value), null)]),
+      .map(([key, value]) => [requireKey('defaults', key), new ConfigValue(toJsonText(key, value), null)]),
   );
 }
 
-export function jsonOf(key: string, value: unknown): string {
+export function toJsonText(key: string, value: unknown): string {
   const text = JSON.stringify(value) as string | undefined;
-  return text ?? refuse(key, value, 'a JSON-serializable value');
+  return text ?? rejectOption(key, value, 'a JSON-serializable value');
 }
 
-function urlsOf(urls: unknown): readonly URL[] {
+function parseUrls(urls: unknown): readonly URL[] {
   const list: unknown = typeof urls === 'string' ? [urls] : urls;
   if (!Array.isArray(list) || list.length === 0)
-    refuse('urls', urls, 'at least one URL, such as http://127.0.0.1:8080');
+    rejectOption('urls', urls, 'at least one URL, such as http://127.0.0.1:8080');
   return list.map((text: unknown) => {
     const url = typeof text === 'string' && URL.canParse(text) ? new URL(text) : undefined;
     if (!url || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '' || url.username !== '')
-      return refuse('urls', text, 'URLs such as https://cg-1.example.com:8080');
+      return rejectOption('urls', text, 'URLs such as https://cg-1.example.com:8080');
     return url;
   });
 }
 
-function proxiesOf(
+function resolveProxies(
   urls: readonly URL[],
   proxy: string | null | undefined,
   warn: (message: string) => void,
 ): ReadonlyMap<URL, URL> {
   if (proxy === null) return new Map();
-  const given =
+  const explicit =
     proxy === undefined
       ? undefined
-      : (isText(proxy) && parseProxy(proxy)) || refuse('proxy', proxy, 'a URL such as http://proxy:3128, or null');
+      : (isNonEmptyString(proxy) && parseProxy(proxy)) ||
+        rejectOption('proxy', proxy, 'a URL such as http://proxy:3128, or null');
   const proxies = new Map<URL, URL>();
   for (const url of urls) {
-    const found = given ?? proxyOfEnvironment(url, warn);
+    const found = explicit ?? proxyFromEnvironment(url, warn);
     if (found) proxies.set(url, found);
   }
   return proxies;
 }
 
 /** An unusable proxy variable only causes a warning, because it may be meant for other programs. */
-function proxyOfEnvironment(url: URL, warn: (message: string) => void): URL | undefined {
+function proxyFromEnvironment(url: URL, warn: (message: string) => void): URL | undefined {
   try {
     return findProxy(url);
   } catch (error) {
@@ -159,18 +174,18 @@ function proxyOfEnvironment(url: URL, warn: (message: string) => void): URL | un
 }
 
 /** Validates and trims the key. Files usually end with a line break, which a header must not contain. */
-function keyOf(apiKey: unknown): string {
+function parseApiKey(apiKey: unknown): string {
   const key = typeof apiKey === 'string' ? apiKey.trim() : apiKey;
-  const mistake = mistakeIn(key);
-  if (mistake === undefined) return key as string;
+  const problem = describeApiKeyProblem(key);
+  if (problem === undefined) return key as string;
   throw new ConfigError(
     'invalid-option',
-    `apiKey: expected a project API key, which starts with cfg_, or a function that returns one. ${mistake}`,
+    `apiKey: expected a project API key, which starts with cfg_, or a function that returns one. ${problem}`,
   );
 }
 
 /** Describes what is wrong with the key without printing it, because it may be another secret. */
-function mistakeIn(key: unknown): string | undefined {
+function describeApiKeyProblem(key: unknown): string | undefined {
   if (key === undefined || key === null) return 'It is not set. Check the name of the variable.';
   if (typeof key !== 'string') return `Got a value of type ${typeof key}.`;
   if (key === '') return 'It is empty. Check the variable or file.';
@@ -179,28 +194,29 @@ function mistakeIn(key: unknown): string | undefined {
   return /^[\x21-\x7e]+$/.test(key) ? undefined : 'It contains characters that an API key cannot have.';
 }
 
-function nameOf(option: 'app' | 'instance', name: unknown): string {
-  const isName = isText(name) && !/\p{Surrogate}/u.test(name) && encodeURIComponent(name).length <= mostNameBytes;
-  return isName ? name : refuse(option, name, `a name of 1 to ${mostNameBytes} bytes when percent-encoded`);
+function parseName(option: 'app' | 'instance', name: unknown): string {
+  const isName =
+    isNonEmptyString(name) && !/\p{Surrogate}/u.test(name) && encodeURIComponent(name).length <= maxNameBytes;
+  return isName ? name : rejectOption(option, name, `a name of 1 to ${maxNameBytes} bytes when percent-encoded`);
 }
 
-function keysOf(keys: unknown): readonly string[] {
-  if (!Array.isArray(keys) || keys.length === 0 || keys.length > mostKeys)
-    refuse('keys', keys, `a list of 1 to ${mostKeys} config keys (omit it for the whole project)`);
+function parseKeys(keys: unknown): readonly string[] {
+  if (!Array.isArray(keys) || keys.length === 0 || keys.length > maxKeys)
+    rejectOption('keys', keys, `a list of 1 to ${maxKeys} config keys (omit it for the whole project)`);
   return [...new Set(keys.map((key) => requireKey('keys', key)))].sort();
 }
 
 function requireKey(option: string, key: unknown): string {
-  if (!isText(key) || !keyPattern.test(key))
-    refuse(option, key, 'config keys made of ASCII letters, digits, dots, hyphens and underscores');
+  if (!isNonEmptyString(key) || !keyPattern.test(key))
+    rejectOption(option, key, 'config keys made of ASCII letters, digits, dots, hyphens and underscores');
   return key;
 }
 
-const isText = (value: unknown): value is string => typeof value === 'string' && value !== '';
+const isNonEmptyString = (value: unknown): value is string => typeof value === 'string' && value !== '';
 
 const emitWarning = (message: string): void => process.emitWarning(message, 'ConfigGuardianWarning');
 
-export function refuse(option: string, value: unknown, accepted: string): never {
-  const shown = value === undefined ? 'nothing' : (JSON.stringify(value) ?? String(value)).slice(0, 100);
-  throw new ConfigError('invalid-option', `${option}: expected ${accepted}, got ${shown}`);
+export function rejectOption(option: string, value: unknown, expected: string): never {
+  const actual = value === undefined ? 'nothing' : (JSON.stringify(value) ?? String(value)).slice(0, 100);
+  throw new ConfigError('invalid-option', `${option}: expected ${expected}, got ${actual}`);
 }

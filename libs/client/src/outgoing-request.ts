@@ -36,14 +36,14 @@ export function beginRequest(target: URL, options: OutgoingOptions): ClientReque
     proxy === undefined
       ? (isSecure ? requestHttps : requestHttp)(target, { ...common, ...tls, agent: agentFor(target, agents) })
       : isSecure
-        ? requestHttps(target, { ...common, createConnection: tunnelled(target, proxy, options) })
-        : requestAt(proxy, agents, {
+        ? requestHttps(target, { ...common, createConnection: createTunnel(target, proxy, options) })
+        : requestViaProxy(proxy, agents, {
             ...common,
             // A request to a proxy uses the absolute URL (RFC 9112, section 3.2.2).
             path: target.href,
             headers: { Host: target.host, ...authorizationFor(proxy), ...headers },
           });
-  if (!holds) outgoing.once('socket', letGo);
+  if (!holds) outgoing.once('socket', unrefSocket);
   return outgoing;
 }
 
@@ -51,39 +51,39 @@ export function beginRequest(target: URL, options: OutgoingOptions): ClientReque
  * Lets the process exit while the socket is open. Node tries a host's addresses in turn, each with a new handle that
  * must be unreferenced again.
  */
-function letGo(socket: Socket): void {
+function unrefSocket(socket: Socket): void {
   const unref = (): void => void socket.unref();
   unref();
   socket.on('connectionAttempt', unref).once('connect', unref);
 }
 
 /** Opens a CONNECT tunnel through the proxy, with end-to-end TLS to the target. */
-function tunnelled(
+function createTunnel(
   target: URL,
   proxy: URL,
   { signal, agents, tls, holds }: OutgoingOptions,
 ): NonNullable<RequestOptions['createConnection']> {
   return (_options, done) => {
     const host = target.hostname.replace(/^\[(.*)\]$/, '$1');
-    const place = `${target.hostname}:${target.port || 443}`;
-    const headers = { Host: place, ...authorizationFor(proxy) };
-    const asking = requestAt(proxy, agents, { method: 'CONNECT', path: place, headers, signal });
+    const authority = `${target.hostname}:${target.port || 443}`;
+    const headers = { Host: authority, ...authorizationFor(proxy) };
+    const connectRequest = requestViaProxy(proxy, agents, { method: 'CONNECT', path: authority, headers, signal });
     const fail = (error: Error): void => done(error, undefined as never);
-    if (!holds) asking.once('socket', letGo);
-    asking.once('error', fail);
-    asking.once('connect', ({ statusCode, statusMessage }, socket) => {
-      asking.off('error', fail).on('error', () => undefined);
+    if (!holds) connectRequest.once('socket', unrefSocket);
+    connectRequest.once('error', fail);
+    connectRequest.once('connect', ({ statusCode, statusMessage }, socket) => {
+      connectRequest.off('error', fail).on('error', () => undefined);
       if (statusCode === 200)
         return done(null, connectTls({ ...tls, socket, host, servername: isIP(host) === 0 ? host : '' }));
       socket.destroy();
       return fail(new Error(`the proxy refused the connection: ${statusCode} ${statusMessage}`));
     });
-    asking.end();
+    connectRequest.end();
     return undefined;
   };
 }
 
-const requestAt = (proxy: URL, agents: Agents, options: RequestOptions): ClientRequest =>
+const requestViaProxy = (proxy: URL, agents: Agents, options: RequestOptions): ClientRequest =>
   (proxy.protocol === 'https:' ? requestHttps : requestHttp)({
     protocol: proxy.protocol,
     hostname: proxy.hostname.replace(/^\[(.*)\]$/, '$1'),
@@ -97,12 +97,12 @@ const agentFor = ({ protocol }: URL, agents: Agents): HttpAgent | HttpsAgent =>
 
 function authorizationFor({ username, password }: URL): OutgoingHttpHeaders {
   if (username === '' && password === '') return {};
-  const credentials = `${decoded(username)}:${decoded(password)}`;
+  const credentials = `${decodeLeniently(username)}:${decodeLeniently(password)}`;
   return { 'Proxy-Authorization': `Basic ${Buffer.from(credentials).toString('base64')}` };
 }
 
 /** Tolerates a password with an unencoded percent sign. */
-function decoded(text: string): string {
+function decodeLeniently(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

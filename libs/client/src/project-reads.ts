@@ -1,15 +1,15 @@
 import type { ApiKey } from './api-key';
 import type { Clock } from './clock';
 import type { PartialValues, ProjectValues } from './live-values';
-import type { Answer, NodeRequests } from './node-requests';
-import { Unreachable } from './node-requests';
+import type { NodeResponse, NodeRequests } from './node-requests';
+import { NodeConnectionError } from './node-requests';
 import { parseConfig, parseProject, parseUnavailable } from './received-config';
 import type { ReceivedConfig } from './received-config';
 
 export interface ReadRequest {
   /** `local` returns the node's own state, even if it is partitioned from the cluster. */
   readonly consistency: 'linearizable' | 'local';
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   readonly signal: AbortSignal;
   readonly holds?: boolean;
   readonly headers?: Readonly<Record<string, string>>;
@@ -19,7 +19,7 @@ export interface ReadRequest {
 export class ProjectReads {
   readonly #keys: string | undefined;
   /** The ETag of the last full response, and the API key that it was requested with. */
-  #known: Known | undefined;
+  #lastFullRead: CachedEtag | undefined;
 
   constructor(
     private readonly requests: NodeRequests,
@@ -33,35 +33,35 @@ export class ProjectReads {
   /** Reads all values. */
   async all(node: URL, request: ReadRequest): Promise<ProjectValues> {
     const { answer, apiKey, ...position } = await this.#read(node, '/v1/read', request);
-    this.#known = { apiKey, etag: answer.headers.etag };
-    return { ...position, configs: parseAnswer(node, () => parseProject(answer.body)) };
+    this.#lastFullRead = { apiKey, etag: answer.headers.etag };
+    return { ...position, configs: parseResponse(node, () => parseProject(answer.body)) };
   }
 
   /** Reads all values if they have changed since the last full read. Otherwise returns only their index. */
-  async news(node: URL, request: ReadRequest): Promise<Omit<ProjectValues, 'configs'> & Partial<ProjectValues>> {
-    const { answer, apiKey, ...position } = await this.#read(node, '/v1/read', request, this.#known);
+  async ifChanged(node: URL, request: ReadRequest): Promise<Omit<ProjectValues, 'configs'> & Partial<ProjectValues>> {
+    const { answer, apiKey, ...position } = await this.#read(node, '/v1/read', request, this.#lastFullRead);
     if (answer.status === 304) return position;
-    this.#known = { apiKey, etag: answer.headers.etag };
-    return { ...position, configs: parseAnswer(node, () => parseProject(answer.body)) };
+    this.#lastFullRead = { apiKey, etag: answer.headers.etag };
+    return { ...position, configs: parseResponse(node, () => parseProject(answer.body)) };
   }
 
   /** Like `all`, but accepts a response that omits the configs that the node cannot decrypt. */
   async partial(node: URL, request: ReadRequest): Promise<PartialValues> {
     // The values will no longer match the last ETag.
-    this.#known = undefined;
+    this.#lastFullRead = undefined;
     const headers = { 'X-Config-Partial': 'true' };
     const { answer, index, project, ageMs } = await this.#read(node, '/v1/read', { ...request, headers });
     const parse = () => ({ configs: parseProject(answer.body), unavailable: parseUnavailable(answer.body) });
-    return { index, project, ageMs, ...parseAnswer(node, parse) };
+    return { index, project, ageMs, ...parseResponse(node, parse) };
   }
 
   /** Reads one config. */
   async one(node: URL, key: string, request: ReadRequest): Promise<ReceivedConfig> {
     const { answer } = await this.#read(node, `/v1/read/${key}`, request);
-    return parseAnswer(node, () => parseConfig(answer.body));
+    return parseResponse(node, () => parseConfig(answer.body));
   }
 
-  async #read(node: URL, path: string, request: ReadRequest, known?: Known): Promise<Read> {
+  async #read(node: URL, path: string, request: ReadRequest, cached?: CachedEtag): Promise<Read> {
     const { consistency, ...rest } = request;
     const parameters = [
       ...(consistency === 'local' ? ['consistency=local'] : []),
@@ -70,29 +70,29 @@ export class ProjectReads {
     const target = parameters.length === 0 ? path : `${path}?${parameters.join('&')}`;
     const apiKey = await this.apiKey.current();
     const project = await this.apiKey.project();
-    const headers = known?.apiKey === apiKey && known.etag !== undefined ? { 'If-None-Match': known.etag } : {};
-    const askedAt = this.clock.now();
-    const answer = await this.requests.ask(node, apiKey, { path: target, headers, ...rest });
+    const headers = cached?.apiKey === apiKey && cached.etag !== undefined ? { 'If-None-Match': cached.etag } : {};
+    const sentAt = this.clock.now();
+    const answer = await this.requests.request(node, apiKey, { path: target, headers, ...rest });
     const index = Number(answer.headers['x-config-index']);
     if (!Number.isSafeInteger(index))
-      throw new Unreachable(`${node.origin} responded, but is not a Config Guardian node`);
+      throw new NodeConnectionError(`${node.origin} responded, but is not a Config Guardian node`);
     const ageAtNode = Number(answer.headers['x-config-age'] ?? 0);
-    return { answer, apiKey, index, project, ageMs: this.clock.now() - askedAt + ageAtNode };
+    return { answer, apiKey, index, project, ageMs: this.clock.now() - sentAt + ageAtNode };
   }
 }
 
-interface Known {
+interface CachedEtag {
   readonly etag: string | undefined;
   readonly apiKey: string;
 }
 
-type Read = Omit<ProjectValues, 'configs'> & { readonly answer: Answer; readonly apiKey: string };
+type Read = Omit<ProjectValues, 'configs'> & { readonly answer: NodeResponse; readonly apiKey: string };
 
-function parseAnswer<Value>(node: URL, parse: () => Value): Value {
+function parseResponse<Value>(node: URL, parse: () => Value): Value {
   try {
     return parse();
   } catch {
     // Drop the parser's message: it would quote config values, and this error may be logged.
-    throw new Unreachable(`${node.origin} sent a response that cannot be parsed as configs`);
+    throw new NodeConnectionError(`${node.origin} sent a response that cannot be parsed as configs`);
   }
 }

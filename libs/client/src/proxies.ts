@@ -1,6 +1,6 @@
 import { BlockList, isIP } from 'node:net';
 
-type Environment = Readonly<Record<string, string | undefined>>;
+type Variables = Readonly<Record<string, string | undefined>>;
 
 const loopback = new BlockList();
 loopback.addSubnet('127.0.0.0', 8, 'ipv4');
@@ -11,22 +11,22 @@ loopback.addAddress('::1', 'ipv6');
  * matches the host. Loopback addresses never use a proxy. Throws an error that names the variable if it is not an HTTP
  * proxy URL.
  */
-export function findProxy(target: URL, environment: Environment = process.env): URL | undefined {
+export function findProxy(target: URL, environment: Variables = process.env): URL | undefined {
   const name = target.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY';
-  const address = valueOf(environment, name);
-  if (address === '' || isLoopback(hostOf(target)) || isExcepted(target, valueOf(environment, 'NO_PROXY')))
+  const address = readVariable(environment, name);
+  if (address === '' || isLoopback(hostOf(target)) || matchesNoProxy(target, readVariable(environment, 'NO_PROXY')))
     return undefined;
   return parseProxy(address) ?? fail(`${name} must be the URL of an HTTP proxy, such as http://proxy.example.com:3128`);
 }
 
 /** Returns undefined if the text is not an HTTP proxy URL. The scheme is optional. */
 export function parseProxy(text: string): URL | undefined {
-  const whole = text.includes('://') ? text : `http://${text}`;
-  const url = URL.canParse(whole) ? new URL(whole) : undefined;
+  const withScheme = text.includes('://') ? text : `http://${text}`;
+  const url = URL.canParse(withScheme) ? new URL(withScheme) : undefined;
   return url && /^https?:$/.test(url.protocol) ? url : undefined;
 }
 
-const valueOf = (environment: Environment, name: string): string =>
+const readVariable = (environment: Variables, name: string): string =>
   (environment[name.toLowerCase()] || environment[name] || '').trim();
 
 /** Strips IPv6 brackets and the trailing dot of a fully qualified name. */
@@ -37,16 +37,16 @@ const isLoopback = (host: string): boolean =>
 
 const familyOf = (address: string): 'ipv4' | 'ipv6' => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
 
-function isExcepted(target: URL, exceptions: string): boolean {
+function matchesNoProxy(target: URL, exceptions: string): boolean {
   const port = target.port || (target.protocol === 'https:' ? '443' : '80');
   return exceptions.split(/[\s,]+/).some((exception) => {
     const [, name = exception, onlyPort = port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(exception) ?? [];
-    return onlyPort === port && covers(name.replace(/^\[(.*)\]$/, '$1').toLowerCase(), hostOf(target));
+    return onlyPort === port && matchesHost(name.replace(/^\[(.*)\]$/, '$1').toLowerCase(), hostOf(target));
   });
 }
 
 /** `name` is `*`, a domain (which includes its subdomains), an IP address, or a range such as 10.0.0.0/8. */
-function covers(name: string, host: string): boolean {
+function matchesHost(name: string, host: string): boolean {
   if (name === '*') return true;
   if (isIP(host) !== 0) return isInRange(host, name);
   const domain = name.replace(/^\*?\./, '').replace(/\.$/, '');
@@ -56,9 +56,9 @@ function covers(name: string, host: string): boolean {
 function isInRange(host: string, range: string): boolean {
   const [address = '', prefix] = range.split('/');
   if (isIP(address) === 0) return false;
-  const most = isIP(address) === 6 ? 128 : 32;
-  const bits = prefix === undefined ? most : Number(prefix);
-  if (!(Number.isInteger(bits) && bits >= 0 && bits <= most)) return false;
+  const maxBits = isIP(address) === 6 ? 128 : 32;
+  const bits = prefix === undefined ? maxBits : Number(prefix);
+  if (!(Number.isInteger(bits) && bits >= 0 && bits <= maxBits)) return false;
   const list = new BlockList();
   list.addSubnet(address, bits, familyOf(address));
   return list.check(host, familyOf(host));

@@ -1,4 +1,4 @@
-import { jsonItems, jsonMembers } from './json-text';
+import { jsonItems, jsonFields } from './json-text';
 
 /** A config as received from a node. `text` is its content, or null if it was deleted. */
 export interface ReceivedConfig {
@@ -10,13 +10,13 @@ export interface ReceivedConfig {
 /** Parses the body of `GET /v1/read` or the data of a `resync` event. Throws a SyntaxError for anything else. */
 export function parseProject(text: string): readonly ReceivedConfig[] {
   JSON.parse(text);
-  for (const { name, start } of jsonMembers(text)) if (name === 'items') return itemsFrom(text, start);
+  for (const { name, start } of jsonFields(text)) if (name === 'items') return itemsFrom(text, start);
   throw new SyntaxError('no items');
 }
 
 /** Returns the keys that a partial response omits. Call `parseProject` first, which validates the syntax. */
 export function parseUnavailable(text: string): readonly string[] {
-  for (const { name, start, end } of jsonMembers(text))
+  for (const { name, start, end } of jsonFields(text))
     if (name === 'unavailable') return (JSON.parse(text.slice(start, end)) as readonly unknown[]).map(String);
   return [];
 }
@@ -39,12 +39,12 @@ const itemsFrom = (text: string, from: number): readonly ReceivedConfig[] =>
 function configAt(text: string, from: number): ReceivedConfig {
   let [key, version, content]: [unknown, unknown, string | undefined] = [undefined, undefined, undefined];
   let isDeleted = false;
-  for (const { name, start, end } of jsonMembers(text, from)) {
+  for (const { name, start, end } of jsonFields(text, from)) {
     const part = text.slice(start, end);
     if (name === 'key') key = JSON.parse(part);
     else if (name === 'version') version = JSON.parse(part);
     else if (name === 'deleted') isDeleted = part === 'true';
-    else if (name === 'content') content = apart(part);
+    else if (name === 'content') content = copyString(part);
   }
   if (typeof key !== 'string' || typeof version !== 'number' || (content === undefined) !== isDeleted)
     throw new SyntaxError(`not a config: ${text.slice(from, from + 100)}`);
@@ -52,4 +52,4 @@ function configAt(text: string, from: number): ReceivedConfig {
 }
 
 /** Copies the string, because a substring would keep the whole response in memory. */
-const apart = (part: string): string => Buffer.from(part).toString();
+const copyString = (part: string): string => Buffer.from(part).toString();

@@ -1,13 +1,13 @@
 import { anAuthority } from '../../raft-node/test/a-certificate';
-import { ClientWorld } from './client-of-test';
+import { ClientFixture } from './client-fixture';
 
 const [servers, services] = [anAuthority('servers'), anAuthority('services')];
 
 describe('connecting to a node or proxy that requires a client certificate', () => {
-  const world = new ClientWorld();
+  const world = new ClientFixture();
   beforeAll(async () => {
-    const asking = { requestCert: true, rejectUnauthorized: true, ca: services.ca };
-    await world.node({ app: 1 }, { ...servers.issue('127.0.0.1'), ...asking });
+    const mutualTls = { requestCert: true, rejectUnauthorized: true, ca: services.ca };
+    await world.node({ app: 1 }, { ...servers.issue('127.0.0.1'), ...mutualTls });
   });
   afterAll(() => world.end());
 
@@ -19,11 +19,11 @@ describe('connecting to a node or proxy that requires a client certificate', () 
   it.each([
     ['no certificate', {}],
     ['a certificate from another CA', servers.issue('checkout')],
-  ])('is rejected with %s', async (_what, own) => {
-    const passing = setInterval(() => world.clock.advance(100), 1);
-    await expect(world.connect({ tls: { ...own, ca: servers.ca } })).rejects.toThrow(
+  ])('is rejected with %s', async (_description, credentials) => {
+    const ticker = setInterval(() => world.clock.advance(100), 1);
+    await expect(world.connect({ tls: { ...credentials, ca: servers.ca } })).rejects.toThrow(
       'Could not load the configs from any node',
     );
-    clearInterval(passing);
+    clearInterval(ticker);
   });
 });

@@ -1,30 +1,32 @@
 import { eventually } from '../../../test/support/eventually';
-import { ClientWorld } from './client-of-test';
+import { ClientFixture } from './client-fixture';
 import type { ScriptedNode } from './scripted-node';
 
-let world: ClientWorld;
-beforeEach(() => void (world = new ClientWorld()));
-afterEach(() => world.end());
+let fixture: ClientFixture;
+beforeEach(() => void (fixture = new ClientFixture()));
+afterEach(() => fixture.end());
 
 const second = 1_000;
-const following = (node: ScriptedNode): Promise<true> => eventually('a stream', () => node.streams.size === 1);
+const waitForStream = (node: ScriptedNode): Promise<true> => eventually('a stream', () => node.streams.size === 1);
 
 /** Advances the clock in small steps, letting socket I/O run in between. */
-async function advance(ms: number, meanwhile: () => void = () => undefined): Promise<void> {
-  for (let left = ms; left > 0; left -= 500) {
-    world.clock.advance(500);
-    meanwhile();
+async function advance(ms: number, onStep: () => void = () => undefined): Promise<void> {
+  for (let remaining = ms; remaining > 0; remaining -= 500) {
+    fixture.clock.advance(500);
+    onStep();
     for (let turn = 0; turn < 10; turn += 1) await new Promise((resolve) => setImmediate(resolve));
   }
 }
 
 describe('watch stream', () => {
   it('delivers changes, deletions and snapshots, each exactly once', async () => {
-    const node = await world.node({ a: 1, b: 1 });
-    const config = await world.connect();
-    await following(node);
-    const told: unknown[] = [];
-    config.on((changes) => told.push(changes.map(({ key, before, after, index }) => [key, before, after, index])));
+    const node = await fixture.node({ a: 1, b: 1 });
+    const config = await fixture.connect();
+    await waitForStream(node);
+    const notifications: unknown[] = [];
+    config.on((changes) =>
+      notifications.push(changes.map(({ key, before, after, index }) => [key, before, after, index])),
+    );
     node.change({ a: 2, b: undefined });
     node.send(`id: 11\nevent: change\ndata: {"key":"a","version":9,"content":9}\n\n`);
     node.change({ a: 3 });
@@ -32,8 +34,8 @@ describe('watch stream', () => {
     // Simulates a restored backup: the index goes backwards, and the client must accept it.
     node.index = 5;
     node.resync();
-    await eventually('all notifications arrive', () => told.length === 3);
-    expect(told).toEqual([
+    await eventually('all notifications arrive', () => notifications.length === 3);
+    expect(notifications).toEqual([
       [
         ['a', 1, 2, 11],
         ['b', 1, undefined, 11],
@@ -45,15 +47,15 @@ describe('watch stream', () => {
   });
 
   it('fails over after 15 s without data, and resumes from the same index', async () => {
-    const [silent, other] = [await world.node({ a: 1 }), await world.node({ a: 1 })];
-    await world.connect();
-    await following(silent);
+    const [silent, other] = [await fixture.node({ a: 1 }), await fixture.node({ a: 1 })];
+    await fixture.connect();
+    await waitForStream(silent);
     silent.change({ a: 2 });
-    await eventually('the idle timer is set', () => world.clock.has(15 * second));
+    await eventually('the idle timer is set', () => fixture.clock.has(15 * second));
     await advance(14 * second);
     expect(silent.streams.size).toBe(1);
     await advance(3 * second);
-    await following(other);
+    await waitForStream(other);
     expect(silent.streams.size).toBe(0);
     expect(other.requestsTo('/v1/watch').map(({ headers }) => headers['last-event-id'])).toEqual(['11']);
   });
@@ -61,54 +63,57 @@ describe('watch stream', () => {
   it.each([
     ['from the same index with a rotated key of the same project', 'cfg_aaaaaaaaaaaa_new', '10'],
     ['with a full snapshot if the new key belongs to another project', 'cfg_bbbbbbbbbbbb_new', '0'],
-  ])('resumes %s', async (_how, next, lastEventId) => {
-    const node = await world.node({ a: 'staging' });
+  ])('resumes %s', async (_description, next, lastEventId) => {
+    const node = await fixture.node({ a: 'staging' });
     // The first key does not encode its project, so the node reports it.
     let apiKey = 'cfg_of_an_older_node';
     node.scope = 'aaaaaaaaaaaa-cccccccccccc';
-    const config = await world.connect({ apiKey: () => apiKey });
-    await following(node);
+    const config = await fixture.connect({ apiKey: () => apiKey });
+    await waitForStream(node);
     node.endStreams();
     await advance(2 * second);
-    await following(node);
+    await waitForStream(node);
     apiKey = node.acceptedKey = next;
     node.scope = next.slice(4, 16);
-    const isOther = lastEventId === '0';
-    if (isOther) node.configs.set('a', { version: 1, content: '"production"' });
+    const isOtherProject = lastEventId === '0';
+    if (isOtherProject) node.configs.set('a', { version: 1, content: '"production"' });
     node.endStreams();
     await advance(4 * second);
-    await following(node);
-    await eventually('the values match the new key', () => config.get('a') === (isOther ? 'production' : 'staging'));
+    await waitForStream(node);
+    await eventually(
+      'the values match the new key',
+      () => config.get('a') === (isOtherProject ? 'production' : 'staging'),
+    );
     const streams = node.requestsTo('/v1/watch').filter(({ headers }) => headers['x-api-key'] === next);
     expect(streams.map(({ headers }) => headers['last-event-id'])).toEqual([lastEventId]);
     expect(node.requestsTo('/v1/watch')[1]?.headers['last-event-id']).toBe('10');
   });
 
   it('leaves a partitioned node', async () => {
-    const [cutOff, other] = [await world.node({ a: 1 }), await world.node({ a: 1 })];
-    const config = await world.connect();
-    await following(cutOff);
-    cutOff.ageMs = 15 * second;
-    cutOff.beat();
-    await eventually('the age is reported', () => config.status.ageMs >= 0 && cutOff.streams.size === 1);
-    cutOff.ageMs = 15 * second + 1;
-    cutOff.beat();
-    await eventually('the stream is closed', () => cutOff.streams.size === 0);
+    const [partitioned, other] = [await fixture.node({ a: 1 }), await fixture.node({ a: 1 })];
+    const config = await fixture.connect();
+    await waitForStream(partitioned);
+    partitioned.ageMs = 15 * second;
+    partitioned.sendHeartbeat();
+    await eventually('the age is reported', () => config.status.ageMs >= 0 && partitioned.streams.size === 1);
+    partitioned.ageMs = 15 * second + 1;
+    partitioned.sendHeartbeat();
+    await eventually('the stream is closed', () => partitioned.streams.size === 0);
     await advance(2 * second);
-    await following(other);
+    await waitForStream(other);
   });
 
   it('reports the age of the values, and enforces maxAgeMs', async () => {
-    const node = await world.node({ stop: false });
-    const config = await world.connect();
-    await following(node);
+    const node = await fixture.node({ stop: false });
+    const config = await fixture.connect();
+    await waitForStream(node);
     await advance(10 * second);
     expect(config.status.ageMs).toBeGreaterThanOrEqual(9 * second);
     expect(config.get('stop', { maxAgeMs: 15 * second })).toBe(false);
     node.ageMs = 700;
-    node.beat();
+    node.sendHeartbeat();
     await eventually('it was confirmed', () => config.status.ageMs === 700);
-    node.mood = 'stopping';
+    node.mode = 'stopping';
     node.endStreams();
     await advance(20 * second);
     expect(() => config.get('stop', { maxAgeMs: 15 * second })).toThrow(
@@ -118,39 +123,39 @@ describe('watch stream', () => {
   });
 
   it('waits between one and ten seconds after each round through all nodes', async () => {
-    const nodes = [await world.node({ a: 1 }), await world.node({ a: 1 })];
-    await world.connect();
-    await following(nodes[0] as ScriptedNode);
-    for (const node of nodes) node.mood = 'stopping';
-    world.chance = 1;
+    const nodes = [await fixture.node({ a: 1 }), await fixture.node({ a: 1 })];
+    await fixture.connect();
+    await waitForStream(nodes[0] as ScriptedNode);
+    for (const node of nodes) node.mode = 'stopping';
+    fixture.randomValue = 1;
     const rounds: number[] = [];
     let seen = nodes[1]?.requestsTo('/v1/watch').length;
     nodes[0]?.endStreams();
     await advance(60 * second, () => {
       const now = nodes[1]?.requestsTo('/v1/watch').length;
-      if (now !== seen) rounds.push(world.clock.now());
+      if (now !== seen) rounds.push(fixture.clock.now());
       seen = now;
     });
-    const pauses = rounds.slice(1).map((at, n) => at - (rounds[n] ?? 0));
-    expect(pauses.length).toBeGreaterThan(4);
-    expect(Math.min(...pauses)).toBeGreaterThanOrEqual(second);
-    expect(Math.max(...pauses)).toBeLessThanOrEqual(11 * second);
-    expect(pauses.at(-1)).toBeGreaterThanOrEqual(9.5 * second);
-    expect(world.sent.mostOpen).toBe(1);
+    const delays = rounds.slice(1).map((at, n) => at - (rounds[n] ?? 0));
+    expect(delays.length).toBeGreaterThan(4);
+    expect(Math.min(...delays)).toBeGreaterThanOrEqual(second);
+    expect(Math.max(...delays)).toBeLessThanOrEqual(11 * second);
+    expect(delays.at(-1)).toBeGreaterThanOrEqual(9.5 * second);
+    expect(fixture.sent.maxOpen).toBe(1);
   });
 
   it('keeps the values while the API key is rejected, and resumes with the new key', async () => {
-    const node = await world.node({ a: 1 });
+    const node = await fixture.node({ a: 1 });
     let apiKey = 'cfg_old';
-    const config = await world.connect({ apiKey: () => apiKey });
-    await following(node);
+    const config = await fixture.connect({ apiKey: () => apiKey });
+    await waitForStream(node);
     node.acceptedKey = 'cfg_new';
     node.endStreams();
     await advance(10 * second);
-    const tries = node.requestsTo('/v1/watch').length;
+    const attempts = node.requestsTo('/v1/watch').length;
     await advance(100 * second);
-    expect(node.requestsTo('/v1/watch').length - tries).toBeLessThanOrEqual(4);
-    expect([config.get('a'), world.warnings]).toEqual([1, [expect.stringContaining('The API key was rejected')]]);
+    expect(node.requestsTo('/v1/watch').length - attempts).toBeLessThanOrEqual(4);
+    expect([config.get('a'), fixture.warnings]).toEqual([1, [expect.stringContaining('The API key was rejected')]]);
     apiKey = 'cfg_new';
     node.change({ a: 2 });
     await advance(60 * second);
@@ -161,33 +166,33 @@ describe('watch stream', () => {
 
 describe('a freshly installed node that rejects the API key', () => {
   it('is skipped at startup and on failover', async () => {
-    const [stranger, good] = [await world.node(), await world.node({ a: 1 })];
-    stranger.acceptedKey = 'cfg_of_another_cluster';
-    const config = await world.connect();
+    const [freshNode, healthy] = [await fixture.node(), await fixture.node({ a: 1 })];
+    freshNode.acceptedKey = 'cfg_of_another_cluster';
+    const config = await fixture.connect();
     expect(config.get('a')).toBe(1);
-    await following(good);
-    good.mood = 'stopping';
-    good.endStreams();
+    await waitForStream(healthy);
+    healthy.mode = 'stopping';
+    healthy.endStreams();
     await advance(20 * second);
-    good.mood = 'well';
-    await advance(90 * second, () => good.beat());
-    await following(good);
-    expect(world.warnings).toEqual([]);
+    healthy.mode = 'well';
+    await advance(90 * second, () => healthy.sendHeartbeat());
+    await waitForStream(healthy);
+    expect(fixture.warnings).toEqual([]);
   });
 });
 
 describe('polling fallback', () => {
   it('polls every ten seconds after two minutes without a stream, retries streaming every five minutes, and switches back', async () => {
-    const node = await world.node({ a: 1 });
-    node.mood = 'buffered';
-    const config = await world.connect();
+    const node = await fixture.node({ a: 1 });
+    node.mode = 'buffered';
+    const config = await fixture.connect();
     await advance(118 * second);
     expect(node.requestsTo('/v1/read')).toHaveLength(1);
     await advance(60 * second);
     node.change({ a: 2 });
     await advance(15 * second);
     expect(config.get('a')).toBe(2);
-    expect(world.warnings).toEqual([expect.stringContaining('Watch streams are not getting through')]);
+    expect(fixture.warnings).toEqual([expect.stringContaining('Watch streams are not getting through')]);
     const [polls, streams] = [node.requestsTo('/v1/read').length, node.requestsTo('/v1/watch').length];
     await advance(600 * second);
     expect(node.requestsTo('/v1/watch').length - streams).toBe(2);
@@ -198,51 +203,51 @@ describe('polling fallback', () => {
       index: 11,
     });
     expect(config.status.ageMs).toBeLessThan(15 * second);
-    node.mood = 'well';
-    await advance(320 * second, () => node.beat());
+    node.mode = 'well';
+    await advance(320 * second, () => node.sendHeartbeat());
     expect(node.streams.size).toBe(1);
-    expect(world.sent.mostOpen).toBe(1);
+    expect(fixture.sent.maxOpen).toBe(1);
   });
 
   it('does not mistake a long outage for blocked streams', async () => {
-    const node = await world.node({ a: 1 });
-    await world.connect();
-    await following(node);
-    node.mood = 'stopping';
+    const node = await fixture.node({ a: 1 });
+    await fixture.connect();
+    await waitForStream(node);
+    node.mode = 'stopping';
     node.endStreams();
     await advance(600 * second);
-    node.mood = 'well';
-    await advance(25 * second, () => node.beat());
+    node.mode = 'well';
+    await advance(25 * second, () => node.sendHeartbeat());
     expect(node.streams.size).toBe(1);
   });
 });
 
 describe('confirm', () => {
   it("returns the quorum's value, and applies everything that changed with it", async () => {
-    const node = await world.node({ a: 1, b: 1 });
-    const config = await world.connect();
-    await following(node);
+    const node = await fixture.node({ a: 1, b: 1 });
+    const config = await fixture.connect();
+    await waitForStream(node);
     node.send('id: 1');
     for (const stream of node.streams) node.streams.delete(stream);
     node.change({ a: 2, b: 2 });
     expect([config.get('a'), await config.confirm('a'), config.get('b')]).toEqual([1, 2, 2]);
-    node.seen.length = 0;
+    node.requests.length = 0;
     expect(await config.confirm('a')).toBe(2);
-    expect(node.seen.map(({ path }) => path)).toEqual(['/v1/read/a']);
+    expect(node.requests.map(({ path }) => path)).toEqual(['/v1/read/a']);
     node.change({ a: undefined });
     await expect(config.confirm('a')).rejects.toThrow('Config "a" does not exist');
-    node.mood = 'alone';
+    node.mode = 'alone';
     await expect(config.confirm('b')).rejects.toThrow('Could not confirm b with a quorum of nodes: ');
   });
 });
 
 describe('applied-index reports', () => {
   it('are sent within two seconds, batched, and once more on close', async () => {
-    const node = await world.node({ a: 1 });
-    const config = await world.connect({ app: 'shop é', instance: 'one' });
-    await following(node);
+    const node = await fixture.node({ a: 1 });
+    const config = await fixture.connect({ app: 'shop é', instance: 'one' });
+    await waitForStream(node);
     // Use the maximum report delay.
-    world.chance = 1;
+    fixture.randomValue = 1;
     for (let value = 2; value < 9; value += 1) node.change({ a: value });
     await eventually('all changes arrive', () => config.get('a') === 8);
     await advance(2 * second);
@@ -257,12 +262,12 @@ describe('applied-index reports', () => {
   });
 
   it('follow sayApplied if saysApplied is set', async () => {
-    const node = await world.node({ a: 1 });
-    const config = await world.connect({ saysApplied: true });
-    await following(node);
+    const node = await fixture.node({ a: 1 });
+    const config = await fixture.connect({ saysApplied: true });
+    await waitForStream(node);
     const reported = () => node.requestsTo('/v1/watch/applied').map(({ body }) => JSON.parse(body).index);
-    const said = () => node.requestsTo('/v1/watch').map(({ headers }) => headers['x-config-applied']);
-    const say = async (index: number): Promise<void> => {
+    const appliedHeaders = () => node.requestsTo('/v1/watch').map(({ headers }) => headers['x-config-applied']);
+    const confirm = async (index: number): Promise<void> => {
       const before = reported().length;
       config.sayApplied(index);
       await eventually('it was reported', async () => {
@@ -270,27 +275,27 @@ describe('applied-index reports', () => {
         return reported().length > before;
       });
     };
-    expect(said()).toEqual(['0']);
-    await say(10);
+    expect(appliedHeaders()).toEqual(['0']);
+    await confirm(10);
     node.change({ a: 2 });
     await eventually('the change arrives', () => config.get('a') === 2);
     await advance(3 * second);
-    await say(10);
-    await say(11);
+    await confirm(10);
+    await confirm(11);
     // Indexes that only affect other configs need no confirmation.
     node.index = 15;
-    node.beat();
+    node.sendHeartbeat();
     await eventually('the index advances', () => config.status.index === 15);
-    await say(11);
+    await confirm(11);
     // After a backup is restored, earlier confirmations belong to a different history.
     node.index = 7;
     node.configs.set('a', { version: 1, content: '0' });
     node.resync();
     await eventually('the restored state arrives', () => config.get('a') === 0);
-    await say(15);
-    await say(7);
+    await confirm(15);
+    await confirm(7);
     expect(reported()).toEqual([10, 10, 11, 15, 0, 7]);
-    const usual = await world.connect();
-    expect(() => usual.sayApplied(7)).toThrow('sayApplied requires the saysApplied option of connect.');
+    const defaultClient = await fixture.connect();
+    expect(() => defaultClient.sayApplied(7)).toThrow('sayApplied requires the saysApplied option of connect.');
   });
 });

@@ -6,11 +6,11 @@ interface Configs {
   readonly mail: string | null;
 }
 
-const start = { checkout: { port: 80 }, mail: 'on' };
+const initial = { checkout: { port: 80 }, mail: 'on' };
 
 describe('fromValues', () => {
   it('returns the same frozen object until the config changes', () => {
-    const config = fromValues<Configs>(start);
+    const config = fromValues<Configs>(initial);
     const first = config.get('checkout');
     config.set('mail', 'off');
     expect(config.get('checkout')).toBe(first);
@@ -20,12 +20,12 @@ describe('fromValues', () => {
   });
 
   it('notifies listeners only after all changes of a batch are applied', () => {
-    const config = fromValues<Configs>(start);
-    const told: unknown[] = [];
-    config.on('checkout', ({ before, after, index }) => told.push([before, after, index, config.get('mail')]));
-    config.on((changes) => told.push(changes.map(({ key, version }) => [key, version])));
+    const config = fromValues<Configs>(initial);
+    const calls: unknown[] = [];
+    config.on('checkout', ({ before, after, index }) => calls.push([before, after, index, config.get('mail')]));
+    config.on((changes) => calls.push(changes.map(({ key, version }) => [key, version])));
     config.set({ checkout: { port: 81 }, mail: 'off' });
-    expect(told).toEqual([
+    expect(calls).toEqual([
       [{ port: 80 }, { port: 81 }, 2, 'off'],
       [
         ['checkout', 2],
@@ -35,25 +35,25 @@ describe('fromValues', () => {
   });
 
   it('reports a deletion, after which get throws', () => {
-    const config = fromValues<Configs>(start);
-    const told: ConfigChange[] = [];
-    config.on('mail', (change) => told.push(change));
+    const config = fromValues<Configs>(initial);
+    const calls: ConfigChange[] = [];
+    config.on('mail', (change) => calls.push(change));
     config.set('mail', undefined);
-    expect(told).toEqual([{ key: 'mail', before: 'on', after: undefined, version: null, index: 2 }]);
+    expect(calls).toEqual([{ key: 'mail', before: 'on', after: undefined, version: null, index: 2 }]);
     expect(() => config.get('mail')).toThrow(
       'Config "mail" does not exist and has no default. Known configs include checkout.',
     );
   });
 
   it('isolates listener errors from other listeners and from the process', async () => {
-    const config = fromValues<Configs>(start);
+    const config = fromValues<Configs>(initial);
     const warned = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-    const told: unknown[] = [];
+    const calls: unknown[] = [];
     config.on('mail', () => {
       throw new Error('broken');
     });
     config.on('mail', () => Promise.reject(new Error('broken later')));
-    const stop = config.on('mail', ({ after }) => told.push(after));
+    const stop = config.on('mail', ({ after }) => calls.push(after));
     config.set('mail', null);
     await new Promise((resolve) => setImmediate(resolve));
     expect(warned.mock.calls.map(([message]) => String(message).split('\n')[0])).toEqual([
@@ -63,23 +63,23 @@ describe('fromValues', () => {
     warned.mockRestore();
     stop();
     config.set('mail', 'on');
-    expect([told, config.get('mail')]).toEqual([[null], 'on']);
+    expect([calls, config.get('mail')]).toEqual([[null], 'on']);
   });
 
   it('rejects a maxAgeMs below the minimum', () => {
-    const config = fromValues<Configs>(start);
+    const config = fromValues<Configs>(initial);
     expect(() => config.get('mail', { maxAgeMs: 14_999 })).toThrow('maxAgeMs: expected at least 15000');
     expect(() => config.get('mail', { maxAgeMs: NaN })).toThrow(ConfigError);
     expect(config.get('mail', { maxAgeMs: 15_000 })).toBe('on');
   });
 
   it('stays readable after close, but no longer notifies listeners', async () => {
-    const config = fromValues<Configs>(start);
-    const told: unknown[] = [];
-    config.on('mail', () => told.push(1));
+    const config = fromValues<Configs>(initial);
+    const calls: unknown[] = [];
+    config.on('mail', () => calls.push(1));
     await config.close();
     config.set('mail', 'off');
-    expect([config.get('mail'), told]).toEqual(['off', []]);
+    expect([config.get('mail'), calls]).toEqual(['off', []]);
     await expect(config.confirm('mail')).rejects.toThrow(expect.objectContaining({ code: 'closed' }));
   });
 });

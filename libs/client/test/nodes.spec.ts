@@ -18,7 +18,7 @@ describe('Nodes', () => {
     const nodes = new Nodes(urls, () => 0);
     const used = Array.from({ length: 4 }, () => {
       const { host } = nodes.current;
-      nodes.moveOn();
+      nodes.advance();
       return host;
     });
     expect(used).toEqual(['a', 'b', 'c', 'a']);

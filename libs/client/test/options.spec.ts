@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { connect } from '../src';
 import { parseOptions } from '../src/options';
 
-const good = { urls: 'http://127.0.0.1:1', apiKey: 'cfg_x', app: 'shop' };
+const valid = { urls: 'http://127.0.0.1:1', apiKey: 'cfg_x', app: 'shop' };
 
 describe('options', () => {
   it.each([
@@ -19,8 +19,8 @@ describe('options', () => {
     [{ saysApplied: 'yes' }, 'saysApplied: expected true or false, got "yes"'],
     [{ waitMs: 0 }, 'waitMs: expected a number of milliseconds from 1 to 600000, got 0'],
     [{ defaults: { a: () => 1 } }, 'a: expected a JSON-serializable value'],
-  ])('rejects %j with the expected form', async (wrong, message) => {
-    await expect(connect({ ...good, ...wrong } as typeof good)).rejects.toThrow(message);
+  ])('rejects %j with the expected form', async (overrides, message) => {
+    await expect(connect({ ...valid, ...overrides } as typeof valid)).rejects.toThrow(message);
   });
 
   it.each([
@@ -31,22 +31,22 @@ describe('options', () => {
     ['cgt_secret', 'Got an API token, which is for cg and the management API.'],
     ['Bearer cfg_secret', 'Remove the "Bearer" prefix.'],
     ['cfg_secret cfg_secret', 'It contains characters that an API key cannot have.'],
-  ])('rejects the API key %j without printing it', async (apiKey, mistake) => {
-    const message = `apiKey: expected a project API key, which starts with cfg_, or a function that returns one. ${mistake}`;
-    await expect(connect({ ...good, apiKey } as typeof good)).rejects.toThrow(new Error(message));
-    await expect(parseOptions({ ...good, apiKey: () => apiKey as string }).apiKey()).rejects.toThrow(
+  ])('rejects the API key %j without printing it', async (apiKey, problem) => {
+    const message = `apiKey: expected a project API key, which starts with cfg_, or a function that returns one. ${problem}`;
+    await expect(connect({ ...valid, apiKey } as typeof valid)).rejects.toThrow(new Error(message));
+    await expect(parseOptions({ ...valid, apiKey: () => apiKey as string }).apiKey()).rejects.toThrow(
       new Error(message),
     );
   });
 
   it('defaults the instance name to the host name', () => {
-    expect([parseOptions(good).instance, parseOptions({ ...good, instance: 'one' }).instance]).toEqual([
+    expect([parseOptions(valid).instance, parseOptions({ ...valid, instance: 'one' }).instance]).toEqual([
       hostname(),
       'one',
     ]);
   });
 
   it('trims the trailing line break of a key read from a file', async () => {
-    expect(await parseOptions({ ...good, apiKey: () => 'cfg_y\n' }).apiKey()).toBe('cfg_y');
+    expect(await parseOptions({ ...valid, apiKey: () => 'cfg_y\n' }).apiKey()).toBe('cfg_y');
   });
 });

@@ -10,8 +10,8 @@ const packages = readdirSync(join(root, 'libs')).filter((name) =>
 describe.each(packages)('libs/%s package', (name) => {
   it("has the server's version, and is bumped together with it", () => {
     const { version } = JSON.parse(read('package.json'));
-    const own = JSON.parse(read('libs', name, 'package.json'));
-    expect([own.version, own.dependencies]).toEqual([version, undefined]);
+    const manifest = JSON.parse(read('libs', name, 'package.json'));
+    expect([manifest.version, manifest.dependencies]).toEqual([version, undefined]);
     expect(read('.github', 'release-please-config.json')).toContain(`"libs/${name}/package.json"`);
   });
 

@@ -2,7 +2,7 @@ import dns from 'node:dns';
 import { eventually } from '../../../test/support/eventually';
 import { anAuthority } from '../../raft-node/test/a-certificate';
 import { findProxy } from '../src/proxies';
-import { ClientWorld } from './client-of-test';
+import { ClientFixture } from './client-fixture';
 import { ScriptedProxy } from './scripted-proxy';
 
 describe('findProxy', () => {
@@ -40,9 +40,9 @@ describe('findProxy', () => {
     ['[fd12::1]:8080', 'http://[fd12::1]:8080', true],
     ['10.1.0.0/16', 'http://10.1.example.com', false],
     ['.', 'http://cg.example.com', false],
-  ])('NO_PROXY=%s with %s bypasses the proxy: %s', (exceptions, url, isNone) => {
-    expect(found(url, { NO_PROXY: exceptions }) === undefined).toBe(isNone);
-    expect(found(url, { no_proxy: exceptions, NO_PROXY: 'unused' }) === undefined).toBe(isNone);
+  ])('NO_PROXY=%s with %s bypasses the proxy: %s', (exceptions, url, isBypassed) => {
+    expect(found(url, { NO_PROXY: exceptions }) === undefined).toBe(isBypassed);
+    expect(found(url, { no_proxy: exceptions, NO_PROXY: 'unused' }) === undefined).toBe(isBypassed);
   });
 
   it('names the variable that has an invalid value', () => {
@@ -54,11 +54,11 @@ describe('findProxy', () => {
 
 describe('a client behind a proxy', () => {
   const authority = anAuthority('servers');
-  let world: ClientWorld;
+  let fixture: ClientFixture;
   let proxy: ScriptedProxy;
   const environment = { ...process.env };
   beforeEach(async () => {
-    world = new ClientWorld();
+    fixture = new ClientFixture();
     proxy = await ScriptedProxy.start();
     // Resolve every name to loopback, so that no traffic leaves this machine.
     jest.spyOn(dns, 'lookup').mockImplementation(((_name: string, ...rest: readonly unknown[]) => {
@@ -71,21 +71,21 @@ describe('a client behind a proxy', () => {
   afterEach(async () => {
     process.env = { ...environment };
     jest.restoreAllMocks();
-    await world.end();
+    await fixture.end();
     await proxy.close();
   });
 
   it.each(['http', 'https'])('reads, watches and reports over %s', async (scheme) => {
     const tls = scheme === 'https' ? { ca: authority.ca } : {};
-    const node = await world.node({ app: 1 }, scheme === 'https' ? authority.issue('cg.test') : undefined);
-    const config = await world.connect({ urls: `${scheme}://cg.test:${node.port}`, tls });
+    const node = await fixture.node({ app: 1 }, scheme === 'https' ? authority.issue('cg.test') : undefined);
+    const config = await fixture.connect({ urls: `${scheme}://cg.test:${node.port}`, tls });
     await eventually('a stream', () => node.streams.size === 1);
     node.change({ app: 2 });
     await eventually('the change arrives', () => config.get('app') === 2);
     await config.close();
     expect(node.requestsTo('/v1/watch/applied')).toHaveLength(1);
     const { port } = node;
-    expect(proxy.asked).toEqual(
+    expect(proxy.requests).toEqual(
       scheme === 'https'
         ? Array(3).fill(`CONNECT cg.test:${port}`)
         : [
@@ -95,22 +95,22 @@ describe('a client behind a proxy', () => {
           ],
     );
     expect([...proxy.credentials]).toEqual([`Basic ${Buffer.from('ada:p@ss').toString('base64')}`]);
-    expect(node.seen.filter(({ headers }) => scheme === 'https' && 'proxy-authorization' in headers)).toEqual([]);
+    expect(node.requests.filter(({ headers }) => scheme === 'https' && 'proxy-authorization' in headers)).toEqual([]);
   });
 
   it('connects to loopback directly, unless the proxy option is set', async () => {
-    const node = await world.node({ app: 1 });
-    await world.connect();
+    const node = await fixture.node({ app: 1 });
+    await fixture.connect();
     await eventually('a stream', () => node.streams.size === 1);
-    expect(proxy.asked).toEqual([]);
-    await world.connect({ proxy: proxy.host });
-    expect(proxy.asked[0]).toBe(`GET ${node.url}/v1/read`);
+    expect(proxy.requests).toEqual([]);
+    await fixture.connect({ proxy: proxy.host });
+    expect(proxy.requests[0]).toBe(`GET ${node.url}/v1/read`);
   });
 
   it('connects directly if the proxy option is null', async () => {
-    const node = await world.node({ app: 1 });
-    const config = await world.connect({ urls: `http://cg.test:${node.port}`, proxy: null });
-    expect([config.get('app'), proxy.asked]).toEqual([1, []]);
+    const node = await fixture.node({ app: 1 });
+    const config = await fixture.connect({ urls: `http://cg.test:${node.port}`, proxy: null });
+    expect([config.get('app'), proxy.requests]).toEqual([1, []]);
   });
 
   it.each([
@@ -118,25 +118,25 @@ describe('a client behind a proxy', () => {
     ['https', 'refusing', 'https://cg.test:9 (through the proxy http://HOST): the proxy refused the connection: 407'],
     ['http', 'frozen', 'http://cg.test:9 (through the proxy http://HOST) did not respond within'],
     ['https', 'frozen', 'https://cg.test:9 (through the proxy http://HOST) did not accept the connection within'],
-  ] as const)('names the proxy in the error over %s when it is %s', async (scheme, mood, message) => {
-    proxy.mood = mood;
-    const starting = world.connect({ urls: `${scheme}://cg.test:9` });
-    const refused = expect(starting).rejects.toThrow(message.replace('HOST', proxy.host));
-    let isOver = false;
-    void refused.finally(() => (isOver = true)).catch(() => undefined);
+  ] as const)('names the proxy in the error over %s when it is %s', async (scheme, mode, message) => {
+    proxy.mode = mode;
+    const starting = fixture.connect({ urls: `${scheme}://cg.test:9` });
+    const rejection = expect(starting).rejects.toThrow(message.replace('HOST', proxy.host));
+    let isSettled = false;
+    void rejection.finally(() => (isSettled = true)).catch(() => undefined);
     // Do not advance the clock while the proxy is about to respond.
-    for (let asked = 0; !isOver; await new Promise((resolve) => setImmediate(resolve)))
-      if (mood === 'frozen' || proxy.asked.length === asked) world.clock.advance(100);
-      else asked = proxy.asked.length;
-    await refused;
+    for (let seenRequests = 0; !isSettled; await new Promise((resolve) => setImmediate(resolve)))
+      if (mode === 'frozen' || proxy.requests.length === seenRequests) fixture.clock.advance(100);
+      else seenRequests = proxy.requests.length;
+    await rejection;
   });
 
   it('warns about an invalid proxy variable and connects directly', async () => {
     process.env['HTTP_PROXY'] = 'socks5://127.0.0.1:1';
-    const node = await world.node({ app: 1 });
-    const config = await world.connect({ urls: `http://cg.test:${node.port}` });
+    const node = await fixture.node({ app: 1 });
+    const config = await fixture.connect({ urls: `http://cg.test:${node.port}` });
     expect(config.get('app')).toBe(1);
-    expect(world.warnings).toEqual([
+    expect(fixture.warnings).toEqual([
       `Connecting to http://cg.test:${node.port} without a proxy: HTTP_PROXY must be the URL of an HTTP proxy, ` +
         'such as http://proxy.example.com:3128.',
     ]);

@@ -5,8 +5,8 @@ const addresses = process.env.ADDRESSES.split(',').map((address) => ({
   address,
   family: address.includes(':') ? 6 : 4,
 }));
-dns.lookup = (_name, { all }, found) =>
-  process.nextTick(() => (all ? found(null, addresses) : found(null, addresses[0].address, addresses[0].family)));
+dns.lookup = (_name, { all }, callback) =>
+  process.nextTick(() => (all ? callback(null, addresses) : callback(null, addresses[0].address, addresses[0].family)));
 
 // The IPC channel keeps this process alive until the parent has seen the stream.
 process.on('message', () => undefined);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { EventParser } from '../src/event-parser';
 import type { StreamBlock } from '../src/event-parser';
-import { HeldValue } from '../src/held-value';
+import { ConfigValue } from '../src/config-value';
 import { parseChanges, parseConfig, parseProject } from '../src/received-config';
 
 /** Serializes with whitespace between all tokens, as another writer might. */
@@ -20,7 +20,7 @@ describe('response parsing', () => {
           const received = [parseProject(write({ index: 1, items })), parseChanges(write(items))];
           for (const all of received)
             expect(all.map(({ key, version, text }) => ({ key, version, value: JSON.parse(text ?? '') }))).toEqual(
-              expected.map((one) => ({ ...one, value: JSON.parse(JSON.stringify(one.value)) })),
+              expected.map((a) => ({ ...a, value: JSON.parse(JSON.stringify(a.value)) })),
             );
         },
       ),
@@ -31,9 +31,9 @@ describe('response parsing', () => {
     'preserves the text %s, even after the value has been read',
     (text) => {
       const received = parseConfig(`{"key":"k","version":1,"content":${text}}`);
-      const held = new HeldValue(received.text ?? '', 1);
-      expect(held.value).toEqual(JSON.parse(text));
-      expect([received.text, held.text]).toEqual([text, text]);
+      const value = new ConfigValue(received.text ?? '', 1);
+      expect(value.value).toEqual(JSON.parse(text));
+      expect([received.text, value.text]).toEqual([text, text]);
     },
   );
 
@@ -63,8 +63,8 @@ describe('response parsing', () => {
       fc.property(fc.array(fc.nat(bytes.length)), (cuts) => {
         const blocks: StreamBlock[] = [];
         const parser = new EventParser((block) => void blocks.push(block));
-        const places = [0, ...cuts.sort((one, other) => one - other), bytes.length];
-        for (let n = 1; n < places.length; n += 1) parser.push(bytes.subarray(places[n - 1], places[n]));
+        const offsets = [0, ...cuts.sort((a, b) => a - b), bytes.length];
+        for (let n = 1; n < offsets.length; n += 1) parser.push(bytes.subarray(offsets[n - 1], offsets[n]));
         expect(blocks).toEqual(expected);
       }),
     );

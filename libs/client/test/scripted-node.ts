@@ -4,7 +4,7 @@ import type { ServerOptions } from 'node:https';
 import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 
-export type Mood =
+export type NodeMode =
   /** Behaves like a healthy node. */
   | 'well'
   /** Partitioned from the cluster: serves only local reads. */
@@ -16,7 +16,7 @@ export type Mood =
   /** Serves reads, but streams are buffered as if by a proxy. */
   | 'buffered';
 
-interface Seen {
+interface RecordedRequest {
   readonly method: string;
   readonly path: string;
   readonly headers: IncomingMessage['headers'];
@@ -28,7 +28,7 @@ interface Seen {
  * nodes.
  */
 export class ScriptedNode {
-  mood: Mood = 'well';
+  mode: NodeMode = 'well';
   /** The only API key that is accepted, or null to accept any. */
   acceptedKey: string | null = null;
   /** The X-Config-Scope header of streams, or null to act as an older node that omits it. */
@@ -40,7 +40,7 @@ export class ScriptedNode {
   readonly undecryptable = new Set<string>();
   /** Nodes before 0.4.0 ignore X-Config-Partial. */
   servesPartially = true;
-  readonly seen: Seen[] = [];
+  readonly requests: RecordedRequest[] = [];
   /** The number of open requests, excluding reports. */
   open = 0;
   readonly streams = new Set<ServerResponse>();
@@ -58,7 +58,7 @@ export class ScriptedNode {
     const node = new ScriptedNode(server, tls ? 'https' : 'http');
     for (const [key, value] of Object.entries(configs))
       node.configs.set(key, { version: 1, content: JSON.stringify(value) });
-    server.on('request', (request: IncomingMessage, response: ServerResponse) => void node.#answer(request, response));
+    server.on('request', (request: IncomingMessage, response: ServerResponse) => void node.#handle(request, response));
     return node;
   }
 
@@ -71,8 +71,8 @@ export class ScriptedNode {
   }
 
   /** Returns the requests to a path, in order. */
-  requestsTo(path: string): readonly Seen[] {
-    return this.seen.filter((one) => one.path.replace(/\?.*/, '') === path);
+  requestsTo(path: string): readonly RecordedRequest[] {
+    return this.requests.filter((request) => request.path.replace(/\?.*/, '') === path);
   }
 
   /** Resolves when the next stream opens. */
@@ -99,10 +99,10 @@ export class ScriptedNode {
   }
 
   resync(): void {
-    this.send(`id: ${this.index}\nevent: resync\ndata: ${this.#all()}\n\n`);
+    this.send(`id: ${this.index}\nevent: resync\ndata: ${this.#snapshot()}\n\n`);
   }
 
-  beat(): void {
+  sendHeartbeat(): void {
     this.send(this.#heartbeat());
   }
 
@@ -120,26 +120,26 @@ export class ScriptedNode {
     await closed;
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const chunks: Buffer[] = [];
     for await (const chunk of request) chunks.push(chunk as Buffer);
     const { method = '', url = '', headers } = request;
-    this.seen.push({ method, path: url, headers, body: Buffer.concat(chunks).toString() });
+    this.requests.push({ method, path: url, headers, body: Buffer.concat(chunks).toString() });
     if (method === 'POST') return void response.writeHead(204).end();
     this.open += 1;
     response.once('close', () => (this.open -= 1));
     const isStream = url.startsWith('/v1/watch');
     if (this.acceptedKey !== null && headers['x-api-key'] !== this.acceptedKey)
-      return this.#refuse(response, 401, 'invalid-api-key');
-    if (this.undecryptable.size > 0) return this.#answerWithoutKey(request, response);
-    switch (this.mood) {
+      return this.#sendProblem(response, 401, 'invalid-api-key');
+    if (this.undecryptable.size > 0) return this.#handleWithoutKey(request, response);
+    switch (this.mode) {
       case 'frozen':
         return;
       case 'stopping':
-        return this.#refuse(response, 503, 'not-ready');
+        return this.#sendProblem(response, 503, 'not-ready');
       case 'alone':
         if (url.includes('consistency=local')) return this.#read(request, response);
-        return this.#refuse(response, 503, 'no-leader');
+        return this.#sendProblem(response, 503, 'no-leader');
       case 'buffered':
         return isStream ? response.flushHeaders() : this.#read(request, response);
       case 'well':
@@ -147,16 +147,16 @@ export class ScriptedNode {
     }
   }
 
-  #answerWithoutKey({ url = '', headers }: IncomingMessage, response: ServerResponse): void {
+  #handleWithoutKey({ url = '', headers }: IncomingMessage, response: ServerResponse): void {
     const isPartial = this.servesPartially && headers['x-config-partial'] === 'true' && url.startsWith('/v1/read');
-    if (!isPartial) return this.#refuse(response, 503, 'secrets-key-missing');
+    if (!isPartial) return this.#sendProblem(response, 503, 'secrets-key-missing');
     const served = [...this.configs].filter(([key]) => !this.undecryptable.has(key));
     const items = served.map(([key, config]) => this.#text(key, config));
     const body = `{"index":${this.index},"unavailable":${JSON.stringify([...this.undecryptable])},"items":[${items.join()}]}`;
     response.writeHead(200, { 'X-Config-Index': this.index }).end(body);
   }
 
-  #refuse(response: ServerResponse, status: number, code: string): void {
+  #sendProblem(response: ServerResponse, status: number, code: string): void {
     response.writeHead(status, { 'Content-Type': 'application/problem+json' });
     response.end(JSON.stringify({ type: `/problems/${code}`, detail: `scripted ${code}` }));
   }
@@ -165,10 +165,10 @@ export class ScriptedNode {
     const etag = `"${this.index}"`;
     const key = /^\/v1\/read\/([^?]+)/.exec(url)?.[1];
     const config = key === undefined ? undefined : this.configs.get(key);
-    if (key !== undefined && !config) return this.#refuse(response, 404, 'config-not-found');
+    if (key !== undefined && !config) return this.#sendProblem(response, 404, 'config-not-found');
     const common = { 'X-Config-Index': this.index, 'X-Config-Age': this.ageMs, ETag: etag };
     if (headers['if-none-match'] === etag) return void response.writeHead(304, common).end();
-    response.writeHead(200, common).end(key !== undefined && config ? this.#text(key, config) : this.#all());
+    response.writeHead(200, common).end(key !== undefined && config ? this.#text(key, config) : this.#snapshot());
   }
 
   #watch({ headers }: IncomingMessage, response: ServerResponse): void {
@@ -177,7 +177,8 @@ export class ScriptedNode {
     const scope = this.scope === null ? {} : { 'X-Config-Scope': this.scope };
     response.writeHead(200, { 'Content-Type': 'text/event-stream', ...scope });
     response.write(`: watching\nretry: 1000\nid: ${String(headers['last-event-id'])}\n\n`);
-    if (headers['last-event-id'] === '0') response.write(`id: ${this.index}\nevent: resync\ndata: ${this.#all()}\n\n`);
+    if (headers['last-event-id'] === '0')
+      response.write(`id: ${this.index}\nevent: resync\ndata: ${this.#snapshot()}\n\n`);
     else for (const { index, frame } of this.#log) if (index > Number(headers['last-event-id'])) response.write(frame);
     response.write(this.#heartbeat());
     this.#onStream?.();
@@ -188,7 +189,7 @@ export class ScriptedNode {
     return `: still here\nage: ${this.ageMs}\nid: ${this.index}\n\n`;
   }
 
-  #all(): string {
+  #snapshot(): string {
     const items = [...this.configs].map(([key, config]) => this.#text(key, config));
     return `{"index":${this.index},"items":[${items.join()}]}`;
   }

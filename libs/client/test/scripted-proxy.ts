@@ -7,9 +7,9 @@ import type { Duplex } from 'node:stream';
 /** An HTTP proxy on loopback that forwards every host name to loopback. */
 export class ScriptedProxy {
   /** The method and target of each request. */
-  readonly asked: string[] = [];
+  readonly requests: string[] = [];
   readonly credentials = new Set<string | undefined>();
-  mood: 'well' | 'refusing' | 'frozen' = 'well';
+  mode: 'well' | 'refusing' | 'frozen' = 'well';
   readonly #tunnels = new Set<Duplex>();
 
   private constructor(private readonly server: Server) {}
@@ -18,8 +18,8 @@ export class ScriptedProxy {
     const server = createServer().listen(0, '127.0.0.1');
     await new Promise((resolve) => server.once('listening', resolve));
     const proxy = new ScriptedProxy(server);
-    server.on('request', (asked: IncomingMessage, response: ServerResponse) => proxy.#relay(asked, response));
-    server.on('connect', (asked: IncomingMessage, socket: Socket) => proxy.#tunnel(asked, socket));
+    server.on('request', (incoming: IncomingMessage, response: ServerResponse) => proxy.#relay(incoming, response));
+    server.on('connect', (incoming: IncomingMessage, socket: Socket) => proxy.#tunnel(incoming, socket));
     return proxy;
   }
 
@@ -34,36 +34,39 @@ export class ScriptedProxy {
     await closed;
   }
 
-  #relay(asked: IncomingMessage, response: ServerResponse): void {
-    this.#note(asked);
-    if (this.mood === 'frozen') return;
-    if (this.mood === 'refusing') return void response.writeHead(403).end('<h1>Forbidden</h1>');
-    const { port, pathname, search, host } = new URL(asked.url ?? '');
-    if (asked.headers.host !== host) return void response.writeHead(400).end();
-    const { method, headers } = asked;
-    const onwards = request({ host: '127.0.0.1', port, method, headers, path: pathname + search }, (answer) => {
-      response.writeHead(answer.statusCode ?? 502, answer.headers);
-      answer.pipe(response);
-    });
-    onwards.on('error', () => response.destroy());
-    response.once('close', () => onwards.destroy());
-    asked.pipe(onwards);
+  #relay(incoming: IncomingMessage, response: ServerResponse): void {
+    this.#record(incoming);
+    if (this.mode === 'frozen') return;
+    if (this.mode === 'refusing') return void response.writeHead(403).end('<h1>Forbidden</h1>');
+    const { port, pathname, search, host } = new URL(incoming.url ?? '');
+    if (incoming.headers.host !== host) return void response.writeHead(400).end();
+    const { method, headers } = incoming;
+    const upstream = request(
+      { host: '127.0.0.1', port, method, headers, path: pathname + search },
+      (upstreamResponse) => {
+        response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers);
+        upstreamResponse.pipe(response);
+      },
+    );
+    upstream.on('error', () => response.destroy());
+    response.once('close', () => upstream.destroy());
+    incoming.pipe(upstream);
   }
 
-  #tunnel(asked: IncomingMessage, socket: Duplex): void {
-    this.#note(asked);
+  #tunnel(incoming: IncomingMessage, socket: Duplex): void {
+    this.#record(incoming);
     this.#tunnels.add(socket.on('error', () => undefined));
-    if (this.mood === 'frozen') return;
-    if (this.mood === 'refusing') return void socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n');
-    const port = Number(asked.url?.split(':').at(-1));
-    const onwards = connect(port, '127.0.0.1', () => socket.write('HTTP/1.1 200 Connection Established\r\n\r\n'));
-    this.#tunnels.add(onwards.on('error', () => undefined));
-    socket.once('close', () => onwards.destroy());
-    socket.pipe(onwards).pipe(socket);
+    if (this.mode === 'frozen') return;
+    if (this.mode === 'refusing') return void socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n');
+    const port = Number(incoming.url?.split(':').at(-1));
+    const upstream = connect(port, '127.0.0.1', () => socket.write('HTTP/1.1 200 Connection Established\r\n\r\n'));
+    this.#tunnels.add(upstream.on('error', () => undefined));
+    socket.once('close', () => upstream.destroy());
+    socket.pipe(upstream).pipe(socket);
   }
 
-  #note({ method, url, headers }: IncomingMessage): void {
-    this.asked.push(`${method} ${url}`);
+  #record({ method, url, headers }: IncomingMessage): void {
+    this.requests.push(`${method} ${url}`);
     this.credentials.add(headers['proxy-authorization']);
   }
 }

@@ -7,11 +7,11 @@ const channel = 'http.client.request.start';
 export class SentRequests {
   count = 0;
   /** The peak number of concurrent requests. */
-  mostOpen = 0;
+  maxOpen = 0;
   readonly #open = new Set<ClientRequest>();
 
   constructor(private readonly isCounted: (request: ClientRequest) => boolean) {
-    subscribe(channel, this.#noteRequest);
+    subscribe(channel, this.#onRequest);
   }
 
   get open(): number {
@@ -19,15 +19,15 @@ export class SentRequests {
   }
 
   stop(): void {
-    unsubscribe(channel, this.#noteRequest);
+    unsubscribe(channel, this.#onRequest);
   }
 
-  readonly #noteRequest = (message: unknown): void => {
+  readonly #onRequest = (message: unknown): void => {
     const { request } = message as { readonly request: ClientRequest };
     if (!this.isCounted(request)) return;
     this.count += 1;
     this.#open.add(request);
-    this.mostOpen = Math.max(this.mostOpen, this.#open.size);
+    this.maxOpen = Math.max(this.maxOpen, this.#open.size);
     const end = (): void => void this.#open.delete(request);
     request.once('error', end);
     request.once('response', (response: IncomingMessage) => response.once('close', end));

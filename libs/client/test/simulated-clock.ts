@@ -40,14 +40,14 @@ export class SimulatedClock implements Clock {
   }
 
   /** Resolves once a timer with exactly this duration is set. */
-  async timerOf(ms: number): Promise<void> {
+  async waitForTimer(ms: number): Promise<void> {
     if (!this.has(ms)) await new Promise<void>((resolve) => (this.#awaited = { ms, resolve }));
   }
 
   advance(ms: number): void {
     const end = this.#now + ms;
     for (;;) {
-      const [next] = [...this.#timers].filter(({ at }) => at <= end).sort((one, other) => one.at - other.at);
+      const [next] = [...this.#timers].filter(({ at }) => at <= end).sort((a, b) => a.at - b.at);
       if (!next) break;
       this.#timers.delete(next);
       this.#now = next.at;

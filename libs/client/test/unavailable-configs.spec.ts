@@ -3,17 +3,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually } from '../../../test/support/eventually';
 import type { ConnectOptions, LiveConfigs } from '../src';
-import { ClientWorld } from './client-of-test';
+import { ClientFixture } from './client-fixture';
 import type { ScriptedNode } from './scripted-node';
 
-let world: ClientWorld;
-beforeEach(() => void (world = new ClientWorld()));
-afterEach(() => world.end());
+let fixture: ClientFixture;
+beforeEach(() => void (fixture = new ClientFixture()));
+afterEach(() => fixture.end());
 
 /** Advances the clock only while no request is in flight, so that none times out on a busy machine. */
-const advanceUntil = (what: string, isDone: () => boolean): Promise<true> =>
-  eventually(what, () => {
-    if (!isDone() && world.sent.open === 0) world.clock.advance(500);
+const advanceUntil = (description: string, isDone: () => boolean): Promise<true> =>
+  eventually(description, () => {
+    if (!isDone() && fixture.sent.open === 0) fixture.clock.advance(500);
     return isDone();
   });
 
@@ -22,26 +22,26 @@ function loseKey(node: ScriptedNode): void {
   node.endStreams();
 }
 
-async function aFollowedNode(): Promise<{ node: ScriptedNode; config: LiveConfigs }> {
-  const node = await world.node({ db: 'old', flags: 1 });
-  const config = await world.connect();
+async function connectToNode(): Promise<{ node: ScriptedNode; config: LiveConfigs }> {
+  const node = await fixture.node({ db: 'old', flags: 1 });
+  const config = await fixture.connect();
   await eventually('a stream', () => node.streams.size === 1);
   return { node, config };
 }
 
 describe('a config that no node can decrypt', () => {
   it('keeps its last value and is reported, while the other configs stay up to date', async () => {
-    const { node, config } = await aFollowedNode();
+    const { node, config } = await connectToNode();
     const changed: string[] = [];
     config.on((changes) => changed.push(...changes.map(({ key }) => key)));
     loseKey(node);
-    await advanceUntil('a warning', () => world.warnings.length > 0);
+    await advanceUntil('a warning', () => fixture.warnings.length > 0);
     node.change({ db: 'new', flags: 2 });
     await advanceUntil('the other config changes', () => config.get('flags') === 2);
     expect([config.get('db'), changed]).toEqual(['old', ['flags']]);
     // The index does not advance, so the change does not count as applied.
     expect(config.status).toMatchObject({ unavailable: ['db'], index: 10 });
-    expect(world.warnings).toEqual([expect.stringMatching(/cannot serve db.*scripted secrets-key-missing/)]);
+    expect(fixture.warnings).toEqual([expect.stringMatching(/cannot serve db.*scripted secrets-key-missing/)]);
 
     node.undecryptable.clear();
     await advanceUntil('the config is served again', () => config.get('db') === 'new');
@@ -50,29 +50,29 @@ describe('a config that no node can decrypt', () => {
   });
 
   it('makes all configs unavailable on a node of an older release', async () => {
-    const { node, config } = await aFollowedNode();
+    const { node, config } = await connectToNode();
     node.servesPartially = false;
     loseKey(node);
-    await advanceUntil('a warning', () => world.warnings.length > 0);
+    await advanceUntil('a warning', () => fixture.warnings.length > 0);
     expect([config.status.unavailable, config.get('db')]).toEqual([['db', 'flags'], 'old']);
   });
 });
 
 it('fails over without a warning if only one node cannot decrypt', async () => {
-  const [broken, healthy] = [await world.node({ db: 'old' }), await world.node({ db: 'old' })];
-  const config = await world.connect();
+  const [broken, healthy] = [await fixture.node({ db: 'old' }), await fixture.node({ db: 'old' })];
+  const config = await fixture.connect();
   await eventually('a stream', () => broken.streams.size === 1);
   broken.undecryptable.add('db');
   broken.endStreams();
   await advanceUntil('a stream to the other node', () => healthy.streams.size === 1);
-  expect([world.warnings, config.status.unavailable]).toEqual([[], undefined]);
+  expect([fixture.warnings, config.status.unavailable]).toEqual([[], undefined]);
 });
 
 describe('startup while a config cannot be decrypted', () => {
   async function start(options: Partial<ConnectOptions>): Promise<LiveConfigs> {
-    loseKey(await world.node({ db: 'old', flags: 1 }));
+    loseKey(await fixture.node({ db: 'old', flags: 1 }));
     let isSettled = false;
-    const starting = world.connect({ waitMs: 5_000, ...options }).finally(() => (isSettled = true));
+    const starting = fixture.connect({ waitMs: 5_000, ...options }).finally(() => (isSettled = true));
     const [config] = await Promise.all([starting, advanceUntil('the start ends', () => isSettled)]);
     return config;
   }
@@ -83,7 +83,7 @@ describe('startup while a config cannot be decrypted', () => {
     const config = await start({ keys: ['db', 'flags'], cacheFile });
     expect(config.get('flags')).toBe(1);
     expect(() => config.get('db')).toThrow(expect.objectContaining({ code: 'unavailable' }));
-    expect(world.warnings).toEqual([expect.stringContaining('cannot serve db')]);
+    expect(fixture.warnings).toEqual([expect.stringContaining('cannot serve db')]);
     await config.close();
     expect(existsSync(cacheFile)).toBe(false);
     rmSync(folder, { recursive: true });

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { batchOf, packCommands, unpackCommands } from './batch';
+import { parseBatch, packCommands, unpackCommands } from './batch';
 
 describe('batch encoding', () => {
   it('round-trips any commands', () => {
@@ -17,6 +17,6 @@ describe('batch encoding', () => {
     const packed = packCommands([Buffer.from('one'), Buffer.from('two')]);
     expect(() => unpackCommands(packed.subarray(0, -1))).toThrow('ends at byte 14 of 13');
     const row = ['7', '7', '1', '0', '1', '0', `\\x${packed.toString('hex')}`];
-    expect(() => batchOf(row)).toThrow('2 commands for indexes 7 to 7');
+    expect(() => parseBatch(row)).toThrow('2 commands for indexes 7 to 7');
   });
 });

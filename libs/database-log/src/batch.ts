@@ -44,7 +44,7 @@ export function unpackCommands(packed: Buffer): readonly Uint8Array[] {
 }
 
 /** `row` has the columns selected in `statements.ts`. */
-export function batchOf([last, first, id, previous, term, at, data]: Row): Batch {
+export function parseBatch([last, first, id, previous, term, at, data]: Row): Batch {
   const commands = typeof data === 'string' ? unpackCommands(Buffer.from(data.slice(2), 'hex')) : null;
   const batch = {
     first: Number(first),

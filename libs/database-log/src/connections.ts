@@ -8,17 +8,17 @@ import { findBackend } from './statements';
  * The connections' purposes, most urgent first. Proposals wait for the lock on the head row. Reads and heartbeats must
  * not, so each has its own connection.
  */
-const uses = ['propose', 'confirm', 'live'] as const;
-export type Use = (typeof uses)[number];
+const purposes = ['propose', 'confirm', 'live'] as const;
+export type Purpose = (typeof purposes)[number];
 
-const mostAttempts = 8;
+const maxConcurrentAttempts = 8;
 /** The delay between attempts, as a fraction of the time spent without a connection. */
-const patience = 0.1;
+const backoffRatio = 0.1;
 
-export interface ConnectionsParts {
+export interface ConnectionsOptions {
   readonly connection: ClientConfig;
   readonly timing: DatabaseLogTiming;
-  readonly onOpen: (use: Use, session: Session) => void;
+  readonly onOpen: (purpose: Purpose, session: Session) => void;
   /** Called when a connection reaches a different primary than before. */
   readonly onOtherPrimary: () => void;
   readonly onWarning: (message: string) => void;
@@ -30,26 +30,26 @@ export interface ConnectionsParts {
  * Once a connection reaches a different server, the connections to the old one are closed.
  */
 export class Connections {
-  readonly #sessions = new Map<Use, Session>();
+  readonly #sessions = new Map<Purpose, Session>();
   /** The start time of each pending attempt, oldest first. */
   readonly #attempts = new Map<AbortController, number>();
   #server: Server | undefined;
   #timer: NodeJS.Timeout | undefined;
   /** When a connection first went missing or started to hang. */
-  #troubledSince: number | undefined;
+  #unhealthySince: number | undefined;
   #triedAt = -Infinity;
   #lastError = '';
   #isStopped = false;
 
-  constructor(private readonly parts: ConnectionsParts) {}
+  constructor(private readonly parts: ConnectionsOptions) {}
 
   /** The latest connection error, or an empty string while connected. */
   get lastError(): string {
     return this.#lastError;
   }
 
-  get(use: Use): Session | undefined {
-    return this.#sessions.get(use);
+  get(purpose: Purpose): Session | undefined {
+    return this.#sessions.get(purpose);
   }
 
   start(): void {
@@ -66,21 +66,21 @@ export class Connections {
   }
 
   #check(): void {
-    const missing = uses.length - this.#sessions.size;
+    const missing = purposes.length - this.#sessions.size;
     const now = performance.now();
     if (missing === 0 && this.#hanging.length === 0) {
-      this.#troubledSince = undefined;
+      this.#unhealthySince = undefined;
       return;
     }
-    this.#troubledSince ??= now;
+    this.#unhealthySince ??= now;
     const { hangMs } = this.parts.timing;
-    const isDue = now - this.#triedAt >= Math.max(hangMs / 5, patience * (now - this.#troubledSince));
+    const isDue = now - this.#triedAt >= Math.max(hangMs / 5, backoffRatio * (now - this.#unhealthySince));
     // Start one attempt per missing connection, and more if those are slow. With no connection at all, start only one
     // at a time, so that the first is not delayed by the others.
-    const wanted = Math.max(missing, isDue ? this.#attempts.size + 1 : 0);
-    const atOnce = this.#sessions.size === 0 ? this.#attempts.size + 1 : wanted;
+    const desired = Math.max(missing, isDue ? this.#attempts.size + 1 : 0);
+    const allowed = this.#sessions.size === 0 ? this.#attempts.size + 1 : desired;
     // Counted before the loop, because at the limit each new attempt aborts an old one.
-    for (let more = Math.min(wanted, atOnce) - this.#attempts.size; more > 0; more -= 1) this.#attempt(now);
+    for (let more = Math.min(desired, allowed) - this.#attempts.size; more > 0; more -= 1) this.#attempt(now);
   }
 
   /**
@@ -88,14 +88,14 @@ export class Connections {
    * them.
    */
   get #hanging(): readonly Session[] {
-    return [...this.#sessions.values()].filter(({ hangsMs }) => hangsMs > this.parts.timing.hangMs);
+    return [...this.#sessions.values()].filter(({ oldestPendingMs }) => oldestPendingMs > this.parts.timing.hangMs);
   }
 
   #attempt(now: number): void {
     const attempt = new AbortController();
     this.#triedAt = now;
     const [oldest] = this.#attempts.keys();
-    if (oldest && this.#attempts.size >= mostAttempts) {
+    if (oldest && this.#attempts.size >= maxConcurrentAttempts) {
       oldest.abort();
       this.#attempts.delete(oldest);
     }
@@ -103,42 +103,42 @@ export class Connections {
     Session.open(this.parts.connection, attempt.signal)
       .then((session) => {
         this.#attempts.delete(attempt);
-        return this.#arrived(session);
+        return this.#onConnected(session);
       })
-      .catch((error: unknown) => this.#failed(error instanceof Error ? error.message : String(error)))
+      .catch((error: unknown) => this.#onFailure(error instanceof Error ? error.message : String(error)))
       .finally(() => this.#attempts.delete(attempt));
   }
 
-  #failed(error: string): void {
+  #onFailure(error: string): void {
     if (this.#isStopped) return;
     if (this.#lastError !== error && this.#sessions.size === 0)
       this.parts.onWarning(`the log cannot connect to the database: ${error}`);
     this.#lastError = error;
   }
 
-  async #arrived(session: Session): Promise<void> {
-    const refusal = this.#refusalOf(session);
-    if (refusal !== undefined) {
-      session.close(new Error(refusal));
-      return this.#failed(refusal);
+  async #onConnected(session: Session): Promise<void> {
+    const problem = this.#findProblem(session);
+    if (problem !== undefined) {
+      session.close(new Error(problem));
+      return this.#onFailure(problem);
     }
-    this.#meet(session.server);
-    if (this.#sessions.size === uses.length) await this.#closeForgotten(session);
-    const use = uses.find((one) => !this.#sessions.has(one));
-    if (use === undefined || this.#isStopped || session.lost)
+    this.#trackServer(session.server);
+    if (this.#sessions.size === purposes.length) await this.#closeOrphaned(session);
+    const purpose = purposes.find((candidate) => !this.#sessions.has(candidate));
+    if (purpose === undefined || this.#isStopped || session.lost)
       return session.close(new Error('the connection is not needed'));
-    this.#sessions.set(use, session);
+    this.#sessions.set(purpose, session);
     session.onLost((error) => {
-      if (this.#sessions.get(use) === session) this.#sessions.delete(use);
-      this.#failed(error.message);
+      if (this.#sessions.get(purpose) === session) this.#sessions.delete(purpose);
+      this.#onFailure(error.message);
       if (!this.#isStopped) this.#check();
     });
     this.#lastError = '';
-    this.parts.onOpen(use, session);
+    this.parts.onOpen(purpose, session);
     this.#check();
   }
 
-  #meet(server: Server): void {
+  #trackServer(server: Server): void {
     const known = this.#server;
     if (known?.systemId === server.systemId && known.timeline === server.timeline) return;
     this.#server = server;
@@ -150,14 +150,14 @@ export class Connections {
    * Closes connections that will never get a response. The server still knows about a statement that is waiting for a
    * standby or a lock. If it does not, the statement or its response was lost in transit.
    */
-  async #closeForgotten(session: Session): Promise<void> {
+  async #closeOrphaned(session: Session): Promise<void> {
     for (const hanging of this.#hanging) {
       const isWorking = (await session.ask(findBackend, [hanging.pid])).length > 0;
       if (!isWorking) hanging.close(new Error('the connection to the database was lost'));
     }
   }
 
-  #refusalOf({ isStandby, server }: Session): string | undefined {
+  #findProblem({ isStandby, server }: Session): string | undefined {
     if (this.#isStopped) return 'the log is stopped';
     if (isStandby) return 'DATABASE_URL points to a standby, which does not accept writes';
     const isFormer = this.#server?.systemId === server.systemId && this.#server.timeline > server.timeline;
@@ -166,4 +166,4 @@ export class Connections {
 }
 
 /** Formats a server's identity as `log_head` stores it. */
-export const nameOf = ({ systemId, timeline }: Server): string => `${systemId}/${timeline}`;
+export const formatServer = ({ systemId, timeline }: Server): string => `${systemId}/${timeline}`;

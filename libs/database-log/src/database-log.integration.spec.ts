@@ -1,21 +1,21 @@
 import { PeerError } from '@config-guardian/raft-node';
-import { eventually, patienceMs } from '../../../test/support/eventually';
+import { eventually, waitTimeoutMs } from '../../../test/support/eventually';
 import { describeReplicatedLog } from '../../raft-node/test/replicated-log.contract';
-import { ReplicaWorld, TestReplica } from '../test/some-replicas';
+import { ReplicaCluster, TestReplica } from '../test/test-replicas';
 
 describeReplicatedLog('three replicas on one PostgreSQL', async (count) => {
-  const world = await ReplicaWorld.with(count);
+  const world = await ReplicaCluster.with(count);
   return {
     members: world.replicas,
     settled: (promise) => promise,
-    until: (what, isSo) => world.until(what, isSo),
+    until: (what, condition) => world.until(what, condition),
     close: () => world.close(),
   };
 });
 
 describe('DatabaseLog', () => {
-  let world: ReplicaWorld;
-  beforeEach(async () => (world = await ReplicaWorld.with(2)));
+  let world: ReplicaCluster;
+  beforeEach(async () => (world = await ReplicaCluster.with(2)));
   afterEach(() => world.close());
   const both = (): [TestReplica, TestReplica] => world.replicas as [TestReplica, TestReplica];
 
@@ -62,10 +62,10 @@ describe('DatabaseLog', () => {
     );
     await world.until('both have noticed', () => one.behind.length + two.behind.length === 2);
     expect(one.behind[0]).toMatch(/lost entries that this replica applied/);
-    const again = new TestReplica('replica-3', world.database.url, { shownIndex: lost });
-    world.replicas.push(again);
-    await again.start(kept);
-    expect((await again.propose('new')).index).toBeGreaterThan(lost);
+    const restarted = new TestReplica('replica-3', world.database.url, { exposedIndex: lost });
+    world.replicas.push(restarted);
+    await restarted.start(kept);
+    expect((await restarted.propose('new')).index).toBeGreaterThan(lost);
   });
 
   it('tells a replica to reload its state when the log was trimmed past its position', async () => {
@@ -117,9 +117,9 @@ describe('DatabaseLog', () => {
 
   it('transfers the lease to a replica that is about to start, and fails if the replica never appears', async () => {
     const [one, two] = both();
-    const passed = one.log.transferLeadership('replica-3', { deadlineMs: performance.now() + patienceMs });
+    const transfer = one.log.transferLeadership('replica-3', { deadlineMs: performance.now() + waitTimeoutMs });
     const third = await world.add('replica-3');
-    await passed;
+    await transfer;
     await world.until('it leads', () => third.log.status().role === 'leader');
     await two.log.transferLeadership('replica-3');
     const late = two.log.transferLeadership('replica-9', { deadlineMs: performance.now() });
@@ -127,9 +127,9 @@ describe('DatabaseLog', () => {
   });
 
   it('rejects a second replica with the same node ID while the first is alive', async () => {
-    const twin = new TestReplica('replica-1', world.database.url);
-    world.replicas.push(twin);
-    await expect(twin.start()).rejects.toThrow(
+    const duplicate = new TestReplica('replica-1', world.database.url);
+    world.replicas.push(duplicate);
+    await expect(duplicate.start()).rejects.toThrow(
       'NODE_ID: another replica named replica-1 is using this database. Give each replica its own NODE_ID',
     );
   });
@@ -142,10 +142,10 @@ describe('DatabaseLog', () => {
     await world.add('replica-3', { answer });
     const [one] = both();
     await world.until('the new replica is visible', () => one.log.peers.some(({ nodeId }) => nodeId === 'replica-3'));
-    const asked = Array.from({ length: 20 }, (_, n) =>
+    const responses = Array.from({ length: 20 }, (_, n) =>
       one.log.request('replica-3', 'echo', Buffer.from(`"${n}" \\ é`), 60_000),
     );
-    expect((await Promise.all(asked)).map(String)).toEqual(asked.map((_, n) => `heard "${n}" \\ é`));
+    expect((await Promise.all(responses)).map(String)).toEqual(responses.map((_, n) => `heard "${n}" \\ é`));
     await expect(one.log.request('replica-3', 'shout', Buffer.of(), 60_000)).rejects.toMatchObject({ code: 'unknown' });
     await expect(one.log.request('replica-9', 'echo', Buffer.of(), 60_000)).rejects.toMatchObject({
       code: 'unreachable',

@@ -9,23 +9,23 @@ import type {
   WaitOptions,
 } from '@config-guardian/raft-node';
 import { LogError, memberId, PeerError } from '@config-guardian/raft-node';
-import { Applying } from './applying';
-import { Confirming } from './confirming';
+import { Applier } from './applier';
+import { ReadConfirmer } from './read-confirmer';
 import { Connections } from './connections';
-import type { Use } from './connections';
+import type { Purpose } from './connections';
 import { Feed, LogBehind } from './feed';
-import { defaultWaitMs } from './options';
+import { defaultTimeoutMs } from './options';
 import type { DatabaseLogLimits, DatabaseLogOptions, DatabaseLogTiming } from './options';
-import { Pace } from './pace';
-import { Proposing } from './proposing';
+import { Throttle } from './throttle';
+import { Proposer } from './proposer';
 import { ReplicaMessages } from './replica-messages';
 import { Replicas } from './replicas';
 import type { Session } from './session';
-import { forget, trim } from './statements';
+import { removeReplicas, trim } from './statements';
 import { statusOf } from './status';
 import { textArray } from './text-array';
 
-export interface DatabaseLogParts {
+export interface DatabaseLogConfig {
   readonly options: DatabaseLogOptions;
   readonly timing: DatabaseLogTiming;
   readonly limits: DatabaseLogLimits;
@@ -35,13 +35,13 @@ export interface DatabaseLogParts {
 /** The components that exist between `start` and `stop`. */
 interface Running<Result> {
   readonly feed: Feed;
-  readonly applier: Applying<Result>;
-  readonly confirmer: Confirming;
-  readonly proposer: Proposing<Result>;
+  readonly applier: Applier<Result>;
+  readonly confirmer: ReadConfirmer;
+  readonly proposer: Proposer<Result>;
 }
 
 const tickMs = 50;
-const trimEveryMs = 5_000;
+const trimIntervalMs = 5_000;
 
 /** A replicated log that is stored in a PostgreSQL database shared by all replicas. See DESIGN.md. */
 export class DatabaseLog<Result> implements ReplicatedLog<Result> {
@@ -50,32 +50,32 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   readonly #connections: Connections;
   readonly #replicas: Replicas;
   readonly #messages: ReplicaMessages;
-  readonly #paces: { readonly reads: Pace; readonly proposals: Pace };
+  readonly #throttles: { readonly reads: Throttle; readonly proposals: Throttle };
   #running: Running<Result> | undefined;
   #phase: 'opened' | 'serving' | 'stopping' | 'ended' = 'opened';
-  #ticks: NodeJS.Timeout | undefined;
+  #tickTimer: NodeJS.Timeout | undefined;
   #stopped: Promise<void> | undefined;
   /** Indexes up to which the tables contain the state, each with the time at which that was reached. */
   #released: { readonly index: number; readonly at: number }[] = [];
   #trimmedAt = 0;
 
-  constructor(private readonly parts: DatabaseLogParts) {
+  constructor(private readonly parts: DatabaseLogConfig) {
     const { options, timing, identity } = parts;
-    const { onPeer = nothing, onWarning = nothing, answer = refuse } = options;
+    const { onPeer = noop, onWarning = noop, answer = rejectUnknownMethod } = options;
     this.identity = identity;
     this.member = memberId(identity.nodeId, identity.incarnation);
-    this.#paces = {
+    this.#throttles = {
       // The threshold is low because several processes may share a machine, whose cores can all be busy while each
       // event loop is mostly idle.
-      reads: new Pace(timing.gatherMs, 0.1),
+      reads: new Throttle(timing.gatherMs, 0.1),
       // A proposal also waits for disks and locks, so at a lower threshold the pause would cost more than it saves.
-      proposals: new Pace(timing.paceMs, 0.5),
+      proposals: new Throttle(timing.paceMs, 0.5),
     };
     this.#connections = new Connections({
       connection: options.connection,
       timing,
-      onOpen: (use, session) => this.#use(use, session),
-      onOtherPrimary: options.onOtherPrimary ?? nothing,
+      onOpen: (purpose, session) => this.#assignSession(purpose, session),
+      onOtherPrimary: options.onOtherPrimary ?? noop,
       onWarning,
     });
     this.#replicas = new Replicas({
@@ -85,7 +85,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
       timing,
       // 0 while the state is loading, so that the log is not trimmed.
       appliedIndex: () => this.#running?.applier.applied.value ?? 0,
-      isAble: () => this.#phase === 'serving',
+      canLead: () => this.#phase === 'serving',
       durable: () => this.#connections.get('propose'),
       onPeer,
     });
@@ -98,46 +98,54 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
       throw stoppedError('The log has already been started.');
     const { timing, limits, identity, options } = this.parts;
     const fail = (error: unknown): void => this.#fail(error);
-    const describeProblem = (): string => this.#trouble();
-    const applier = new Applying<Result>({
+    const describeProblem = (): string => this.#describeProblem();
+    const applier = new Applier<Result>({
       consumer,
       onApplied: (batch, from, results) => proposer.settle(batch, from, results),
       fail,
     });
     const feed = new Feed(consumer.appliedIndex, (batch, from) => applier.add(batch, from));
     const shared = { feed, clusterId: identity.clusterId, timing, limits, describeProblem, fail };
-    const confirmer = new Confirming({ ...shared, room: () => applier.room(), shownIndex: options.shownIndex ?? 0 });
-    const proposer = new Proposing<Result>({
+    const confirmer = new ReadConfirmer({
       ...shared,
-      pace: this.#paces.proposals,
+      waitForRoom: () => applier.waitForRoom(),
+      exposedIndex: options.exposedIndex ?? 0,
+    });
+    const proposer = new Proposer<Result>({
+      ...shared,
+      throttle: this.#throttles.proposals,
       fetch: (session, upTo) => confirmer.fetch(session, upTo),
     });
     this.#running = { feed, applier, confirmer, proposer };
-    for (const use of ['propose', 'confirm'] as const) {
-      const session = this.#connections.get(use);
-      if (session) this.#use(use, session);
+    for (const purpose of ['propose', 'confirm'] as const) {
+      const session = this.#connections.get(purpose);
+      if (session) this.#assignSession(purpose, session);
     }
-    this.#ticks = setInterval(() => this.#tick(), tickMs);
-    this.#ticks.unref();
-    await applier.applied.untilReached(await confirmer.ask(Infinity));
-    await this.#replicas.requireOwnName();
+    this.#tickTimer = setInterval(() => this.#tick(), tickMs);
+    this.#tickTimer.unref();
+    await applier.applied.untilReached(await confirmer.readIndex(Infinity));
+    await this.#replicas.requireUniqueNodeId();
     if (this.#phase !== 'opened') throw stoppedError('The log was stopped during startup.');
     this.#phase = 'serving';
     // A lone replica holds the lease after its second heartbeat, so it is the leader from the start.
-    await this.#replicas.beat();
-    await this.#replicas.beat();
+    await this.#replicas.heartbeat();
+    await this.#replicas.heartbeat();
   }
 
   propose(data: Uint8Array, { deadlineMs }: WaitOptions = {}): Promise<Proposed<Result>> {
-    return this.#serving(({ proposer }) => proposer.propose(data, deadlineMs ?? performance.now() + defaultWaitMs));
+    return this.#whenServing(({ proposer }) =>
+      proposer.propose(data, deadlineMs ?? performance.now() + defaultTimeoutMs),
+    );
   }
 
   readIndex({ deadlineMs }: WaitOptions = {}): Promise<number> {
-    return this.#serving(({ confirmer }) => confirmer.ask(deadlineMs ?? performance.now() + defaultWaitMs));
+    return this.#whenServing(({ confirmer }) =>
+      confirmer.readIndex(deadlineMs ?? performance.now() + defaultTimeoutMs),
+    );
   }
 
   get gatherMs(): number {
-    return this.#paces.reads.ms;
+    return this.#throttles.reads.ms;
   }
 
   changeMembership(): Promise<void> {
@@ -147,7 +155,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
 
   /** Transfers the lease. */
   transferLeadership(to: string | null, { deadlineMs }: WaitOptions = {}): Promise<void> {
-    return this.#serving(() => this.#replicas.transfer(to, deadlineMs ?? performance.now() + defaultWaitMs));
+    return this.#whenServing(() => this.#replicas.transfer(to, deadlineMs ?? performance.now() + defaultTimeoutMs));
   }
 
   onLeadership(listener: (now: Leadership) => void): void {
@@ -157,10 +165,10 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   release(index: number): void {
     const last = this.#released.at(-1);
     const now = performance.now();
-    if (last !== undefined && now - last.at < trimEveryMs) return;
+    if (last !== undefined && now - last.at < trimIntervalMs) return;
     // Keep only the newest position that is old enough to trim. A replica without the lease never trims, so its list
     // would otherwise keep growing.
-    while (this.#released[1] && now - this.#released[1].at >= this.parts.timing.keptMs) this.#released.shift();
+    while (this.#released[1] && now - this.#released[1].at >= this.parts.timing.retentionMs) this.#released.shift();
     this.#released.push({ index, at: now });
   }
 
@@ -168,7 +176,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   request(nodeId: string, method: string, body: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
     const other = this.#replicas.others.find(({ identity }) => identity.nodeId === nodeId);
     if (other === undefined) return Promise.reject(new PeerError('unreachable', `replica ${nodeId} is not running`));
-    return this.#messages.ask(other.member, method, body, timeoutMs);
+    return this.#messages.request(other.member, method, body, timeoutMs);
   }
 
   /** The other live replicas. */
@@ -194,15 +202,15 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     return other && this.#replicas.peerOf(other);
   }
 
-  #use(use: Use, session: Session): void {
-    if (use === 'propose') {
+  #assignSession(purpose: Purpose, session: Session): void {
+    if (purpose === 'propose') {
       this.#running?.proposer.use(session);
       // A write needs both connections, and after a failover this one opens well before the other, so use it for both.
       if (!this.#connections.get('confirm')) this.#running?.confirmer.use(session);
-    } else if (use === 'confirm') this.#running?.confirmer.use(session);
+    } else if (purpose === 'confirm') this.#running?.confirmer.use(session);
     else {
       // Heartbeats and messages need not survive a crash, so their commits are asynchronous.
-      session.run('SET synchronous_commit = off').catch(nothing);
+      session.run('SET synchronous_commit = off').catch(noop);
       this.#replicas.use(session);
       void this.#messages.use(session);
     }
@@ -210,30 +218,30 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
 
   #tick(): void {
     const now = performance.now();
-    for (const pace of Object.values(this.#paces)) pace.tick();
+    for (const throttle of Object.values(this.#throttles)) throttle.tick();
     this.#running?.proposer.tick(now);
     this.#running?.confirmer.tick(now);
-    if (now - this.#trimmedAt > trimEveryMs) void this.#trim(now);
+    if (now - this.#trimmedAt > trimIntervalMs) void this.#trim(now);
   }
 
   /** Deletes entries that every live replica has applied and that have been in the tables for long enough. */
   async #trim(now: number): Promise<void> {
     this.#trimmedAt = now;
-    const old = this.#released.filter(({ at }) => now - at >= this.parts.timing.keptMs);
+    const old = this.#released.filter(({ at }) => now - at >= this.parts.timing.retentionMs);
     const session = this.#connections.get('live');
-    if (this.#replicas.leads) void session?.ask(forget, [textArray([])]).catch(nothing);
+    if (this.#replicas.leads) void session?.ask(removeReplicas, [textArray([])]).catch(noop);
     const index = Math.min(old.at(-1)?.index ?? 0, ...this.#replicas.others.map(({ appliedIndex }) => appliedIndex));
     if (!this.#replicas.leads || session === undefined || index === 0) return;
     this.#released = this.#released.slice(old.length);
-    await session.ask(trim, [index]).catch(nothing);
+    await session.ask(trim, [index]).catch(noop);
   }
 
-  #trouble(): string {
+  #describeProblem(): string {
     const { lastError } = this.#connections;
     return lastError === '' ? '' : `: ${lastError}`;
   }
 
-  #serving<T>(work: (running: Running<Result>) => Promise<T>): Promise<T> {
+  #whenServing<T>(work: (running: Running<Result>) => Promise<T>): Promise<T> {
     if (this.#phase === 'opened') return Promise.reject(new LogError('no-leader', 'The log is still being replayed.'));
     if (this.#phase !== 'serving' || this.#running === undefined)
       return Promise.reject(stoppedError('The log is stopped.'));
@@ -254,7 +262,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
 
   #end(error: LogError): void {
     this.#phase = 'ended';
-    clearInterval(this.#ticks);
+    clearInterval(this.#tickTimer);
     this.#running?.proposer.end(error);
     this.#running?.confirmer.end(error);
     this.#replicas.end();
@@ -276,14 +284,14 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   }
 }
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
 const pause = (ms = 5): Promise<void> =>
   new Promise((resolve) => {
     setTimeout(resolve, Math.max(0, ms)).unref();
   });
 
-const refuse = (method: string): Promise<Uint8Array> =>
+const rejectUnknownMethod = (method: string): Promise<Uint8Array> =>
   Promise.reject(new PeerError('unknown-method', `no handler for ${method}`));
 
 const stoppedError = (message: string): LogError => new LogError('stopped', message);

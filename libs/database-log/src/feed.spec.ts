@@ -14,8 +14,8 @@ function aLog(lengths: readonly number[]): readonly Batch[] {
 }
 
 function aFeed(index: number): { readonly feed: Feed; readonly taken: [number, number][] } {
-  const taken: [number, number][] = [];
-  return { feed: new Feed(index, ({ last }, from) => taken.push([from, last])), taken };
+  const delivered: [number, number][] = [];
+  return { feed: new Feed(index, ({ last }, from) => delivered.push([from, last])), taken: delivered };
 }
 
 describe('Feed', () => {
@@ -23,20 +23,22 @@ describe('Feed', () => {
     const steps = fc.array(fc.record({ isOwn: fc.boolean(), from: fc.nat(40), count: fc.nat(9) }), { maxLength: 30 });
     const lengths = fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 20 });
     fc.assert(
-      fc.property(lengths, fc.nat(3), steps, (of, begun, wanted) => {
-        const log = aLog(of);
+      fc.property(lengths, fc.nat(3), steps, (batchLengths, offset, actions) => {
+        const log = aLog(batchLengths);
         const end = log.at(-1)?.last ?? 0;
-        const { feed, taken } = aFeed(Math.min(100 + begun, end));
+        const { feed, taken: delivered } = aFeed(Math.min(100 + offset, end));
         const start = feed.tail.index;
         feed.learn({ index: log[0]?.last ?? 0, batch: 1 });
-        feed.takeFetched(log.slice(0, 1));
-        for (const { isOwn, from, count } of wanted) {
+        feed.addFetched(log.slice(0, 1));
+        for (const { isOwn, from, count } of actions) {
           const batch = log[from % log.length];
           if (isOwn && batch) feed.offer(batch);
-          else feed.takeFetched(log.filter(({ last }) => last > feed.tail.index).slice(0, count));
+          else feed.addFetched(log.filter(({ last }) => last > feed.tail.index).slice(0, count));
         }
-        feed.takeFetched(log.filter(({ last }) => last > feed.tail.index));
-        const indexes = taken.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, n) => first + n));
+        feed.addFetched(log.filter(({ last }) => last > feed.tail.index));
+        const indexes = delivered.flatMap(([first, last]) =>
+          Array.from({ length: last - first + 1 }, (_, n) => first + n),
+        );
         expect(indexes).toEqual(Array.from({ length: end - start }, (_, n) => start + 1 + n));
       }),
     );
@@ -44,12 +46,12 @@ describe('Feed', () => {
 
   it('detects a log that starts too late or has diverged', () => {
     const [one, two, three] = aLog([2, 2, 2]) as [Batch, Batch, Batch];
-    expect(() => aFeed(100).feed.takeFetched([two])).toThrow(LogBehind);
+    expect(() => aFeed(100).feed.addFetched([two])).toThrow(LogBehind);
     const { feed } = aFeed(100);
-    feed.takeFetched([one, two]);
-    expect(() => feed.takeFetched([{ ...three, previous: 9 }])).toThrow(
+    feed.addFetched([one, two]);
+    expect(() => feed.addFetched([{ ...three, previous: 9 }])).toThrow(
       'the log has lost entries that this replica applied',
     );
-    expect(() => feed.takeFetched([{ ...three, first: two.last }])).toThrow(LogBehind);
+    expect(() => feed.addFetched([{ ...three, first: two.last }])).toThrow(LogBehind);
   });
 });

@@ -16,7 +16,7 @@ export interface Tail {
 export class Feed {
   #tail: Tail;
   /** This replica's own batches that are waiting for earlier ones, keyed by the previous batch's ID. */
-  readonly #held = new Map<number, Batch>();
+  readonly #pending = new Map<number, Batch>();
 
   constructor(
     index: number,
@@ -34,24 +34,24 @@ export class Feed {
   learn({ index, batch }: { readonly index: number; readonly batch: number }): void {
     if (this.#tail.batch !== null || this.#tail.index !== index) return;
     this.#tail = { index, batch };
-    this.#takeHeld();
+    this.#deliverPending();
   }
 
   /** Adds a batch that this replica appended. It is delivered once all earlier batches have been. */
   offer(batch: Batch): void {
     if (batch.last <= this.#tail.index) return;
-    this.#held.set(batch.previous, batch);
-    this.#takeHeld();
+    this.#pending.set(batch.previous, batch);
+    this.#deliverPending();
   }
 
   /** Adds fetched batches, which must be in order and without gaps. Throws LogBehind if they do not follow the tail. */
-  takeFetched(batches: readonly Batch[]): void {
+  addFetched(batches: readonly Batch[]): void {
     for (const batch of batches) {
       if (batch.last <= this.#tail.index) continue;
       this.#requireNext(batch);
       this.#append(batch);
     }
-    this.#takeHeld();
+    this.#deliverPending();
   }
 
   #requireNext({ first, previous }: Batch): void {
@@ -68,10 +68,10 @@ export class Feed {
     this.onBatch(batch, from);
   }
 
-  #takeHeld(): void {
+  #deliverPending(): void {
     const { batch } = this.#tail;
-    for (let next = batch === null ? undefined : this.#held.get(batch); next; next = this.#held.get(next.id))
+    for (let next = batch === null ? undefined : this.#pending.get(batch); next; next = this.#pending.get(next.id))
       this.#append(next);
-    for (const [previous, { last }] of this.#held) if (last <= this.#tail.index) this.#held.delete(previous);
+    for (const [previous, { last }] of this.#pending) if (last <= this.#tail.index) this.#pending.delete(previous);
   }
 }

@@ -6,7 +6,7 @@ import { queryOnce } from '../../../test/support/postgres-directory';
 import { prepareDatabaseLog } from './open-database-log';
 
 /** Returns the guide's SQL statements, with the role and database renamed for this test. */
-function documented(name: string): readonly string[] {
+function documentedStatements(name: string): readonly string[] {
   const guide = readFileSync(join(process.cwd(), 'docs', 'operate', 'topologies.md'), 'utf8');
   const [, block = ''] = /```sql\n([^`]+)```/.exec(guide) ?? [];
   return block
@@ -25,17 +25,17 @@ describe('a managed PostgreSQL', () => {
 
   it('can be set up by a non-superuser with the documented statements', async () => {
     const { name, url } = database;
-    const [admin, own] = [`${name}_admin`, `${name}_own`];
+    const [admin, owner] = [`${name}_admin`, `${name}_own`];
     await queryOnce(url, `CREATE ROLE ${admin} LOGIN CREATEROLE CREATEDB PASSWORD 'PASSWORD'`);
     try {
-      for (const statement of documented(own)) await queryOnce(loggedInAs(url, admin, name), statement);
-      const connectionString = loggedInAs(url, own, own);
+      for (const statement of documentedStatements(owner)) await queryOnce(loggedInAs(url, admin, name), statement);
+      const connectionString = loggedInAs(url, owner, owner);
       await expect(prepareDatabaseLog({ connectionString }, null)).resolves.toMatchObject({
         clusterId: expect.any(String),
       });
     } finally {
-      await queryOnce(url, `DROP DATABASE IF EXISTS ${own} WITH (FORCE)`);
-      await queryOnce(url, `DROP ROLE IF EXISTS ${own}`);
+      await queryOnce(url, `DROP DATABASE IF EXISTS ${owner} WITH (FORCE)`);
+      await queryOnce(url, `DROP ROLE IF EXISTS ${owner}`);
       await queryOnce(url, `DROP ROLE ${admin}`);
     }
   });

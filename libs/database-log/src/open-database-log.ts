@@ -1,11 +1,11 @@
 import { startIndexOf } from '@config-guardian/raft-node';
 import { randomBytes, randomUUID } from 'node:crypto';
 import type { ClientConfig } from 'pg';
-import { nameOf } from './connections';
+import { formatServer } from './connections';
 import { DatabaseLog } from './database-log';
 import { defaultLimits, defaultTiming } from './options';
 import type { DatabaseLogOptions } from './options';
-import { settleReplacement } from './replace-log';
+import { recoverReplacement } from './replace-log';
 import { Session } from './session';
 import { beginLog, readHead } from './statements';
 import { createTables, tablesFormat } from './tables';
@@ -24,7 +24,7 @@ export async function openDatabaseLog<Result>(options: DatabaseLogOptions): Prom
 }
 
 /** The caller has just used the database, so this timeout is rarely reached. */
-const patienceMs = 60_000;
+const connectTimeoutMs = 60_000;
 
 /**
  * Creates the log's tables and completes any interrupted log replacement. Returns the log's cluster ID and last index.
@@ -33,18 +33,18 @@ export async function prepareDatabaseLog(
   connection: ClientConfig,
   clusterOfTables: string | null,
 ): Promise<{ readonly clusterId: string; readonly lastIndex: number }> {
-  const session = await Session.open(connection, AbortSignal.timeout(patienceMs));
+  const session = await Session.open(connection, AbortSignal.timeout(connectTimeoutMs));
   try {
     await session.run(createTables);
     const clusterId = randomUUID();
-    await session.ask(beginLog, [tablesFormat, clusterId, startIndexOf(clusterId), nameOf(session.server)]);
-    await settleReplacement(session, clusterOfTables);
-    const [[format, found, lastIndex] = []] = await session.ask(readHead, []);
+    await session.ask(beginLog, [tablesFormat, clusterId, startIndexOf(clusterId), formatServer(session.server)]);
+    await recoverReplacement(session, clusterOfTables);
+    const [[format, storedClusterId, lastIndex] = []] = await session.ask(readHead, []);
     if (Number(format) !== tablesFormat)
       throw new Error(
         `The log in this database has format ${format}, but this build supports format ${tablesFormat}. Start a newer build.`,
       );
-    return { clusterId: String(found), lastIndex: Number(lastIndex) };
+    return { clusterId: String(storedClusterId), lastIndex: Number(lastIndex) };
   } finally {
     session.close();
   }

@@ -14,7 +14,7 @@ export interface DatabaseLogOptions {
    */
   readonly clusterOfTables?: string | null;
   /** The highest index that this process has exposed to clients. The log issues only higher ones from now on. */
-  readonly shownIndex?: number;
+  readonly exposedIndex?: number;
   /** Handles a request from another replica. If it throws a PeerError, the caller receives its code and message. */
   readonly answer?: (method: string, body: Uint8Array, from: PeerIdentity) => Promise<Uint8Array>;
   /** Called when another replica is first seen. */
@@ -44,7 +44,7 @@ export interface DatabaseLogOptions {
 /** All values are in milliseconds. */
 export interface DatabaseLogTiming {
   /** The heartbeat interval. */
-  readonly beatMs: number;
+  readonly heartbeatMs: number;
   /** The lease expires after this long without a heartbeat. */
   readonly leaseMs: number;
   /** The interval between connection attempts. */
@@ -52,7 +52,7 @@ export interface DatabaseLogTiming {
   /** If a statement gets no response for this long, the replica checks whether the primary has changed. */
   readonly hangMs: number;
   /** The interval for polling new entries while there are no reads. */
-  readonly newsMs: number;
+  readonly pollIntervalMs: number;
   /** Under load, the pause after a round of reads. Reads that arrive during the pause share the next round. */
   readonly gatherMs: number;
   /** Like `gatherMs`, for proposals. */
@@ -61,7 +61,7 @@ export interface DatabaseLogTiming {
    * How long entries stay in the log after they are in the tables. A replica that was disconnected for less time need
    * not reload the tables.
    */
-  readonly keptMs: number;
+  readonly retentionMs: number;
 }
 
 export interface DatabaseLogLimits {
@@ -82,14 +82,14 @@ export interface DatabaseLogLimits {
 }
 
 export const defaultTiming: DatabaseLogTiming = {
-  beatMs: 500,
+  heartbeatMs: 500,
   leaseMs: 3_000,
   reconnectMs: 50,
   hangMs: 500,
-  newsMs: 150,
+  pollIntervalMs: 150,
   gatherMs: 4,
   paceMs: 5,
-  keptMs: 60_000,
+  retentionMs: 60_000,
 };
 
 export const defaultLimits: DatabaseLogLimits = {
@@ -103,4 +103,4 @@ export const defaultLimits: DatabaseLogLimits = {
 };
 
 /** The default timeout. */
-export const defaultWaitMs = 10_000;
+export const defaultTimeoutMs = 10_000;

@@ -32,7 +32,7 @@ const prepareNext = {
 const findNext = { name: 'next', text: 'SELECT cluster_id FROM log_next WHERE id = 1' };
 
 /** Runs in the transaction that holds the lock on the head row. */
-const moveIn = `DELETE FROM log_entries;
+const activateNext = `DELETE FROM log_entries;
   INSERT INTO log_entries (last_index, first_index, batch, previous_batch, term, at, data)
     SELECT last_index, first_index, batch, 0, term, at, data FROM log_next;
   UPDATE log_head SET cluster_id = n.cluster_id, last_index = n.last_index, last_batch = n.batch,
@@ -60,26 +60,26 @@ export async function replaceDatabaseLog<Result>(
     return data;
   });
   const session = await Session.open(connection);
-  const beside = await Session.open(connection);
+  const stagingSession = await Session.open(connection);
   try {
     await session.run('BEGIN; SET LOCAL idle_in_transaction_session_timeout = 0');
-    const [[found] = []] = await session.ask(lockHead, []);
-    if (Number(found) !== lastIndex) throw new LogMoved(`the log is at index ${found}, not ${lastIndex}`);
+    const [[headIndex] = []] = await session.ask(lockHead, []);
+    if (Number(headIndex) !== lastIndex) throw new LogMoved(`the log is at index ${headIndex}, not ${lastIndex}`);
     const values = [clusterId, first.index, last.index, randomId(), last.term, last.at, packCommands(commands)];
-    await beside.ask(prepareNext, values);
+    await stagingSession.ask(prepareNext, values);
     const result = await changeTables();
-    await session.run(moveIn);
+    await session.run(activateNext);
     return result;
   } finally {
     session.close();
-    beside.close();
+    stagingSession.close();
   }
 }
 
 /** Completes a replacement that was interrupted after the tables changed. Waits for one that is still in progress. */
-export async function settleReplacement(session: Session, clusterOfTables: string | null): Promise<void> {
+export async function recoverReplacement(session: Session, clusterOfTables: string | null): Promise<void> {
   await session.run('BEGIN');
   await session.ask(lockHead, []);
   const [[next] = []] = await session.ask(findNext, []);
-  await session.run(next !== undefined && next === clusterOfTables ? moveIn : 'ROLLBACK');
+  await session.run(next !== undefined && next === clusterOfTables ? activateNext : 'ROLLBACK');
 }

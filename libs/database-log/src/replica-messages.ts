@@ -20,13 +20,13 @@ interface PendingRequest {
   readonly reject: (error: PeerError) => void;
 }
 
-export interface ReplicaMessagesParts {
+export interface ReplicaMessagesOptions {
   readonly member: string;
   readonly answer: (method: string, body: Uint8Array, from: PeerIdentity) => Promise<Uint8Array>;
   readonly peerOf: (member: string) => PeerIdentity | undefined;
 }
 
-const [answerKind, errorKind] = ['answer', 'error'];
+const [responseKind, errorKind] = ['answer', 'error'];
 
 /**
  * Sends requests to other replicas without a direct network connection: messages are rows in a table, and a NOTIFY
@@ -41,7 +41,7 @@ export class ReplicaMessages {
   #hasMore = false;
   #session: Session | undefined;
 
-  constructor(private readonly parts: ReplicaMessagesParts) {}
+  constructor(private readonly parts: ReplicaMessagesOptions) {}
 
   async use(session: Session): Promise<void> {
     this.#session = session;
@@ -53,14 +53,14 @@ export class ReplicaMessages {
     void this.#send();
   }
 
-  ask(receiver: string, method: string, body: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
+  request(receiver: string, method: string, body: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
     const id = randomUUID();
     return new Promise((resolve, reject) => {
-      const late = (): void => {
+      const onTimeout = (): void => {
         this.#requests.delete(id);
         reject(new PeerError('timeout', `no response within ${Math.round(timeoutMs)} ms`));
       };
-      this.#requests.set(id, { timer: setTimeout(late, timeoutMs), resolve, reject });
+      this.#requests.set(id, { timer: setTimeout(onTimeout, timeoutMs), resolve, reject });
       this.#enqueue({ id, receiver, kind: method, body: Buffer.from(body) });
     });
   }
@@ -117,22 +117,23 @@ export class ReplicaMessages {
 
   async #handle([id, sender, kind, text]: Row): Promise<void> {
     const body = Buffer.from(String(text).slice(2), 'hex');
-    if (kind !== answerKind && kind !== errorKind) return this.#answer(String(id), String(sender), String(kind), body);
+    if (kind !== responseKind && kind !== errorKind)
+      return this.#respond(String(id), String(sender), String(kind), body);
     const request = this.#requests.get(String(id));
     if (request === undefined) return;
     this.#requests.delete(String(id));
     clearTimeout(request.timer);
-    if (kind === answerKind) return request.resolve(body);
+    if (kind === responseKind) return request.resolve(body);
     const { code, message } = JSON.parse(body.toString()) as { readonly code: string; readonly message: string };
     request.reject(new PeerError(code, message));
   }
 
-  async #answer(id: string, sender: string, method: string, request: Buffer): Promise<void> {
+  async #respond(id: string, sender: string, method: string, request: Buffer): Promise<void> {
     const from = this.parts.peerOf(sender);
     if (from === undefined) return;
     try {
       const body = Buffer.from(await this.parts.answer(method, request, from));
-      this.#enqueue({ id, receiver: sender, kind: answerKind, body });
+      this.#enqueue({ id, receiver: sender, kind: responseKind, body });
     } catch (error) {
       const { code, message } = error instanceof PeerError ? error : { code: 'failed', message: String(error) };
       this.#enqueue({ id, receiver: sender, kind: errorKind, body: Buffer.from(JSON.stringify({ code, message })) });

@@ -3,7 +3,7 @@ import { LogError, memberId } from '@config-guardian/raft-node';
 import type { DatabaseLogTiming, ReplicaIdentity } from './options';
 import type { Row } from './prepared-query';
 import type { Session } from './session';
-import { beat, forget, giveLease } from './statements';
+import { heartbeat, removeReplicas, assignLease } from './statements';
 import { textArray } from './text-array';
 
 /** Another replica, as of its last heartbeat. */
@@ -15,20 +15,20 @@ export interface Replica {
   readonly seenAt: number;
 }
 
-interface Seen extends Replica {
+interface TrackedReplica extends Replica {
   readonly beats: number;
   /** The number of consecutive checks that found neither a connection nor a new heartbeat. */
   readonly misses: number;
 }
 
-export interface ReplicasParts {
+export interface ReplicasOptions {
   readonly clusterId: string;
   readonly member: string;
   readonly replica: ReplicaIdentity;
   readonly timing: DatabaseLogTiming;
   readonly appliedIndex: () => number;
   /** Whether this replica is ready to become the leader. */
-  readonly isAble: () => boolean;
+  readonly canLead: () => boolean;
   /** Returns the connection for statements whose commit a standby must confirm. */
   readonly durable: () => Session | undefined;
   readonly onPeer: (peer: PeerIdentity) => void;
@@ -37,7 +37,7 @@ export interface ReplicasParts {
 /** The delay between checks for the first connection. */
 const pauseMs = 5;
 /** A live replica may briefly lose its connection, so it counts as dead only after two consecutive misses. */
-const missesOfDead = 2;
+const maxMisses = 2;
 
 /**
  * Tracks which replicas are alive and which one holds the lease. The lease holder is the leader: it runs the leader
@@ -46,28 +46,28 @@ const missesOfDead = 2;
  * before that.
  */
 export class Replicas {
-  readonly #others = new Map<string, Seen>();
+  readonly #others = new Map<string, TrackedReplica>();
   #session: Session | undefined;
   #timer: NodeJS.Timeout | undefined;
-  #beating: Promise<void> | undefined;
+  #pendingHeartbeat: Promise<void> | undefined;
   #holder: string | null = null;
   #term = 0;
   /** When the last acknowledged heartbeat was sent. */
-  #beatAt = -Infinity;
-  #told: Leadership = { leads: false, leaderId: null, term: 0 };
+  #heartbeatAt = -Infinity;
+  #announced: Leadership = { leads: false, leaderId: null, term: 0 };
   readonly #listeners: ((now: Leadership) => void)[] = [];
   #isStopped = false;
   /** How many times this replica has taken over the lease from a dead holder. */
   takeovers = 0;
 
-  constructor(private readonly parts: ReplicasParts) {}
+  constructor(private readonly parts: ReplicasOptions) {}
 
   get others(): readonly Replica[] {
     return [...this.#others.values()].filter((replica) => this.#isAlive(replica));
   }
 
   get leads(): boolean {
-    return this.#holder === this.parts.member && performance.now() - this.#beatAt < this.parts.timing.leaseMs;
+    return this.#holder === this.parts.member && performance.now() - this.#heartbeatAt < this.parts.timing.leaseMs;
   }
 
   get leadership(): Leadership {
@@ -85,16 +85,16 @@ export class Replicas {
     // This replica could not see heartbeats while disconnected, so it must not consider the others dead.
     const now = performance.now();
     for (const [member, other] of this.#others) this.#others.set(member, { ...other, seenAt: now, misses: 0 });
-    void this.beat();
+    void this.heartbeat();
   }
 
   /** Sends a heartbeat and reads those of the other replicas. Resolves even if the database is unavailable. */
-  beat(): Promise<void> {
-    return (this.#beating ??= this.#beatOnce().finally(() => {
-      this.#beating = undefined;
+  heartbeat(): Promise<void> {
+    return (this.#pendingHeartbeat ??= this.#sendHeartbeat().finally(() => {
+      this.#pendingHeartbeat = undefined;
       clearTimeout(this.#timer);
       if (this.#isStopped) return;
-      this.#timer = setTimeout(() => void this.beat(), this.parts.timing.beatMs);
+      this.#timer = setTimeout(() => void this.heartbeat(), this.parts.timing.heartbeatMs);
       this.#timer.unref();
     }));
   }
@@ -103,24 +103,24 @@ export class Replicas {
    * Rejects if another live replica has the same node ID. If that replica has just crashed, waits until it counts as
    * dead.
    */
-  async requireOwnName(): Promise<void> {
+  async requireUniqueNodeId(): Promise<void> {
     const { replica, timing } = this.parts;
-    const twin = (): Seen | undefined =>
+    const findDuplicate = (): TrackedReplica | undefined =>
       [...this.#others.values()].find((other) => other.identity.nodeId === replica.nodeId && this.#isAlive(other));
     // The first heartbeat response lists the other replicas.
-    while (this.#beatAt === -Infinity && !this.#isStopped) {
-      await this.beat();
+    while (this.#heartbeatAt === -Infinity && !this.#isStopped) {
+      await this.heartbeat();
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
     }
-    const first = twin();
-    for (let now = first; now !== undefined; now = twin()) {
+    const first = findDuplicate();
+    for (let now = first; now !== undefined; now = findDuplicate()) {
       if (first && now.member === first.member && now.beats > first.beats + 1)
         throw new Error(
           `NODE_ID: another replica named ${replica.nodeId} is using this database. Give each replica its own ` +
             'NODE_ID; the default is the host name.',
         );
-      await new Promise((resolve) => setTimeout(resolve, timing.beatMs / 5));
-      await this.beat();
+      await new Promise((resolve) => setTimeout(resolve, timing.heartbeatMs / 5));
+      await this.heartbeat();
     }
   }
 
@@ -130,11 +130,11 @@ export class Replicas {
    */
   async transfer(to: string | null, deadlineMs: number): Promise<void> {
     for (;;) {
-      const refusal = await this.#passLease(to);
-      if (refusal === undefined) return;
-      if (this.#isStopped || performance.now() >= deadlineMs) throw refusal;
-      await new Promise((resolve) => setTimeout(resolve, this.parts.timing.beatMs / 5));
-      await this.beat();
+      const error = await this.#tryTransfer(to);
+      if (error === undefined) return;
+      if (this.#isStopped || performance.now() >= deadlineMs) throw error;
+      await new Promise((resolve) => setTimeout(resolve, this.parts.timing.heartbeatMs / 5));
+      await this.heartbeat();
     }
   }
 
@@ -142,8 +142,8 @@ export class Replicas {
   async leave(): Promise<void> {
     this.#isStopped = true;
     clearTimeout(this.#timer);
-    if (this.leads && this.others.length > 0) await this.#passLease(null);
-    await this.#session?.ask(forget, [textArray([this.parts.member])]).catch(() => undefined);
+    if (this.leads && this.others.length > 0) await this.#tryTransfer(null);
+    await this.#session?.ask(removeReplicas, [textArray([this.parts.member])]).catch(() => undefined);
   }
 
   end(): void {
@@ -152,11 +152,11 @@ export class Replicas {
     this.#session = undefined;
   }
 
-  #isAlive({ seenAt, misses }: Seen): boolean {
-    return misses < missesOfDead && performance.now() - seenAt < this.parts.timing.leaseMs;
+  #isAlive({ seenAt, misses }: TrackedReplica): boolean {
+    return misses < maxMisses && performance.now() - seenAt < this.parts.timing.leaseMs;
   }
 
-  async #beatOnce(): Promise<void> {
+  async #sendHeartbeat(): Promise<void> {
     const session = this.#session;
     if (session === undefined || session.lost) return this.#announceLeadership();
     const { member, replica, appliedIndex } = this.parts;
@@ -164,14 +164,14 @@ export class Replicas {
     const sentAt = performance.now();
     try {
       const own = [member, nodeId, apiAddress, version, clusterVersion, appliedIndex(), session.pid];
-      const rows = await session.ask(beat, own);
+      const rows = await session.ask(heartbeat, own);
       if (rows[0] === undefined) return;
-      this.#beatAt = sentAt;
+      this.#heartbeatAt = sentAt;
       this.#holder = rows[0][0] ?? null;
       this.#term = Number(rows[0][1]);
       this.#updateOthers(rows);
       await this.#takeOver();
-      await this.#forgetDead(session);
+      await this.#removeDead(session);
     } catch {
       // The heartbeat is retried on the next connection.
     }
@@ -185,7 +185,7 @@ export class Replicas {
       present.add(member);
       const known = this.#others.get(member);
       const isNew = known?.beats !== Number(beats);
-      const seen: Seen = {
+      const seen: TrackedReplica = {
         member,
         identity: {
           nodeId: String(nodeId),
@@ -212,13 +212,13 @@ export class Replicas {
 
   /** Takes the lease if its holder is dead. The first replica to notice gets it. */
   async #takeOver(): Promise<void> {
-    const { member, isAble } = this.parts;
+    const { member, canLead } = this.parts;
     const isHeld = this.#holder === member || this.others.some((other) => other.member === this.#holder);
-    if (!isHeld && isAble() && !this.#isStopped && (await this.#giveLease(member))) this.takeovers += 1;
+    if (!isHeld && canLead() && !this.#isStopped && (await this.#assignLease(member))) this.takeovers += 1;
   }
 
   /** Returns an error if the lease could not be transferred. */
-  async #passLease(to: string | null): Promise<LogError | undefined> {
+  async #tryTransfer(to: string | null): Promise<LogError | undefined> {
     const { member: own, replica, appliedIndex } = this.parts;
     const all = [{ member: own, identity: replica, appliedIndex: appliedIndex() }, ...this.others];
     const candidates = all
@@ -230,15 +230,15 @@ export class Replicas {
       const reason = to === null ? 'No other replica is running.' : `${to} is not a running replica.`;
       return new LogError('refused', reason, 'not-a-voter');
     }
-    const isGiven = await this.#giveLease(target.member).catch(() => false);
-    return isGiven ? undefined : new LogError('no-leader', 'The database did not transfer the lease.');
+    const isAssigned = await this.#assignLease(target.member).catch(() => false);
+    return isAssigned ? undefined : new LogError('no-leader', 'The database did not transfer the lease.');
   }
 
   /** Returns false if another replica got the lease first. */
-  async #giveLease(member: string): Promise<boolean> {
+  async #assignLease(member: string): Promise<boolean> {
     const session = this.parts.durable();
     if (session === undefined) throw new LogError('no-leader', 'The database is unavailable.');
-    const [row] = await session.ask(giveLease, [member, this.#term]);
+    const [row] = await session.ask(assignLease, [member, this.#term]);
     if (row === undefined) return false;
     this.#holder = member;
     this.#term = Number(row[0]);
@@ -246,16 +246,16 @@ export class Replicas {
     return true;
   }
 
-  async #forgetDead(session: Session): Promise<void> {
+  async #removeDead(session: Session): Promise<void> {
     const dead = [...this.#others.values()].filter((other) => !this.#isAlive(other)).map(({ member }) => member);
-    if (this.leads && dead.length > 0) await session.ask(forget, [textArray(dead)]);
+    if (this.leads && dead.length > 0) await session.ask(removeReplicas, [textArray(dead)]);
   }
 
   #announceLeadership(): void {
     const now = this.leadership;
-    const { leads, leaderId, term } = this.#told;
+    const { leads, leaderId, term } = this.#announced;
     if (now.leads === leads && now.leaderId === leaderId && now.term === term) return;
-    this.#told = now;
+    this.#announced = now;
     for (const listener of this.#listeners) listener(now);
   }
 }

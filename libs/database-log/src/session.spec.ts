@@ -1,4 +1,4 @@
-import { isDoubt } from './session';
+import { invalidatesResponse } from './session';
 
 describe('invalidatesResponse', () => {
   it.each([
@@ -11,7 +11,7 @@ describe('invalidatesResponse', () => {
       false,
     ],
     ['trusts a response with a harmless notice', '00000', 'exec_stmt_raise', false],
-  ])('%s', (_name, code, routine, doubted) => {
-    expect(isDoubt({ code, routine })).toBe(doubted);
+  ])('%s', (_name, code, routine, expected) => {
+    expect(invalidatesResponse({ code, routine })).toBe(expected);
   });
 });

@@ -34,7 +34,7 @@ const settings: Readonly<Record<string, string>> = {
   tcp_user_timeout: '10000',
 };
 
-const settle = `SELECT set_config(name, value, false) FROM (VALUES ${Object.entries(settings)
+const setupSql = `SELECT set_config(name, value, false) FROM (VALUES ${Object.entries(settings)
   .map(([name, value]) => `('${name}', '${value}')`)
   .join(', ')}) AS wanted (name, value) WHERE current_setting(name, true) IS NOT NULL;
   SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') <> 'remote_apply';
@@ -46,11 +46,16 @@ const settle = `SELECT set_config(name, value, false) FROM (VALUES ${Object.entr
  * replication": the commit is then visible but could be lost in a failover. This checks the code, because the message
  * is localized. `GetNewTransactionId` only warns that transaction IDs are running out.
  */
-export const isDoubt = ({ code = '', routine }: { readonly code?: string; readonly routine?: string }): boolean =>
-  /^(01|57)/.test(code) && routine !== 'GetNewTransactionId';
+export const invalidatesResponse = ({
+  code = '',
+  routine,
+}: {
+  readonly code?: string;
+  readonly routine?: string;
+}): boolean => /^(01|57)/.test(code) && routine !== 'GetNewTransactionId';
 
 /** Amazon Aurora reports its WAL position only if logical replication is enabled. */
-function explained(error: Error): never {
+function rethrowWithHint(error: Error): never {
   if (!error.message.includes('wal_level')) throw error;
   throw new Error(
     `${error.message}: Amazon Aurora needs rds.logical_replication = 1 in the cluster's parameter group, ` +
@@ -63,12 +68,12 @@ function explained(error: Error): never {
 export class Session {
   #lost: Error | undefined;
   /** The send time of each statement that is still awaiting a response. */
-  readonly #asked: number[] = [];
+  readonly #sentAt: number[] = [];
   #server: Server = { systemId: '', timeline: 0 };
   #pid = 0;
   #isStandby = false;
   /** Warnings during connection setup, such as those about outdated collations, are ignored. */
-  #isSettled = false;
+  #isConfigured = false;
   readonly #prepared = new Set<string>();
   #onLost: (error: Error) => void = () => undefined;
   #onNotification: (payload: string) => void = () => undefined;
@@ -78,7 +83,8 @@ export class Session {
     client.on('end', () => this.close(new Error('the connection was closed')));
     client.on('notification', ({ payload = '' }) => this.#onNotification(payload));
     client.on('notice', (notice) => {
-      if (this.#isSettled && isDoubt(notice)) this.close(new Error(`the database warned: ${notice.message}`));
+      if (this.#isConfigured && invalidatesResponse(notice))
+        this.close(new Error(`the database warned: ${notice.message}`));
     });
   }
 
@@ -98,7 +104,7 @@ export class Session {
     signal?.addEventListener('abort', abort, { once: true });
     try {
       await session.client.connect();
-      await session.#settle();
+      await session.#configure();
       if (session.#lost) throw session.#lost;
       return session;
     } catch (error) {
@@ -127,8 +133,8 @@ export class Session {
   }
 
   /** How long the oldest pending statement has been waiting for a response. */
-  get hangsMs(): number {
-    return this.#asked[0] === undefined ? 0 : performance.now() - this.#asked[0];
+  get oldestPendingMs(): number {
+    return this.#sentAt[0] === undefined ? 0 : performance.now() - this.#sentAt[0];
   }
 
   onLost(listener: (error: Error) => void): void {
@@ -145,7 +151,7 @@ export class Session {
    */
   async ask(statement: Statement, values: readonly (string | number | Buffer | null)[]): Promise<readonly Row[]> {
     if (this.#lost) throw this.#lost;
-    this.#asked.push(performance.now());
+    this.#sentAt.push(performance.now());
     const isNew = !this.#prepared.has(statement.name);
     this.#prepared.add(statement.name);
     try {
@@ -159,7 +165,7 @@ export class Session {
       this.close(error instanceof Error ? error : new Error(String(error)));
       throw error;
     } finally {
-      this.#asked.shift();
+      this.#sentAt.shift();
     }
   }
 
@@ -178,16 +184,16 @@ export class Session {
     this.#onLost(reason);
   }
 
-  async #settle(): Promise<void> {
-    const answers = (await this.client
-      .query({ text: settle, rowMode: 'array' })
-      .catch(explained)) as unknown as readonly {
+  async #configure(): Promise<void> {
+    const results = (await this.client
+      .query({ text: setupSql, rowMode: 'array' })
+      .catch(rethrowWithHint)) as unknown as readonly {
       readonly rows: readonly (readonly unknown[])[];
     }[];
-    const [isStandby, pid, systemId, timeline] = answers.at(-1)?.rows[0] ?? [];
+    const [isStandby, pid, systemId, timeline] = results.at(-1)?.rows[0] ?? [];
     this.#isStandby = isStandby === true;
     this.#pid = Number(pid);
     this.#server = { systemId: String(systemId), timeline: Number.parseInt(String(timeline), 16) };
-    this.#isSettled = true;
+    this.#isConfigured = true;
   }
 }

@@ -49,13 +49,13 @@ export const skip: Statement = {
 const columns = 'e.last_index, e.first_index, e.batch, e.previous_batch, e.term, e.at, e.data';
 
 const head = 'h.last_index, h.last_batch, h.server, h.cluster_id, pg_backend_pid()';
-const committing = `log_head h CROSS JOIN pg_logical_emit_message(true, 'config-guardian'::text, ''::text) AS message`;
+const headWithWalMessage = `log_head h CROSS JOIN pg_logical_emit_message(true, 'config-guardian'::text, ''::text) AS message`;
 
 /**
  * If the log still ends at this replica's position, an earlier commit covers all of it, and this commit only has to
  * prove that there is no other primary. The standby's acknowledgement proves that, so it need not wait for its disk.
  */
-const light = `CASE WHEN h.last_index = $1::bigint AND h.last_batch = $2::bigint
+const relaxedCommit = `CASE WHEN h.last_index = $1::bigint AND h.last_batch = $2::bigint
     THEN set_config('synchronous_commit', 'remote_write', true) END`;
 
 /**
@@ -65,8 +65,8 @@ const light = `CASE WHEN h.last_index = $1::bigint AND h.last_batch = $2::bigint
  */
 export const confirm: Statement = {
   name: 'confirm',
-  text: `SELECT ${head}, ${light}, ${columns}
-    FROM ${committing}
+  text: `SELECT ${head}, ${relaxedCommit}, ${columns}
+    FROM ${headWithWalMessage}
     LEFT JOIN LATERAL (SELECT * FROM log_entries WHERE last_index > $1::bigint ORDER BY last_index LIMIT $3::bigint) e ON true
     WHERE h.id = 1`,
 };
@@ -74,7 +74,7 @@ export const confirm: Statement = {
 /** Like `confirm` but without entries, for an idle log. It takes about a quarter less server time. */
 export const confirmHead: Statement = {
   name: 'confirm-head',
-  text: `SELECT ${head}, ${light} FROM ${committing} WHERE h.id = 1`,
+  text: `SELECT ${head}, ${relaxedCommit} FROM ${headWithWalMessage} WHERE h.id = 1`,
 };
 
 /** Fetches entries up to an index that is known to be committed. */
@@ -88,7 +88,7 @@ export const fetchEntries: Statement = {
 export const trim: Statement = { name: 'trim', text: 'DELETE FROM log_entries WHERE last_index <= $1::bigint' };
 
 /** Records a heartbeat. Returns the lease holder and the other replicas, and whether each is still connected. */
-export const beat: Statement = {
+export const heartbeat: Statement = {
   name: 'beat',
   text: `WITH own AS (
       INSERT INTO log_replicas
@@ -108,13 +108,13 @@ export const findBackend: Statement = {
 };
 
 /** Assigns the lease to a replica, unless another one got it first. */
-export const giveLease: Statement = {
+export const assignLease: Statement = {
   name: 'lease',
   text: `UPDATE log_head SET holder = $1, term = term + 1 WHERE id = 1 AND term = $2::bigint AND holder IS DISTINCT FROM $1
     RETURNING term`,
 };
 
-export const forget: Statement = {
+export const removeReplicas: Statement = {
   name: 'forget',
   text: `WITH old AS (DELETE FROM log_post WHERE sent_at < clock_timestamp() - interval '1 minute')
     DELETE FROM log_replicas WHERE member = ANY ($1::text[])`,

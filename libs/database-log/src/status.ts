@@ -51,13 +51,19 @@ function membersOf(
 ): readonly LogMember[] {
   const now = performance.now();
   const voter = { role: 'voter', state: null } as const;
-  const at = (matchIndex: number) => ({ matchIndex, missingEntries: Math.max(0, lastIndex - matchIndex) });
-  const own = { ...voter, nodeId, member: memberId(nodeId, incarnation), ...at(appliedIndex), lastContactMs: 0 };
-  const others = replicas.others.map(({ identity, member, appliedIndex: applied, seenAt }): LogMember => ({
+  const progressAt = (matchIndex: number) => ({ matchIndex, missingEntries: Math.max(0, lastIndex - matchIndex) });
+  const own = {
+    ...voter,
+    nodeId,
+    member: memberId(nodeId, incarnation),
+    ...progressAt(appliedIndex),
+    lastContactMs: 0,
+  };
+  const others = replicas.others.map(({ identity, member, appliedIndex, seenAt }): LogMember => ({
     ...voter,
     nodeId: identity.nodeId,
     member,
-    ...at(applied),
+    ...progressAt(appliedIndex),
     lastContactMs: now - seenAt,
   }));
   return [own, ...others].sort((one, other) => (one.member < other.member ? -1 : 1));

@@ -26,6 +26,7 @@ export class ConfigGuardianModule {
       provide: LiveConfigs,
       inject,
       useFactory: async (...dependencies: unknown[]) => {
+        // oxlint-disable-next-line react/rules-of-hooks -- `useFactory` is Nest's provider option, not a React hook.
         const options = await useFactory(...(dependencies as never[]));
         return connect<AnyConfigs>({ warn: (message) => logger.warn(message), ...options });
       },

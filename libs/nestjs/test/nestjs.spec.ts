@@ -27,7 +27,7 @@ class HealthController {
 }
 
 @Module({ providers: [{ provide: 'url', useFactory: () => node.url }], exports: ['url'] })
-class Addresses {}
+class UrlModule {}
 
 let node: ScriptedNode;
 let app: INestApplication;
@@ -37,7 +37,7 @@ beforeEach(async () => {
   const module = await Test.createTestingModule({
     imports: [
       ConfigGuardianModule.forRootAsync({
-        imports: [Addresses],
+        imports: [UrlModule],
         inject: ['url'],
         useFactory: (urls: string) => ({ urls, apiKey: 'cfg_test', app: 'nest', waitMs: 60_000 }),
       }),

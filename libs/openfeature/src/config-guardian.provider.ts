@@ -14,7 +14,7 @@ import { evaluate, isStale } from './evaluation';
 
 const staleCheckIntervalMs = 1_000;
 /** The delay between connection attempts, each of which takes up to `waitMs`. */
-const pauseMs = 1_000;
+const retryDelayMs = 1_000;
 
 /**
  * Exposes configs, and paths inside them, as feature flags. Values are the same for every user, so the evaluation
@@ -26,7 +26,7 @@ export class ConfigGuardianProvider implements Provider {
   readonly events: OpenFeatureEventEmitter = new OpenFeatureEventEmitter();
   readonly #source: ConnectOptions | LiveConfigs;
   #configs: LiveConfigs | undefined;
-  #end = new AbortController();
+  #shutdown = new AbortController();
 
   /** Accepts the options of `connect`, or already connected configs, which stay open when the provider is closed. */
   constructor(source: ConnectOptions | LiveConfigs) {
@@ -38,20 +38,20 @@ export class ConfigGuardianProvider implements Provider {
    * becomes ready once a node responds. Only invalid options are fatal.
    */
   async initialize(): Promise<void> {
-    const { signal } = (this.#end = new AbortController());
-    if (isConnected(this.#source)) return this.#follow(this.#source, signal);
+    const { signal } = (this.#shutdown = new AbortController());
+    if (isConnected(this.#source)) return this.#watch(this.#source, signal);
     try {
       await Promise.race([this.#connect(this.#source, signal), untilClosed(signal)]);
     } catch (error) {
       if (error instanceof ConfigError && error.code === 'invalid-option')
         throw new ProviderFatalError(error.message, { cause: error });
-      void this.#keepTrying(this.#source, signal);
+      void this.#retryConnect(this.#source, signal);
       throw error;
     }
   }
 
   async onClose(): Promise<void> {
-    this.#end.abort();
+    this.#shutdown.abort();
     const configs = this.#configs;
     this.#configs = undefined;
     if (configs !== this.#source) await configs?.close();
@@ -82,20 +82,20 @@ export class ConfigGuardianProvider implements Provider {
   async #connect(options: ConnectOptions, signal: AbortSignal): Promise<void> {
     const configs = await connect(options);
     if (signal.aborted) await configs.close();
-    else this.#follow(configs, signal);
+    else this.#watch(configs, signal);
   }
 
-  async #keepTrying(options: ConnectOptions, signal: AbortSignal): Promise<void> {
+  async #retryConnect(options: ConnectOptions, signal: AbortSignal): Promise<void> {
     while (!this.#configs && !signal.aborted) {
       // Errors are expected: the delay may be aborted, and the nodes may still be unreachable.
-      await pause(pauseMs, undefined, { signal, ref: false }).catch(() => undefined);
+      await pause(retryDelayMs, undefined, { signal, ref: false }).catch(() => undefined);
       if (!signal.aborted) await this.#connect(options, signal).catch(() => undefined);
     }
     if (!signal.aborted) this.events.emit(ProviderEvents.Ready);
   }
 
   /** Emits OpenFeature events when values change, become stale or are up to date again. */
-  #follow(configs: LiveConfigs, signal: AbortSignal): void {
+  #watch(configs: LiveConfigs, signal: AbortSignal): void {
     this.#configs = configs;
     const stopListening = configs.on((changes) =>
       this.events.emit(ProviderEvents.ConfigurationChanged, { flagsChanged: changes.flatMap(findChangedFlags) }),
@@ -116,8 +116,8 @@ export class ConfigGuardianProvider implements Provider {
 /** Rejects if the provider is closed during initialization. */
 const untilClosed = (signal: AbortSignal): Promise<never> =>
   new Promise((_resolve, reject) => {
-    const refuse = (): void => reject(new ProviderNotReadyError('The provider was closed during initialization.'));
-    signal.addEventListener('abort', refuse);
+    const onAbort = (): void => reject(new ProviderNotReadyError('The provider was closed during initialization.'));
+    signal.addEventListener('abort', onAbort);
   });
 
 const isConnected = (source: ConnectOptions | LiveConfigs): source is LiveConfigs => 'get' in source;

@@ -1,7 +1,7 @@
 import type { LiveConfigs } from '@config-guardian/client';
 import { FlagNotFoundError, ParseError, StandardResolutionReasons, TypeMismatchError } from '@openfeature/server-sdk';
 import type { ResolutionDetails } from '@openfeature/server-sdk';
-import { flagPlaces, valueAt } from './flag-place';
+import { parseFlag, valueAt } from './flag-path';
 
 export type FlagType = 'boolean' | 'string' | 'number' | 'object';
 
@@ -13,17 +13,17 @@ export const isStale = ({ status }: LiveConfigs): boolean => status.ageMs > stal
 
 /** Returns a flag's current value. Throws the matching OpenFeature error if it has no value of this type. */
 export function evaluate<Value>(configs: LiveConfigs, flag: string, type: FlagType): ResolutionDetails<Value> {
-  const places = flagPlaces(flag);
-  if (places.length === 0)
+  const candidates = parseFlag(flag);
+  if (candidates.length === 0)
     throw new ParseError(
       `Invalid flag ${flag}. Use a config key, such as checkout, or a path inside a config, such as checkout/port.`,
     );
-  const place = places.find(({ key }) => configs.has(key) || configs.status.unavailable?.includes(key));
-  const value = place && valueAt(configs.get(place.key), place.members);
-  if (!place || value === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found.`);
-  const found = value === null ? 'null' : typeof value;
-  if (found !== type) throw new TypeMismatchError(`${flag} has type ${found}, not ${type}.`);
-  const version = configs.version(place.key);
+  const path = candidates.find(({ key }) => configs.has(key) || configs.status.unavailable?.includes(key));
+  const value = path && valueAt(configs.get(path.key), path.members);
+  if (!path || value === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found.`);
+  const actualType = value === null ? 'null' : typeof value;
+  if (actualType !== type) throw new TypeMismatchError(`${flag} has type ${actualType}, not ${type}.`);
+  const version = configs.version(path.key);
   return {
     value: value as Value,
     reason: reasonOf(configs, version),

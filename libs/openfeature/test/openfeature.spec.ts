@@ -8,7 +8,7 @@ import { ConfigGuardianProvider } from '../src';
 
 const values = { banner: { isShown: true, text: 'Sale', 'a/b~c': 3, list: [1], nothing: null }, limit: 10 };
 
-async function aClient(configs: LiveConfigs): Promise<Client> {
+async function createClient(configs: LiveConfigs): Promise<Client> {
   await OpenFeature.setProviderAndWait('test', new ConfigGuardianProvider(configs));
   return OpenFeature.getClient('test');
 }
@@ -24,7 +24,7 @@ afterEach(async () => {
 
 describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
   it('resolves configs and paths, with their version and index', async () => {
-    const client = await aClient(fromValues(values));
+    const client = await createClient(fromValues(values));
     const common = { reason: 'STATIC', variant: '1', flagMetadata: { index: 1 } };
     expect(client.metadata.providerMetadata.name).toBe('config-guardian');
     expect(await client.getBooleanDetails('banner#/isShown', false)).toMatchObject({ value: true, ...common });
@@ -40,12 +40,12 @@ describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
   });
 
   it('resolves a test config whose key contains a slash', async () => {
-    const client = await aClient(fromValues({ 'a/b': 1, a: { b: 2 } }));
+    const client = await createClient(fromValues({ 'a/b': 1, a: { b: 2 } }));
     expect(await client.getNumberValue('a/b', 0)).toBe(1);
   });
 
   it('ignores the evaluation context', async () => {
-    const client = await aClient(fromValues(values));
+    const client = await createClient(fromValues(values));
     for (const targetingKey of ['ada', 'grace'])
       expect(await client.getNumberDetails('limit', 0, { targetingKey })).toMatchObject({
         value: 10,
@@ -66,55 +66,63 @@ describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
     ['#/text', 'PARSE_ERROR'],
     ['banner#/isShown', 'TYPE_MISMATCH'],
   ])("returns the caller's default for %s with %s", async (flag, errorCode) => {
-    const client = await aClient(fromValues(values));
+    const client = await createClient(fromValues(values));
     const details = await client.getStringDetails(flag, 'own');
     expect(details).toMatchObject({ value: 'own', reason: 'ERROR', errorCode });
     expect(details.errorMessage).toContain(flag);
   });
 
   it('does not return null as an object, because callers would read its fields', async () => {
-    const client = await aClient(fromValues(values));
+    const client = await createClient(fromValues(values));
     const details = await client.getObjectDetails('banner#/nothing', { own: true });
     expect(details).toMatchObject({ value: { own: true }, errorCode: 'TYPE_MISMATCH' });
   });
 
   it('lists exactly the flags that changed', async () => {
     const configs = fromValues<Record<string, unknown>>(values);
-    const client = await aClient(configs);
-    const told = nextEvent(client, ProviderEvents.ConfigurationChanged);
+    const client = await createClient(configs);
+    const events = nextEvent(client, ProviderEvents.ConfigurationChanged);
     configs.set({ limit: 11, banner: { ...values.banner, 'a/b~c': 4, list: [1, { deep: 2 }] } });
     const flagsChanged = [
-      ...['limit', 'banner', 'banner#/a~1b~0c', 'banner/a~1b~0c', 'banner#/list', 'banner/list'],
-      ...['banner#/list/1', 'banner/list/1', 'banner#/list/1/deep', 'banner/list/1/deep'],
+      'limit',
+      'banner',
+      'banner#/a~1b~0c',
+      'banner/a~1b~0c',
+      'banner#/list',
+      'banner/list',
+      'banner#/list/1',
+      'banner/list/1',
+      'banner#/list/1/deep',
+      'banner/list/1/deep',
     ];
-    expect(await told).toMatchObject({ flagsChanged });
+    expect(await events).toMatchObject({ flagsChanged });
   });
 
   it('emits STALE and READY, and keeps serving values in between', async () => {
     const configs = fromValues(values);
-    const client = await aClient(configs);
+    const client = await createClient(configs);
     const becameStale = nextEvent(client, ProviderEvents.Stale);
     const status = jest.spyOn(configs, 'status', 'get').mockReturnValue({ source: 'cache', index: 1, ageMs: 60_000 });
     await becameStale;
     expect(client.providerStatus).toBe(ProviderStatus.STALE);
     expect(await client.getNumberDetails('limit', 0)).toMatchObject({ value: 10, reason: 'STALE', variant: '1' });
-    const told: string[] = [];
+    const events: string[] = [];
     const isCurrent = new Promise<void>((resolve) => {
       // The SDK calls a handler immediately if the provider is already in that state.
       client.addHandler(ProviderEvents.Ready, () => {
-        told.push(client.providerStatus);
+        events.push(client.providerStatus);
         resolve();
       });
     });
     status.mockRestore();
     await isCurrent;
-    expect(told).toEqual([ProviderStatus.READY]);
+    expect(events).toEqual([ProviderStatus.READY]);
     expect(await client.getNumberDetails('limit', 0)).toMatchObject({ value: 10, reason: 'STATIC' });
   });
 
   it('does not close configs that were passed in', async () => {
     const configs = fromValues(values);
-    const client = await aClient(configs);
+    const client = await createClient(configs);
     await OpenFeature.close();
     expect(await client.getNumberDetails('limit', 0)).toMatchObject({ value: 0, errorCode: 'PROVIDER_NOT_READY' });
     await expect(configs.confirm('limit')).resolves.toBe(10);
@@ -123,14 +131,18 @@ describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
 
 describe('ConfigGuardianProvider with its own connection', () => {
   let node: ScriptedNode;
-  const options = (more: object = {}) => ({
-    ...{ urls: node.url, apiKey: 'cfg_test', app: 'flags', waitMs: 60_000, warn: () => undefined },
-    ...more,
+  const options = (overrides: object = {}) => ({
+    urls: node.url,
+    apiKey: 'cfg_test',
+    app: 'flags',
+    waitMs: 60_000,
+    warn: () => undefined,
+    ...overrides,
   });
   beforeEach(async () => void (node = await ScriptedNode.start({ limit: 1 })));
   afterEach(() => node.close());
 
-  const goodbyes = () => node.requestsTo('/v1/watch/applied').filter(({ body }) => body.includes('"leaving":true'));
+  const leaveReports = () => node.requestsTo('/v1/watch/applied').filter(({ body }) => body.includes('"leaving":true'));
 
   it('deregisters on close, and can be initialized again', async () => {
     const provider = new ConfigGuardianProvider(options());
@@ -139,20 +151,20 @@ describe('ConfigGuardianProvider with its own connection', () => {
       expect(await OpenFeature.getClient('own').getNumberValue('limit', 0)).toBe(1);
       await OpenFeature.clearProviders();
       await provider.onClose();
-      expect(goodbyes()).toHaveLength(round);
+      expect(leaveReports()).toHaveLength(round);
     }
   });
 
   it('aborts initialization on close, and closes a connection that succeeds later', async () => {
-    node.mood = 'stopping';
+    node.mode = 'stopping';
     const provider = new ConfigGuardianProvider(options());
     const starting = OpenFeature.setProviderAndWait('own', provider);
     await Promise.all([
       expect(starting).rejects.toThrow('The provider was closed during initialization.'),
       provider.onClose(),
     ]);
-    node.mood = 'well';
-    await eventually('the client deregisters', () => goodbyes().length === 1);
+    node.mode = 'well';
+    await eventually('the client deregisters', () => leaveReports().length === 1);
     expect(await OpenFeature.getClient('own').getNumberDetails('limit', 7)).toMatchObject({
       value: 7,
       reason: 'ERROR',
@@ -160,23 +172,23 @@ describe('ConfigGuardianProvider with its own connection', () => {
   });
 
   it('emits exactly one READY or ERROR event', async () => {
-    const told: (string | undefined)[][] = [];
+    const events: (string | undefined)[][] = [];
     for (const event of [ProviderEvents.Ready, ProviderEvents.Error] as const)
       OpenFeature.addHandler(event, (details) => {
-        if (details?.providerName === 'config-guardian') told.push([event, details.message?.replace(/,.*/, '')]);
+        if (details?.providerName === 'config-guardian') events.push([event, details.message?.replace(/,.*/, '')]);
       });
     await OpenFeature.setProviderAndWait('own', new ConfigGuardianProvider(options()));
-    node.mood = 'stopping';
+    node.mode = 'stopping';
     const failing = new ConfigGuardianProvider(options({ waitMs: 50 }));
     await expect(OpenFeature.setProviderAndWait('failing', failing)).rejects.toThrow('Could not load the configs');
-    expect(told).toEqual([
+    expect(events).toEqual([
       [ProviderEvents.Ready, undefined],
       [ProviderEvents.Error, 'Could not load the configs from any node'],
     ]);
   });
 
   it('is ready with the DEFAULT reason if only defaults are available', async () => {
-    node.mood = 'stopping';
+    node.mode = 'stopping';
     await OpenFeature.setProviderAndWait(
       'own',
       new ConfigGuardianProvider(options({ waitMs: 50, defaults: { limit: 5 } })),
@@ -189,14 +201,14 @@ describe('ConfigGuardianProvider with its own connection', () => {
   });
 
   it('reports an error without any values, keeps retrying, and becomes ready once a node responds', async () => {
-    node.mood = 'stopping';
+    node.mode = 'stopping';
     const provider = new ConfigGuardianProvider(options({ waitMs: 50 }));
     await expect(OpenFeature.setProviderAndWait('own', provider)).rejects.toThrow('Could not load the configs');
     const client = OpenFeature.getClient('own');
     expect(client.providerStatus).toBe(ProviderStatus.ERROR);
     expect(await client.getNumberDetails('limit', 7)).toMatchObject({ value: 7, errorCode: 'PROVIDER_NOT_READY' });
     const isReady = nextEvent(client, ProviderEvents.Ready);
-    node.mood = 'well';
+    node.mode = 'well';
     await isReady;
     expect(await client.getNumberDetails('limit', 7)).toMatchObject({ value: 1, reason: 'STATIC' });
   });

@@ -60,7 +60,7 @@ export function openOrCreate(fileSystem: FileSystem, origin: LogOrigin): WriteAh
   return log;
 }
 
-export function describe(log: WriteAheadLog): OpenedLog {
+export function describeLog(log: WriteAheadLog): OpenedLog {
   const { identity, hardState, configuration, installing, firstIndex, lastIndex, tornBytes } = log;
   const previousTerm = log.termAt(firstIndex - 1) ?? 0;
   return { identity, hardState, configuration, installing, firstIndex, previousTerm, lastIndex, tornBytes };
@@ -70,55 +70,55 @@ export function describe(log: WriteAheadLog): OpenedLog {
 export class InlineLog implements DurableLog {
   readonly opened: OpenedLog;
   private readonly log: WriteAheadLog;
-  private turn: Promise<unknown> = Promise.resolve();
+  private queue: Promise<unknown> = Promise.resolve();
 
   constructor(
     private readonly fileSystem: FileSystem,
     origin: LogOrigin,
   ) {
     this.log = openOrCreate(fileSystem, origin);
-    this.opened = describe(this.log);
+    this.opened = describeLog(this.log);
   }
 
   write(steps: readonly LogWrite[]): Promise<void> {
-    return this.inTurn(() => {
+    return this.enqueue(() => {
       for (const { entries, hardState } of steps) this.log.append(entries, hardState ?? undefined);
       this.log.sync();
     });
   }
 
   beginInstall(mark: SnapshotMark): Promise<void> {
-    return this.inTurn(() => {
+    return this.enqueue(() => {
       this.log.beginInstall(mark);
       this.log.sync();
     });
   }
 
   endInstall(index: number, term: number): Promise<void> {
-    return this.inTurn(() => void this.log.endInstall(index, term));
+    return this.enqueue(() => void this.log.endInstall(index, term));
   }
 
   read(from: number, maxBytes: number): Promise<LogEntry[]> {
-    return this.inTurn(() => this.log.read(from, maxBytes));
+    return this.enqueue(() => this.log.read(from, maxBytes));
   }
 
   cutPrefix(index: number): Promise<number> {
-    return this.inTurn(() => {
+    return this.enqueue(() => {
       this.log.cutPrefix(index);
       return this.log.firstIndex;
     });
   }
 
   close(): Promise<void> {
-    return this.inTurn(() => this.log.close());
+    return this.enqueue(() => this.log.close());
   }
 
-  private inTurn<T>(work: () => T): Promise<T> {
-    const done = this.turn.then(async () => {
+  private enqueue<T>(work: () => T): Promise<T> {
+    const done = this.queue.then(async () => {
       await this.fileSystem.waitWhileStalled?.();
       return work();
     });
-    this.turn = done.catch(() => undefined);
+    this.queue = done.catch(() => undefined);
     return done;
   }
 }

@@ -8,7 +8,7 @@ export function toLogEntry(entry: Entry): LogEntry {
     case 'command':
       return { index, term, kind: 'command', data: entry.data };
     case 'no-op':
-      return { index, term, kind: 'no-op', data: nothing };
+      return { index, term, kind: 'no-op', data: noData };
     case 'configuration':
       return { index, term, kind: 'configuration', data: encodeConfiguration(entry.configuration) };
     default:
@@ -35,4 +35,4 @@ export function encodeConfiguration(configuration: Configuration): Buffer {
   return Buffer.from(JSON.stringify(configuration));
 }
 
-const nothing = new Uint8Array(0);
+const noData = new Uint8Array(0);

@@ -7,14 +7,14 @@ import { LogDamaged } from './wal/log-damage';
 import type { LogEntry, SnapshotMark } from './wal/record';
 import { decodeRecords, encodeForThread } from './wal/record-codec';
 
-interface Waiting {
+interface PendingReply {
   resolve(value: never): void;
   reject(error: Error): void;
 }
 
 /** Runs the log in a worker thread, so that its blocking calls do not block the event loop. */
 export class LogThread implements DurableLog {
-  private readonly waiting: Waiting[] = [];
+  private readonly waiting: PendingReply[] = [];
   private ended: Error | undefined;
   opened!: OpenedLog;
 
@@ -35,13 +35,13 @@ export class LogThread implements DurableLog {
 
   static async open(origin: LogOrigin): Promise<LogThread> {
     const thread = new LogThread(new Worker(join(__dirname, 'log-worker.js'), { workerData: origin }));
-    thread.opened = await thread.answer<OpenedLog>();
+    thread.opened = await thread.nextReply<OpenedLog>();
     return thread;
   }
 
   write(writes: readonly LogWrite[]): Promise<void> {
     const steps = writes.map(encodeWrite);
-    return this.ask(
+    return this.request(
       { op: 'write', steps },
       steps
         .flatMap(({ records }) => records.map(({ buffer }) => buffer))
@@ -50,37 +50,37 @@ export class LogThread implements DurableLog {
   }
 
   beginInstall(mark: SnapshotMark): Promise<void> {
-    return this.ask({ op: 'begin-install', mark });
+    return this.request({ op: 'begin-install', mark });
   }
 
   endInstall(index: number, term: number): Promise<void> {
-    return this.ask({ op: 'end-install', index, term });
+    return this.request({ op: 'end-install', index, term });
   }
 
   async read(from: number, maxBytes: number): Promise<LogEntry[]> {
-    const records = await this.ask<Uint8Array>({ op: 'read', from, maxBytes });
+    const records = await this.request<Uint8Array>({ op: 'read', from, maxBytes });
     const bytes = Buffer.from(records.buffer, records.byteOffset, records.byteLength);
     return [...decodeRecords(bytes)].flatMap((record) => (record.type === 'entry' ? [record] : []));
   }
 
   cutPrefix(index: number): Promise<number> {
-    return this.ask({ op: 'cut', index });
+    return this.request({ op: 'cut', index });
   }
 
   async close(): Promise<void> {
     if (this.ended !== undefined) return;
     const exited = new Promise<void>((resolve) => this.worker.once('exit', () => resolve()));
-    await this.ask<null>({ op: 'close' });
+    await this.request<null>({ op: 'close' });
     await exited;
   }
 
-  private ask<T>(request: LogRequest, transfer: ArrayBuffer[] = []): Promise<T> {
+  private request<T>(request: LogRequest, transfer: ArrayBuffer[] = []): Promise<T> {
     if (this.ended !== undefined) return Promise.reject(this.ended);
     this.worker.postMessage(request, transfer);
-    return this.answer<T>();
+    return this.nextReply<T>();
   }
 
-  private answer<T>(): Promise<T> {
+  private nextReply<T>(): Promise<T> {
     return new Promise<T>((resolve, reject) => this.waiting.push({ resolve, reject }));
   }
 

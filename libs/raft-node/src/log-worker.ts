@@ -4,7 +4,7 @@ import type { LockWatch } from './disk/directory-lock';
 import { watchLock } from './disk/directory-lock';
 import { RealFileSystem } from './disk/real-file-system';
 import type { LogOrigin, OpenedLog } from './durable-log';
-import { describe, openOrCreate } from './durable-log';
+import { describeLog, openOrCreate } from './durable-log';
 import { LogDamaged } from './wal/log-damage';
 import type { HardState, SnapshotMark } from './wal/record';
 import { encodeEntries } from './wal/record-codec';
@@ -101,7 +101,7 @@ if (parentPort !== null) {
   const lock = watchLock(origin.directory);
   const opened = reply(port, () => {
     log = openOrCreate(new RealFileSystem(lock), origin);
-    return describe(log);
+    return describeLog(log);
   });
   if (opened && log !== undefined) serve(port, log, lock);
 }

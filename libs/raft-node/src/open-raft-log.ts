@@ -11,7 +11,7 @@ import type { Timing } from './driver/running-member';
 import type { DurableLog, LogOrigin } from './durable-log';
 import { InlineLog } from './durable-log';
 import { encodeConfiguration } from './entry-codec';
-import type { FirstLog } from './formation/formation-plan';
+import type { InitialLog } from './formation/formation-plan';
 import { LogMismatch } from './log-mismatch';
 import { LogThread } from './log-thread';
 import { RaftLog } from './raft-log';
@@ -24,7 +24,7 @@ export interface RaftLogOptions {
   readonly directory: string;
   readonly nodeId: string;
   /** How to create the log if it does not exist. If unset, a missing log is an error. */
-  readonly begin?: FirstLog;
+  readonly begin?: InitialLog;
   /**
    * The connection to the other members. The caller starts and closes it, sets its peers, and passes incoming traffic
    * to `handlers`. Not needed for a single node.
@@ -74,11 +74,11 @@ export async function openRaftLog<Result>(options: RaftLogOptions): Promise<Raft
   const unlock = await fileSystem.lock(directory);
   try {
     const log = await openLog(options, fileSystem);
-    const { clock = systemClock, random = securely } = options;
+    const { clock = systemClock, random = secureRandom } = options;
     const limits = { ...DEFAULT_LIMITS, ...options.limits };
     const timing = { ...DEFAULT_TIMING, ...options.timing };
-    const around = { clock, random, link, snapshotsDirectory, observeWrite, onFatal, onWarning };
-    return new RaftLog<Result>({ log, unlock, limits, timing, ...around });
+    const dependencies = { clock, random, link, snapshotsDirectory, observeWrite, onFatal, onWarning };
+    return new RaftLog<Result>({ log, unlock, limits, timing, ...dependencies });
   } catch (error) {
     unlock();
     throw error;
@@ -108,6 +108,6 @@ async function openLog(options: RaftLogOptions, fileSystem: FileSystem): Promise
   );
 }
 
-function securely(): number {
+function secureRandom(): number {
   return randomBytes(6).readUIntBE(0, 6) / 2 ** 48;
 }

@@ -5,7 +5,7 @@ import { bytes, RecordingConsumer } from '../test/recording-consumer';
 import { LogMismatch } from './log-mismatch';
 import type { LogError, Leadership } from './replicated-log';
 
-async function aMajorityLeaves(world: Cluster, one: ClusterNode): Promise<ClusterNode> {
+async function isolateLeader(world: Cluster, one: ClusterNode): Promise<ClusterNode> {
   world.network.isolate(one.nodeId);
   await world.clock.until('another node is the leader', () => world.followers().length > 0 && world.leader !== one);
   return world.leader!;
@@ -21,7 +21,7 @@ describe('RaftLog with three nodes: proposals', () => {
       const own = consumer.entries.find(({ data }) => data !== null && String(data) === `from n${n + 1}`);
       expect(proposed[n]).toEqual({ index: own?.index, term: 1, result: `result ${own?.index}` });
     }
-    await world.untilEqual();
+    await world.waitUntilInSync();
     const [one, ...others] = world.nodes.map(({ consumer }) => consumer.entries);
     for (const other of others) expect(other).toEqual(one);
   });
@@ -53,8 +53,8 @@ describe('RaftLog with three nodes: proposals', () => {
     await world.clock.until('all are settled', () => outcomes.length === 100);
     expect(outcomes.filter((outcome) => !outcome.startsWith('n'))).toEqual([]);
     await leader.restart();
-    await world.untilLed();
-    await world.untilEqual();
+    await world.waitForLeader();
+    await world.waitUntilInSync();
     for (const command of outcomes) expect(timesApplied(leader, command)).toBeGreaterThan(0);
     expect(leader.consumer.commands).toEqual(world.followers()[0]!.consumer.commands);
   });
@@ -70,7 +70,7 @@ describe('RaftLog with three nodes: proposals', () => {
     world.network.heal();
     const { index, term } = await world.clock.settled(proposal);
     expect([index, term]).toEqual([3, 2]);
-    await world.untilEqual();
+    await world.waitUntilInSync();
     for (const node of world.nodes) expect(timesApplied(node, 'lost')).toBe(1);
   });
 
@@ -78,10 +78,10 @@ describe('RaftLog with three nodes: proposals', () => {
     const world = await aCluster(3);
     const old = world.leader!;
     const [follower] = world.followers();
-    world.network.swallows = (_from, to, what) => to === old.nodeId && what === 'propose';
+    world.network.shouldDrop = (_from, to, what) => to === old.nodeId && what === 'propose';
     const proposal = follower!.log.propose(bytes('x'));
     await world.clock.advance(20);
-    await aMajorityLeaves(world, old);
+    await isolateLeader(world, old);
     expect((await world.clock.settled(proposal)).term).toBe(2);
     expect(timesApplied(follower!, 'x')).toBe(1);
   });
@@ -89,16 +89,16 @@ describe('RaftLog with three nodes: proposals', () => {
   it('resolves with the first attempt if its response was lost, even though the retry is also in the log', async () => {
     const world = await aCluster(3);
     const [follower] = world.followers();
-    let answers = 0;
-    world.network.swallows = (_from, to, what) => {
-      if (what === 'propose:answer') answers += 1;
-      return (what === 'propose:answer' && answers === 1) || (what === 'append' && to === follower!.nodeId);
+    let responses = 0;
+    world.network.shouldDrop = (_from, to, what) => {
+      if (what === 'propose:answer') responses += 1;
+      return (what === 'propose:answer' && responses === 1) || (what === 'append' && to === follower!.nodeId);
     };
     const proposal = follower!.log.propose(bytes('twice'));
     await world.clock.advance(2_500);
-    world.network.swallows = () => false;
+    world.network.shouldDrop = () => false;
     const { index } = await world.clock.settled(proposal);
-    await world.untilEqual();
+    await world.waitUntilInSync();
     expect(timesApplied(follower!, 'twice')).toBe(2);
     expect(follower!.consumer.entries.find(({ data }) => data !== null)?.index).toBe(index);
   });
@@ -112,16 +112,16 @@ describe('RaftLog with three nodes: proposals', () => {
     const soon = (): { deadlineMs: number } => ({ deadlineMs: world.clock.time + 3_000 });
     const appended = codeOf(old.log.propose(bytes('appended'), soon()));
     await world.clock.until('the follower has no leader', () => follower!.log.status().leaderId === null);
-    const led = codeOf(follower!.log.propose(bytes('nobody leads'), soon()));
-    const blind = codeOf(other!.log.readIndex(soon()));
+    const leaderless = codeOf(follower!.log.propose(bytes('nobody leads'), soon()));
+    const read = codeOf(other!.log.readIndex(soon()));
     await world.clock.advance(3_100);
-    expect(await Promise.all([appended, led, blind])).toEqual(['outcome-unknown', 'no-leader', 'no-leader']);
+    expect(await Promise.all([appended, leaderless, read])).toEqual(['outcome-unknown', 'no-leader', 'no-leader']);
     world.network.heal();
-    await world.untilLed();
-    world.network.swallows = (_from, _to, what) => what === 'propose:answer';
-    const asked = world.followers()[0]!.log.propose(bytes('asked'), { deadlineMs: world.clock.time + 500 });
-    world.network.swallows = (_from, _to, what) => what.startsWith('propose') || what === 'append';
-    expect(await world.clock.settled(codeOf(asked))).toBe('outcome-unknown');
+    await world.waitForLeader();
+    world.network.shouldDrop = (_from, _to, what) => what === 'propose:answer';
+    const pending = world.followers()[0]!.log.propose(bytes('asked'), { deadlineMs: world.clock.time + 500 });
+    world.network.shouldDrop = (_from, _to, what) => what.startsWith('propose') || what === 'append';
+    expect(await world.clock.settled(codeOf(pending))).toBe('outcome-unknown');
   });
 
   it("propagates the leader's overload to a proposing follower", async () => {
@@ -146,7 +146,7 @@ describe('RaftLog with three nodes: proposals', () => {
     const { lastIndex, appliedIndex } = follower!.log.status();
     expect(lastIndex - appliedIndex).toBeLessThan(16);
     follower!.consumer.reopen();
-    await world.untilEqual();
+    await world.waitUntilInSync();
     expect(world.network.sent.vote).toBe(2);
   });
 
@@ -165,7 +165,7 @@ describe('RaftLog with three nodes: proposals', () => {
     const world = await aCluster(3);
     const [follower] = world.followers();
     await world.clock.settled(world.leader!.log.propose(bytes('a')));
-    await world.untilEqual();
+    await world.waitUntilInSync();
     await follower!.stop();
     for (const name of follower!.disk.list('/log')) follower!.disk.remove(`/log/${name}`);
     follower!.consumer = new RecordingConsumer(0);
@@ -187,8 +187,8 @@ describe('RaftLog with three nodes: proposals', () => {
       node.consumer.appliedIndex = node.consumer.entries.length;
       await node.restart();
     }
-    await world.untilLed();
-    await world.untilEqual();
+    await world.waitForLeader();
+    await world.waitUntilInSync();
     for (const { consumer } of world.nodes) expect(new Set(consumer.commands).size).toBe(40);
   });
 });
@@ -225,9 +225,9 @@ describe('RaftLog with three nodes: reads', () => {
     const world = await aCluster(3);
     const old = world.leader!;
     world.network.isolate(old.nodeId);
-    const asked = codeOf(old.log.readIndex({ deadlineMs: world.clock.time + 200 }));
+    const pending = codeOf(old.log.readIndex({ deadlineMs: world.clock.time + 200 }));
     await world.clock.advance(250);
-    expect(await asked).toBe('no-leader');
+    expect(await pending).toBe('no-leader');
   });
 });
 
@@ -235,16 +235,16 @@ describe('RaftLog with three nodes: leadership', () => {
   it('transfers from any node to the specified node, or to the most up-to-date one', async () => {
     const world = await aCluster(3);
     const [one, other] = world.followers();
-    const heard: Leadership[] = [];
-    one!.log.onLeadership((now) => heard.push(now));
+    const changes: Leadership[] = [];
+    one!.log.onLeadership((now) => changes.push(now));
     await world.clock.settled(other!.log.transferLeadership(one!.nodeId));
     expect(one!.leads).toBe(true);
-    expect(heard.at(-1)).toEqual({ leads: true, leaderId: one!.nodeId, term: 2 });
+    expect(changes.at(-1)).toEqual({ leads: true, leaderId: one!.nodeId, term: 2 });
     await world.clock.settled(one!.log.transferLeadership(null));
-    await world.untilLed();
+    await world.waitForLeader();
     expect(one!.leads).toBe(false);
-    const refused = await world.clock.settled(other!.log.transferLeadership('n9').catch((error: LogError) => error));
-    expect(refused).toMatchObject({ code: 'refused', reason: 'not-a-voter' });
+    const error = await world.clock.settled(other!.log.transferLeadership('n9').catch((error: LogError) => error));
+    expect(error).toMatchObject({ code: 'refused', reason: 'not-a-voter' });
   });
 
   it('transfers before a node stops, without failing any proposal', async () => {
@@ -279,7 +279,7 @@ describe('RaftLog with three nodes: leadership', () => {
   it('stays with a leader whose clock jumped if no other node can take over', async () => {
     const world = await aCluster(3, { timing: { electionMs: 300, heartbeatMs: 50 } });
     const leader = world.leader!;
-    world.network.swallows = (_from, _to, what) => what === 'timeout-now';
+    world.network.shouldDrop = (_from, _to, what) => what === 'timeout-now';
     leader.wallOffset = -10_000;
     const proposal = leader.log.propose(bytes('x'));
     await world.clock.settled(proposal);

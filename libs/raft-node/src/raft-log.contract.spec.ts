@@ -6,7 +6,7 @@ describeReplicatedLog('three Raft nodes with their own disks', async (count) => 
   return {
     members: world.nodes,
     settled: (promise) => world.clock.settled(promise),
-    until: (what, isSo) => world.clock.until(what, isSo),
+    until: (description, condition) => world.clock.until(description, condition),
     close: async () => {
       for (const node of world.nodes) await world.clock.settled(node.log.stop());
     },

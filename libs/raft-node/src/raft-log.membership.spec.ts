@@ -10,7 +10,7 @@ const change = (...changes: MemberChange[]): MembershipChange => ({ type: 'chang
 describe('RaftLog with three nodes: membership', () => {
   const learner = (node: ClusterNode): MemberChange => ({ type: 'add-learner', member: node.member });
   const voter = (node: ClusterNode): MemberChange => ({ type: 'add-voter', member: node.member });
-  const gone = (node: ClusterNode): MemberChange => ({ type: 'remove', member: node.member });
+  const removal = (node: ClusterNode): MemberChange => ({ type: 'remove', member: node.member });
 
   async function withAFourth(): Promise<{ world: Cluster; fourth: ClusterNode }> {
     const world = await aCluster(3);
@@ -24,7 +24,7 @@ describe('RaftLog with three nodes: membership', () => {
     const { world, fourth } = await withAFourth();
     const [follower] = world.followers();
     await world.clock.settled(follower!.log.changeMembership(change(learner(fourth))));
-    await world.untilEqual();
+    await world.waitUntilInSync();
     expect(fourth.consumer.commands).toEqual(['early']);
     expect(fourth.log.status()).toMatchObject({ role: 'learner', learners: ['n4'] });
     await world.clock.settled(fourth.log.changeMembership(change(voter(fourth))));
@@ -37,7 +37,7 @@ describe('RaftLog with three nodes: membership', () => {
       expect(matchIndex).toBe(world.leader!.log.status().lastIndex);
     }
     await world.clock.settled(world.leader!.log.changeMembership(change(learner(fourth))));
-    await world.clock.settled(world.leader!.log.changeMembership(change(gone(fourth))));
+    await world.clock.settled(world.leader!.log.changeMembership(change(removal(fourth))));
     expect(JSON.parse(world.leader!.consumer.membership)).toEqual(configuration(['n1#a', 'n2#a', 'n3#a']));
   });
 
@@ -45,7 +45,7 @@ describe('RaftLog with three nodes: membership', () => {
     const { world, fourth } = await withAFourth();
     const [follower] = world.followers();
     await world.clock.settled(world.leader!.log.changeMembership(change(learner(fourth))));
-    await world.clock.settled(world.leader!.log.changeMembership(change(voter(fourth), gone(follower!))));
+    await world.clock.settled(world.leader!.log.changeMembership(change(voter(fourth), removal(follower!))));
     const { voters, outgoing } = JSON.parse(world.leader!.consumer.membership) as Record<string, string[]>;
     expect(outgoing).toEqual([]);
     expect(voters).toHaveLength(3);
@@ -55,19 +55,21 @@ describe('RaftLog with three nodes: membership', () => {
   it('reports why a change is rejected', async () => {
     const { world, fourth } = await withAFourth();
     const [follower] = world.followers();
-    const refusalOf = async (wanted: MembershipChange): Promise<unknown> =>
-      world.clock.settled(follower!.log.changeMembership(wanted).catch(({ code, reason }: LogError) => [code, reason]));
-    expect(await refusalOf(change(voter(world.nodes[0]!)))).toEqual(['refused', 'no-change']);
-    expect(await refusalOf(change(...world.nodes.map(gone)))).toEqual(['refused', 'no-voters']);
-    const twin = { type: 'add-learner', member: 'n1#other' } as const;
-    expect(await refusalOf(change(twin))).toEqual(['refused', 'two-incarnations']);
+    const rejectionOf = async (requested: MembershipChange): Promise<unknown> =>
+      world.clock.settled(
+        follower!.log.changeMembership(requested).catch(({ code, reason }: LogError) => [code, reason]),
+      );
+    expect(await rejectionOf(change(voter(world.nodes[0]!)))).toEqual(['refused', 'no-change']);
+    expect(await rejectionOf(change(...world.nodes.map(removal)))).toEqual(['refused', 'no-voters']);
+    const otherIncarnation = { type: 'add-learner', member: 'n1#other' } as const;
+    expect(await rejectionOf(change(otherIncarnation))).toEqual(['refused', 'two-incarnations']);
     expect(fourth.log.status().voters).toEqual([]);
   });
 
   it('elects a new leader when the leader removes itself', async () => {
     const world = await aCluster(3);
     const leader = world.leader!;
-    await world.clock.settled(leader.log.changeMembership(change(gone(leader))));
+    await world.clock.settled(leader.log.changeMembership(change(removal(leader))));
     await world.clock.until('another node is the leader', () => world.leader !== undefined && world.leader !== leader);
     await world.clock.settled(world.leader!.log.propose(bytes('x')));
   });
@@ -75,7 +77,7 @@ describe('RaftLog with three nodes: membership', () => {
   it('is not disrupted by a removed node that keeps sending messages', async () => {
     const world = await aCluster(3);
     const [removed] = world.followers();
-    await world.clock.settled(world.leader!.log.changeMembership(change(gone(removed!))));
+    await world.clock.settled(world.leader!.log.changeMembership(change(removal(removed!))));
     const { term } = world.leader!.log.status();
     const call = codeOf(removed!.log.propose(bytes('from outside'), { deadlineMs: world.clock.time + 4_000 }));
     await world.clock.advance(10_000);
@@ -88,7 +90,7 @@ describe('RaftLog with three nodes: membership', () => {
   it('restores the membership at startup, from either the consumer or the log', async () => {
     const { world, fourth } = await withAFourth();
     await world.clock.settled(world.leader!.log.changeMembership(change(learner(fourth))));
-    await world.untilEqual();
+    await world.waitUntilInSync();
     for (const node of world.nodes) await node.crash();
     for (const node of world.nodes) {
       // Simulate a database that has not written the change yet.
@@ -100,7 +102,7 @@ describe('RaftLog with three nodes: membership', () => {
       await node.restart();
       expect(node.log.status().learners).toEqual(['n4']);
     }
-    await world.untilLed();
-    await world.untilEqual();
+    await world.waitForLeader();
+    await world.waitUntilInSync();
   });
 });

@@ -47,18 +47,18 @@ describe('RaftLog startup on a single node', () => {
 describe('a node that has committed entries the others have lost', () => {
   it('halts instead of serving a divergent history when a wiped node and a lagging node elect a leader without it', async () => {
     const world = await aCluster(3);
-    const formedWith = configuration(world.nodes.map(({ member }) => member));
+    const initialConfiguration = configuration(world.nodes.map(({ member }) => member));
     const newest = world.leader!;
-    const [late, old] = world.followers();
-    await late!.stop();
+    const [lagging, wiped] = world.followers();
+    await lagging!.stop();
     for (let i = 0; i < 5; i += 1) await world.clock.settled(newest.log.propose(bytes(`acknowledged ${i}`)));
     await newest.stop();
-    await old!.stop();
-    for (const name of old!.disk.list('/log')) old!.disk.remove(`/log/${name}`);
-    old!.consumer = new RecordingConsumer(0);
-    await old!.start(formedWith);
-    await late!.restart();
-    await world.clock.until('they have elected a leader', () => old!.leads || late!.leads);
+    await wiped!.stop();
+    for (const name of wiped!.disk.list('/log')) wiped!.disk.remove(`/log/${name}`);
+    wiped!.consumer = new RecordingConsumer(0);
+    await wiped!.start(initialConfiguration);
+    await lagging!.restart();
+    await world.clock.until('they have elected a leader', () => wiped!.leads || lagging!.leads);
     await newest.restart();
     await world.clock.until('the node has halted', () => newest.fatal.length > 0);
     expect(newest.fatal[0]).toBeInstanceOf(LogMismatch);

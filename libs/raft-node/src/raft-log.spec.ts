@@ -70,10 +70,10 @@ describe('RaftLog with a single node', () => {
 
   it('applies a large entry on its own, after giving the consumer a turn to prepare it', async () => {
     const { log, consumer } = await aNode();
-    const long = proposalMemory(600 << 10).fill('x');
-    await Promise.all([bytes('a'), bytes('b'), long, bytes('c')].map((data) => log.propose(data)));
+    const large = proposalMemory(600 << 10).fill('x');
+    await Promise.all([bytes('a'), bytes('b'), large, bytes('c')].map((data) => log.propose(data)));
     expect(consumer.batches).toEqual([1, 2, 1, 1]);
-    expect(consumer.commands).toEqual(['a', 'b', long.toString(), 'c']);
+    expect(consumer.commands).toEqual(['a', 'b', large.toString(), 'c']);
     expect(consumer.prepared).toHaveLength(1);
     expect(consumer.prepared[0]).toBe(consumer.entries[3]);
   });
@@ -154,10 +154,10 @@ describe('RaftLog with a single node', () => {
     fileSystem.endStall();
     await Promise.all(waiting);
     fileSystem.beginStall();
-    const heavy = Array.from({ length: 4 }, () => log.propose(Buffer.alloc(1000)));
+    const large = Array.from({ length: 4 }, () => log.propose(Buffer.alloc(1000)));
     expect(await codeOf(log.propose(Buffer.alloc(1000)))).toBe('overloaded');
     fileSystem.endStall();
-    await Promise.all(heavy);
+    await Promise.all(large);
     expect(log.status()).toMatchObject({ pendingProposals: 0, appliedIndex: 13 });
   });
 
@@ -202,8 +202,8 @@ describe('RaftLog with a single node', () => {
     const { log, disk, fatal } = node;
     const { syncs } = disk;
     disk.failNext('sync');
-    const under = Array.from({ length: 4 }, () => codeOf(log.propose(bytes('x'))));
-    expect(await Promise.all(under)).toEqual(Array.from({ length: 4 }, () => 'outcome-unknown'));
+    const inFlight = Array.from({ length: 4 }, () => codeOf(log.propose(bytes('x'))));
+    expect(await Promise.all(inFlight)).toEqual(Array.from({ length: 4 }, () => 'outcome-unknown'));
     expect(await codeOf(log.propose(bytes('x')))).toBe('stopped');
     expect(await codeOf(log.readIndex())).toBe('stopped');
     expect(fatal).toHaveLength(1);

@@ -23,9 +23,9 @@ describe('a cluster whose log starts far from index 0', () => {
       return node;
     };
     const nodes = [aNode(startIndex), aNode(startIndex), aNode(startIndex)];
-    const formedWith = configuration(nodes.map(({ member }) => member));
-    for (const node of nodes) await node.start(formedWith, { startIndex });
-    const first = await world.untilLed();
+    const initialConfiguration = configuration(nodes.map(({ member }) => member));
+    for (const node of nodes) await node.start(initialConfiguration, { startIndex });
+    const first = await world.waitForLeader();
     const { index } = await world.clock.settled(world.followers()[0]!.log.propose(bytes('on a follower')));
     // The leader's no-op entry comes first.
     expect(index).toBe(startIndex + 2);
@@ -34,7 +34,7 @@ describe('a cluster whose log starts far from index 0', () => {
     await world.clock.until('another node is the leader', () => world.leader !== undefined && world.leader !== first);
     await world.clock.settled(world.leader!.log.propose(bytes('without the first')));
     await first.restart();
-    await world.untilEqual();
+    await world.waitUntilInSync();
 
     const joining = aNode(0);
     await joining.start(configuration([]));

@@ -7,7 +7,7 @@ describe('RaftLog with three nodes: status', () => {
     const takeovers = () => world.nodes.reduce((sum, { log }) => sum + log.status().takeovers, 0);
     expect(takeovers()).toBe(1);
     await world.clock.settled(world.leader!.log.transferLeadership(world.followers()[0]!.nodeId));
-    await world.untilLed();
+    await world.waitForLeader();
     expect(takeovers()).toBe(1);
     const lost = world.leader!;
     world.network.isolate(lost.nodeId);
@@ -19,7 +19,7 @@ describe('RaftLog with three nodes: status', () => {
     const world = await aCluster(3);
     const [down, next] = world.followers();
     for (let n = 0; n < 20; n += 1) await world.clock.settled(world.leader!.log.propose(bytes(`before ${n}`)));
-    await world.untilEqual();
+    await world.waitUntilInSync();
     world.network.isolate(down!.nodeId);
     await world.clock.settled(world.leader!.log.transferLeadership(next!.nodeId));
     for (let n = 0; n < 5; n += 1) await world.clock.settled(next!.log.propose(bytes(`after ${n}`)));

@@ -2,12 +2,12 @@ import { CommitLost, EntriesLost, memberId } from '@config-guardian/raft';
 import type { MembershipChange, MemberId } from '@config-guardian/raft';
 import type { Clock } from './clock';
 import { readLog } from './driver/boot';
-import { askLeader } from './driver/leader-requests';
+import { sendToLeader } from './driver/leader-requests';
 import type { LeaderRequest } from './driver/leader-requests';
 import { LeaderView } from './driver/leader-view';
 import type { LogLimits } from './driver/limits';
 import type { ObserveWrite } from './driver/log-writer';
-import { DEFAULT_WAIT_MS } from './driver/limits';
+import { DEFAULT_TIMEOUT_MS } from './driver/limits';
 import { PeerHandlers } from './driver/peer-handlers';
 import { RunningMember } from './driver/running-member';
 import type { Timing } from './driver/running-member';
@@ -20,7 +20,7 @@ import { LogError } from './replicated-log';
 import type { Transport, TransportHandlers } from './transport/transport';
 import type { LogIdentity } from './wal/record';
 
-export interface RaftLogParts {
+export interface RaftLogDependencies {
   readonly log: DurableLog;
   readonly unlock: Unlock;
   readonly limits: LogLimits;
@@ -47,7 +47,7 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   private closed: Promise<void> | undefined;
   private fatal: Error | undefined;
 
-  constructor(private readonly parts: RaftLogParts) {
+  constructor(private readonly parts: RaftLogDependencies) {
     this.identity = parts.log.opened.identity;
     this.member = memberId(this.identity.nodeId, this.identity.incarnation);
     this.handlers = new PeerHandlers(this.identity.clusterId, () => this.running);
@@ -80,19 +80,19 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   }
 
   propose(data: Uint8Array, { deadlineMs }: WaitOptions = {}): Promise<Proposed<Result>> {
-    return this.serving((running) => running.proposing.propose(data, deadlineMs));
+    return this.whenServing((running) => running.proposer.propose(data, deadlineMs));
   }
 
   readIndex({ deadlineMs }: WaitOptions = {}): Promise<number> {
-    return this.serving((running) => running.reads.ask(deadlineMs));
+    return this.whenServing((running) => running.reads.readIndex(deadlineMs));
   }
 
   changeMembership(change: MembershipChange, options: WaitOptions = {}): Promise<void> {
-    return this.ask({ method: 'change-membership', change }, options);
+    return this.requestFromLeader({ method: 'change-membership', change }, options);
   }
 
   transferLeadership(to: string | null, options: WaitOptions = {}): Promise<void> {
-    return this.ask({ method: 'transfer-leadership', to }, options);
+    return this.requestFromLeader({ method: 'transfer-leadership', to }, options);
   }
 
   onLeadership(listener: (now: Leadership) => void): void {
@@ -119,24 +119,24 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
    */
   private async untilReplayed(running: RunningMember<Result>): Promise<void> {
     try {
-      await running.appliedIndex.untilReached(await running.reads.ask(Infinity));
+      await running.appliedIndex.untilReached(await running.reads.readIndex(Infinity));
     } catch (error) {
       throw this.fatal ?? error;
     }
   }
 
-  private serving<T>(work: (running: RunningMember<Result>) => Promise<T>): Promise<T> {
+  private whenServing<T>(work: (running: RunningMember<Result>) => Promise<T>): Promise<T> {
     if (this.phase === 'opened') return Promise.reject(new LogError('no-leader', 'The log is still being replayed.'));
     if (this.phase !== 'serving') return Promise.reject(stoppedError('The log is stopped.'));
     return work(this.running!);
   }
 
-  private ask(request: LeaderRequest, { deadlineMs }: WaitOptions): Promise<void> {
+  private requestFromLeader(request: LeaderRequest, { deadlineMs }: WaitOptions): Promise<void> {
     const { view, parts } = this;
     const { clock, link } = parts;
-    return this.serving((running) => {
+    return this.whenServing((running) => {
       const serve = running.serve.bind(running);
-      return askLeader({ view, clock, link, serve }, request, deadlineMs ?? clock.monotonic() + DEFAULT_WAIT_MS);
+      return sendToLeader({ view, clock, link, serve }, request, deadlineMs ?? clock.monotonic() + DEFAULT_TIMEOUT_MS);
     });
   }
 
@@ -144,7 +144,7 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
     const { running } = this;
     if (this.phase !== 'ended') {
       this.phase = 'stopping';
-      if (running !== undefined) await this.wind(running);
+      if (running !== undefined) await this.drain(running);
     }
     this.end(stoppedError('The log is stopped.'));
     await running?.idle();
@@ -156,14 +156,14 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
    * Transfers leadership before this node stops, so that the cluster is not left without a leader, and waits for
    * pending proposals.
    */
-  private async wind(running: RunningMember<Result>): Promise<void> {
+  private async drain(running: RunningMember<Result>): Promise<void> {
     const { clock, limits } = this.parts;
     const endsAt = clock.monotonic() + limits.stopMs;
     if (this.view.leads && !running.isAlone) {
       await running.transfers.transfer(null, endsAt).catch(() => undefined);
     }
     while (!this.hasEnded() && !running.isIdle && clock.monotonic() < endsAt) {
-      await new Promise<void>((resolve) => clock.after(PAUSE_MS, resolve));
+      await new Promise<void>((resolve) => clock.after(DRAIN_POLL_MS, resolve));
     }
   }
 
@@ -205,7 +205,7 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   }
 }
 
-const PAUSE_MS = 5;
+const DRAIN_POLL_MS = 5;
 
 function stoppedError(message: string): LogError {
   return new LogError('stopped', message);

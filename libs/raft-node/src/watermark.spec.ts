@@ -21,8 +21,8 @@ describe('Watermark', () => {
   it('removes a cancelled waiter', async () => {
     const mark = new Watermark();
     const [one, two] = [mark.untilReached(5)!, mark.untilReached(5)!];
-    mark.forget(one);
-    mark.forget(one);
+    mark.cancel(one);
+    mark.cancel(one);
     expect(mark.waiting).toBe(1);
     mark.raise(5);
     await two;

@@ -18,9 +18,9 @@ export class IndexWaiters {
   wait(index: number, signal?: AbortSignal): Promise<void> {
     let settle!: Pick<Waiter, 'resolve' | 'reject'>;
     const promise = new Promise<void>((resolve, reject) => (settle = { resolve, reject }));
-    const place = this.waiters.findLastIndex((other) => other.index <= index) + 1;
-    this.waiters.splice(place, 0, { index, promise, ...settle });
-    if (signal) this.endWith(signal, promise, settle.reject);
+    const position = this.waiters.findLastIndex((other) => other.index <= index) + 1;
+    this.waiters.splice(position, 0, { index, promise, ...settle });
+    if (signal) this.rejectOnAbort(signal, promise, settle.reject);
     return promise;
   }
 
@@ -33,20 +33,20 @@ export class IndexWaiters {
   }
 
   /** Removes the waiter for a promise returned by `wait`. */
-  forget(promise: Promise<void>): void {
-    const place = this.waiters.findIndex((waiter) => waiter.promise === promise);
-    if (place >= 0) this.waiters.splice(place, 1);
+  cancel(promise: Promise<void>): void {
+    const position = this.waiters.findIndex((waiter) => waiter.promise === promise);
+    if (position >= 0) this.waiters.splice(position, 1);
   }
 
-  private endWith(signal: AbortSignal, promise: Promise<void>, reject: (reason: unknown) => void): void {
+  private rejectOnAbort(signal: AbortSignal, promise: Promise<void>, reject: (reason: unknown) => void): void {
     const abort = (): void => {
-      this.forget(promise);
+      this.cancel(promise);
       reject(signal.reason);
     };
     if (signal.aborted) return abort();
     signal.addEventListener('abort', abort, { once: true });
-    const leave = (): void => signal.removeEventListener('abort', abort);
-    promise.then(leave, leave);
+    const removeListener = (): void => signal.removeEventListener('abort', abort);
+    promise.then(removeListener, removeListener);
   }
 }
 
@@ -80,8 +80,8 @@ export class Watermark {
   }
 
   /** Removes the waiter for a promise returned by `untilReached`. */
-  forget(promise: Promise<void>): void {
-    this.waiters.forget(promise);
+  cancel(promise: Promise<void>): void {
+    this.waiters.cancel(promise);
   }
 
   /** Rejects all waiters, because the index will not increase any more. */

@@ -29,7 +29,7 @@ interface Issuer {
   readonly key: KeyObject;
 }
 
-const always = '20991231235959Z';
+const farFuture = '20991231235959Z';
 
 interface Subject {
   readonly name: string;
@@ -39,7 +39,7 @@ interface Subject {
 }
 
 function certificate(
-  { name: subject, publicKey, from = '20200101000000Z', until = always }: Subject,
+  { name: subject, publicKey, from = '20200101000000Z', until = farFuture }: Subject,
   issuer: Issuer,
   extensions: readonly Buffer[],
 ): string {
@@ -47,7 +47,12 @@ function certificate(
   const serial = der(0x02, Buffer.concat([Buffer.from([1]), randomBytes(8)]));
   const version3 = der(0xa0, der(0x02, Buffer.from([2])));
   const body = sequence(
-    ...[version3, serial, ECDSA_WITH_SHA256, nameOf(issuer.name), validity, nameOf(subject)],
+    version3,
+    serial,
+    ECDSA_WITH_SHA256,
+    nameOf(issuer.name),
+    validity,
+    nameOf(subject),
     publicKey.export({ type: 'spki', format: 'der' }),
     der(0xa3, sequence(...extensions)),
   );
@@ -66,15 +71,15 @@ export function anAuthority(name: string) {
   const ca = certificate({ name, publicKey }, issuer, [extension(BASIC_CONSTRAINTS!, true, sequence(TRUE))]);
   /** `time` sets the validity period, in a format such as 20201231235959Z. */
   const issue = (host: string, time: Pick<Subject, 'from' | 'until'> = {}) => {
-    const own = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+    const keyPair = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     const address = host.split('.').map(Number);
     const isAddress = address.length === 4 && address.every(Number.isInteger);
     const tag = host.includes('@') ? 0x81 : 0x82;
     const alternative = isAddress ? der(0x87, Buffer.from(address)) : der(tag, Buffer.from(host));
     const extensions = [extension(SUBJECT_ALT_NAME!, false, sequence(alternative))];
-    const subject = { name: `${host} of ${name}`, publicKey: own.publicKey, ...time };
+    const subject = { name: `${host} of ${name}`, publicKey: keyPair.publicKey, ...time };
     const cert = certificate(subject, issuer, extensions);
-    return { cert, key: own.privateKey.export({ type: 'pkcs8', format: 'pem' }) as string, ca };
+    return { cert, key: keyPair.privateKey.export({ type: 'pkcs8', format: 'pem' }) as string, ca };
   };
   return { ca, issue };
 }

@@ -63,13 +63,17 @@ export class ClusterNode {
     return this.log.status().role === 'leader';
   }
 
-  async open(formedWith: Configuration, options: NodeOptions = {}): Promise<void> {
+  async open(initialConfiguration: Configuration, options: NodeOptions = {}): Promise<void> {
     const { nodeId, incarnation, world, fileSystem, random, consumer } = this;
     const { startIndex = 0 } = options;
     this.log = await openRaftLog<string>({
       directory: '/log',
       nodeId,
-      begin: { identity: { clusterId: 'cluster', nodeId, incarnation }, configuration: formedWith, startIndex },
+      begin: {
+        identity: { clusterId: 'cluster', nodeId, incarnation },
+        configuration: initialConfiguration,
+        startIndex,
+      },
       transport: world.network.transport(this.identity),
       fileSystem,
       clock: world.clock.of(this),
@@ -83,8 +87,8 @@ export class ClusterNode {
     });
   }
 
-  async start(formedWith: Configuration, options: NodeOptions = {}): Promise<void> {
-    await this.open(formedWith, options);
+  async start(initialConfiguration: Configuration, options: NodeOptions = {}): Promise<void> {
+    await this.open(initialConfiguration, options);
     this.world.network.attach(this.identity, this.log.handlers);
     await this.world.clock.settled(this.log.start(this.consumer));
   }
@@ -139,7 +143,7 @@ export class Cluster {
   }
 
   /** Waits for a leader that a majority of the nodes recognizes. */
-  async untilLed(): Promise<ClusterNode> {
+  async waitForLeader(): Promise<ClusterNode> {
     await this.clock.until('a leader is known', () => {
       const { leader } = this;
       const following = this.nodes.filter((node) => node.log?.status().leaderId === leader?.nodeId);
@@ -153,7 +157,7 @@ export class Cluster {
     return this.nodes.filter((node) => node !== leader);
   }
 
-  async untilEqual(nodes = this.nodes): Promise<void> {
+  async waitUntilInSync(nodes = this.nodes): Promise<void> {
     await this.clock.until('all nodes have applied the same index', () => {
       const indexes = nodes.map((node) => node.consumer.appliedIndex);
       const last = Math.max(...nodes.map((node) => node.log.status().lastIndex));
@@ -165,9 +169,9 @@ export class Cluster {
 export async function aCluster(count: number, options: NodeOptions = {}, seed = 1): Promise<Cluster> {
   const cluster = new Cluster(options, seed);
   for (let n = 0; n < count; n += 1) cluster.addNode();
-  const formedWith = configuration(cluster.nodes.map(({ member }) => member));
-  for (const node of cluster.nodes) await node.start(formedWith);
-  await cluster.untilLed();
+  const initialConfiguration = configuration(cluster.nodes.map(({ member }) => member));
+  for (const node of cluster.nodes) await node.start(initialConfiguration);
+  await cluster.waitForLeader();
   return cluster;
 }
 
@@ -179,7 +183,7 @@ export async function codeOf(promise: Promise<unknown>): Promise<string> {
 }
 
 export function timesApplied(node: ClusterNode, command: string): number {
-  return node.consumer.commands.filter((each) => each === command).length;
+  return node.consumer.commands.filter((applied) => applied === command).length;
 }
 
 /** Creates a single-node cluster. */

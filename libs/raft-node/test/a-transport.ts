@@ -80,7 +80,7 @@ export class TransportUnderTest {
     return this;
   }
 
-  reach(other: { readonly nodeId: string; readonly address: string }, address = other.address): void {
+  connectTo(other: { readonly nodeId: string; readonly address: string }, address = other.address): void {
     this.transport.setPeers(new Map([[other.nodeId, address]]));
   }
 
@@ -89,7 +89,7 @@ export class TransportUnderTest {
   }
 
   /** Resolves once messages get through. Messages sent before the connection is up are dropped. */
-  async firstMessageTo(other: TransportUnderTest): Promise<void> {
+  async waitUntilConnected(other: TransportUnderTest): Promise<void> {
     const before = other.probes;
     const [from, to] = [this.nodeId, other.nodeId].map((nodeId) => memberId(nodeId, `${nodeId}-1`)) as [string, string];
     await eventually(() => {
@@ -108,24 +108,24 @@ export async function aTransport(
   options: Partial<TcpTransportOptions> = {},
 ): Promise<TransportUnderTest> {
   const node = new TransportUnderTest(nodeId, options);
-  closedAtTheEnd(node.transport);
+  closeAfterTest(node.transport);
   return node.start();
 }
 
 /** Starts two transports that are connected to each other. */
 export async function twoTransports(limits = {}) {
   const [one, two] = [await aTransport('node-1', { limits }), await aTransport('node-2', { limits })];
-  one.reach(two);
-  two.reach(one);
-  await Promise.all([one.firstMessageTo(two), two.firstMessageTo(one)]);
+  one.connectTo(two);
+  two.connectTo(one);
+  await Promise.all([one.waitUntilConnected(two), two.waitUntilConnected(one)]);
   return { one, two };
 }
 
-export function closedAtTheEnd<T extends { close(): Promise<void> }>(what: T): T {
-  started.push(what);
-  return what;
+export function closeAfterTest<T extends { close(): Promise<void> }>(resource: T): T {
+  started.push(resource);
+  return resource;
 }
 
 export async function closeAll(): Promise<void> {
-  await Promise.all(started.splice(0).map((what) => what.close()));
+  await Promise.all(started.splice(0).map((resource) => resource.close()));
 }

@@ -35,9 +35,9 @@ class Model {
     if (log.hardState.term !== this.hardState.term || log.hardState.vote !== this.hardState.vote)
       return 'term or vote differ';
     if (log.lastIndex !== this.entries.length) return `the last entry is ${log.lastIndex}, not ${this.entries.length}`;
-    const held = [...log.entries(log.firstIndex, log.lastIndex)];
-    if (held.length !== log.lastIndex - log.firstIndex + 1) return 'entries are missing in the middle';
-    const wrong = held.find(({ index, term, data }) => {
+    const stored = [...log.entries(log.firstIndex, log.lastIndex)];
+    if (stored.length !== log.lastIndex - log.firstIndex + 1) return 'entries are missing in the middle';
+    const wrong = stored.find(({ index, term, data }) => {
       const expected = this.entries[index - 1];
       return (
         expected === undefined ||
@@ -63,46 +63,46 @@ export interface CrashRun {
  */
 export function crashRun(seed: number, steps: number, ignoreSyncs = false): CrashRun {
   const random = seededRandom(seed * 7919 + 1);
-  const below = (limit: number): number => Math.floor(random() * limit);
+  const randomBelow = (limit: number): number => Math.floor(random() * limit);
   const disk = new SimulatedDisk({ seed });
   const options = ignoreSyncs ? { ...OPTIONS, segmentBytes: 256 << 10 } : OPTIONS;
   let log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, options);
   disk.ignoreSyncs = ignoreSyncs;
   const model = new Model();
-  let underway: Step[] = [];
+  let unsynced: Step[] = [];
   let [cut, crashes, tornTails, writes] = [0, 0, 0, 0];
 
   const append = (): void => {
-    const tail = underway.reduce((last, record) => ('index' in record ? record.index : last), model.entries.length);
-    const first = random() < 0.2 ? Math.max(cut + 1, tail - below(6)) : tail + 1;
-    const entries = Array.from({ length: 1 + below(8) }, (_, i) =>
-      anEntry(first + i, 1 + below(3), `${(writes += 1)} ${'x'.repeat(below(300))}`),
+    const tail = unsynced.reduce((last, record) => ('index' in record ? record.index : last), model.entries.length);
+    const first = random() < 0.2 ? Math.max(cut + 1, tail - randomBelow(6)) : tail + 1;
+    const entries = Array.from({ length: 1 + randomBelow(8) }, (_, i) =>
+      anEntry(first + i, 1 + randomBelow(3), `${(writes += 1)} ${'x'.repeat(randomBelow(300))}`),
     );
     const hardState =
-      random() < 0.3 ? { term: below(1000), vote: random() < 0.5 ? null : `node-${below(5)}` } : undefined;
+      random() < 0.3 ? { term: randomBelow(1000), vote: random() < 0.5 ? null : `node-${randomBelow(5)}` } : undefined;
     log.append(entries, hardState);
-    underway.push(...(hardState === undefined ? [] : [hardState]), ...entries);
+    unsynced.push(...(hardState === undefined ? [] : [hardState]), ...entries);
   };
   const sync = (): void => {
     log.sync();
-    for (const record of underway) model.apply(record);
-    underway = [];
+    for (const record of unsynced) model.apply(record);
+    unsynced = [];
   };
   const release = (): void => {
     // As in Raft, only committed entries are compacted, and committed entries are never overwritten.
-    const firstUnderway = underway.reduce(
-      (least, record) => ('index' in record ? Math.min(least, record.index) : least),
+    const firstUnsynced = unsynced.reduce(
+      (lowest, record) => ('index' in record ? Math.min(lowest, record.index) : lowest),
       Infinity,
     );
-    cut = Math.max(cut, Math.min(model.entries.length, firstUnderway - 1, cut + below(60)));
+    cut = Math.max(cut, Math.min(model.entries.length, firstUnsynced - 1, cut + randomBelow(60)));
     log.cutPrefix(cut);
   };
   const install = (): void => {
     sync();
-    const installed = cut + 1 + below(model.entries.length - cut + 20);
-    const term = model.entries[installed - 1]?.term ?? 1 + below(3);
-    underway.push({ installed, term: random() < 0.5 ? term : term + 1 });
-    log.endInstall(installed, (underway[0] as { term: number }).term);
+    const installed = cut + 1 + randomBelow(model.entries.length - cut + 20);
+    const term = model.entries[installed - 1]?.term ?? 1 + randomBelow(3);
+    unsynced.push({ installed, term: random() < 0.5 ? term : term + 1 });
+    log.endInstall(installed, (unsynced[0] as { term: number }).term);
     sync();
     cut = Math.max(cut, installed);
   };
@@ -113,7 +113,7 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
     try {
       // Recovery can crash too, and the next recovery must cope with what it left behind.
       if (random() < 0.2) {
-        disk.dieAfter(below(4));
+        disk.dieAfter(randomBelow(4));
         try {
           WriteAheadLog.open(disk, DIRECTORY, options);
         } catch (error) {
@@ -128,11 +128,11 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
     }
     tornTails += log.tornBytes > 0 ? 1 : 0;
     let difference = model.difference(log, cut);
-    for (let next = underway.shift(); difference !== undefined && next !== undefined; next = underway.shift()) {
+    for (let next = unsynced.shift(); difference !== undefined && next !== undefined; next = unsynced.shift()) {
       model.apply(next);
       difference = model.difference(log, cut) === undefined ? undefined : difference;
     }
-    underway = [];
+    unsynced = [];
     cut = Math.max(cut, model.floor);
     return difference;
   };
@@ -141,7 +141,7 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
     const choice = random();
     let failed = false;
     try {
-      if (choice < 0.06) disk.dieAfter(below(4));
+      if (choice < 0.06) disk.dieAfter(randomBelow(4));
       else if (choice < 0.08) disk.failNext('sync');
       if (choice < 0.55) append();
       else if (choice < 0.93) sync();

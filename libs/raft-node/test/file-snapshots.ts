@@ -4,7 +4,7 @@ import type { CommittedEntry } from '../src/replicated-log';
 import type { HistoryPart, SnapshotPosition, StateSnapshots } from '../src/state-snapshots';
 import type { RecordingConsumer } from './recording-consumer';
 
-interface Kept {
+interface StoredEntry {
   readonly index: number;
   readonly term: number;
   readonly at: number;
@@ -62,13 +62,13 @@ export class FileSnapshots implements StateSnapshots {
     if (state.index !== snapshot.index || state.term !== snapshot.term) throw new Error('another snapshot');
     const history = (await readFile(join(directory, 'history'), 'utf8')).split('\n').filter((line) => line !== '');
     const consumer = this.consumer();
-    const held = new Map(consumer.entries.map((entry) => [entry.index, entry]));
+    const byIndex = new Map(consumer.entries.map((entry) => [entry.index, entry]));
     for (const line of history) {
-      const entry = JSON.parse(line) as Kept;
-      held.set(entry.index, { ...entry, data: entry.data === null ? null : Buffer.from(entry.data) });
+      const entry = JSON.parse(line) as StoredEntry;
+      byIndex.set(entry.index, { ...entry, data: entry.data === null ? null : Buffer.from(entry.data) });
     }
-    const entries: CommittedEntry[] = [...held.values()].sort((a, b) => a.index - b.index);
-    if (entries.some(({ index }, place) => index !== entries[0]!.index + place))
+    const entries: CommittedEntry[] = [...byIndex.values()].sort((a, b) => a.index - b.index);
+    if (entries.some(({ index }, position) => index !== entries[0]!.index + position))
       throw new Error('the history has a gap');
     consumer.entries = entries.filter(({ index }) => index <= snapshot.index);
     consumer.appliedIndex = snapshot.index;

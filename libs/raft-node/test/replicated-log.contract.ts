@@ -16,29 +16,29 @@ export interface LogWorld {
   readonly members: readonly LogMember[];
   /** Advances time until the promise settles. */
   settled<T>(promise: Promise<T>): Promise<T>;
-  until(what: string, isSo: () => boolean): Promise<unknown>;
+  until(description: string, condition: () => boolean): Promise<unknown>;
   close(): Promise<void>;
 }
 
-const three = [0, 1, 2] as const;
+const memberIndexes = [0, 1, 2] as const;
 
 /** The contract that every ReplicatedLog implementation must meet. */
 export function describeReplicatedLog(name: string, aWorld: (count: number) => Promise<LogWorld>): void {
   describe(`ReplicatedLog contract: ${name}`, () => {
     let world: LogWorld;
-    beforeAll(async () => (world = await aWorld(three.length)));
+    beforeAll(async () => (world = await aWorld(memberIndexes.length)));
     afterAll(() => world.close());
 
     const member = (at: number): LogMember => world.members[at % world.members.length] as LogMember;
     const propose = (at: number, text: string) => world.settled(member(at).log.propose(bytes(text)));
-    const untilEqual = (): Promise<unknown> =>
+    const waitUntilInSync = (): Promise<unknown> =>
       world.until('all members have applied the same index', () => {
         const indexes = world.members.map(({ consumer }) => consumer.appliedIndex);
         return indexes.every((index) => index === indexes[0]);
       });
 
     it("resolves a proposal on any member with its index and that member's result", async () => {
-      for (const at of three) {
+      for (const at of memberIndexes) {
         const { index, term, result } = await propose(at, `from ${at}`);
         const entry = member(at).consumer.entries.find((one) => one.index === index);
         expect(entry).toMatchObject({ index, term, data: bytes(`from ${at}`) });
@@ -49,7 +49,7 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
     it('delivers the same entries to every member in order, without gaps and with non-decreasing timestamps', async () => {
       const texts = Array.from({ length: 300 }, (_, n) => `together ${n}`);
       await world.settled(Promise.all(texts.map((text, n) => member(n).log.propose(bytes(text)))));
-      await untilEqual();
+      await waitUntilInSync();
       const [one, ...others] = world.members.map(({ consumer }) => consumer);
       const first = Math.max(...world.members.map(({ consumer }) => consumer.entries[0]?.index ?? 0));
       const seen = (consumer?: RecordingConsumer) => consumer?.entries.filter(({ index }) => index >= first);
@@ -67,7 +67,7 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
     it('round-trips arbitrary bytes', async () => {
       const all = Buffer.from(Array.from({ length: 1024 }, (_, n) => n % 256));
       const { index } = await world.settled(member(0).log.propose(all));
-      await untilEqual();
+      await waitUntilInSync();
       for (const { consumer } of world.members) {
         const entry = consumer.entries.find((one) => one.index === index);
         expect(Buffer.from(entry?.data ?? []).equals(all)).toBe(true);
@@ -75,7 +75,7 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
     });
 
     it('returns a read index that covers every previously acknowledged write', async () => {
-      for (const at of three) {
+      for (const at of memberIndexes) {
         const { index } = await propose(at, 'before a read');
         for (const reader of world.members)
           expect(await world.settled(reader.log.readIndex())).toBeGreaterThanOrEqual(index);
@@ -83,8 +83,8 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
     });
 
     it('rejects an oversized proposal and accepts later ones', async () => {
-      const refused = member(2).log.propose(Buffer.alloc(5 * 1024 ** 2 + 1));
-      await expect(refused).rejects.toMatchObject({ name: 'LogError', code: 'too-large' });
+      const oversized = member(2).log.propose(Buffer.alloc(5 * 1024 ** 2 + 1));
+      await expect(oversized).rejects.toMatchObject({ name: 'LogError', code: 'too-large' });
       await expect(propose(2, 'small')).resolves.toMatchObject({ result: expect.any(String) });
     });
 
@@ -104,11 +104,11 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
       await world.until('there is one leader', () => leaders().length === 1);
       const [leader] = leaders();
       const next = world.members.find((one) => one !== leader);
-      const told: Leadership[] = [];
-      next?.log.onLeadership((now) => told.push(now));
+      const changes: Leadership[] = [];
+      next?.log.onLeadership((now) => changes.push(now));
       await world.settled(leader?.log.transferLeadership(next?.nodeId ?? '') ?? Promise.resolve());
       await world.until('the target is the leader', () => leaders()[0] === next && leaders().length === 1);
-      expect(told.at(-1)).toMatchObject({ leads: true, leaderId: next?.nodeId });
+      expect(changes.at(-1)).toMatchObject({ leads: true, leaderId: next?.nodeId });
       expect([leader, next].map((one) => one?.log.status().takeovers)).toEqual([1, 0]);
       await world.until('all members know the leader', () =>
         world.members.every(({ log }) => log.status().leaderId === next?.nodeId),
@@ -128,8 +128,8 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
     it('rejects all requests once stopped', async () => {
       const { log } = member(1);
       await world.settled(log.stop());
-      for (const asked of [log.propose(bytes('late')), log.readIndex()])
-        await expect(asked).rejects.toBeInstanceOf(LogError);
+      for (const request of [log.propose(bytes('late')), log.readIndex()])
+        await expect(request).rejects.toBeInstanceOf(LogError);
       await expect(log.readIndex()).rejects.toMatchObject({ code: 'stopped' });
     });
   });

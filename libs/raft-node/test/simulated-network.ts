@@ -11,9 +11,9 @@ export class SimulatedNetwork {
   private readonly nodes = new Map<string, { identity: PeerIdentity; handlers: TransportHandlers }>();
   private readonly cuts = new Set<string>();
   /** How many times each node has crashed. Anything that an earlier process still sends is dropped. */
-  private readonly deaths = new Map<string, number>();
+  private readonly crashes = new Map<string, number>();
   /** Called for each request and message. Returning true drops it. */
-  swallows: (from: string, to: string, what: string) => boolean = () => false;
+  shouldDrop: (from: string, to: string, kind: string) => boolean = () => false;
   /** Counts of requests by method and of messages by type. */
   readonly sent: Record<string, number> = {};
 
@@ -25,7 +25,7 @@ export class SimulatedNetwork {
 
   detach(nodeId: string): void {
     this.nodes.delete(nodeId);
-    this.deaths.set(nodeId, this.deathsOf(nodeId) + 1);
+    this.crashes.set(nodeId, this.crashCountOf(nodeId) + 1);
   }
 
   cut(from: string, to: string): void {
@@ -45,8 +45,8 @@ export class SimulatedNetwork {
   }
 
   transport(identity: PeerIdentity): Pick<Transport, 'send' | 'request'> {
-    const born = this.deathsOf(identity.nodeId);
-    const isAlive = (): boolean => this.deathsOf(identity.nodeId) === born;
+    const generation = this.crashCountOf(identity.nodeId);
+    const isAlive = (): boolean => this.crashCountOf(identity.nodeId) === generation;
     return {
       send: (message) => (isAlive() ? this.send(identity, message) : undefined),
       request: (to, method, body, options) =>
@@ -56,8 +56,8 @@ export class SimulatedNetwork {
     };
   }
 
-  private deathsOf(nodeId: string): number {
-    return this.deaths.get(nodeId) ?? 0;
+  private crashCountOf(nodeId: string): number {
+    return this.crashes.get(nodeId) ?? 0;
   }
 
   private send(from: PeerIdentity, message: Message): void {
@@ -81,31 +81,33 @@ export class SimulatedNetwork {
     // Copy the body, as a real connection would.
     const copy = Uint8Array.from(body);
     return new Promise((resolve, reject) => {
-      const late = this.clock.after(timeoutMs, () => reject(new PeerError('timeout', `${to} did not respond in time`)));
-      const answer = (settle: () => void): void => {
+      const cancelTimeout = this.clock.after(timeoutMs, () =>
+        reject(new PeerError('timeout', `${to} did not respond in time`)),
+      );
+      const respond = (settle: () => void): void => {
         if (this.isCut(to, from.nodeId, `${method}:answer`)) return;
-        this.clock.after(DELAY_MS, () => (late(), settle()));
+        this.clock.after(DELAY_MS, () => (cancelTimeout(), settle()));
       };
       this.clock.after(DELAY_MS, () => {
         const peer = this.nodes.get(to);
         if (peer === undefined) {
-          late();
+          cancelTimeout();
           return reject(new PeerError('unreachable', `${to} is down`));
         }
         if (this.isCut(from.nodeId, to, method)) return;
         peer.handlers.onRequest(method, copy, from).then(
-          (value) => answer(() => resolve(Uint8Array.from(value))),
-          (error: unknown) => answer(() => reject(error as Error)),
+          (value) => respond(() => resolve(Uint8Array.from(value))),
+          (error: unknown) => respond(() => reject(error as Error)),
         );
       });
     });
   }
 
-  private isCut(from: string, to: string, what: string): boolean {
-    return this.cuts.has(`${from}>${to}`) || this.swallows(from, to, what);
+  private isCut(from: string, to: string, kind: string): boolean {
+    return this.cuts.has(`${from}>${to}`) || this.shouldDrop(from, to, kind);
   }
 
-  private count(what: string): void {
-    this.sent[what] = (this.sent[what] ?? 0) + 1;
+  private count(kind: string): void {
+    this.sent[kind] = (this.sent[kind] ?? 0) + 1;
   }
 }

@@ -36,24 +36,24 @@ export class VirtualClock {
 
   async advance(ms: number): Promise<void> {
     const until = this.now + ms;
-    await rest();
+    await drainEventLoop();
     for (;;) {
-      const next = this.timers.reduce<Timer | undefined>((least, timer) => earlier(timer, least), undefined);
+      const next = this.timers.reduce<Timer | undefined>((earliest, timer) => earlier(timer, earliest), undefined);
       if (next === undefined || next.at > until) break;
       this.now = Math.max(this.now, next.at);
       const due = this.timers.filter(({ at }) => at <= this.now).sort((a, b) => a.at - b.at || a.order - b.order);
       this.timers = this.timers.filter(({ at }) => at > this.now);
       for (const { work } of due) work();
-      await rest();
+      await drainEventLoop();
     }
     this.now = until;
   }
 
   /** Advances time until the condition holds. */
-  async until(what: string, condition: () => boolean, limitMs = 30_000): Promise<void> {
+  async until(description: string, condition: () => boolean, limitMs = 30_000): Promise<void> {
     const end = this.now + limitMs;
     while (!condition()) {
-      if (this.now >= end) throw new Error(`timed out after ${limitMs} ms waiting until ${what}`);
+      if (this.now >= end) throw new Error(`timed out after ${limitMs} ms waiting until ${description}`);
       await this.advance(5);
     }
   }
@@ -75,7 +75,7 @@ function earlier(one: Timer, other: Timer | undefined): Timer {
 }
 
 /** Waits for pending work, including real disk I/O, without advancing virtual time. */
-async function rest(): Promise<void> {
+async function drainEventLoop(): Promise<void> {
   for (let turn = 0; turn < TURNS; turn += 1) {
     await new Promise((resolve) => setImmediate(resolve));
     if (process.getActiveResourcesInfo().some((name) => /^(FS|Close)Req/.test(name))) turn = 0;

@@ -1,6 +1,6 @@
 /* A node that proposes continuously and prints the index of every acknowledged proposal until it is killed. */
 const [library, directory, settings = '{}'] = process.argv.slice(2);
-const { loneMember, openRaftLog } = require(library);
+const { singleNodeLog, openRaftLog } = require(library);
 
 const consumer = {
   appliedIndex: 0,
@@ -16,7 +16,7 @@ async function run() {
   const log = await openRaftLog({
     directory,
     nodeId: 'node-1',
-    begin: { ...loneMember('node-1'), startIndex: 0 },
+    begin: { ...singleNodeLog('node-1'), startIndex: 0 },
     limits: JSON.parse(settings),
     onFatal: (error) => {
       console.error(error.message);

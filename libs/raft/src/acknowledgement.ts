@@ -24,10 +24,10 @@ export function onAppendResponse(raft: RaftState, message: AppendResponse): void
 }
 
 function onAccepted(raft: RaftState, from: MemberId, progress: Progress, index: number): void {
-  const news = progress.acknowledge(index);
+  const isNew = progress.acknowledge(index);
   // A member answers a late message from an earlier term with (current term, 0), which is not a response to the probe.
   const probed = progress.state === 'probe' && progress.match === index && progress.next - 1 === index;
-  if (!news && !probed) return;
+  if (!isNew && !probed) return;
   switch (progress.state) {
     case 'probe':
       progress.becomeReplicate();

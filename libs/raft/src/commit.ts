@@ -50,12 +50,12 @@ function onConfigurationCommitted(raft: RaftState): void {
     appendConfiguration(raft, leaveJoint(configuration));
     return;
   }
-  tellDeparting(raft);
+  notifyDeparting(raft);
   if (!configuration.voters.includes(raft.id)) stepDownRemoved(raft);
 }
 
 /** Sends one last append, so that removed members learn of their removal. Losing it is harmless. */
-function tellDeparting(raft: RaftState): void {
+function notifyDeparting(raft: RaftState): void {
   const { log } = raft;
   for (const [to, progress] of raft.departing) {
     const prevTerm = log.term(progress.next - 1);

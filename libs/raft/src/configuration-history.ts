@@ -3,7 +3,7 @@ import { isVoter } from './configuration';
 import type { Entry } from './entry';
 import type { MemberId } from './identity';
 
-interface Placed {
+interface IndexedConfiguration {
   readonly index: number;
   readonly configuration: Configuration;
 }
@@ -13,23 +13,23 @@ interface Placed {
  * (thesis 4.1). If that entry is overwritten, the previous configuration applies again.
  */
 export class ConfigurationHistory {
-  private placed: Placed[];
+  private configurations: IndexedConfiguration[];
 
   constructor(index: number, configuration: Configuration) {
-    this.placed = [{ index, configuration }];
+    this.configurations = [{ index, configuration }];
   }
 
   get latest(): Configuration {
-    return this.placed.at(-1)!.configuration;
+    return this.configurations.at(-1)!.configuration;
   }
 
   get latestIndex(): number {
-    return this.placed.at(-1)!.index;
+    return this.configurations.at(-1)!.index;
   }
 
   /** Returns the configuration in effect at `index`, or undefined if that is before the oldest known one. */
   at(index: number): Configuration | undefined {
-    return this.placed.findLast((candidate) => candidate.index <= index)?.configuration;
+    return this.configurations.findLast((candidate) => candidate.index <= index)?.configuration;
   }
 
   /**
@@ -40,20 +40,20 @@ export class ConfigurationHistory {
     let changed = entries.length > 0 && this.fallBackBefore(entries[0]!.index);
     for (const entry of entries) {
       if (entry.type !== 'configuration') continue;
-      this.placed.push({ index: entry.index, configuration: entry.configuration });
+      this.configurations.push({ index: entry.index, configuration: entry.configuration });
       changed = true;
     }
     return changed;
   }
 
   reset(index: number, configuration: Configuration): void {
-    this.placed = [{ index, configuration }];
+    this.configurations = [{ index, configuration }];
   }
 
   /** Drops configurations that no log position from `index` onward can need. */
   forgetBefore(index: number): void {
-    const inEffect = this.placed.findLastIndex((candidate) => candidate.index <= index);
-    if (inEffect > 0) this.placed.splice(0, inEffect);
+    const inEffect = this.configurations.findLastIndex((candidate) => candidate.index <= index);
+    if (inEffect > 0) this.configurations.splice(0, inEffect);
   }
 
   /**
@@ -61,13 +61,15 @@ export class ConfigurationHistory {
    * committed (thesis 4.2.2), so this checks every configuration that could still end up in effect.
    */
   mayVoteFrom(committed: number, member: MemberId): boolean {
-    const inEffect = this.placed.findLastIndex((candidate) => candidate.index <= committed);
-    return this.placed.slice(Math.max(inEffect, 0)).some((candidate) => isVoter(candidate.configuration, member));
+    const inEffect = this.configurations.findLastIndex((candidate) => candidate.index <= committed);
+    return this.configurations
+      .slice(Math.max(inEffect, 0))
+      .some((candidate) => isVoter(candidate.configuration, member));
   }
 
   private fallBackBefore(index: number): boolean {
-    const before = this.placed.length;
-    while (this.placed.length > 1 && this.latestIndex >= index) this.placed.pop();
-    return this.placed.length < before;
+    const before = this.configurations.length;
+    while (this.configurations.length > 1 && this.latestIndex >= index) this.configurations.pop();
+    return this.configurations.length < before;
   }
 }

@@ -24,26 +24,26 @@ export function configuration(voters: readonly MemberId[], learners: readonly Me
   return { voters, outgoing: [], learners, learnersNext: [], autoLeave: false };
 }
 
-export function isJoint(of: Configuration): boolean {
-  return of.outgoing.length > 0;
+export function isJoint(config: Configuration): boolean {
+  return config.outgoing.length > 0;
 }
 
-export function isVoter(of: Configuration, member: MemberId): boolean {
-  return of.voters.includes(member) || of.outgoing.includes(member);
+export function isVoter(config: Configuration, member: MemberId): boolean {
+  return config.voters.includes(member) || config.outgoing.includes(member);
 }
 
-export function isLearner(of: Configuration, member: MemberId): boolean {
-  return of.learners.includes(member);
+export function isLearner(config: Configuration, member: MemberId): boolean {
+  return config.learners.includes(member);
 }
 
 /**
  * Returns every member whose vote may count, deduplicated and sorted so that the same input produces the same messages.
  */
-export function votersOf(of: Configuration): readonly MemberId[] {
-  return [...new Set([...of.voters, ...of.outgoing])].sort();
+export function votersOf(config: Configuration): readonly MemberId[] {
+  return [...new Set([...config.voters, ...config.outgoing])].sort();
 }
 
 /** Returns every member that the leader replicates to, including itself. */
-export function membersOf(of: Configuration): readonly MemberId[] {
-  return [...new Set([...of.voters, ...of.outgoing, ...of.learners])].sort();
+export function membersOf(config: Configuration): readonly MemberId[] {
+  return [...new Set([...config.voters, ...config.outgoing, ...config.learners])].sort();
 }

@@ -54,9 +54,9 @@ function requestVotes(raft: RaftState, kind: CampaignKind): void {
 /** Handles a vote or pre-vote request for the current term, or a pre-vote request for a later one. */
 export function onVoteRequest(raft: RaftState, message: VoteMessage): void {
   const pre = message.type === 'pre-vote';
-  const free = raft.vote === message.from || (raft.vote === null && raft.leader === null);
+  const canVote = raft.vote === message.from || (raft.vote === null && raft.leader === null);
   const granted =
-    (free || (pre && message.term > raft.term)) && raft.log.isUpToDate(message.lastIndex, message.lastTerm);
+    (canVote || (pre && message.term > raft.term)) && raft.log.isUpToDate(message.lastIndex, message.lastTerm);
   if (granted && !pre) {
     raft.vote = message.from;
     raft.resetElectionTimer(raft.settings.electionTicks);
@@ -75,14 +75,14 @@ export function onVoteRequest(raft: RaftState, message: VoteMessage): void {
 }
 
 /** A member that has recently heard from a leader neither votes nor raises its term (thesis 4.2.3). */
-export function shieldsLeader(raft: RaftState, message: VoteMessage): boolean {
+export function inLeaderLease(raft: RaftState, message: VoteMessage): boolean {
   const { checkQuorum, electionTicks } = raft.settings;
   return !message.transfer && checkQuorum && raft.leader !== null && raft.electionElapsed < electionTicks;
 }
 
 export function onVoteResponse(raft: RaftState, message: VoteResponse): void {
-  const mine = raft.role === 'pre-candidate' ? 'pre-vote-response' : 'vote-response';
-  if (message.type !== mine || (raft.role !== 'pre-candidate' && raft.role !== 'candidate')) return;
+  const expectedType = raft.role === 'pre-candidate' ? 'pre-vote-response' : 'vote-response';
+  if (message.type !== expectedType || (raft.role !== 'pre-candidate' && raft.role !== 'candidate')) return;
   // Ignore a pre-vote granted for a term that this member has already reached.
   if (message.type === 'pre-vote-response' && !message.reject && message.term !== raft.term + 1) return;
   if (!raft.votes.has(message.from)) raft.votes.set(message.from, !message.reject);
@@ -91,10 +91,10 @@ export function onVoteResponse(raft: RaftState, message: VoteResponse): void {
   // Wait until this member's own term and vote are durable, even if the configuration does not count its vote.
   if (result !== 'won' || !raft.votes.has(raft.id)) return;
   if (raft.role === 'pre-candidate') campaign(raft, 'vote');
-  else lead(raft);
+  else assumeLeadership(raft);
 }
 
-function lead(raft: RaftState): void {
+function assumeLeadership(raft: RaftState): void {
   raft.becomeLeader();
   appendAsLeader(raft, [{ type: 'no-op', index: raft.leadsFrom, term: raft.term }]);
 }

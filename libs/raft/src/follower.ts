@@ -11,7 +11,7 @@ export function onAppend(raft: RaftState, message: AppendMessage): void {
     return;
   }
   if (!log.matches(prevIndex, prevTerm)) {
-    refuse(raft, message);
+    rejectAppend(raft, message);
     return;
   }
   raft.tookEntries(log.extend(entries));
@@ -26,7 +26,7 @@ function accept(raft: RaftState, to: MemberId, index: number): void {
 }
 
 /** The hint skips every local position whose term is later than the leader's at `prevIndex`, because none can match. */
-function refuse(raft: RaftState, { from: to, prevIndex, prevTerm }: AppendMessage): void {
+function rejectAppend(raft: RaftState, { from: to, prevIndex, prevTerm }: AppendMessage): void {
   const { index, term } = raft.log.conflictAt(Math.min(prevIndex, raft.log.lastIndex()), prevTerm);
   raft.sendWhenDurable({
     type: 'append-response',

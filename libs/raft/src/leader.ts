@@ -18,8 +18,8 @@ export function propose(raft: RaftState, commands: readonly Uint8Array[]): Propo
   if (commands.length === 0) return refuse('no-commands');
   const size = commands.reduce((sum, data) => sum + data.length + entryOverhead, 0);
   // Always accept a proposal when nothing is uncommitted, or one larger than the limit could never be accepted.
-  const room = raft.uncommittedSize === 0 || raft.uncommittedSize + size <= raft.settings.maxUncommittedSize;
-  if (!room) return refuse('overloaded');
+  const hasRoom = raft.uncommittedSize === 0 || raft.uncommittedSize + size <= raft.settings.maxUncommittedSize;
+  if (!hasRoom) return refuse('overloaded');
   const { term } = raft;
   const index = raft.log.lastIndex() + 1;
   const entries: Entry[] = [];

@@ -68,12 +68,12 @@ export class RaftLog {
   slice(lo: number, hi: number, maxSize: number): readonly Entry[] {
     if (lo >= hi) return [];
     const offset = this.unstable.offset;
-    if (lo >= offset) return cut(this.unstable.slice(lo, hi), maxSize);
+    if (lo >= offset) return limitSize(this.unstable.slice(lo, hi), maxSize);
     const stable = this.storage.entries(lo, Math.min(hi, offset), maxSize);
     if (hi <= offset || lo + stable.length < offset) return stable;
     const rest = maxSize - stable.reduce((sum, entry) => sum + entrySize(entry), 0);
     const first = this.unstable.at(offset);
-    return entrySize(first) > rest ? stable : [...stable, ...cut(this.unstable.slice(offset, hi), rest)];
+    return entrySize(first) > rest ? stable : [...stable, ...limitSize(this.unstable.slice(offset, hi), rest)];
   }
 
   /** Appends on the leader, always at the end. */
@@ -100,13 +100,13 @@ export class RaftLog {
    * Every later leader's log contains all committed entries (Raft 5.4.3). Following a leader that lacks one would leave
    * this member with a divergent history.
    */
-  requireCommittedAmong(leaders: readonly Position[]): void {
-    for (const { index, term } of leaders) {
+  requireCommittedAmong(leaderPositions: readonly Position[]): void {
+    for (const { index, term } of leaderPositions) {
       if (index > this.committed) return;
-      const own = this.term(index) ?? term;
-      if (own === term) continue;
+      const localTerm = this.term(index) ?? term;
+      if (localTerm === term) continue;
       throw new CommitLost(
-        `entry ${index} is committed here with term ${own}, but has term ${term} in the leader's log`,
+        `entry ${index} is committed here with term ${localTerm}, but has term ${term} in the leader's log`,
       );
     }
   }
@@ -117,9 +117,9 @@ export class RaftLog {
    */
   conflictAt(index: number, term: number): Position {
     for (let at = index; at > 0; at--) {
-      const own = this.term(at);
-      if (own === undefined) return { index: at, term: 0 };
-      if (own <= term) return { index: at, term: own };
+      const localTerm = this.term(at);
+      if (localTerm === undefined) return { index: at, term: 0 };
+      if (localTerm <= term) return { index: at, term: localTerm };
     }
     return { index: 0, term: 0 };
   }
@@ -170,7 +170,7 @@ export class RaftLog {
   }
 }
 
-function cut(entries: Entry[], maxSize: number): Entry[] {
+function limitSize(entries: Entry[], maxSize: number): Entry[] {
   const end = countFitting(entries, 0, entries.length, maxSize);
   if (end < entries.length) entries.length = end;
   return entries;

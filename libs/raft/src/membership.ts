@@ -10,7 +10,7 @@ import type { MemberChange, MembershipChange, Refused } from './membership-chang
 export function applyChange(current: Configuration, change: MembershipChange): Configuration | Refused {
   invariant(!isJoint(current), 'a joint configuration must be left before the next change');
   const target = change.changes.reduce(withChange, current);
-  const refusal = refuseTarget(current, target);
+  const refusal = validateTarget(current, target);
   if (refusal !== null) return refusal;
   const simple = change.transition === 'auto' && countChangedVoters(current, target) <= 1;
   return simple ? target : enterJoint(current, target);
@@ -41,16 +41,16 @@ function enterJoint(current: Configuration, target: Configuration): Configuratio
   };
 }
 
-function withChange(of: Configuration, { type, member }: MemberChange): Configuration {
+function withChange(config: Configuration, { type, member }: MemberChange): Configuration {
   const without = (members: readonly MemberId[]) => members.filter((other) => other !== member);
-  const voters = without(of.voters);
-  const learners = without(of.learners);
+  const voters = without(config.voters);
+  const learners = without(config.learners);
   if (type === 'add-voter') voters.push(member);
   if (type === 'add-learner') learners.push(member);
-  return { ...of, voters: voters.sort(), learners: learners.sort() };
+  return { ...config, voters: voters.sort(), learners: learners.sort() };
 }
 
-function refuseTarget(current: Configuration, target: Configuration): Refused | null {
+function validateTarget(current: Configuration, target: Configuration): Refused | null {
   if (target.voters.length === 0) return refuse('no-voters');
   const members = [...target.voters, ...target.learners];
   if (new Set(members.map(nodeOf)).size < members.length) return refuse('two-incarnations');

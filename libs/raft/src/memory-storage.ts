@@ -6,7 +6,7 @@ import { invariant } from './errors';
 import type { Ready } from './ready';
 import type { HardState, InitialState, LogStorage, Snapshot } from './storage';
 
-const nothing = new Uint8Array(0);
+const noData = new Uint8Array(0);
 
 /** Keeps the whole log in memory. Used in tests and simulations, and as the cache for a storage that writes to disk. */
 export class MemoryStorage implements LogStorage {
@@ -17,8 +17,8 @@ export class MemoryStorage implements LogStorage {
   private latest: Snapshot;
 
   /** `initialConfiguration` is the configuration at index 0. It must be the same on all founding members. */
-  constructor(formedWith: Configuration = configuration([])) {
-    this.latest = { index: 0, term: 0, configuration: formedWith, data: nothing };
+  constructor(initialConfiguration: Configuration = configuration([])) {
+    this.latest = { index: 0, term: 0, configuration: initialConfiguration, data: noData };
   }
 
   initialState(): InitialState {

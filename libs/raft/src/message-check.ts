@@ -19,10 +19,10 @@ type Fields = Readonly<Record<string, unknown>>;
  * and terms that neither decrease nor exceed the sender's. `step` trusts any message that passes.
  */
 export function checkMessage(value: unknown): Message {
-  const fields = record(value, 'message');
-  text(fields, 'from');
-  text(fields, 'to');
-  const term = count(fields, 'term');
+  const fields = requireObject(value, 'message');
+  requireString(fields, 'from');
+  requireString(fields, 'to');
+  const term = requireCount(fields, 'term');
   checkBody(fields, term);
   return value as Message;
 }
@@ -32,26 +32,26 @@ function checkBody(fields: Fields, term: number): void {
     case 'append':
       return checkAppend(fields, term);
     case 'append-response':
-      if (flag(fields, 'reject')) counts(fields, 'index', 'rejectHint', 'logTerm');
-      else counts(fields, 'index');
+      if (requireBoolean(fields, 'reject')) requireCounts(fields, 'index', 'rejectHint', 'logTerm');
+      else requireCounts(fields, 'index');
       return;
     case 'heartbeat':
-      return counts(fields, 'commit', 'context');
+      return requireCounts(fields, 'commit', 'context');
     case 'heartbeat-response':
     case 'read-index':
-      return counts(fields, 'context');
+      return requireCounts(fields, 'context');
     case 'vote':
     case 'pre-vote':
-      flag(fields, 'transfer');
-      return counts(fields, 'lastIndex', 'lastTerm');
+      requireBoolean(fields, 'transfer');
+      return requireCounts(fields, 'lastIndex', 'lastTerm');
     case 'vote-response':
     case 'pre-vote-response':
-      flag(fields, 'reject');
+      requireBoolean(fields, 'reject');
       return;
     case 'snapshot':
       return checkSnapshot(fields.snapshot, term);
     case 'read-index-response':
-      return counts(fields, 'context', 'index');
+      return requireCounts(fields, 'context', 'index');
     case 'timeout-now':
       return;
     default:
@@ -60,24 +60,24 @@ function checkBody(fields: Fields, term: number): void {
 }
 
 function checkAppend(fields: Fields, term: number): void {
-  counts(fields, 'prevIndex', 'prevTerm', 'commit');
+  requireCounts(fields, 'prevIndex', 'prevTerm', 'commit');
   let index = fields.prevIndex as number;
-  let earlier = fields.prevTerm as number;
-  for (const entry of list(fields, 'entries')) {
-    const { index: at, term: own } = checkEntry(entry);
+  let previousTerm = fields.prevTerm as number;
+  for (const entry of requireList(fields, 'entries')) {
+    const { index: at, term: entryTerm } = checkEntry(entry);
     if (at !== index + 1) throw new MalformedMessage(`entry ${at} after entry ${index}`);
-    if (own < earlier || own > term) throw new MalformedMessage(`entry ${at} has term ${own}`);
-    [index, earlier] = [at, own];
+    if (entryTerm < previousTerm || entryTerm > term) throw new MalformedMessage(`entry ${at} has term ${entryTerm}`);
+    [index, previousTerm] = [at, entryTerm];
   }
 }
 
 /** Validates an entry. Also used for entries read back from disk. */
 export function checkEntry(value: unknown): Entry {
-  const fields = record(value, 'entry');
-  counts(fields, 'index', 'term');
+  const fields = requireObject(value, 'entry');
+  requireCounts(fields, 'index', 'term');
   switch (fields.type as Entry['type']) {
     case 'command':
-      bytes(fields, 'data');
+      requireBytes(fields, 'data');
       break;
     case 'configuration':
       checkConfiguration(fields.configuration);
@@ -91,56 +91,56 @@ export function checkEntry(value: unknown): Entry {
 }
 
 function checkSnapshot(value: unknown, term: number): void {
-  const fields = record(value, 'snapshot');
-  counts(fields, 'index', 'term');
-  bytes(fields, 'data');
+  const fields = requireObject(value, 'snapshot');
+  requireCounts(fields, 'index', 'term');
+  requireBytes(fields, 'data');
   checkConfiguration(fields.configuration);
-  const { index, term: own } = value as Snapshot;
-  if (index === 0 || own > term) throw new MalformedMessage(`snapshot at ${index} of term ${own}`);
+  const { index, term: entryTerm } = value as Snapshot;
+  if (index === 0 || entryTerm > term) throw new MalformedMessage(`snapshot at ${index} of term ${entryTerm}`);
 }
 
 function checkConfiguration(value: unknown): Configuration {
-  const fields = record(value, 'configuration');
+  const fields = requireObject(value, 'configuration');
   for (const name of ['voters', 'outgoing', 'learners', 'learnersNext']) {
-    if (!list(fields, name).every((member) => typeof member === 'string' && member !== '')) {
+    if (!requireList(fields, name).every((member) => typeof member === 'string' && member !== '')) {
       throw new MalformedMessage(`${name} must be a list of member IDs`);
     }
   }
-  flag(fields, 'autoLeave');
+  requireBoolean(fields, 'autoLeave');
   return value as Configuration;
 }
 
-function record(value: unknown, what: string): Fields {
-  if (typeof value !== 'object' || value === null) throw new MalformedMessage(`${what} is not an object`);
+function requireObject(value: unknown, name: string): Fields {
+  if (typeof value !== 'object' || value === null) throw new MalformedMessage(`${name} is not an object`);
   return value as Fields;
 }
 
-function list(fields: Fields, name: string): readonly unknown[] {
+function requireList(fields: Fields, name: string): readonly unknown[] {
   const value = fields[name];
   if (!Array.isArray(value)) throw new MalformedMessage(`${name} must be a list`);
   return value;
 }
 
-function text(fields: Fields, name: string): void {
+function requireString(fields: Fields, name: string): void {
   if (typeof fields[name] !== 'string' || fields[name] === '')
     throw new MalformedMessage(`${name} must be a non-empty string`);
 }
 
-function flag(fields: Fields, name: string): boolean {
+function requireBoolean(fields: Fields, name: string): boolean {
   const value = fields[name];
   if (typeof value !== 'boolean') throw new MalformedMessage(`${name} must be true or false`);
   return value;
 }
 
-function bytes(fields: Fields, name: string): void {
+function requireBytes(fields: Fields, name: string): void {
   if (!(fields[name] instanceof Uint8Array)) throw new MalformedMessage(`${name} must be bytes`);
 }
 
-function counts(fields: Fields, ...names: readonly string[]): void {
-  for (const name of names) count(fields, name);
+function requireCounts(fields: Fields, ...names: readonly string[]): void {
+  for (const name of names) requireCount(fields, name);
 }
 
-function count(fields: Fields, name: string): number {
+function requireCount(fields: Fields, name: string): number {
   const value = fields[name];
   if (!Number.isSafeInteger(value) || (value as number) < 0 || (value as number) > highestPosition) {
     throw new MalformedMessage(`${name} must be a safe integer, not ${String(value)}`);

@@ -53,7 +53,7 @@ export function withDefaults(options: RaftOptions): Settings {
     maxInflightMsgs: options.maxInflightMsgs ?? 256,
     maxInflightBytes: options.maxInflightBytes ?? 64 * mebibyte,
   };
-  refuseNonsense(settings);
+  validateSettings(settings);
   return settings;
 }
 
@@ -68,7 +68,7 @@ const positive = [
   'maxInflightBytes',
 ] as const;
 
-function refuseNonsense(settings: Settings): void {
+function validateSettings(settings: Settings): void {
   for (const name of positive) {
     if (!(settings[name] > 0)) throw new RangeError(`${name} must be greater than 0, not ${settings[name]}`);
   }

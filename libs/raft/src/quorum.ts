@@ -6,7 +6,7 @@ export type VoteResult = 'won' | 'lost' | 'pending';
 /**
  * The index for an empty voter set. It never limits the result, as a configuration without an outgoing half requires.
  */
-const agreesToEverything = Number.MAX_SAFE_INTEGER;
+const unlimitedIndex = Number.MAX_SAFE_INTEGER;
 
 export function majorityOf(size: number): number {
   return Math.floor(size / 2) + 1;
@@ -14,7 +14,7 @@ export function majorityOf(size: number): number {
 
 /** The highest index that a majority of `voters` has acknowledged. */
 export function majorityIndex(voters: readonly MemberId[], acked: (member: MemberId) => number): number {
-  if (voters.length === 0) return agreesToEverything;
+  if (voters.length === 0) return unlimitedIndex;
   const indexes = voters.map(acked).sort((a, b) => a - b);
   return indexes[voters.length - majorityOf(voters.length)]!;
 }
@@ -37,13 +37,13 @@ export function majorityVote(voters: readonly MemberId[], votes: ReadonlyMap<Mem
 type Halves = Pick<Configuration, 'voters' | 'outgoing'>;
 
 /** In a joint configuration, agreement requires a separate majority of each half (Raft 6). */
-export function jointIndex(of: Halves, acked: (member: MemberId) => number): number {
-  return Math.min(majorityIndex(of.voters, acked), majorityIndex(of.outgoing, acked));
+export function jointIndex(config: Halves, acked: (member: MemberId) => number): number {
+  return Math.min(majorityIndex(config.voters, acked), majorityIndex(config.outgoing, acked));
 }
 
-export function jointVote(of: Halves, votes: ReadonlyMap<MemberId, boolean>): VoteResult {
-  const incoming = majorityVote(of.voters, votes);
-  const outgoing = majorityVote(of.outgoing, votes);
+export function jointVote(config: Halves, votes: ReadonlyMap<MemberId, boolean>): VoteResult {
+  const incoming = majorityVote(config.voters, votes);
+  const outgoing = majorityVote(config.outgoing, votes);
   if (incoming === outgoing) return incoming;
   return incoming === 'lost' || outgoing === 'lost' ? 'lost' : 'pending';
 }

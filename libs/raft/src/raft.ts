@@ -1,6 +1,6 @@
 import { onAppendResponse, onHeartbeatResponse } from './acknowledgement';
 import { advanceCommit } from './commit';
-import { campaign, onVoteRequest, onVoteResponse, promotable, shieldsLeader } from './election';
+import { campaign, onVoteRequest, onVoteResponse, promotable, inLeaderLease } from './election';
 import { invariant } from './errors';
 import { onAppend, onHeartbeat, onSnapshot } from './follower';
 import { tickLeader } from './leader';
@@ -44,9 +44,9 @@ export function step(raft: RaftState, message: Message): void {
 function followLaterTerm(raft: RaftState, message: Message): boolean {
   switch (message.type) {
     case 'pre-vote':
-      return !shieldsLeader(raft, message);
+      return !inLeaderLease(raft, message);
     case 'vote':
-      if (shieldsLeader(raft, message)) return false;
+      if (inLeaderLease(raft, message)) return false;
       break;
     case 'pre-vote-response':
       // A granted pre-vote carries the requested term, which no member is in yet.
@@ -129,7 +129,7 @@ export function flush(raft: RaftState): void {
 }
 
 /** Called when this member's log is durable up to `stableIndex`, so a leader can count itself toward the quorum. */
-export function ownLogIsDurable(raft: RaftState): void {
+export function onLogPersisted(raft: RaftState): void {
   if (raft.role !== 'leader') return;
   if (raft.progress.get(raft.id)?.acknowledge(raft.log.stableIndex())) advanceCommit(raft);
 }

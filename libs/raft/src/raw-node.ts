@@ -8,7 +8,7 @@ import type { MembershipChange, Proposal, Refused } from './membership-change';
 import type { Message } from './messages';
 import { withDefaults } from './options';
 import type { RaftOptions } from './options';
-import { flush, ownLogIsDurable, step, tick } from './raft';
+import { flush, onLogPersisted, step, tick } from './raft';
 import { RaftState } from './raft-state';
 import type { Ready, SoftState, StorageReceipt } from './ready';
 import { statusOf } from './status';
@@ -25,7 +25,7 @@ interface AfterWrite {
 export class RawNode implements RaftContract {
   private readonly raft: RaftState;
   private handedOut: HardState;
-  private shown: SoftState;
+  private reportedSoftState: SoftState;
   /** The sequence number of the last write handed out. */
   private sequence = 0;
   /** The sequence number of the last durable write. */
@@ -35,7 +35,7 @@ export class RawNode implements RaftContract {
   constructor(options: RaftOptions) {
     this.raft = new RaftState(withDefaults(options));
     this.handedOut = this.hardState();
-    this.shown = this.softState();
+    this.reportedSoftState = this.softState();
   }
 
   tick(): void {
@@ -87,11 +87,11 @@ export class RawNode implements RaftContract {
     this.sendIfDurable();
     flush(raft);
     const softState = this.takeSoftState();
-    const votedOrMoved = this.mustPersistTerm();
+    const termOrVoteChanged = this.mustPersistTerm();
     const hardState = this.takeHardState();
     const snapshot = raft.log.unstable.untakenSnapshot();
     const entries = raft.log.unstable.untakenEntries();
-    const mustSync = votedOrMoved || snapshot !== null || entries.length > 0;
+    const mustSync = termOrVoteChanged || snapshot !== null || entries.length > 0;
     const receipt = mustSync ? this.takeWrite() : null;
     this.awaitWrite();
     const committed = raft.log.nextCommitted(raft.settings.maxApplyingSize);
@@ -117,7 +117,7 @@ export class RawNode implements RaftContract {
     this.durable = receipt.sequence;
     const installed = raft.log.unstable.markPersisted(receipt.sequence);
     if (installed !== null) raft.log.appliedTo(installed.index);
-    ownLogIsDurable(raft);
+    onLogPersisted(raft);
     while (this.afterWrites.length > 0 && this.afterWrites[0]!.sequence <= this.durable) {
       this.deliver(this.afterWrites.shift()!.messages);
     }
@@ -210,13 +210,13 @@ export class RawNode implements RaftContract {
   }
 
   private hasNewSoftState(): boolean {
-    return this.raft.role !== this.shown.role || this.raft.leader !== this.shown.leader;
+    return this.raft.role !== this.reportedSoftState.role || this.raft.leader !== this.reportedSoftState.leader;
   }
 
   private takeSoftState(): SoftState | null {
     if (!this.hasNewSoftState()) return null;
-    this.shown = this.softState();
-    return this.shown;
+    this.reportedSoftState = this.softState();
+    return this.reportedSoftState;
   }
 
   private softState(): SoftState {

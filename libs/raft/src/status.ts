@@ -57,7 +57,10 @@ export function statusOf(raft: RaftState): Status {
     configuration: history.latest,
     configurationIndex: history.latestIndex,
     transferee: raft.transferee,
-    progress: raft.role === 'leader' ? [...raft.progress].map(([member, one]) => memberStatus(raft, member, one)) : [],
+    progress:
+      raft.role === 'leader'
+        ? [...raft.progress].map(([member, progress]) => memberStatus(raft, member, progress))
+        : [],
   };
 }
 

@@ -11,7 +11,7 @@ import type { Entry, RaftOptions } from '@config-guardian/raft';
 import { highestPosition } from '../src/entry';
 import { withDefaults } from '../src/options';
 
-const formedWith = configuration(['1', '2', '3']);
+const initialConfiguration = configuration(['1', '2', '3']);
 const changedTo = (voters: string[], index: number): Entry => ({
   type: 'configuration',
   index,
@@ -20,7 +20,7 @@ const changedTo = (voters: string[], index: number): Entry => ({
 });
 
 function boot(entries: readonly Entry[], options: Partial<RaftOptions> = {}, commit = 0): RawNode {
-  const storage = new MemoryStorage(formedWith);
+  const storage = new MemoryStorage(initialConfiguration);
   storage.append(entries);
   storage.setHardState({ term: 1, vote: null, commit });
   return new RawNode({ id: '1', storage, random: () => 0, ...options });
@@ -35,11 +35,11 @@ describe('a member at startup', () => {
       configuration: { voters: ['1', '2', '4'] },
     });
     expect(node.configurationAt(1)).toEqual(configuration(['1', '2']));
-    expect(node.configurationAt(0)).toEqual(formedWith);
+    expect(node.configurationAt(0)).toEqual(initialConfiguration);
   });
 
   it("uses its snapshot's configuration when the earlier log has been compacted", () => {
-    const storage = new MemoryStorage(formedWith);
+    const storage = new MemoryStorage(initialConfiguration);
     storage.install({ index: 7, term: 1, configuration: configuration(['1', '9']), data: new Uint8Array(0) });
     storage.append([{ type: 'no-op', index: 8, term: 1 }]);
     storage.setHardState({ term: 1, vote: null, commit: 0 });
@@ -52,8 +52,8 @@ describe('a member at startup', () => {
     const entries: Entry[] = [1, 2, 3].map((index) => ({ type: 'no-op', index, term: 1 }));
     const node = boot(entries, { applied: 2 });
     expect(node.status()).toMatchObject({ commit: 2, applied: 2 });
-    const again = boot(entries, { applied: 1 }, 3);
-    expect(again.ready().committed.map((entry) => entry.index)).toEqual([2, 3]);
+    const restarted = boot(entries, { applied: 1 }, 3);
+    expect(restarted.ready().committed.map((entry) => entry.index)).toEqual([2, 3]);
   });
 
   it('caps a stored commit index at the end of its log', () => {
@@ -84,19 +84,19 @@ describe('a member at startup', () => {
   it('uses the default for an option that is set to undefined', () => {
     const options = ['applied', 'electionTicks', 'heartbeatTicks', 'candidacyTicks', 'preVote', 'checkQuorum'];
     const limits = ['maxSizePerMsg', 'maxApplyingSize', 'maxUncommittedSize', 'maxInflightMsgs', 'maxInflightBytes'];
-    const given = { id: '1', storage: new MemoryStorage(formedWith), random: () => 0 };
-    const nothing = Object.fromEntries([...options, ...limits].map((name) => [name, undefined]));
-    expect(withDefaults({ ...given, ...nothing })).toEqual(withDefaults(given));
-    expect(Object.values(withDefaults({ ...given, ...nothing }))).not.toContain(undefined);
+    const required = { id: '1', storage: new MemoryStorage(initialConfiguration), random: () => 0 };
+    const undefinedOptions = Object.fromEntries([...options, ...limits].map((name) => [name, undefined]));
+    expect(withDefaults({ ...required, ...undefinedOptions })).toEqual(withDefaults(required));
+    expect(Object.values(withDefaults({ ...required, ...undefinedOptions }))).not.toContain(undefined);
   });
 
   it('stops at the highest safe term, and sends no message beyond it', () => {
-    const at = (term: number) => {
-      const storage = new MemoryStorage(formedWith);
+    const nodeAtTerm = (term: number) => {
+      const storage = new MemoryStorage(initialConfiguration);
       storage.setHardState({ term, vote: null, commit: 0 });
       return { storage, node: new RawNode({ id: '1', storage, random: () => 0 }) };
     };
-    const { storage, node } = at(highestPosition - 1);
+    const { storage, node } = nodeAtTerm(highestPosition - 1);
     node.campaign();
     const pre = node.ready();
     storage.write(pre);
@@ -112,7 +112,7 @@ describe('a member at startup', () => {
       ['vote', highestPosition],
     ]);
     for (const message of sent) expect(checkMessage(message)).toBe(message);
-    expect(() => at(highestPosition).node.campaign()).toThrow(RaftInvariantError);
+    expect(() => nodeAtTerm(highestPosition).node.campaign()).toThrow(RaftInvariantError);
   });
 });
 

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import ts from 'typescript';
 
 const library = resolve(__dirname, '..');
-const planted = join(library, 'src', 'planted.ts');
+const virtualFile = join(library, 'src', 'planted.ts');
 
 /** Compiles an in-memory source file as part of the library, with the library's own tsconfig. */
 function errorsIn(source: string, others: ts.CompilerOptions = {}): readonly string[] {
@@ -11,11 +11,13 @@ function errorsIn(source: string, others: ts.CompilerOptions = {}): readonly str
   const options = { ...ts.parseJsonConfigFileContent(read.config, ts.sys, library).options, ...others };
   const host = ts.createCompilerHost(options);
   const { getSourceFile, fileExists } = host;
-  host.fileExists = (path) => path === planted || fileExists(path);
+  host.fileExists = (path) => path === virtualFile || fileExists(path);
   host.getSourceFile = (path, ...rest) =>
-    path === planted ? ts.createSourceFile(path, source, ts.ScriptTarget.ES2022) : getSourceFile(path, ...rest);
-  const program = ts.createProgram([planted], options, host);
-  return ts.getPreEmitDiagnostics(program).map((one) => ts.flattenDiagnosticMessageText(one.messageText, ' '));
+    path === virtualFile ? ts.createSourceFile(path, source, ts.ScriptTarget.ES2022) : getSourceFile(path, ...rest);
+  const program = ts.createProgram([virtualFile], options, host);
+  return ts
+    .getPreEmitDiagnostics(program)
+    .map((diagnostic) => ts.flattenDiagnosticMessageText(diagnostic.messageText, ' '));
 }
 
 describe('the library has no access to I/O', () => {
@@ -76,11 +78,11 @@ describe('lint rules ban non-deterministic language built-ins', () => {
     ['async arrows', 'export const wait = async () => 1;\n', 'no-restricted-syntax'],
     ['await', 'export const one = await (1 as unknown);\n', 'no-restricted-syntax'],
   ];
-  const innocent = 'export const half = (size: number) => Math.floor(size / 2);\n';
+  const pureSource = 'export const half = (size: number) => Math.floor(size / 2);\n';
   let broken: readonly string[][];
 
   beforeAll(() => {
-    broken = rulesBrokenBy([innocent, ...violations.map(([, source]) => source)]);
+    broken = rulesBrokenBy([pureSource, ...violations.map(([, source]) => source)]);
   });
 
   it('accepts a file that is pure computation', () => {

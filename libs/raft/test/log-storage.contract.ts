@@ -18,17 +18,17 @@ const command = (index: number, term: number): CommandEntry => ({
 const written = (entries: Write['entries']): Write => ({ snapshot: null, hardState: null, entries });
 
 /** The contract that every LogStorage implementation must meet. */
-export function logStorageContract(name: string, make: (formedWith: Configuration) => WritableStorage): void {
-  const formedWith = { voters: ['1', '2'], outgoing: [], learners: [], learnersNext: [], autoLeave: false };
+export function logStorageContract(name: string, make: (initialConfiguration: Configuration) => WritableStorage): void {
+  const initialConfiguration = { voters: ['1', '2'], outgoing: [], learners: [], learnersNext: [], autoLeave: false };
   const aStorage = (...terms: number[]) => {
-    const storage = make(formedWith);
+    const storage = make(initialConfiguration);
     storage.write(written(terms.map((term, at) => command(at + 1, term))));
     return storage;
   };
 
   describe(`LogStorage contract: ${name}`, () => {
     it('starts empty at index 1 with its initial configuration', () => {
-      const storage = make(formedWith);
+      const storage = make(initialConfiguration);
       expect([storage.firstIndex(), storage.lastIndex(), storage.term(0), storage.term(1)]).toEqual([
         1,
         0,
@@ -37,7 +37,7 @@ export function logStorageContract(name: string, make: (formedWith: Configuratio
       ]);
       expect(storage.initialState()).toEqual({
         hardState: { term: 0, vote: null, commit: 0 },
-        configuration: formedWith,
+        configuration: initialConfiguration,
         configurationIndex: 0,
       });
     });
@@ -77,10 +77,10 @@ export function logStorageContract(name: string, make: (formedWith: Configuratio
     ])('installs a snapshot and %s', (_, term, lastIndex) => {
       const storage = aStorage(1, 1, 1);
       const index = term === 4 ? 4 : 2;
-      const snapshot = { index, term, configuration: formedWith, data: new Uint8Array(0) };
+      const snapshot = { index, term, configuration: initialConfiguration, data: new Uint8Array(0) };
       storage.write({ snapshot, hardState: { term, vote: null, commit: index }, entries: [] });
       expect([storage.firstIndex(), storage.lastIndex(), storage.term(index)]).toEqual([index + 1, lastIndex, term]);
-      expect(storage.initialState()).toMatchObject({ configuration: formedWith, configurationIndex: index });
+      expect(storage.initialState()).toMatchObject({ configuration: initialConfiguration, configurationIndex: index });
     });
   });
 }

@@ -31,18 +31,18 @@ const ascending = fc.array(fc.nat(3), { minLength: 1, maxLength: 12 }).map((step
 
 describe('RaftLog', () => {
   it('returns the same slice wherever the storage ends and the unstable tail begins', () => {
-    const scene = fc.tuple(ascending, fc.nat(12), fc.nat(12), fc.nat(12), fc.nat(200));
+    const inputs = fc.tuple(ascending, fc.nat(12), fc.nat(12), fc.nat(12), fc.nat(200));
     fc.assert(
-      fc.property(scene, ([terms, durable, from, length, maxSize]) => {
-        const whole = terms.map((term, at) => command(at + 1, term));
+      fc.property(inputs, ([terms, durable, from, length, maxSize]) => {
+        const allEntries = terms.map((term, at) => command(at + 1, term));
         const lo = Math.min(from, terms.length - 1) + 1;
         const hi = Math.min(lo + length, terms.length + 1);
         const slice = aLog(terms, Math.min(durable, terms.length)).slice(lo, hi, maxSize);
-        expect(slice).toEqual(whole.slice(lo - 1, lo - 1 + slice.length));
+        expect(slice).toEqual(allEntries.slice(lo - 1, lo - 1 + slice.length));
         const size = slice.reduce((sum, entry) => sum + entrySize(entry), 0);
         if (hi > lo) expect(slice.length).toBeGreaterThan(0);
         if (slice.length > 1) expect(size).toBeLessThanOrEqual(maxSize);
-        const next = whole[lo - 1 + slice.length];
+        const next = allEntries[lo - 1 + slice.length];
         if (slice.length > 0 && next !== undefined && next.index < hi)
           expect(size + entrySize(next)).toBeGreaterThan(maxSize);
       }),
@@ -54,9 +54,9 @@ describe('RaftLog', () => {
     fc.assert(
       fc.property(ascending, ascending, fc.nat(12), (leaderTerms, followerTerms, shared) => {
         const common = leaderTerms.slice(0, shared);
-        const own = followerTerms.map((term) => term + (common.at(-1) ?? 0));
+        const divergent = followerTerms.map((term) => term + (common.at(-1) ?? 0));
         const leader = aLog(leaderTerms, 0);
-        const follower = aLog([...common, ...own], 0);
+        const follower = aLog([...common, ...divergent], 0);
         let index = leader.lastIndex();
         let probes = 0;
         while (!follower.matches(index, leader.term(index)!)) {
@@ -65,7 +65,7 @@ describe('RaftLog', () => {
           probes++;
         }
         expect(index).toBeGreaterThanOrEqual(common.length);
-        expect(probes).toBeLessThanOrEqual(new Set([...leaderTerms, ...own]).size + 1);
+        expect(probes).toBeLessThanOrEqual(new Set([...leaderTerms, ...divergent]).size + 1);
       }),
       { numRuns: 500 },
     );
@@ -97,9 +97,9 @@ describe('Inflights', () => {
             model.push({ index: ++index, size: step.send });
             window.add(index, step.send);
           }
-          const held = model.reduce((sum, message) => sum + message.size, 0);
-          expect([window.count, window.bytes]).toEqual([model.length, held]);
-          expect(window.full()).toBe(model.length >= msgs || held >= bytes);
+          const retained = model.reduce((sum, message) => sum + message.size, 0);
+          expect([window.count, window.bytes]).toEqual([model.length, retained]);
+          expect(window.full()).toBe(model.length >= msgs || retained >= bytes);
         }
       }),
     );
@@ -122,9 +122,9 @@ describe('UnstableLog', () => {
     // A WeakRef keeps its target alive until the end of the turn in which it was created.
     await new Promise(setImmediate);
     collect();
-    const held = dropped.filter((entry) => entry.deref() !== undefined).length;
-    expect(held).toBeGreaterThanOrEqual(10);
-    expect(held).toBeLessThanOrEqual(50);
+    const retained = dropped.filter((entry) => entry.deref() !== undefined).length;
+    expect(retained).toBeGreaterThanOrEqual(10);
+    expect(retained).toBeLessThanOrEqual(50);
     expect(log.at(491).index).toBe(491);
   });
 });

@@ -23,22 +23,22 @@ const change: fc.Arbitrary<MembershipChange> = fc.record({
 });
 
 /** Returns every set of members that forms a quorum under this configuration. */
-function deciding(of: Configuration): string[][] {
-  const members = membersOf(of);
+function quorumsOf(config: Configuration): string[][] {
+  const members = membersOf(config);
   const sets = Array.from({ length: 2 ** members.length }, (_, set) => members.filter((_m, at) => (set >> at) & 1));
   const majority = (half: readonly string[], set: string[]) =>
     half.length === 0 || half.filter((member) => set.includes(member)).length * 2 > half.length;
-  return sets.filter((set) => majority(of.voters, set) && majority(of.outgoing, set));
+  return sets.filter((set) => majority(config.voters, set) && majority(config.outgoing, set));
 }
 
 const overlap = (one: Configuration, other: Configuration) =>
-  deciding(one).every((set) => deciding(other).every((rival) => set.some((member) => rival.includes(member))));
+  quorumsOf(one).every((set) => quorumsOf(other).every((rival) => set.some((member) => rival.includes(member))));
 
 describe('membership changes', () => {
   it("produces only configurations whose quorums all overlap with the previous one's", () => {
     fc.assert(
-      fc.property(start, change, (from, wanted) => {
-        const next = applyChange(from, wanted);
+      fc.property(start, change, (from, requested) => {
+        const next = applyChange(from, requested);
         if ('ok' in next) return;
         expect(overlap(from, next)).toBe(true);
         if (isJoint(next)) expect(overlap(next, leaveJoint(next))).toBe(true);
@@ -49,9 +49,9 @@ describe('membership changes', () => {
 
   it('reaches the same members through a joint configuration as directly', () => {
     fc.assert(
-      fc.property(start, change, (from, wanted) => {
-        const direct = applyChange(from, { ...wanted, transition: 'auto' });
-        const joint = applyChange(from, { ...wanted, transition: 'joint' });
+      fc.property(start, change, (from, requested) => {
+        const direct = applyChange(from, { ...requested, transition: 'auto' });
+        const joint = applyChange(from, { ...requested, transition: 'joint' });
         if ('ok' in direct || 'ok' in joint) return void expect(joint).toEqual(direct);
         const end = isJoint(direct) ? leaveJoint(direct) : direct;
         expect(leaveJoint(joint)).toEqual(end);
@@ -61,8 +61,8 @@ describe('membership changes', () => {
 
   it('never makes a member both a voter and a learner', () => {
     fc.assert(
-      fc.property(start, change, (from, wanted) => {
-        const next = applyChange(from, wanted);
+      fc.property(start, change, (from, requested) => {
+        const next = applyChange(from, requested);
         if ('ok' in next) return;
         const voting = [...next.voters, ...next.outgoing];
         expect(next.learners.filter((member) => voting.includes(member))).toEqual([]);

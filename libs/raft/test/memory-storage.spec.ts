@@ -2,10 +2,15 @@ import { MemoryStorage } from '@config-guardian/raft';
 import type { Configuration } from '@config-guardian/raft';
 import { logStorageContract } from './log-storage.contract';
 
-logStorageContract('memory', (formedWith: Configuration) => {
-  const storage = new MemoryStorage(formedWith);
+logStorageContract('memory', (initialConfiguration: Configuration) => {
+  const storage = new MemoryStorage(initialConfiguration);
   const compactAt = (index: number) => {
-    storage.keepSnapshot({ index, term: storage.term(index)!, configuration: formedWith, data: new Uint8Array(0) });
+    storage.keepSnapshot({
+      index,
+      term: storage.term(index)!,
+      configuration: initialConfiguration,
+      data: new Uint8Array(0),
+    });
     storage.compact(index);
   };
   return Object.assign(storage, { compactAt });

@@ -2,7 +2,7 @@ import { configuration, entryOverhead, MemoryStorage, RawNode } from '@config-gu
 import type { RaftOptions } from '@config-guardian/raft';
 
 /** The leader of a three-member group whose followers never acknowledge, so nothing is ever committed. */
-function aLonelyLeader(options: Partial<RaftOptions> = {}): RawNode {
+function anIsolatedLeader(options: Partial<RaftOptions> = {}): RawNode {
   const { node, work } = aMember(['1', '2', '3'], options);
   node.campaign();
   work();
@@ -24,20 +24,20 @@ function aMember(voters: readonly string[], options: Partial<RaftOptions> = {}) 
   return { node, work };
 }
 
-const nothing = new Uint8Array(0);
+const emptyCommand = new Uint8Array(0);
 
 describe('propose', () => {
   it('refuses an empty list of commands', () => {
-    const leader = aLonelyLeader();
+    const leader = anIsolatedLeader();
     expect(leader.propose([])).toEqual({ ok: false, reason: 'no-commands' });
     expect(leader.status()).toMatchObject({ lastIndex: 1, uncommittedSize: 0 });
   });
 
   it('counts the entry overhead of empty commands against the uncommitted limit', () => {
-    const leader = aLonelyLeader({ maxUncommittedSize: 10 * entryOverhead });
-    expect(leader.propose(Array(10).fill(nothing))).toMatchObject({ ok: true });
+    const leader = anIsolatedLeader({ maxUncommittedSize: 10 * entryOverhead });
+    expect(leader.propose(Array(10).fill(emptyCommand))).toMatchObject({ ok: true });
     expect(leader.status().uncommittedSize).toBe(10 * entryOverhead);
-    expect(leader.propose([nothing])).toEqual({ ok: false, reason: 'overloaded' });
+    expect(leader.propose([emptyCommand])).toEqual({ ok: false, reason: 'overloaded' });
   });
 });
 
@@ -45,7 +45,7 @@ it('counts nothing as uncommitted once everything is committed', () => {
   const { node, work } = aMember(['1']);
   node.campaign();
   work();
-  node.propose([nothing, new Uint8Array(7)]);
+  node.propose([emptyCommand, new Uint8Array(7)]);
   expect(node.status().uncommittedSize).toBe(2 * entryOverhead + 7);
   work();
   expect(node.status()).toMatchObject({ applied: 3, uncommittedSize: 0 });

@@ -9,28 +9,28 @@ const votes = fc.dictionary(fc.constantFrom(...names), fc.boolean()).map((all) =
 const ackOf = (all: Record<string, number>) => (member: string) => all[member] ?? 0;
 
 /** Brute force: returns true if some majority of `members` satisfies the predicate. */
-function someMajority(of: readonly string[], satisfies: (member: string) => boolean): boolean {
-  if (of.length === 0) return true;
-  for (let set = 0; set < 2 ** of.length; set++) {
-    const chosen = of.filter((_, at) => (set >> at) & 1);
-    if (chosen.length * 2 > of.length && chosen.every(satisfies)) return true;
+function someMajority(members: readonly string[], satisfies: (member: string) => boolean): boolean {
+  if (members.length === 0) return true;
+  for (let set = 0; set < 2 ** members.length; set++) {
+    const chosen = members.filter((_, at) => (set >> at) & 1);
+    if (chosen.length * 2 > members.length && chosen.every(satisfies)) return true;
   }
   return false;
 }
 
 /** Brute force: returns true if the members that have not voted yet could still produce a majority. */
-function couldWin(of: readonly string[], cast: ReadonlyMap<string, boolean>): boolean {
-  return someMajority(of, (member) => cast.get(member) !== false);
+function couldWin(members: readonly string[], cast: ReadonlyMap<string, boolean>): boolean {
+  return someMajority(members, (member) => cast.get(member) !== false);
 }
 
 describe('quorum arithmetic against brute force, up to seven voters', () => {
   it('finds the highest index that some majority has acknowledged', () => {
     fc.assert(
-      fc.property(voters, acks, (of, all) => {
-        const index = majorityIndex(of, ackOf(all));
-        const held = (at: number) => someMajority(of, (member) => ackOf(all)(member) >= at);
-        expect(held(index)).toBe(true);
-        expect(held(index + 1)).toBe(false);
+      fc.property(voters, acks, (members, all) => {
+        const index = majorityIndex(members, ackOf(all));
+        const isAcked = (at: number) => someMajority(members, (member) => ackOf(all)(member) >= at);
+        expect(isAcked(index)).toBe(true);
+        expect(isAcked(index + 1)).toBe(false);
       }),
       { numRuns: 1000 },
     );
@@ -40,10 +40,10 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
     fc.assert(
       fc.property(voters, half, acks, (incoming, outgoing, all) => {
         const index = jointIndex({ voters: incoming, outgoing }, ackOf(all));
-        const held = (at: number) =>
-          [incoming, outgoing].every((of) => someMajority(of, (member) => ackOf(all)(member) >= at));
-        expect(held(index)).toBe(true);
-        expect(held(index + 1)).toBe(false);
+        const isAcked = (at: number) =>
+          [incoming, outgoing].every((members) => someMajority(members, (member) => ackOf(all)(member) >= at));
+        expect(isAcked(index)).toBe(true);
+        expect(isAcked(index + 1)).toBe(false);
       }),
       { numRuns: 1000 },
     );
@@ -53,8 +53,8 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
     fc.assert(
       fc.property(voters, half, votes, (incoming, outgoing, cast) => {
         const halves = [incoming, outgoing];
-        const won = halves.every((of) => someMajority(of, (member) => cast.get(member) === true));
-        const lost = !halves.every((of) => couldWin(of, cast));
+        const won = halves.every((members) => someMajority(members, (member) => cast.get(member) === true));
+        const lost = !halves.every((members) => couldWin(members, cast));
         const expected = won ? 'won' : lost ? 'lost' : 'pending';
         expect(jointVote({ voters: incoming, outgoing }, cast)).toBe(expected);
         if (outgoing.length === 0) expect(majorityVote(incoming, cast)).toBe(expected);
@@ -65,11 +65,11 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
 
   it('ignores acknowledgements and votes from non-voters', () => {
     fc.assert(
-      fc.property(voters, acks, votes, (of, all, cast) => {
-        const own = Object.fromEntries(Object.entries(all).filter(([member]) => of.includes(member)));
-        expect(majorityIndex(of, ackOf(all))).toBe(majorityIndex(of, ackOf(own)));
-        const ownVotes = new Map([...cast].filter(([member]) => of.includes(member)));
-        expect(majorityVote(of, cast)).toBe(majorityVote(of, ownVotes));
+      fc.property(voters, acks, votes, (members, all, cast) => {
+        const own = Object.fromEntries(Object.entries(all).filter(([member]) => members.includes(member)));
+        expect(majorityIndex(members, ackOf(all))).toBe(majorityIndex(members, ackOf(own)));
+        const ownVotes = new Map([...cast].filter(([member]) => members.includes(member)));
+        expect(majorityVote(members, cast)).toBe(majorityVote(members, ownVotes));
       }),
     );
   });

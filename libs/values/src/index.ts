@@ -1,30 +1,30 @@
 export { canonicalText } from './json/canonical-text';
-export { compareDecimals, decimalOf, decimalText, isExactNumber, isMultiple, isWhole } from './json/decimal';
+export { compareDecimals, decimalOf, decimalText, isExactNumber, isMultiple, isIntegerDecimal } from './json/decimal';
 export type { Decimal } from './json/decimal';
-export { indentedPieces, indentJson } from './json/indent-json';
+export { indentedChunks, indentJson } from './json/indent-json';
 export { isSameJsonValue } from './json/json-equality';
 export { appendToken, escapeToken, pointerOf, tokensOf, unescapeToken, valueAt } from './json/json-pointer';
-export { firstPlace, malformedAt, MalformedJson, placeIn, requireGrammar } from './json/json-scanner';
-export type { JsonProblem, TextPlace } from './json/json-scanner';
-export { JsonText, jsonText, KeptNumber } from './json/json-text';
-export { isJsonArray, isJsonObject, member, setMember } from './json/json-value';
+export { startPosition, malformedAt, MalformedJson, positionOf, assertValidSyntax } from './json/json-scanner';
+export type { JsonProblem, TextPosition } from './json/json-scanner';
+export { JsonText, jsonText, RawNumber } from './json/json-text';
+export { isJsonArray, isJsonObject, getOwnField, setOwnField } from './json/json-value';
 export type { JsonObject, JsonValue } from './json/json-value';
 export {
   endOfString,
-  isKept,
+  needsRawNumber,
   largestOrdinary,
-  placesOfKept,
+  findRawNumbers,
   replaceNumbers,
   smallestOrdinary,
-} from './json/kept-numbers';
-export type { NumberPlace } from './json/kept-numbers';
+} from './json/raw-numbers';
+export type { NumberRange } from './json/raw-numbers';
 export { parseJson, parseStored, UnrepresentableJson } from './json/parse-json';
 export type { ParseLimits } from './json/parse-json';
-export { secretNamed, secretPlaces } from './json/secret-references';
-export type { SecretPlace } from './json/secret-references';
+export { referencedSecretName, findSecretReferences } from './json/secret-references';
+export type { SecretReferenceSite } from './json/secret-references';
 export { shortenPair, truncate } from './text/excerpts';
 export { describeNotUtf8 } from './text/not-utf8';
-export { longestPart, shorten, sliceWhole } from './text/shorten';
+export { maxQuotedLength, shorten, sliceWellFormed } from './text/shorten';
 export { describeOuterWhitespace } from './text/outer-whitespace';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
 export { webhookLabel } from './text/webhook-label';

@@ -1,56 +1,56 @@
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export interface Plant {
+export interface BuildMutation {
   readonly name: string;
   /** The path relative to `dist`. */
   readonly file: string;
   readonly right: string;
-  readonly wrong: string;
+  readonly mutated: string;
   /** Environment variables that a node needs in order to reach the mutated line. */
   readonly variables?: Readonly<Record<string, string>>;
 }
 
 /** The leader serves reads from its own commit index, without the round that would reveal a newer leader. */
-export const unconfirmedReads: Plant = {
+export const unconfirmedReads: BuildMutation = {
   name: 'unconfirmed-reads',
   file: 'libs/raft/src/read-index.js',
   right: 'if (log.committed < leadsFrom) this.early.push(origin);',
-  wrong: 'if (log.committed < leadsFrom) this.early.push(origin); else if (true) this.answer(origin, log.committed);',
+  mutated: 'if (log.committed < leadsFrom) this.early.push(origin); else if (true) this.answer(origin, log.committed);',
 };
 
 /** The fast path serves reads from the node's state without confirming it. */
-export const unconfirmedFastReads: Plant = {
+export const unconfirmedFastReads: BuildMutation = {
   name: 'unconfirmed-fast-reads',
   file: 'apps/server/src/read/fast/node-read-source.js',
   right: 'observedRound)(this.node.observed, this.node.barrier.confirm());',
-  wrong: 'observedRound)(this.node.observed, Promise.resolve());',
+  mutated: 'observedRound)(this.node.observed, Promise.resolve());',
 };
 
 /** Read workers sync with the node, but do not wait for a confirmed round. */
-export const unconfirmedWorkers: Plant = {
+export const unconfirmedWorkers: BuildMutation = {
   name: 'unconfirmed-workers',
   file: 'apps/server/src/read/workers/replica.js',
   right: "return this.#question('linearizable');",
-  wrong: "return this.#question('local');",
+  mutated: "return this.#question('local');",
   variables: { READ_WORKERS: '1' },
 };
 
 /** A node serves `local` reads from state of any age, ignoring `maxStaleness`. */
-export const unboundedStaleness: Plant = {
+export const unboundedStaleness: BuildMutation = {
   name: 'unbounded-staleness',
   file: 'apps/server/src/consensus/read-barrier.js',
   right: 'if (maxStalenessMs !== null && this.ageMs > maxStalenessMs)',
-  wrong: 'if (false)',
+  mutated: 'if (false)',
 };
 
 /** The items of a changeset are written one at a time, each in its own log entry. */
-export const changesetsItemByItem: Plant = {
+export const changesetsItemByItem: BuildMutation = {
   name: 'changesets-item-by-item',
   file: 'apps/server/src/changesets/changeset-writer.js',
   right:
-    'return (0, _checkedproposal.proposeChecked)(this.consensus, _applychangesetcommand.applyChangeset, prepare, context);',
-  wrong: `
+    'return (0, _validateandpropose.validateAndPropose)(this.consensus, _applychangesetcommand.applyChangeset, prepare, context);',
+  mutated: `
     const { items: all, ...shared } = await prepare();
     const done = [];
     let last;
@@ -63,14 +63,14 @@ export const changesetsItemByItem: Plant = {
 };
 
 /** Copies the current build with one line mutated, and returns the path of its main.js. */
-export function writePlanted(directory: string, { name, file, right, wrong }: Plant): string {
+export function writeMutatedBuild(directory: string, { name, file, right: original, mutated }: BuildMutation): string {
   const built = join(directory, name);
   cpSync(join(process.cwd(), 'dist'), join(built, 'dist'), { recursive: true });
   symlinkSync(join(process.cwd(), 'node_modules'), join(built, 'node_modules'));
   const path = join(built, 'dist', file);
   const code = readFileSync(path, 'utf8');
-  if (code.split(right).length !== 2)
-    throw new Error(`the line to mutate does not occur exactly once in ${path}: ${right}`);
-  writeFileSync(path, code.replace(right, wrong));
+  if (code.split(original).length !== 2)
+    throw new Error(`the line to mutate does not occur exactly once in ${path}: ${original}`);
+  writeFileSync(path, code.replace(original, mutated));
   return join(built, 'dist', 'apps', 'server', 'src', 'main.js');
 }

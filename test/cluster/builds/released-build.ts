@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Lacking } from '../../support/lacking';
+import type { SkipReason } from '../../support/skip-reasons';
 
 /** Every later release must work with the data of these releases, and with nodes that still run them. */
 export const releasedBuilds = {
@@ -11,7 +11,7 @@ export const releasedBuilds = {
 } as const;
 export type ReleasedBuild = keyof typeof releasedBuilds;
 
-export function withoutRelease(name: ReleasedBuild): Lacking {
+export function withoutRelease(name: ReleasedBuild): SkipReason {
   const { commit } = releasedBuilds[name];
   try {
     execFileSync('git', ['cat-file', '-e', `${commit}^{commit}`], { stdio: 'ignore' });

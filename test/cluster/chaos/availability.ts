@@ -4,8 +4,8 @@ export class Availability {
   #due = 0;
 
   constructor(
-    readonly what: string,
-    private readonly withinMs: number,
+    readonly label: string,
+    private readonly timeoutMs: number,
   ) {}
 
   add(times: readonly number[]): void {
@@ -23,14 +23,14 @@ export class Availability {
 
   /** The fraction of successful operations, from 0 to 1. */
   get share(): number {
-    return this.#shareWithin(this.withinMs);
+    return this.#shareWithin(this.timeoutMs);
   }
 
   get text(): string {
     const sorted = this.#times.toSorted((a, b) => a - b);
-    const quantile = (of: number): string => `${(sorted[Math.floor(of * (sorted.length - 1))] ?? 0).toFixed(0)} ms`;
+    const quantile = (q: number): string => `${(sorted[Math.floor(q * (sorted.length - 1))] ?? 0).toFixed(0)} ms`;
     return (
-      `${this.what}: ${this.operations} operations, ${percent(this.share)} within ${this.withinMs} ms, ` +
+      `${this.label}: ${this.operations} operations, ${percent(this.share)} within ${this.timeoutMs} ms, ` +
       `${percent(this.#shareWithin(1_000))} within 1000 ms; median ${quantile(0.5)}, p99 ${quantile(0.99)}, ` +
       `p99.9 ${quantile(0.999)}, slowest ${quantile(1)}`
     );

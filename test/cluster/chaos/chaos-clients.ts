@@ -1,20 +1,20 @@
 import { eventually } from '../../support/eventually';
-import { FollowingWatcher } from '../clients/following-watcher';
+import { ResumingWatcher } from '../clients/resuming-watcher';
 import { RetryingReader } from '../clients/retrying-reader';
 import type { RetryingWriter } from '../clients/retrying-writer';
-import { startedWriters, verifiedWriters } from '../clients/retrying-writer';
-import { aPlace } from '../clients/workload';
+import { startWriters, stopAndVerify } from '../clients/retrying-writer';
+import { createProject } from '../clients/workload';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
 import { Availability } from './availability';
 
 const keys = Array.from({ length: 4 }, (_, n) => `config-${n + 1}`);
-const watchersEach = 1;
+const watchersPerNode = 1;
 /** An operation counts as failed if it takes longer than this, including retries. */
-const withinMs = 5_000;
+const availabilityTimeoutMs = 5_000;
 /** An operation that is still pending after this long indicates a bug rather than unavailability. */
-const patienceMs = 60_000;
-const writes = { everyMs: 250, requestMs: 1_000, patienceMs };
-const reads = { everyMs: 200, requestMs: 1_000, patienceMs };
+const giveUpMs = 60_000;
+const writes = { everyMs: 250, requestMs: 1_000, timeoutMs: giveUpMs };
+const reads = { everyMs: 200, requestMs: 1_000, timeoutMs: giveUpMs };
 
 /**
  * The chaos workload: writers, readers that must never see data older than the last acknowledged write, and watchers
@@ -22,28 +22,28 @@ const reads = { everyMs: 200, requestMs: 1_000, patienceMs };
  */
 export class ChaosClients {
   readonly availabilities = {
-    writes: new Availability('writes', withinMs),
-    reads: new Availability('linearizable reads', withinMs),
-    localReads: new Availability('read-your-writes local reads', withinMs),
+    writes: new Availability('writes', availabilityTimeoutMs),
+    reads: new Availability('linearizable reads', availabilityTimeoutMs),
+    localReads: new Availability('read-your-writes local reads', availabilityTimeoutMs),
   };
 
-  readonly #began = performance.now();
+  readonly #startedAt = performance.now();
 
   private constructor(
     private readonly writers: readonly RetryingWriter[],
     private readonly readers: readonly RetryingReader[],
     private readonly localReaders: readonly RetryingReader[],
-    private readonly watchers: readonly FollowingWatcher[],
+    private readonly watchers: readonly ResumingWatcher[],
   ) {}
 
   static async start(cluster: ClusterOfProcesses): Promise<ChaosClients> {
-    const place = await aPlace(cluster.admin, 'chaos', keys);
+    const place = await createProject(cluster.admin, 'chaos', keys);
     const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
     const watchers = urls().flatMap((_, n) =>
-      Array.from({ length: watchersEach }, () => new FollowingWatcher(place, urls, n)),
+      Array.from({ length: watchersPerNode }, () => new ResumingWatcher(place, urls, n)),
     );
     for (const watcher of watchers) watcher.start();
-    const writers = await startedWriters(cluster.admin, place, urls, writes);
+    const writers = await startWriters(cluster.admin, place, urls, writes);
     const readers = writers.map((writer) => new RetryingReader('linearizable', place, writer, urls, reads));
     const localReaders = writers.map((writer) => new RetryingReader('own index', place, writer, urls, reads));
     for (const reader of [...readers, ...localReaders]) reader.start();
@@ -58,32 +58,34 @@ export class ChaosClients {
     for (const watcher of this.watchers) watcher.readEvents();
   }
 
-  get heard(): string {
-    const sum = (of: (watcher: FollowingWatcher) => number): number =>
-      this.watchers.reduce((all, one) => all + of(one), 0);
-    const [changes, again, resyncs] = [
-      sum((one) => one.changes),
-      sum((one) => one.reconnects),
-      sum((one) => one.resyncs),
+  get watcherSummary(): string {
+    const sum = (countOf: (watcher: ResumingWatcher) => number): number =>
+      this.watchers.reduce((total, watcher) => total + countOf(watcher), 0);
+    const [changes, reconnects, resyncs] = [
+      sum((watcher) => watcher.changes),
+      sum((watcher) => watcher.reconnects),
+      sum((watcher) => watcher.resyncs),
     ];
-    return `${this.watchers.length} watchers: ${changes} changes received, ${again} reconnects, ${resyncs} resyncs`;
+    return `${this.watchers.length} watchers: ${changes} changes received, ${reconnects} reconnects, ${resyncs} resyncs`;
   }
 
   /** Stops the clients and returns all failures. */
   async stop(): Promise<readonly string[]> {
-    this.#expect();
+    this.#countDue();
     await Promise.all([...this.readers, ...this.localReaders].map((reader) => reader.stop()));
-    const lost = await verifiedWriters(this.writers);
-    const missed = await this.#missed();
+    const lost = await stopAndVerify(this.writers);
+    const missed = await this.#findMissedChanges();
     await Promise.all(this.watchers.map((watcher) => watcher.stop()));
     this.collect();
-    const told = [...this.readers, ...this.localReaders, ...this.watchers].flatMap(({ failures }) => failures);
-    return [...told, ...lost, ...missed];
+    const clientFailures = [...this.readers, ...this.localReaders, ...this.watchers].flatMap(
+      ({ failures }) => failures,
+    );
+    return [...clientFailures, ...lost, ...missed];
   }
 
   /** Counts the operations whose deadline has passed. */
-  #expect(): void {
-    const ms = performance.now() - this.#began - withinMs;
+  #countDue(): void {
+    const ms = performance.now() - this.#startedAt - availabilityTimeoutMs;
     const due = ({ everyMs }: { everyMs: number }): number => Math.floor(Math.max(0, ms) / everyMs) * keys.length;
     this.availabilities.writes.expect(due(writes));
     this.availabilities.reads.expect(due(reads));
@@ -91,8 +93,8 @@ export class ChaosClients {
   }
 
   /** Waits until every watcher has the latest version of every config, and returns what is still missing. */
-  async #missed(): Promise<readonly string[]> {
-    const lacking = (): string[] =>
+  async #findMissedChanges(): Promise<readonly string[]> {
+    const findMissing = (): string[] =>
       this.watchers.flatMap((watcher, n) => {
         watcher.readEvents();
         return this.writers
@@ -103,7 +105,7 @@ export class ChaosClients {
               `${writer.acknowledged + 1}`,
           );
       });
-    await eventually('every watcher is up to date', () => lacking().length === 0).catch(() => undefined);
-    return lacking();
+    await eventually('every watcher is up to date', () => findMissing().length === 0).catch(() => undefined);
+    return findMissing();
   }
 }

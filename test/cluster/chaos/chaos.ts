@@ -1,14 +1,14 @@
 import { rmSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
-import { Chance } from '../../sim/chance';
-import { collecting } from '../../support/collecting';
+import { Random } from '../../sim/random';
+import { forcedGcOptions } from '../../support/forced-gc';
 import { RedisServer, withoutRedis } from '../../support/redis-server';
 import { ClusterOfProcesses } from '../processes/cluster-of-processes';
 import { storedRows } from '../processes/stored-rows';
 import { ChaosClients } from './chaos-clients';
-import { Disturber } from './disturber';
+import { FaultInjector } from './fault-injector';
 import { unexplainedErrors } from './log-errors';
-import { collectedMegabytes, holdings, isFlat } from './process-memory';
+import { collectedMegabytes, formatUsage, isFlat } from './process-memory';
 
 /**
  * Runs three nodes, each with its own database, plus Redis and retrying clients, while one component after another is
@@ -16,85 +16,86 @@ import { collectedMegabytes, holdings, isFlat } from './process-memory';
  * Fails if there are any such errors, or if too many operations were slow. Usage: `npm run chaos [-- minutes seed]`
  */
 const [minutes = '15', seed = String(Date.now() % 1_000_000)] = process.argv.slice(2);
-const wanted = 0.999;
-const lookMs = 1_000;
-const began = performance.now();
+const minAvailability = 0.999;
+const pollIntervalMs = 1_000;
+const startedAt = performance.now();
 const lengthMs = Number(minutes) * 60_000;
 let isInterrupted = false;
 process.once('SIGINT', () => (isInterrupted = true));
 
-const goesOn = (): boolean => !isInterrupted && performance.now() - began < lengthMs;
+const shouldContinue = (): boolean => !isInterrupted && performance.now() - startedAt < lengthMs;
 
 function print(line: string): void {
-  process.stdout.write(`${((performance.now() - began) / 1000).toFixed(0).padStart(4)} s  ${line}\n`);
+  process.stdout.write(`${((performance.now() - startedAt) / 1000).toFixed(0).padStart(4)} s  ${line}\n`);
 }
 
 /** Memory samples, one per minute, of the node whose process is never restarted. */
-const lasting: number[] = [];
+const memorySamples: number[] = [];
 
 async function observe(cluster: ClusterOfProcesses, clients: ChaosClients): Promise<void> {
-  for (let minute = 0; goesOn(); await wait(lookMs)) {
+  for (let minute = 0; shouldContinue(); await wait(pollIntervalMs)) {
     clients.collect();
-    if (performance.now() - began < minute * 60_000) continue;
-    minute = Math.floor((performance.now() - began) / 60_000) + 1;
-    for (const node of cluster.nodes) print(holdings(node));
+    if (performance.now() - startedAt < minute * 60_000) continue;
+    minute = Math.floor((performance.now() - startedAt) / 60_000) + 1;
+    for (const node of cluster.nodes) print(formatUsage(node));
     const megabytes = await collectedMegabytes(cluster.nodes.at(-1)!);
-    if (megabytes !== undefined) lasting.push(megabytes);
+    if (megabytes !== undefined) memorySamples.push(megabytes);
   }
 }
 
-async function disturb(cluster: ClusterOfProcesses, redis: RedisServer | undefined): Promise<readonly string[]> {
+async function injectFaults(cluster: ClusterOfProcesses, redis: RedisServer | undefined): Promise<readonly string[]> {
   const clients = await ChaosClients.start(cluster);
-  const disturber = new Disturber(cluster, redis, new Chance(Number(seed)), print);
-  await Promise.all([observe(cluster, clients), disturber.run(goesOn)]);
-  const wrong = [...(await clients.stop())];
+  const injector = new FaultInjector(cluster, redis, new Random(Number(seed)), print);
+  await Promise.all([observe(cluster, clients), injector.run(shouldContinue)]);
+  const failures = [...(await clients.stop())];
   await cluster.converged();
   const [first, ...others] = (await Promise.all(cluster.nodes.map((node) => storedRows(node)))).map((rows) =>
     JSON.stringify(rows),
   );
-  if (others.some((rows) => rows !== first)) wrong.push('the nodes have different rows');
+  if (others.some((rows) => rows !== first)) failures.push('the nodes have different rows');
   for (const availability of Object.values(clients.availabilities)) {
     print(availability.text);
-    if (availability.share < wanted) wrong.push(`${availability.what}: fewer than ${wanted * 100} % completed in time`);
+    if (availability.share < minAvailability)
+      failures.push(`${availability.label}: fewer than ${minAvailability * 100} % completed in time`);
   }
-  print(clients.heard);
-  const inMegabytes = lasting.map((megabytes) => megabytes.toFixed(0)).join(' ');
-  const flat = { true: 'flat', false: 'growing', undefined: 'too few samples' }[`${isFlat(lasting)}`];
+  print(clients.watcherSummary);
+  const inMegabytes = memorySamples.map((megabytes) => megabytes.toFixed(0)).join(' ');
+  const flat = { true: 'flat', false: 'growing', undefined: 'too few samples' }[`${isFlat(memorySamples)}`];
   print(`memory of the long-lived process per minute, in MB: ${inMegabytes}: ${flat}`);
-  if (isFlat(lasting) === false) wrong.push('the memory of the long-lived process keeps growing');
-  print(`${disturber.disturbances.length} faults injected, seed ${seed}`);
+  if (isFlat(memorySamples) === false) failures.push('the memory of the long-lived process keeps growing');
+  print(`${injector.faultWindows.length} faults injected, seed ${seed}`);
   for (const node of cluster.nodes) {
-    const errors = unexplainedErrors(node.log, disturber.disturbances);
+    const errors = unexplainedErrors(node.log, injector.faultWindows);
     print(`${node.id}: ${errors.length} unexplained errors in its log`);
-    wrong.push(...errors.map((line) => `${node.id} logged: ${line}`));
+    failures.push(...errors.map((line) => `${node.id} logged: ${line}`));
   }
-  return wrong;
+  return failures;
 }
 
 async function main(): Promise<void> {
   const redis = withoutRedis === undefined ? await RedisServer.start() : undefined;
   if (redis === undefined) print(`NOT CHECKED: Redis faults: ${withoutRedis}`);
   const variables = {
-    NODE_OPTIONS: collecting,
+    NODE_OPTIONS: forcedGcOptions,
     RATE_LIMIT_ADMIN: '1000000',
     RATE_LIMIT_READ: '1000000',
     ...(redis && { REDIS_URL: redis.url, REDIS_MIRROR: 'true' }),
   };
   const cluster = await ClusterOfProcesses.create({ size: 3, databases: 'own', variables });
-  let wrong: readonly string[] = ['the run did not finish'];
+  let failures: readonly string[] = ['the run did not finish'];
   try {
     await cluster.start();
-    wrong = await disturb(cluster, redis);
+    failures = await injectFaults(cluster, redis);
   } catch (error) {
-    wrong = [error instanceof Error ? (error.stack ?? error.message) : String(error)];
+    failures = [error instanceof Error ? (error.stack ?? error.message) : String(error)];
   } finally {
-    await cluster.close({ keepLogs: wrong.length > 0 });
+    await cluster.close({ keepLogs: failures.length > 0 });
     await redis?.close();
   }
-  if (wrong.length === 0) return rmSync(cluster.directory, { recursive: true, force: true });
+  if (failures.length === 0) return rmSync(cluster.directory, { recursive: true, force: true });
   process.exitCode = 1;
-  for (const what of wrong.slice(0, 50)) print(`FAILED: ${what}`);
-  print(`${wrong.length} failures; the logs are in ${cluster.directory}/logs`);
+  for (const failure of failures.slice(0, 50)) print(`FAILED: ${failure}`);
+  print(`${failures.length} failures; the logs are in ${cluster.directory}/logs`);
 }
 
 // Exit explicitly, so that open client connections do not delay it.

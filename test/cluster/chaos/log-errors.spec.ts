@@ -1,6 +1,6 @@
 import { unexplainedErrors } from './log-errors';
 
-const disturbances = [
+const faultWindows = [
   { fault: 'kill', from: 100_000, to: 101_000 },
   { fault: 'database-crash', from: 300_000, to: 301_000 },
 ];
@@ -19,7 +19,7 @@ describe('unexplainedErrors', () => {
     ['the startup banner', 'API docs         http://127.0.0.1:1/docs'],
     ['a database crash that was injected', databaseEnded(300_500)],
   ])('ignores %s', (_, line) => {
-    expect(unexplainedErrors(line, disturbances)).toEqual([]);
+    expect(unexplainedErrors(line, faultWindows)).toEqual([]);
   });
 
   it.each([
@@ -31,6 +31,6 @@ describe('unexplainedErrors', () => {
     ['a database crash that was not injected', databaseEnded(100_500)],
     ['output that is not a log line', 'Error: at somewhere'],
   ])('reports %s', (_, line) => {
-    expect(unexplainedErrors(`${failed(503, 100_500)}\n${line}\n`, disturbances)).toEqual([line]);
+    expect(unexplainedErrors(`${failed(503, 100_500)}\n${line}\n`, faultWindows)).toEqual([line]);
   });
 });

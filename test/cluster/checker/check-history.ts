@@ -3,7 +3,7 @@ import { defaultLimit, searchLinearization } from './linearizability';
 import type { Verdict } from './linearizability';
 import { isUnknown } from './operation';
 import type { Operation } from './operation';
-import { tellStory } from './story';
+import { explainFailure } from './explain-failure';
 import { versionedConfig } from './versioned-config';
 import type { ConfigState } from './versioned-config';
 
@@ -26,15 +26,15 @@ export function checkHistory(history: readonly Operation[], limit = defaultLimit
     configurations += verdict.configurations;
     if (verdict.type === 'undecided')
       failures.push(`config "${key}": undecided after ${verdict.configurations} configurations`);
-    if (verdict.type === 'not-linearizable') failures.push(tellStory(shortestFailingPrefix(operations, limit)));
+    if (verdict.type === 'not-linearizable') failures.push(explainFailure(shortestFailingPrefix(operations, limit)));
   }
   return { operations: history.length, keys: keys.size, configurations, failures };
 }
 
 /** Checks the history of one config. */
 export function checkConfig(operations: readonly Operation[], limit = defaultLimit): Verdict<ConfigState, Operation> {
-  const told = operations.filter((operation) => !(operation.action.type === 'read' && isUnknown(operation)));
-  return searchLinearization(versionedConfig(told), told, limit);
+  const relevant = operations.filter((operation) => !(operation.action.type === 'read' && isUnknown(operation)));
+  return searchLinearization(versionedConfig(relevant), relevant, limit);
 }
 
 export interface FailingPrefix {
@@ -67,11 +67,11 @@ export function shortestFailingPrefix(operations: readonly Operation[], limit = 
 }
 
 /** Returns the history as known at that time: operations still in flight have no outcome yet. */
-function prefixUntil(operations: readonly Operation[], moment: number): readonly Operation[] {
+function prefixUntil(operations: readonly Operation[], time: number): readonly Operation[] {
   return operations
-    .filter(({ called }) => called <= moment)
+    .filter(({ called }) => called <= time)
     .map((operation) =>
-      operation.returned <= moment
+      operation.returned <= time
         ? operation
         : { ...operation, outcome: { type: 'unknown' }, returned: Infinity, returnedMs: Infinity },
     );

@@ -19,20 +19,20 @@ export function history(text: string): readonly Operation[] {
     .map(operation);
 }
 
-const form = /^(\w+)(?:@([\w-]+))? (\d+)-(\d+|\?) (?:(\w+):)?(.+?) -> (.+)$/;
+const linePattern = /^(\w+)(?:@([\w-]+))? (\d+)-(\d+|\?) (?:(\w+):)?(.+?) -> (.+)$/;
 
-function operation(line: string, place: number): Operation {
+function operation(line: string, lineIndex: number): Operation {
   const [, client = '', node = 'node-1', from, to, key = 'k', action = '', outcome = ''] =
-    form.exec(line) ?? wrong(line);
+    linePattern.exec(line) ?? throwSyntaxError(line);
   const [calledMs, returnedMs] = [Number(from), to === '?' ? Infinity : Number(to)];
   // Give each call a unique time, half a step away from any return.
-  const [called, returned] = [calledMs + 0.5 + place * 1e-6, returnedMs];
+  const [called, returned] = [calledMs + 0.5 + lineIndex * 1e-6, returnedMs];
   return {
     client,
     node,
     key,
-    action: actionOf(action),
-    outcome: outcomeOf(outcome),
+    action: parseAction(action),
+    outcome: parseOutcome(outcome),
     called,
     returned,
     calledMs,
@@ -40,7 +40,7 @@ function operation(line: string, place: number): Operation {
   };
 }
 
-function actionOf(text: string): Action {
+function parseAction(text: string): Action {
   const [type, ...words] = text.split(' ');
   const at = words.find((word) => word.startsWith('@'))?.slice(1);
   const value = words.find((word) => !word.startsWith('@')) ?? '';
@@ -55,16 +55,16 @@ function actionOf(text: string): Action {
     case 'delete':
       return { type, expectedVersion };
     default:
-      return wrong(text);
+      return throwSyntaxError(text);
   }
 }
 
-function outcomeOf(text: string): Outcome {
+function parseOutcome(text: string): Outcome {
   const [type, version, value] = text.split(' ');
   const number = version === undefined ? null : Number(version);
   switch (type) {
     case 'found':
-      return { type, version: number ?? wrong(text), value: value ?? wrong(text) };
+      return { type, version: number ?? throwSyntaxError(text), value: value ?? throwSyntaxError(text) };
     case 'done':
       return { type, version: number };
     case 'conflict':
@@ -74,10 +74,10 @@ function outcomeOf(text: string): Outcome {
     case 'unknown':
       return { type };
     default:
-      return wrong(text);
+      return throwSyntaxError(text);
   }
 }
 
-function wrong(text: string): never {
+function throwSyntaxError(text: string): never {
   throw new SyntaxError(`invalid history notation: ${text}`);
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { Chance } from '../../sim/chance';
-import { hasExplanation } from './brute-force';
+import { Random } from '../../sim/random';
+import { hasLinearization } from './brute-force';
 import { checkConfig, checkHistory, shortestFailingPrefix } from './check-history';
 import { mutations } from './mutations';
 import type { Action, Operation, Outcome } from './operation';
@@ -12,7 +12,7 @@ const seeds = fc.integer({ min: 0, max: 2 ** 31 });
 describe('the linearizability checker, on random histories', () => {
   it('accepts histories of a real sequential object, with any overlaps and unknown outcomes', () => {
     const property = fc.property(seeds, fc.integer({ min: 1, max: 12 }), (seed, clients) => {
-      const { operations } = generatedHistory(new Chance(seed), 150, clients);
+      const { operations } = generatedHistory(new Random(seed), 150, clients);
       expect(checkHistory(operations).failures).toEqual([]);
     });
     fc.assert(property, { numRuns: 150 });
@@ -21,7 +21,7 @@ describe('the linearizability checker, on random histories', () => {
   it.each(Object.entries(mutations))('rejects %s', (_name, mutate) => {
     let mutated = 0;
     const property = fc.property(seeds, fc.integer({ min: 2, max: 8 }), (seed, clients) => {
-      const chance = new Chance(seed);
+      const chance = new Random(seed);
       const operations = mutate(generatedHistory(chance, 60, clients), chance);
       if (operations === undefined) return;
       mutated += 1;
@@ -29,8 +29,8 @@ describe('the linearizability checker, on random histories', () => {
       const { operations: prefix, last } = shortestFailingPrefix(operations);
       expect(prefix).toContain(last);
       // Without this response, the prefix must be linearizable.
-      const unanswered = { ...last, outcome: { type: 'unknown' } as const, returned: Infinity };
-      const before = prefix.map((operation) => (operation === last ? unanswered : operation));
+      const pending = { ...last, outcome: { type: 'unknown' } as const, returned: Infinity };
+      const before = prefix.map((operation) => (operation === last ? pending : operation));
       expect(checkConfig(before).type).toBe('linearizable');
     });
     fc.assert(property, { numRuns: 80 });
@@ -42,7 +42,7 @@ describe('the linearizability checker, on random histories', () => {
     const property = fc.property(smallHistories, (operations) => {
       const { type } = checkConfig(operations);
       found[type] += 1;
-      expect(type === 'linearizable').toBe(hasExplanation(ownerless, operations));
+      expect(type === 'linearizable').toBe(hasLinearization(unprunedSpecification, operations));
     });
     fc.assert(property, { numRuns: 3_000 });
     expect(found.undecided).toBe(0);
@@ -51,13 +51,13 @@ describe('the linearizability checker, on random histories', () => {
 });
 
 /** A specification that does not know which operation created which version. That knowledge only prunes the search. */
-const ownerless = versionedConfig([]);
+const unprunedSpecification = versionedConfig([]);
 
 const value = fc.constantFrom('a', 'b');
 const version = fc.integer({ min: 1, max: 3 });
 const expectedVersion = fc.option(version);
 const done = version.map((at): Outcome => ({ type: 'done', version: at }));
-const doneSomehow = fc.constant<Outcome>({ type: 'done', version: null });
+const doneWithoutVersion = fc.constant<Outcome>({ type: 'done', version: null });
 const [missing, taken, unknown] = (['missing', 'taken', 'unknown'] as const).map((type) =>
   fc.constant<Outcome>({ type }),
 ) as [fc.Arbitrary<Outcome>, fc.Arbitrary<Outcome>, fc.Arbitrary<Outcome>];
@@ -76,17 +76,17 @@ const acts: fc.Arbitrary<{ action: Action; outcome: Outcome }> = fc.oneof(
   }),
   fc.record({
     action: fc.record({ type: fc.constant('delete' as const), expectedVersion }),
-    outcome: fc.oneof(doneSomehow, conflict, missing, unknown),
+    outcome: fc.oneof(doneWithoutVersion, conflict, missing, unknown),
   }),
 );
 
 const smallHistories = fc
-  .array(fc.record({ act: acts, called: fc.nat(8), lasts: fc.nat(5) }), { minLength: 1, maxLength: 6 })
+  .array(fc.record({ act: acts, called: fc.nat(8), duration: fc.nat(5) }), { minLength: 1, maxLength: 6 })
   .map((operations) =>
-    operations.map(({ act, called, lasts }, place): Operation => {
-      const isOver = act.outcome.type !== 'unknown';
-      const times = { called: called + place / 100, returned: isOver ? called + lasts + place / 100 + 0.5 : Infinity };
-      const shown = { calledMs: times.called, returnedMs: times.returned };
-      return { client: `c${place}`, node: 'node-1', key: 'k', ...act, ...times, ...shown };
+    operations.map(({ act, called, duration }, i): Operation => {
+      const isCompleted = act.outcome.type !== 'unknown';
+      const times = { called: called + i / 100, returned: isCompleted ? called + duration + i / 100 + 0.5 : Infinity };
+      const timesMs = { calledMs: times.called, returnedMs: times.returned };
+      return { client: `c${i}`, node: 'node-1', key: 'k', ...act, ...times, ...timesMs };
     }),
   );

@@ -60,12 +60,12 @@ describe('the linearizability checker', () => {
 
   it('shows only the latest operations of a long history', () => {
     const reads = Array.from({ length: 100 }, (_, n) => `q ${10 + 2 * n}-${11 + 2 * n} read -> found 1 a`);
-    const [story] = checkHistory(
+    const [explanation] = checkHistory(
       history(['p 0-1 create a -> done 1', ...reads, 'q 500-501 read -> missing'].join('\n')),
     ).failures;
-    expect(story).toContain('has 102 operations');
-    expect(story).toContain('(62 earlier operations omitted)');
-    expect(story?.split('\n').length).toBeLessThan(60);
+    expect(explanation).toContain('has 102 operations');
+    expect(explanation).toContain('(62 earlier operations omitted)');
+    expect(explanation?.split('\n').length).toBeLessThan(60);
   });
 
   it('reports undecided at its limit, and counts that as a failure', () => {

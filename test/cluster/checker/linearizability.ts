@@ -52,13 +52,13 @@ interface Frame<State> {
 class Search<State, Op extends Interval> {
   readonly #operations: readonly Op[];
   /** The positions of the completed and the pending operations, in call order. */
-  readonly #answered: readonly number[];
-  readonly #unanswered: readonly number[];
+  readonly #completed: readonly number[];
+  readonly #pending: readonly number[];
   readonly #isExecuted: Uint8Array;
   readonly #visited = new Set<string>();
   /** The positions of the executed operations, in execution order. */
   readonly #order: number[] = [];
-  #answeredLeft: number;
+  #completedLeft: number;
   /** All operations before this position in `#completed` have been executed. */
   #firstOpen = 0;
   #longest: { readonly order: readonly number[]; readonly state: State; readonly left: number };
@@ -69,12 +69,12 @@ class Search<State, Op extends Interval> {
     private readonly limit: number,
   ) {
     this.#operations = [...history].sort((a, b) => a.called - b.called);
-    const places = [...this.#operations.keys()];
-    this.#answered = places.filter((at) => this.#operation(at).returned !== Infinity);
-    this.#unanswered = places.filter((at) => this.#operation(at).returned === Infinity);
-    this.#isExecuted = new Uint8Array(places.length);
-    this.#answeredLeft = this.#answered.length;
-    this.#longest = { order: [], state: specification.initial, left: this.#answeredLeft };
+    const positions = [...this.#operations.keys()];
+    this.#completed = positions.filter((at) => this.#operation(at).returned !== Infinity);
+    this.#pending = positions.filter((at) => this.#operation(at).returned === Infinity);
+    this.#isExecuted = new Uint8Array(positions.length);
+    this.#completedLeft = this.#completed.length;
+    this.#longest = { order: [], state: specification.initial, left: this.#completedLeft };
   }
 
   run(): Verdict<State, Op> {
@@ -82,7 +82,7 @@ class Search<State, Op extends Interval> {
     let choices = this.#explore(this.specification.initial);
     let state = this.specification.initial;
     for (;;) {
-      if (this.#answeredLeft === 0) return this.#verdict('linearizable', this.#order, state);
+      if (this.#completedLeft === 0) return this.#verdict('linearizable', this.#order, state);
       if (this.#visited.size > this.limit) return { type: 'undecided', configurations: this.#visited.size };
       frames.push({ state, executed: this.#order.length, choices, next: 0 });
       const choice = this.#nextChoice(frames);
@@ -95,10 +95,10 @@ class Search<State, Op extends Interval> {
 
   #verdict(
     type: 'linearizable' | 'not-linearizable',
-    places: readonly number[],
+    positions: readonly number[],
     state: State,
   ): Exclude<Verdict<State, Op>, { type: 'undecided' }> {
-    const order = places.map((at) => this.#operation(at));
+    const order = positions.map((at) => this.#operation(at));
     return { type, order, state, configurations: this.#visited.size };
   }
 
@@ -119,8 +119,8 @@ class Search<State, Op extends Interval> {
   }
 
   #rememberLongest(state: State): void {
-    if (this.#answeredLeft >= this.#longest.left) return;
-    this.#longest = { order: [...this.#order], state, left: this.#answeredLeft };
+    if (this.#completedLeft >= this.#longest.left) return;
+    this.#longest = { order: [...this.#order], state, left: this.#completedLeft };
   }
 
   /**
@@ -129,8 +129,12 @@ class Search<State, Op extends Interval> {
    */
   #explore(state: State): readonly Choice<State>[] {
     let choices = this.#enabled(state);
-    for (let free = freeIn(choices, state); free.length > 0; free = freeIn(choices, state)) {
-      for (const { at } of free) this.#execute(at);
+    for (
+      let readOnly = readOnlyChoices(choices, state);
+      readOnly.length > 0;
+      readOnly = readOnlyChoices(choices, state)
+    ) {
+      for (const { at } of readOnly) this.#execute(at);
       choices = this.#enabled(state);
     }
     const key = this.#keyOf(state);
@@ -147,15 +151,15 @@ class Search<State, Op extends Interval> {
       if (next !== undefined) found.push({ at, state: next });
     };
     let firstReturn = Infinity;
-    for (let n = this.#firstOpen; n < this.#answered.length; n++) {
-      const at = this.#answered[n] as number;
+    for (let n = this.#firstOpen; n < this.#completed.length; n++) {
+      const at = this.#completed[n] as number;
       if (this.#isExecuted[at] === 1) continue;
       const { called, returned } = this.#operation(at);
       if (called > firstReturn) break;
       firstReturn = Math.min(firstReturn, returned);
       add(at);
     }
-    for (const at of this.#unanswered) {
+    for (const at of this.#pending) {
       if (this.#operation(at).called > firstReturn) break;
       if (this.#isExecuted[at] === 0) add(at);
     }
@@ -166,8 +170,11 @@ class Search<State, Op extends Interval> {
     this.#isExecuted[at] = 1;
     this.#order.push(at);
     if (this.#operation(at).returned === Infinity) return;
-    this.#answeredLeft--;
-    while (this.#firstOpen < this.#answered.length && this.#isExecuted[this.#answered[this.#firstOpen] as number] === 1)
+    this.#completedLeft--;
+    while (
+      this.#firstOpen < this.#completed.length &&
+      this.#isExecuted[this.#completed[this.#firstOpen] as number] === 1
+    )
       this.#firstOpen++;
   }
 
@@ -175,26 +182,26 @@ class Search<State, Op extends Interval> {
     const at = this.#order.pop() as number;
     this.#isExecuted[at] = 0;
     if (this.#operation(at).returned === Infinity) return;
-    this.#answeredLeft++;
-    while (this.#firstOpen > 0 && (this.#answered[this.#firstOpen - 1] as number) >= at) this.#firstOpen--;
+    this.#completedLeft++;
+    while (this.#firstOpen > 0 && (this.#completed[this.#firstOpen - 1] as number) >= at) this.#firstOpen--;
   }
 
   /** Uses the full configuration rather than a hash, because a collision could hide a linearization. */
   #keyOf(state: State): string {
     const ahead: number[] = [];
-    for (let n = this.#firstOpen, left = this.#answered.length - this.#answeredLeft - n; left > 0; n++) {
-      const at = this.#answered[n] as number;
+    for (let n = this.#firstOpen, left = this.#completed.length - this.#completedLeft - n; left > 0; n++) {
+      const at = this.#completed[n] as number;
       if (this.#isExecuted[at] === 0) continue;
       ahead.push(at);
       left--;
     }
-    const unanswered = this.#unanswered.filter(
+    const pending = this.#pending.filter(
       (at) => this.#isExecuted[at] === 1 && !this.specification.isSpent(state, this.#operation(at)),
     );
-    return `${this.specification.keyOf(state)} ${this.#firstOpen} ${ahead.join()} ${unanswered.join()}`;
+    return `${this.specification.keyOf(state)} ${this.#firstOpen} ${ahead.join()} ${pending.join()}`;
   }
 }
 
-function freeIn<State>(choices: readonly Choice<State>[], state: State): readonly Choice<State>[] {
+function readOnlyChoices<State>(choices: readonly Choice<State>[], state: State): readonly Choice<State>[] {
   return choices.filter((choice) => choice.state === state);
 }

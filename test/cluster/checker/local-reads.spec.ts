@@ -7,9 +7,9 @@ const changes: readonly IndexedChange[] = history(`
   p 100-110 write b @1 -> done 2
   p 200-210 write c @2 -> done 3`).map((operation, n) => ({ operation, index: 10 * (n + 1) }));
 
-function read(line: string, index: number, more: Partial<LocalRead> = {}): LocalRead {
+function read(line: string, index: number, overrides: Partial<LocalRead> = {}): LocalRead {
   const [operation] = history(line);
-  return { ...operation, index, maxStalenessMs: null, minIndex: null, isOfOwnWrite: false, ...more } as LocalRead;
+  return { ...operation, index, maxStalenessMs: null, minIndex: null, isOfOwnWrite: false, ...overrides } as LocalRead;
 }
 
 const failuresOf = (...reads: LocalRead[]) => checkLocalReads(reads, changes, []);
@@ -58,14 +58,14 @@ describe('checkLocalReads', () => {
     expect(failuresOf(missing)).toEqual([expect.stringContaining('index 30 without')]);
     // This read's index precedes the config's creation.
     expect(failuresOf(read('q 300-301 read -> missing', 9))).toEqual([]);
-    const given = (deleted: string) => checkLocalReads([missing], changes, history(deleted));
-    expect(given('r 210-220 delete @3 -> done 4')).toEqual([]);
-    expect(given('r 210-? delete @3 -> unknown')).toEqual([]);
-    for (const useless of [
+    const withDeletion = (deleted: string) => checkLocalReads([missing], changes, history(deleted));
+    expect(withDeletion('r 210-220 delete @3 -> done 4')).toEqual([]);
+    expect(withDeletion('r 210-? delete @3 -> unknown')).toEqual([]);
+    for (const irrelevant of [
       'r 210-220 delete @2 -> conflict 3',
       'r 302-310 delete @3 -> done 4',
       'r 150-160 delete @2 -> done 3',
     ])
-      expect(given(useless)).toHaveLength(1);
+      expect(withDeletion(irrelevant)).toHaveLength(1);
   });
 });

@@ -1,5 +1,5 @@
 import { groupBy } from './group-by';
-import { lineOf } from './story';
+import { formatOperation } from './explain-failure';
 import type { Operation } from './operation';
 
 /** A read from one node's local state. */
@@ -31,27 +31,27 @@ export function checkLocalReads(
   operations: readonly Operation[],
 ): readonly string[] {
   return [
-    ...backwards(reads),
-    ...tooOld(reads, changes),
+    ...findNonMonotonic(reads),
+    ...findTooStale(reads, changes),
     ...reads.filter(beforeMinIndex).map(minIndexText),
-    ...contradictions(reads, changes),
-    ...vanished(reads, changes, operations),
+    ...findContradictions(reads, changes),
+    ...findVanished(reads, changes, operations),
   ];
 }
 
 /** Finds reads that started after another read on the same node had ended, but saw older state. */
-function backwards(reads: readonly LocalRead[]): readonly string[] {
+function findNonMonotonic(reads: readonly LocalRead[]): readonly string[] {
   const failures: string[] = [];
-  for (const ofNode of groupBy(reads, ({ node }) => node).values()) {
-    const byReturn = [...ofNode].sort((a, b) => a.returned - b.returned);
+  for (const nodeReads of groupBy(reads, ({ node }) => node).values()) {
+    const byReturn = [...nodeReads].sort((a, b) => a.returned - b.returned);
     let ended = 0;
     let newest: LocalRead | undefined;
-    for (const read of [...ofNode].sort((a, b) => a.called - b.called)) {
+    for (const read of [...nodeReads].sort((a, b) => a.called - b.called)) {
       for (let other = byReturn[ended]; other && other.returned < read.called; other = byReturn[++ended])
         if (newest === undefined || other.index > newest.index) newest = other;
       if (newest !== undefined && read.index < newest.index)
         failures.push(
-          `back in time from index ${newest.index} to ${read.index}: ${lineOf(newest)}; then ${lineOf(read)}`,
+          `back in time from index ${newest.index} to ${read.index}: ${formatOperation(newest)}; then ${formatOperation(read)}`,
         );
     }
   }
@@ -59,7 +59,7 @@ function backwards(reads: readonly LocalRead[]): readonly string[] {
 }
 
 /** Finds reads that missed a change acknowledged more than `maxStalenessMs` before they started. */
-function tooOld(reads: readonly LocalRead[], changes: readonly IndexedChange[]): readonly string[] {
+function findTooStale(reads: readonly LocalRead[], changes: readonly IndexedChange[]): readonly string[] {
   const byReturn = [...changes].sort((a, b) => a.operation.returnedMs - b.operation.returnedMs);
   const bounded = reads
     .filter((read): read is LocalRead & { maxStalenessMs: number } => read.maxStalenessMs !== null)
@@ -68,12 +68,12 @@ function tooOld(reads: readonly LocalRead[], changes: readonly IndexedChange[]):
   let ended = 0;
   let newest: IndexedChange | undefined;
   for (const read of bounded) {
-    const moment = read.calledMs - read.maxStalenessMs;
-    for (let change = byReturn[ended]; change && change.operation.returnedMs < moment; change = byReturn[++ended])
+    const cutoffMs = read.calledMs - read.maxStalenessMs;
+    for (let change = byReturn[ended]; change && change.operation.returnedMs < cutoffMs; change = byReturn[++ended])
       if (newest === undefined || change.index > newest.index) newest = change;
     if (newest !== undefined && read.index < newest.index)
       failures.push(
-        `older than ${read.maxStalenessMs} ms: index ${read.index}, but ${newest.index} was acknowledged: ${lineOf(newest.operation)}; then ${lineOf(read)}`,
+        `older than ${read.maxStalenessMs} ms: index ${read.index}, but ${newest.index} was acknowledged: ${formatOperation(newest.operation)}; then ${formatOperation(read)}`,
       );
   }
   return failures;
@@ -81,10 +81,11 @@ function tooOld(reads: readonly LocalRead[], changes: readonly IndexedChange[]):
 
 const beforeMinIndex = ({ index, minIndex }: LocalRead): boolean => minIndex !== null && index < minIndex;
 
-const minIndexText = (read: LocalRead): string => `index ${read.index} instead of ${read.minIndex}: ${lineOf(read)}`;
+const minIndexText = (read: LocalRead): string =>
+  `index ${read.index} instead of ${read.minIndex}: ${formatOperation(read)}`;
 
 /** Finds responses that contradict their own index. They must reflect every acknowledged change up to it. */
-function contradictions(reads: readonly LocalRead[], changes: readonly IndexedChange[]): readonly string[] {
+function findContradictions(reads: readonly LocalRead[], changes: readonly IndexedChange[]): readonly string[] {
   const changesOf = groupBy(changes, ({ operation }) => operation.key);
   const failures: string[] = [];
   for (const read of reads) {
@@ -94,9 +95,10 @@ function contradictions(reads: readonly LocalRead[], changes: readonly IndexedCh
       if (operation.outcome.type !== 'done' || operation.outcome.version === null) continue;
       const { version } = operation.outcome;
       const isMissed = index <= read.index && version > outcome.version;
-      const isOther =
+      const hasWrongValue =
         version === outcome.version && 'value' in operation.action && operation.action.value !== outcome.value;
-      if (isMissed || isOther) failures.push(`index ${read.index} without ${lineOf(operation)}: ${lineOf(read)}`);
+      if (isMissed || hasWrongValue)
+        failures.push(`index ${read.index} without ${formatOperation(operation)}: ${formatOperation(read)}`);
     }
   }
   return failures;
@@ -106,7 +108,7 @@ function contradictions(reads: readonly LocalRead[], changes: readonly IndexedCh
  * Finds configs that are wrongly missing. A config may be missing only if it was created after the response's index, or
  * may have been deleted since.
  */
-function vanished(
+function findVanished(
   reads: readonly LocalRead[],
   changes: readonly IndexedChange[],
   operations: readonly Operation[],
@@ -118,11 +120,11 @@ function vanished(
     const deletes = deletesOf.get(read.key) ?? [];
     const isExplained = ({ called }: Operation): boolean =>
       deletes.some((other) => other.returned > called && other.called < read.returned);
-    const made = (changesOf.get(read.key) ?? []).filter(
+    const writes = (changesOf.get(read.key) ?? []).filter(
       ({ operation, index }) => index <= read.index && operation.action.type !== 'delete',
     );
-    const lost = made.find(({ operation }) => !isExplained(operation));
-    return lost ? [`index ${read.index} without ${lineOf(lost.operation)}: ${lineOf(read)}`] : [];
+    const lost = writes.find(({ operation }) => !isExplained(operation));
+    return lost ? [`index ${read.index} without ${formatOperation(lost.operation)}: ${formatOperation(read)}`] : [];
   });
 }
 

@@ -1,10 +1,10 @@
-import type { Chance } from '../../sim/chance';
+import type { Random } from '../../sim/random';
 import type { Operation } from './operation';
 import { isUnknown } from './operation';
 import type { GeneratedHistory } from './sequential-config';
 
 /** Mutates a valid history so that it is certainly invalid. Returns undefined if the mutation does not apply. */
-export type Mutation = (history: GeneratedHistory, chance: Chance) => readonly Operation[] | undefined;
+export type Mutation = (history: GeneratedHistory, chance: Random) => readonly Operation[] | undefined;
 
 type Done = Operation & { readonly outcome: { readonly type: 'done'; readonly version: number } };
 type Found = Operation & {
@@ -14,12 +14,12 @@ type Found = Operation & {
 const isDone = (operation: Operation): operation is Done =>
   operation.outcome.type === 'done' && operation.outcome.version !== null;
 const isFound = (operation: Operation): operation is Found => operation.outcome.type === 'found';
-const replaced = (operations: readonly Operation[], old: Operation, by: Operation): readonly Operation[] =>
-  operations.map((operation) => (operation === old ? by : operation));
+const replaced = (operations: readonly Operation[], old: Operation, replacement: Operation): readonly Operation[] =>
+  operations.map((operation) => (operation === old ? replacement : operation));
 
 export const mutations: Readonly<Record<string, Mutation>> = {
   'a read of a version that was overwritten before the read started': ({ operations, object }, chance) => {
-    const places = operations.filter(isFound).flatMap((read) => {
+    const candidates = operations.filter(isFound).flatMap((read) => {
       const newest = Math.max(
         0,
         ...operations
@@ -31,8 +31,8 @@ export const mutations: Readonly<Record<string, Mutation>> = {
         .filter(([version, value]) => version < newest && value !== null)
         .map(([version, value]) => ({ read, outcome: { type: 'found', version, value: value ?? '' } as const }));
     });
-    const place = chance.pick(places);
-    return place && replaced(operations, place.read, { ...place.read, outcome: place.outcome });
+    const candidate = chance.pick(candidates);
+    return candidate && replaced(operations, candidate.read, { ...candidate.read, outcome: candidate.outcome });
   },
   'a read of a version that was never written': ({ operations, object }, chance) => {
     const read = chance.pick(operations.filter(isFound));
@@ -43,25 +43,25 @@ export const mutations: Readonly<Record<string, Mutation>> = {
     const read = chance.pick(operations.filter(isFound));
     return read && replaced(operations, read, { ...read, outcome: { ...read.outcome, value: 'nonsense' } });
   },
-  'a read that ended before its content was written': ({ operations, madeAt }, chance) => {
+  'a read that ended before its content was written': ({ operations, createdBy }, chance) => {
     const read = chance.pick(operations.filter(isFound));
-    const called = (madeAt.get(read?.outcome.version ?? 0)?.called ?? 0) - 2e-6;
+    const called = (createdBy.get(read?.outcome.version ?? 0)?.called ?? 0) - 2e-6;
     return read && replaced(operations, read, { ...read, called: called - 1, returned: called });
   },
   'two writes that returned the same version': ({ operations }, chance) => {
-    const [one, other] = chance.shuffled(operations.filter(isDone));
-    return one && other && replaced(operations, one, { ...one, outcome: other.outcome });
+    const [first, other] = chance.shuffle(operations.filter(isDone));
+    return first && other && replaced(operations, first, { ...first, outcome: other.outcome });
   },
-  'a read of a write that was reported as failed': ({ operations, madeAt }, chance) => {
-    const writes = operations.filter(isFound).flatMap(({ outcome }) => madeAt.get(outcome.version) ?? []);
+  'a read of a write that was reported as failed': ({ operations, createdBy }, chance) => {
+    const writes = operations.filter(isFound).flatMap(({ outcome }) => createdBy.get(outcome.version) ?? []);
     const write = chance.pick(writes);
     return write && operations.filter((operation) => operation !== write);
   },
-  'a write that reuses the version of an acknowledged write': ({ operations, madeAt }, chance) => {
+  'a write that reuses the version of an acknowledged write': ({ operations, createdBy }, chance) => {
     const write = chance.pick(
       operations.filter((operation) => !isUnknown(operation) && isDone(operation)).filter(isDone),
     );
-    const successor = write && madeAt.get(write.outcome.version + 1);
+    const successor = write && createdBy.get(write.outcome.version + 1);
     if (write === undefined || successor === undefined || !isDone(successor)) return undefined;
     return replaced(operations, successor, { ...successor, outcome: write.outcome });
   },

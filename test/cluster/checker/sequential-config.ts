@@ -1,4 +1,4 @@
-import type { Chance } from '../../sim/chance';
+import type { Random } from '../../sim/random';
 import type { Action, Operation, Outcome } from './operation';
 
 /** The sequential model of one config. A linearizable service must behave like this. */
@@ -30,7 +30,7 @@ export interface GeneratedHistory {
   readonly operations: readonly Operation[];
   readonly object: SequentialConfig;
   /** The operation that created each version. */
-  readonly madeAt: ReadonlyMap<number, Operation>;
+  readonly createdBy: ReadonlyMap<number, Operation>;
 }
 
 interface Plan {
@@ -45,9 +45,9 @@ interface Plan {
  * Generates a valid history. Each operation takes effect at one instant between its call and its return. Some get no
  * response, and take effect on time, much later, or never.
  */
-export function generatedHistory(chance: Chance, length: number, clients: number): GeneratedHistory {
+export function generatedHistory(chance: Random, length: number, clients: number): GeneratedHistory {
   const object = new SequentialConfig();
-  const madeAt = new Map<number, Operation>();
+  const createdBy = new Map<number, Operation>();
   const plans = Array.from({ length: clients }, (_, n) => plansOf(`c${n}`, chance, Math.ceil(length / clients))).flat();
   let values = 0;
   const operations = plans
@@ -57,18 +57,23 @@ export function generatedHistory(chance: Chance, length: number, clients: number
       const before = object.version;
       const outcome: Outcome = plan.executed === Infinity ? { type: 'unknown' } : object.execute(action);
       const operation: Operation = {
-        ...{ client: plan.client, node: 'node-1', key: 'k', action, called: plan.called, calledMs: plan.called },
+        client: plan.client,
+        node: 'node-1',
+        key: 'k',
+        action,
+        called: plan.called,
+        calledMs: plan.called,
         outcome: plan.isUnknown ? { type: 'unknown' } : outcome,
         returned: plan.isUnknown ? Infinity : plan.returned,
         returnedMs: plan.isUnknown ? Infinity : plan.returned,
       };
-      if (object.version !== before) madeAt.set(object.version, operation);
+      if (object.version !== before) createdBy.set(object.version, operation);
       return operation;
     });
-  return { operations, object, madeAt };
+  return { operations, object, createdBy };
 }
 
-function plansOf(client: string, chance: Chance, length: number): Plan[] {
+function plansOf(client: string, chance: Random, length: number): Plan[] {
   let now = chance.next() * 5;
   return Array.from({ length }, () => {
     const called = (now += chance.next());
@@ -86,7 +91,7 @@ function plansOf(client: string, chance: Chance, length: number): Plan[] {
   });
 }
 
-function anAction(chance: Chance, { version, value }: SequentialConfig, newValue: () => string): Action {
+function anAction(chance: Random, { version, value }: SequentialConfig, newValue: () => string): Action {
   const expectedVersion = chance.happens(0.2) ? null : chance.happens(0.7) ? version : chance.between(1, version + 1);
   const kind = chance.next();
   if (kind < 0.4) return { type: 'read' };

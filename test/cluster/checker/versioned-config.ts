@@ -49,10 +49,10 @@ function ownedVersions(history: readonly Operation[]): ReadonlySet<number> {
 }
 
 function step(state: ConfigState, { action, outcome }: Operation, owned: ReadonlySet<number>): ConfigState | undefined {
-  if (action.type === 'read') return isSeen(state, outcome) ? state : undefined;
+  if (action.type === 'read') return matchesState(state, outcome) ? state : undefined;
   const expected = action.type === 'create' ? null : action.expectedVersion;
-  const meetsPresence = (action.type === 'create') === (state.value === null);
-  const takesEffect = meetsPresence && (expected === null || expected === state.version);
+  const meetsExistenceCondition = (action.type === 'create') === (state.value === null);
+  const takesEffect = meetsExistenceCondition && (expected === null || expected === state.version);
   const next = { version: state.version + 1, value: action.type === 'delete' ? null : action.value };
   switch (outcome.type) {
     case 'unknown':
@@ -66,7 +66,7 @@ function step(state: ConfigState, { action, outcome }: Operation, owned: Readonl
     case 'taken':
       return action.type === 'create' && state.value !== null ? state : undefined;
     case 'conflict': {
-      if (!meetsPresence || action.type === 'create' || takesEffect) return undefined;
+      if (!meetsExistenceCondition || action.type === 'create' || takesEffect) return undefined;
       return outcome.currentVersion === null || outcome.currentVersion === state.version ? state : undefined;
     }
     case 'outdated':
@@ -76,7 +76,7 @@ function step(state: ConfigState, { action, outcome }: Operation, owned: Readonl
   }
 }
 
-function isSeen({ version, value }: ConfigState, outcome: Operation['outcome']): boolean {
+function matchesState({ version, value }: ConfigState, outcome: Operation['outcome']): boolean {
   if (outcome.type === 'missing') return value === null;
   return outcome.type === 'found' && outcome.version === version && outcome.value === value;
 }

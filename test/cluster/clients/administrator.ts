@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { eventually } from '../../support/eventually';
-import { patienceMs } from '../patience';
-import type { Answer, Reply } from './request';
+import { hangTimeoutMs } from '../timeout';
+import type { NodeResponse, Reply } from './request';
 import { isAmbiguous, isRetryable, replyText, send } from './request';
 
 export const adminEmail = 'admin@example.com';
@@ -9,9 +9,9 @@ export const adminPassword = 'correct horse battery';
 
 const timeoutMs = 5_000;
 /** Password verification is deliberately slow. */
-const loginMs = 20_000;
+const loginTimeoutMs = 20_000;
 
-export interface Ask {
+export interface RequestOptions {
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
   readonly timeoutMs?: number;
@@ -38,37 +38,41 @@ export class Administrator {
   /** Logs in and returns the tokens, without storing them. */
   async newTokens(): Promise<{ readonly accessToken: string; readonly refreshToken: string }> {
     const body = { email: adminEmail, password: this.password() };
-    const answer = await this.#untilAnswered((url) =>
-      send(url, { method: 'POST', path: '/v1/auth/login', body, timeoutMs: loginMs }),
+    const response = await this.#retryUntilSuccess((url) =>
+      send(url, { method: 'POST', path: '/v1/auth/login', body, timeoutMs: loginTimeoutMs }),
     );
-    return { accessToken: String(answer.body['accessToken']), refreshToken: String(answer.body['refreshToken']) };
+    return { accessToken: String(response.body['accessToken']), refreshToken: String(response.body['refreshToken']) };
   }
 
   /** Sends one request to one node. */
-  send(url: string, method: string, path: string, ask: Ask = {}): Promise<Reply> {
-    const headers = { ...this.authorization, ...ask.headers };
-    return send(url, { method, path, body: ask.body, headers, timeoutMs: ask.timeoutMs ?? timeoutMs });
+  send(url: string, method: string, path: string, request: RequestOptions = {}): Promise<Reply> {
+    const headers = { ...this.authorization, ...request.headers };
+    return send(url, { method, path, body: request.body, headers, timeoutMs: request.timeoutMs ?? timeoutMs });
   }
 
   /**
    * Tries the nodes in turn until one responds. An idempotency key ensures that a retried write is applied only once.
    */
-  async do(method: string, path: string, body?: unknown): Promise<Answer['body']> {
+  async do(method: string, path: string, body?: unknown): Promise<NodeResponse['body']> {
     const headers: Record<string, string> = method === 'GET' ? {} : { 'idempotency-key': randomUUID() };
-    return (await this.#untilAnswered((url) => this.send(url, method, path, { body, headers }), `${method} ${path}`))
-      .body;
+    return (
+      await this.#retryUntilSuccess((url) => this.send(url, method, path, { body, headers }), `${method} ${path}`)
+    ).body;
   }
 
-  async #untilAnswered(ask: (url: string) => Promise<Reply>, what = 'logging in'): Promise<Answer> {
-    const find = async (seen: (text: string) => string): Promise<Answer | undefined> => {
+  async #retryUntilSuccess(
+    request: (url: string) => Promise<Reply>,
+    description = 'logging in',
+  ): Promise<NodeResponse> {
+    const find = async (seen: (text: string) => string): Promise<NodeResponse | undefined> => {
       for (const url of this.urls()) {
-        const reply = await ask(url);
+        const reply = await request(url);
         if (reply.type === 'answer' && reply.status < 300) return reply;
         const text = seen(replyText(reply));
-        if (!isRetryable(reply) && !isAmbiguous(reply)) throw new Error(`${what}: ${text}`);
+        if (!isRetryable(reply) && !isAmbiguous(reply)) throw new Error(`${description}: ${text}`);
       }
       return undefined;
     };
-    return eventually(what, find, patienceMs);
+    return eventually(description, find, hangTimeoutMs);
   }
 }

@@ -1,14 +1,14 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Chance } from '../../sim/chance';
+import type { Random } from '../../sim/random';
 import type { Administrator } from './administrator';
-import type { ConfigPlace, Target } from './config-client';
+import type { TestedProject, Target } from './config-client';
 import type { Action } from '../checker/operation';
-import type { ChangedItem } from '../checker/whole-reads';
-import type { Begun, HistoryRecorder } from './history-recorder';
+import type { ChangedItem } from '../checker/snapshot-reads';
+import type { PendingCall, HistoryRecorder } from './history-recorder';
 import type { Reply } from './request';
 import { codeOf, isAmbiguous, isRetryable, replyText, send } from './request';
 
-interface Seen {
+interface ConfigVersion {
   readonly key: string;
   readonly version: number;
 }
@@ -26,9 +26,9 @@ interface Change {
   readonly action: Action;
 }
 
-const requestTimes = [1_000, 3_000, 8_000];
+const requestTimeoutsMs = [1_000, 3_000, 8_000];
 /** How long a changeset is retried with the same Idempotency-Key. */
-const patienceMs = 6_000;
+const retryTimeoutMs = 6_000;
 
 /**
  * A client that reads the whole project and then creates, updates or deletes several configs in one changeset, through
@@ -43,11 +43,11 @@ export class ChangesetClient {
 
   constructor(
     private readonly id: string,
-    private readonly place: ConfigPlace,
+    private readonly place: TestedProject,
     private readonly targets: () => readonly Target[],
     private readonly admin: Administrator,
     private readonly recorder: HistoryRecorder,
-    private readonly chance: Chance,
+    private readonly chance: Random,
   ) {}
 
   stop(): void {
@@ -56,15 +56,15 @@ export class ChangesetClient {
 
   async run(): Promise<void> {
     while (!this.#isStopped && this.faults.length === 0) {
-      const seen = await this.#readAll();
-      const changes = seen === undefined ? [] : this.#changesOf(seen);
+      const current = await this.#readAll();
+      const changes = current === undefined ? [] : this.#pickChanges(current);
       if (changes.length > 1 && this.chance.happens(0.5)) await this.#change(changes);
       await wait(this.chance.below(20));
     }
   }
 
   /** Returns undefined if there is no usable response. */
-  async #readAll(): Promise<readonly Seen[] | undefined> {
+  async #readAll(): Promise<readonly ConfigVersion[] | undefined> {
     const target = this.#target();
     const isLocal = this.chance.happens(0.5);
     // Half of the local reads set maxStaleness, which takes a different code path on the node.
@@ -79,18 +79,18 @@ export class ChangesetClient {
       this.faults.push(`${this.id} read all: ${replyText(reply)}`);
       return undefined;
     }
-    const items = reply.body['items'] as readonly Seen[];
+    const items = reply.body['items'] as readonly ConfigVersion[];
     const versions = new Map(items.map(({ key, version }) => [key, version]));
     this.recorder.addWholeRead({ client: this.id, node: target.id, isLocal, called, versions });
     return items;
   }
 
   /** Updates or deletes some of the existing configs, and creates some of the missing ones. */
-  #changesOf(seen: readonly Seen[]): readonly Change[] {
+  #pickChanges(current: readonly ConfigVersion[]): readonly Change[] {
     const content = { client: this.id, n: ++this.#written };
     const value = JSON.stringify(content);
     const { projectId, schemaId, keys } = this.place;
-    const versions = new Map(seen.map(({ key, version }) => [key, version]));
+    const versions = new Map(current.map(({ key, version }) => [key, version]));
     const isDeletion = this.chance.happens(0.2);
     return keys
       .filter(() => this.chance.happens(0.7))
@@ -100,61 +100,61 @@ export class ChangesetClient {
           const item = { projectId, key, operation: 'create', schemaId, content } as const;
           return { item, action: { type: 'create', value } };
         }
-        const about = { projectId, key, expectedVersion };
+        const target = { projectId, key, expectedVersion };
         return isDeletion
-          ? { item: { ...about, operation: 'delete' }, action: { type: 'delete', expectedVersion } }
-          : { item: { ...about, operation: 'update', content }, action: { type: 'write', value, expectedVersion } };
+          ? { item: { ...target, operation: 'delete' }, action: { type: 'delete', expectedVersion } }
+          : { item: { ...target, operation: 'update', content }, action: { type: 'write', value, expectedVersion } };
       });
   }
 
   async #change(changes: readonly Change[]): Promise<void> {
-    const begun = changes.map(({ item, action }) => this.recorder.begin(this.id, item.key, action));
+    const calls = changes.map(({ item, action }) => this.recorder.begin(this.id, item.key, action));
     const body = { title: 'together', items: changes.map(({ item }) => item) };
-    const { reply, target, mayBeDone } = await this.#repeated(body);
+    const { reply, target, mayBeDone: mayBeApplied } = await this.#sendWithRetries(body);
     if (reply.type !== 'answer' || isAmbiguous(reply) || isRetryable(reply)) {
-      if (mayBeDone) for (const one of begun) this.recorder.end(one, target.id, { type: 'unknown' }, null);
-    } else if (reply.status === 201) this.#done(begun, target, reply.body);
-    else if (codeOf(reply) === 'version-conflict') this.#lost(begun, target, reply.body);
+      if (mayBeApplied) for (const call of calls) this.recorder.end(call, target.id, { type: 'unknown' }, null);
+    } else if (reply.status === 201) this.#recordSuccess(calls, target, reply.body);
+    else if (codeOf(reply) === 'version-conflict') this.#recordConflict(calls, target, reply.body);
     // These codes mean that a config was concurrently deleted or created, so nothing was applied.
     else if (codeOf(reply) !== 'config-not-found' && codeOf(reply) !== 'key-taken')
       this.faults.push(`${this.id} together: ${replyText(reply)}`);
   }
 
-  #done(begun: readonly Begun[], target: Target, body: Readonly<Record<string, unknown>>): void {
+  #recordSuccess(calls: readonly PendingCall[], target: Target, body: Readonly<Record<string, unknown>>): void {
     const items = body['items'] as readonly ChangedItem[];
     const index = Number(body['index']);
     this.#newestIndex = Math.max(this.#newestIndex, index);
-    if (begun[0]) this.recorder.addChangeset(begun[0], items);
-    for (const [place, one] of begun.entries())
-      this.recorder.end(one, target.id, { type: 'done', version: items[place]?.version ?? 0 }, index);
+    if (calls[0]) this.recorder.addChangeset(calls[0], items);
+    for (const [place, call] of calls.entries())
+      this.recorder.end(call, target.id, { type: 'done', version: items[place]?.version ?? 0 }, index);
   }
 
   /** The response lists only the conflicting configs. The others were not changed either. */
-  #lost(begun: readonly Begun[], target: Target, body: Readonly<Record<string, unknown>>): void {
+  #recordConflict(calls: readonly PendingCall[], target: Target, body: Readonly<Record<string, unknown>>): void {
     const errors = body['errors'] as readonly { readonly pointer: string; readonly currentVersion?: number }[];
     for (const { pointer, currentVersion } of errors) {
-      const one = begun[Number(pointer.split('/')[2])];
-      if (one && currentVersion !== undefined)
-        this.recorder.end(one, target.id, { type: 'outdated', currentVersion }, null);
+      const call = calls[Number(pointer.split('/')[2])];
+      if (call && currentVersion !== undefined)
+        this.recorder.end(call, target.id, { type: 'outdated', currentVersion }, null);
     }
   }
 
   /** Retries one changeset until it gets a definite response or the deadline passes. */
-  async #repeated(body: object): Promise<{ reply: Reply; target: Target; mayBeDone: boolean }> {
+  async #sendWithRetries(body: object): Promise<{ reply: Reply; target: Target; mayBeDone: boolean }> {
     const headers = { 'idempotency-key': `${this.id}-${this.#written}-${Math.floor(this.chance.next() * 2 ** 32)}` };
-    let mayBeDone = false;
-    for (const deadline = performance.now() + patienceMs; ; await wait(50 + this.chance.below(100))) {
+    let mayBeApplied = false;
+    for (const deadline = performance.now() + retryTimeoutMs; ; await wait(50 + this.chance.below(100))) {
       const target = this.#target();
-      const ask = { body, headers, timeoutMs: this.#timeoutMs };
-      const reply = await this.admin.send(target.url, 'POST', '/v1/changesets', ask);
-      mayBeDone ||= isAmbiguous(reply);
+      const options = { body, headers, timeoutMs: this.#timeoutMs };
+      const reply = await this.admin.send(target.url, 'POST', '/v1/changesets', options);
+      mayBeApplied ||= isAmbiguous(reply);
       const isSettled = !isAmbiguous(reply) && !isRetryable(reply);
-      if (isSettled || performance.now() > deadline) return { reply, target, mayBeDone };
+      if (isSettled || performance.now() > deadline) return { reply, target, mayBeDone: mayBeApplied };
     }
   }
 
   get #timeoutMs(): number {
-    return this.chance.pick(requestTimes) ?? 1_000;
+    return this.chance.pick(requestTimeoutsMs) ?? 1_000;
   }
 
   #target(): Target {

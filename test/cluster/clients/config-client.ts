@@ -1,15 +1,15 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Chance } from '../../sim/chance';
+import type { Random } from '../../sim/random';
 import type { LocalRead } from '../checker/local-reads';
 import type { Action, Operation } from '../checker/operation';
 import type { Administrator } from './administrator';
 import type { HistoryRecorder } from './history-recorder';
 import { outcomeOf } from './outcomes';
-import type { Answer, Reply } from './request';
+import type { NodeResponse, Reply } from './request';
 import { indexOf, isAmbiguous, isRetryable, replyText, send } from './request';
 
 /** The project under test, with everything that clients need to access it. */
-export interface ConfigPlace {
+export interface TestedProject {
   readonly projectId: string;
   readonly apiKey: string;
   readonly schemaId: string;
@@ -22,21 +22,21 @@ export interface Target {
 }
 
 /** The state of a key as the client last saw it. `value` is null if it was deleted. */
-interface Known {
+interface KnownState {
   readonly version: number;
   readonly value: string | null;
 }
 
 /** Some are shorter than the server's timeout and some longer, so that either side may give up first. */
-const requestTimes = [1_000, 3_000, 8_000];
+const requestTimeoutsMs = [1_000, 3_000, 8_000];
 /** How long a write is retried with the same Idempotency-Key. */
-const patienceMs = 6_000;
+const retryTimeoutMs = 6_000;
 
 /** A client that creates, updates, deletes, rolls back and reads a few configs through any node. */
 export class ConfigClient {
   /** Responses that the API does not specify. */
   readonly faults: string[] = [];
-  readonly #known = new Map<string, Known>();
+  readonly #known = new Map<string, KnownState>();
   /** The content of each version that this client has seen, by key. */
   readonly #revisions = new Map<string, Map<number, string>>();
   #newestIndex = 0;
@@ -45,11 +45,11 @@ export class ConfigClient {
 
   constructor(
     private readonly id: string,
-    private readonly place: ConfigPlace,
+    private readonly project: TestedProject,
     private readonly targets: () => readonly Target[],
     private readonly admin: Administrator,
     private readonly recorder: HistoryRecorder,
-    private readonly chance: Chance,
+    private readonly chance: Random,
   ) {}
 
   stop(): void {
@@ -58,7 +58,7 @@ export class ConfigClient {
 
   async run(): Promise<void> {
     while (!this.#isStopped && this.faults.length === 0) {
-      const key = this.chance.pick(this.place.keys) ?? '';
+      const key = this.chance.pick(this.project.keys) ?? '';
       const kind = this.chance.next();
       if (kind < 0.3) await this.#read(key);
       else if (kind < 0.5) await this.#readLocally(key);
@@ -69,80 +69,84 @@ export class ConfigClient {
 
   async #read(key: string): Promise<void> {
     const target = this.#target();
-    const begun = this.recorder.begin(this.id, key, { type: 'read' });
-    const reply = await this.#askForConfig(target, key, '');
-    const answer = this.#answerIn(reply, begun.action, key);
-    if (answer !== undefined) this.recorder.end(begun, target.id, answer.outcome, answer.index);
+    const call = this.recorder.begin(this.id, key, { type: 'read' });
+    const reply = await this.#fetchConfig(target, key, '');
+    const result = this.#interpret(reply, call.action, key);
+    if (result !== undefined) this.recorder.end(call, target.id, result.outcome, result.index);
   }
 
   async #readLocally(key: string): Promise<void> {
     const maxStalenessMs = this.chance.pick([null, 300, 1_000, 5_000]) ?? null;
     const minIndex = this.chance.happens(0.3) ? this.#newestIndex : null;
-    await this.#readOf(this.#target(), key, { maxStalenessMs, minIndex, isOfOwnWrite: false });
+    await this.#localRead(this.#target(), key, { maxStalenessMs, minIndex, isOfOwnWrite: false });
   }
 
-  async #readOf(target: Target, key: string, wanted: Omit<LocalRead, keyof Operation | 'index'>): Promise<void> {
-    const { maxStalenessMs, minIndex } = wanted;
+  async #localRead(
+    target: Target,
+    key: string,
+    constraints: Omit<LocalRead, keyof Operation | 'index'>,
+  ): Promise<void> {
+    const { maxStalenessMs, minIndex } = constraints;
     const query = `consistency=local${maxStalenessMs === null ? '' : `&maxStaleness=${maxStalenessMs}ms`}${minIndex === null ? '' : `&minIndex=${minIndex}`}`;
     const action = { type: 'read' } as const;
-    const begun = { ...this.recorder.begin(this.id, key, action), action };
-    const reply = await this.#askForConfig(target, key, query);
-    const answer = this.#answerIn(reply, action, key);
-    if (answer !== undefined)
-      this.recorder.endLocal(begun, target.id, answer.outcome, { index: answer.index, ...wanted });
+    const call = { ...this.recorder.begin(this.id, key, action), action };
+    const reply = await this.#fetchConfig(target, key, query);
+    const result = this.#interpret(reply, action, key);
+    if (result !== undefined)
+      this.recorder.endLocal(call, target.id, result.outcome, { index: result.index, ...constraints });
   }
 
   /** Checks read-your-writes: given the write's index, any other node must return it. */
   async #readOwnWrite(key: string, written: Target, minIndex: number): Promise<void> {
     const others = this.targets().filter(({ id }) => id !== written.id);
     const target = this.chance.pick(others);
-    if (target) await this.#readOf(target, key, { maxStalenessMs: null, minIndex, isOfOwnWrite: true });
+    if (target) await this.#localRead(target, key, { maxStalenessMs: null, minIndex, isOfOwnWrite: true });
   }
 
   /** Uses either the management API or the read API, because they take different code paths. */
-  #askForConfig(target: Target, key: string, query: string): Promise<Reply> {
-    const question = query === '' ? '' : `?${query}`;
+  #fetchConfig(target: Target, key: string, query: string): Promise<Reply> {
+    const queryString = query === '' ? '' : `?${query}`;
     return this.chance.happens(0.5)
       ? send(target.url, {
           method: 'GET',
-          path: `/v1/read/${this.place.apiKey}/${key}${question}`,
+          path: `/v1/read/${this.project.apiKey}/${key}${queryString}`,
           timeoutMs: this.#timeoutMs,
         })
-      : this.admin.send(target.url, 'GET', `${this.#configs}/${key}${question}`, { timeoutMs: this.#timeoutMs });
+      : this.admin.send(target.url, 'GET', `${this.#configs}/${key}${queryString}`, { timeoutMs: this.#timeoutMs });
   }
 
   async #change(key: string): Promise<void> {
-    const action = this.#anAction(key);
-    const begun = this.recorder.begin(this.id, key, action.action);
-    const { reply, target, mayBeDone } = await this.#repeated(action);
-    const answer = isAmbiguous(reply) || isRetryable(reply) ? undefined : this.#answerIn(reply, action.action, key);
-    if (answer !== undefined) {
-      this.recorder.end(begun, target.id, answer.outcome, answer.index);
-      if (answer.outcome.type === 'done' && this.chance.happens(0.2))
-        await this.#readOwnWrite(key, target, answer.index);
+    const action = this.#pickChange(key);
+    const call = this.recorder.begin(this.id, key, action.action);
+    const { reply, target, mayBeDone: mayBeApplied } = await this.#sendWithRetries(action);
+    const result = isAmbiguous(reply) || isRetryable(reply) ? undefined : this.#interpret(reply, action.action, key);
+    if (result !== undefined) {
+      this.recorder.end(call, target.id, result.outcome, result.index);
+      if (result.outcome.type === 'done' && this.chance.happens(0.2))
+        await this.#readOwnWrite(key, target, result.index);
       return;
     }
     this.#known.delete(key);
-    if (mayBeDone) this.recorder.end(begun, target.id, { type: 'unknown' }, null);
+    if (mayBeApplied) this.recorder.end(call, target.id, { type: 'unknown' }, null);
   }
 
   /** Retries one write until it gets a definite response or the deadline passes. Some writes are not retried at all. */
-  async #repeated(change: Change): Promise<{ reply: Reply; target: Target; mayBeDone: boolean }> {
+  async #sendWithRetries(change: Change): Promise<{ reply: Reply; target: Target; mayBeDone: boolean }> {
     const headers = { ...change.headers, 'idempotency-key': `${this.id}-${++this.#written}-${change.salt}` };
-    const isPatient = this.chance.happens(0.7);
-    let mayBeDone = false;
-    for (const deadline = performance.now() + patienceMs; ; await wait(50 + this.chance.below(100))) {
+    const shouldRetry = this.chance.happens(0.7);
+    let mayBeApplied = false;
+    for (const deadline = performance.now() + retryTimeoutMs; ; await wait(50 + this.chance.below(100))) {
       const target = this.#target();
       const { method, path, body } = change;
       const reply = await this.admin.send(target.url, method, path, { body, headers, timeoutMs: this.#timeoutMs });
-      mayBeDone ||= isAmbiguous(reply);
+      mayBeApplied ||= isAmbiguous(reply);
       const isSettled = !isAmbiguous(reply) && !isRetryable(reply);
-      if (isSettled || !isPatient || performance.now() > deadline) return { reply, target, mayBeDone };
+      if (isSettled || !shouldRetry || performance.now() > deadline) return { reply, target, mayBeDone: mayBeApplied };
     }
   }
 
   /** Records the state that a response shows. Returns its outcome, or undefined if the response is unusable. */
-  #answerIn(
+  #interpret(
     reply: Reply,
     action: Action,
     key: string,
@@ -157,8 +161,8 @@ export class ConfigClient {
     return { outcome, index: indexOf(reply) };
   }
 
-  #learn(key: string, action: Action, outcome: NonNullable<ReturnType<typeof outcomeOf>>, answer: Answer): void {
-    const index = indexOf(answer);
+  #learn(key: string, action: Action, outcome: NonNullable<ReturnType<typeof outcomeOf>>, result: NodeResponse): void {
+    const index = indexOf(result);
     if (Number.isSafeInteger(index)) this.#newestIndex = Math.max(this.#newestIndex, index);
     const known = this.#known.get(key);
     if (outcome.type === 'missing') this.#known.set(key, { version: known?.version ?? 0, value: null });
@@ -174,27 +178,27 @@ export class ConfigClient {
     this.#revisions.set(key, revisions.set(version, value));
   }
 
-  #anAction(key: string): Change {
+  #pickChange(key: string): Change {
     const known = this.#known.get(key);
     const content = { client: this.id, n: this.#written };
     const value = JSON.stringify(content);
     const salt = Math.floor(this.chance.next() * 2 ** 32);
     if (known === undefined || known.value === null) {
-      const body = { key, schemaId: this.place.schemaId, content };
+      const body = { key, schemaId: this.project.schemaId, content };
       return { action: { type: 'create', value }, method: 'POST', path: this.#configs, body, headers: {}, salt };
     }
-    const isBlind = this.chance.happens(0.2);
-    const expectedVersion = isBlind ? null : known.version;
-    const headers: Readonly<Record<string, string>> = isBlind ? { 'if-match': '*' } : {};
-    const precondition = isBlind ? {} : { expectedVersion };
+    const isUnconditional = this.chance.happens(0.2);
+    const expectedVersion = isUnconditional ? null : known.version;
+    const headers: Readonly<Record<string, string>> = isUnconditional ? { 'if-match': '*' } : {};
+    const precondition = isUnconditional ? {} : { expectedVersion };
     const path = `${this.#configs}/${key}`;
     const kind = this.chance.next();
     if (kind < 0.1) {
-      const question = isBlind ? '' : `?expectedVersion=${known.version}`;
+      const queryString = isUnconditional ? '' : `?expectedVersion=${known.version}`;
       return {
         action: { type: 'delete', expectedVersion },
         method: 'DELETE',
-        path: `${path}${question}`,
+        path: `${path}${queryString}`,
         headers,
         salt,
       };
@@ -217,11 +221,11 @@ export class ConfigClient {
   }
 
   get #timeoutMs(): number {
-    return this.chance.pick(requestTimes) ?? 1_000;
+    return this.chance.pick(requestTimeoutsMs) ?? 1_000;
   }
 
   get #configs(): string {
-    return `/v1/projects/${this.place.projectId}/configs`;
+    return `/v1/projects/${this.project.projectId}/configs`;
   }
 
   #target(): Target {

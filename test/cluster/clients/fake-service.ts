@@ -3,7 +3,7 @@ import type { IncomingMessage, Server } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Chance } from '../../sim/chance';
+import type { Random } from '../../sim/random';
 import type { Action, Outcome } from '../checker/operation';
 import { SequentialConfig } from '../checker/sequential-config';
 
@@ -16,7 +16,7 @@ export type Bug =
   | 'local-reads-go-back'
   | 'halved-changesets';
 
-interface Answer {
+interface FakeResponse {
   readonly status: number;
   readonly body: object;
 }
@@ -27,28 +27,28 @@ interface Answer {
  */
 export class FakeService {
   readonly #configs = new Map<string, SequentialConfig>();
-  readonly #done = new Map<string, Answer>();
+  readonly #responsesByKey = new Map<string, FakeResponse>();
   #index = 0;
 
   private constructor(
     private readonly server: Server,
     private readonly bug: Bug,
-    private readonly chance: Chance,
+    private readonly chance: Random,
   ) {
     server.on('request', (request: IncomingMessage, response) => {
-      void this.#answer(request).then((answer) => {
-        if (answer === undefined) return request.socket.destroy();
-        const isEmpty = answer.status === 204;
-        response.writeHead(answer.status, {
+      void this.#handle(request).then((result) => {
+        if (result === undefined) return request.socket.destroy();
+        const isEmpty = result.status === 204;
+        response.writeHead(result.status, {
           'content-type': 'application/json',
-          'x-config-index': this.#indexOf(answer),
+          'x-config-index': this.#indexOf(result),
         });
-        response.end(isEmpty ? undefined : JSON.stringify(answer.body));
+        response.end(isEmpty ? undefined : JSON.stringify(result.body));
       });
     });
   }
 
-  static async start(bug: Bug, chance: Chance): Promise<FakeService> {
+  static async start(bug: Bug, chance: Random): Promise<FakeService> {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     return new FakeService(server, bug, chance);
@@ -63,11 +63,11 @@ export class FakeService {
     this.server.close();
   }
 
-  #indexOf({ body }: Answer): number {
+  #indexOf({ body }: FakeResponse): number {
     return 'index' in body ? Number(body.index) : this.#index;
   }
 
-  async #answer(request: IncomingMessage): Promise<Answer | undefined> {
+  async #handle(request: IncomingMessage): Promise<FakeResponse | undefined> {
     const chunks: Buffer[] = [];
     for await (const chunk of request) chunks.push(chunk as Buffer);
     const body = chunks.length === 0 ? {} : (JSON.parse(Buffer.concat(chunks).toString()) as Record<string, unknown>);
@@ -75,30 +75,30 @@ export class FakeService {
     if (this.chance.happens(0.03)) return { status: 503, body: { code: 'no-leader' } };
     if (request.method === 'GET') return this.#read(request);
     const id = String(request.headers['idempotency-key']);
-    const isKept = this.bug !== 'doubled-writes' && this.#done.has(id);
-    const write = (): Answer | Promise<Answer> =>
-      request.url === '/v1/changesets' ? this.#writeTogether(body) : this.#write(request, body);
-    const answer = (isKept ? this.#done.get(id) : undefined) ?? (await write());
-    this.#done.set(id, answer);
+    const isReplay = this.bug !== 'doubled-writes' && this.#responsesByKey.has(id);
+    const write = (): FakeResponse | Promise<FakeResponse> =>
+      request.url === '/v1/changesets' ? this.#applyChangeset(body) : this.#write(request, body);
+    const result = (isReplay ? this.#responsesByKey.get(id) : undefined) ?? (await write());
+    this.#responsesByKey.set(id, result);
     await wait(this.chance.below(8));
-    return this.chance.happens(0.06) ? undefined : answer;
+    return this.chance.happens(0.06) ? undefined : result;
   }
 
-  #read({ url = '' }: IncomingMessage): Answer {
+  #read({ url = '' }: IncomingMessage): FakeResponse {
     const { pathname, searchParams } = new URL(url, 'http://fake');
     if (/^\/v1\/read\/[^/]+$/.test(pathname)) return this.#readAll();
     const config = this.#config(pathname.split('/').at(-1) ?? '');
     const isLocal = searchParams.get('consistency') === 'local';
     const isOld = this.bug === (isLocal ? 'local-reads-go-back' : 'stale-reads') && this.chance.happens(0.1);
-    if (!isOld) return toAnswer(config.execute({ type: 'read' }), { type: 'read' }, config);
+    if (!isOld) return toResponse(config.execute({ type: 'read' }), { type: 'read' }, config);
     const version = config.version - 1;
     const value = config.contents.get(version);
     const old: Outcome = value == null ? { type: 'missing' } : { type: 'found', version, value };
-    const answer = toAnswer(old, { type: 'read' }, config);
-    return { ...answer, body: { ...answer.body, ...(isLocal && { index: this.#index - 5 }) } };
+    const result = toResponse(old, { type: 'read' }, config);
+    return { ...result, body: { ...result.body, ...(isLocal && { index: this.#index - 5 }) } };
   }
 
-  #write(request: IncomingMessage, body: Record<string, unknown>): Answer {
+  #write(request: IncomingMessage, body: Record<string, unknown>): FakeResponse {
     const { pathname, searchParams } = new URL(request.url ?? '', 'http://fake');
     const [, , , , , key = String(body['key']), verb] = pathname.split('/');
     const config = this.#config(key);
@@ -119,37 +119,37 @@ export class FakeService {
     if (this.bug === 'lost-writes' && canBeLost && this.chance.happens(0.05))
       return { status: 200, body: { version: config.version + 1, content: JSON.parse(value) as unknown } };
     this.#index += 1;
-    return toAnswer(config.execute(action), action, config);
+    return toResponse(config.execute(action), action, config);
   }
 
-  #readAll(): Answer {
+  #readAll(): FakeResponse {
     const items = [...this.#configs].flatMap(([key, { version, value }]) => (value === null ? [] : [{ key, version }]));
     return { status: 200, body: { items } };
   }
 
-  async #writeTogether({ items }: Record<string, unknown>): Promise<Answer> {
-    const wanted = items as readonly {
+  async #applyChangeset({ items }: Record<string, unknown>): Promise<FakeResponse> {
+    const requested = items as readonly {
       key: string;
       operation: 'create' | 'update' | 'delete';
       expectedVersion?: number;
       content?: unknown;
     }[];
-    const errors = wanted.flatMap(({ key, expectedVersion }, place) => {
+    const errors = requested.flatMap(({ key, expectedVersion }, position) => {
       const { version } = this.#config(key);
       return expectedVersion === undefined || version === expectedVersion
         ? []
-        : [{ pointer: `/items/${place}`, currentVersion: version }];
+        : [{ pointer: `/items/${position}`, currentVersion: version }];
     });
     if (errors.length > 0) return { status: 409, body: { code: 'version-conflict', errors } };
-    for (const { key, operation } of wanted) {
-      const isThere = this.#config(key).value !== null;
-      if (isThere && operation === 'create') return { status: 409, body: { code: 'key-taken' } };
-      if (!isThere && operation !== 'create') return { status: 404, body: { code: 'config-not-found' } };
+    for (const { key, operation } of requested) {
+      const exists = this.#config(key).value !== null;
+      if (exists && operation === 'create') return { status: 409, body: { code: 'key-taken' } };
+      if (!exists && operation !== 'create') return { status: 404, body: { code: 'config-not-found' } };
     }
     const done: object[] = [];
     this.#index += 1;
     const index = this.#index;
-    for (const { key, operation, content } of wanted) {
+    for (const { key, operation, content } of requested) {
       if (this.bug === 'halved-changesets') await wait(5);
       const config = this.#config(key);
       const value = JSON.stringify(content);
@@ -168,7 +168,7 @@ export class FakeService {
   }
 }
 
-function toAnswer(outcome: Outcome, action: Action, config: SequentialConfig): Answer {
+function toResponse(outcome: Outcome, action: Action, config: SequentialConfig): FakeResponse {
   switch (outcome.type) {
     case 'found':
       return { status: 200, body: { version: outcome.version, content: JSON.parse(outcome.value) as unknown } };

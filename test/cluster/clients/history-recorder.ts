@@ -1,8 +1,8 @@
 import type { IndexedChange, LocalRead } from '../checker/local-reads';
 import type { Action, Operation, Outcome } from '../checker/operation';
-import type { AcknowledgedChangeset, PossibleDeletion, WholeRead } from '../checker/whole-reads';
+import type { AcknowledgedChangeset, PossibleDeletion, SnapshotRead } from '../checker/snapshot-reads';
 
-export interface Begun {
+export interface PendingCall {
   readonly client: string;
   readonly key: string;
   readonly action: Action;
@@ -16,57 +16,57 @@ export class HistoryRecorder {
   readonly #localReads: LocalRead[] = [];
   readonly #changes: IndexedChange[] = [];
   readonly #changesets: AcknowledgedChangeset[] = [];
-  readonly #wholeReads: WholeRead[] = [];
+  readonly #wholeReads: SnapshotRead[] = [];
   /** The logical time at which each deletion returned. */
-  readonly #deletions = new Map<Begun, number>();
-  readonly #began = performance.now();
+  readonly #deletions = new Map<PendingCall, number>();
+  readonly #startedAt = performance.now();
   /** A logical clock that ticks on every call and return, so that no two share a timestamp. */
-  #moments = 0;
+  #logicalTime = 0;
 
-  begin(client: string, key: string, action: Action): Begun {
-    const begun = { client, key, action, called: this.#moments++, calledMs: this.#nowMs() };
-    if (action.type === 'delete') this.#deletions.set(begun, Infinity);
-    return begun;
+  begin(client: string, key: string, action: Action): PendingCall {
+    const call = { client, key, action, called: this.#logicalTime++, calledMs: this.#nowMs() };
+    if (action.type === 'delete') this.#deletions.set(call, Infinity);
+    return call;
   }
 
   /** Do not call this for operations that definitely failed. */
-  end(begun: Begun, node: string, outcome: Outcome, index: number | null): void {
-    const operation = this.#ended(begun, node, outcome);
+  end(call: PendingCall, node: string, outcome: Outcome, index: number | null): void {
+    const operation = this.#complete(call, node, outcome);
     this.#operations.push(operation);
-    if (this.#deletions.has(begun) && outcome.type === 'done') this.#deletions.set(begun, operation.returned);
-    else if (outcome.type !== 'unknown') this.#deletions.delete(begun);
+    if (this.#deletions.has(call) && outcome.type === 'done') this.#deletions.set(call, operation.returned);
+    else if (outcome.type !== 'unknown') this.#deletions.delete(call);
     if (outcome.type === 'done' && index !== null) this.#changes.push({ operation, index });
   }
 
   /** Records a local read, which is checked against its own guarantees instead of linearizability. */
   endLocal(
-    begun: Begun & { readonly action: { readonly type: 'read' } },
+    call: PendingCall & { readonly action: { readonly type: 'read' } },
     node: string,
     outcome: Outcome,
-    promise: Omit<LocalRead, keyof Operation>,
+    guarantees: Omit<LocalRead, keyof Operation>,
   ): void {
-    this.#localReads.push({ ...this.#ended(begun, node, outcome), action: begun.action, ...promise });
+    this.#localReads.push({ ...this.#complete(call, node, outcome), action: call.action, ...guarantees });
   }
 
   /** Records an acknowledged changeset. The call is that of any of its items. */
-  addChangeset({ client, called }: Begun, items: AcknowledgedChangeset['items']): void {
-    this.#changesets.push({ client, items, called, returned: this.#moments++ });
+  addChangeset({ client, called }: PendingCall, items: AcknowledgedChangeset['items']): void {
+    this.#changesets.push({ client, items, called, returned: this.#logicalTime++ });
   }
 
   /** Returns the logical start time of a read of the whole project. */
   beginWholeRead(): number {
-    return this.#moments++;
+    return this.#logicalTime++;
   }
 
-  addWholeRead(read: Omit<WholeRead, 'returned'>): void {
-    this.#wholeReads.push({ ...read, returned: this.#moments++ });
+  addWholeRead(read: Omit<SnapshotRead, 'returned'>): void {
+    this.#wholeReads.push({ ...read, returned: this.#logicalTime++ });
   }
 
   get changesets(): readonly AcknowledgedChangeset[] {
     return this.#changesets;
   }
 
-  get wholeReads(): readonly WholeRead[] {
+  get wholeReads(): readonly SnapshotRead[] {
     return this.#wholeReads;
   }
 
@@ -89,13 +89,13 @@ export class HistoryRecorder {
     return this.#changes;
   }
 
-  #ended(begun: Begun, node: string, outcome: Outcome): Operation {
+  #complete(call: PendingCall, node: string, outcome: Outcome): Operation {
     const isUnknown = outcome.type === 'unknown';
-    const returned = isUnknown ? Infinity : this.#moments++;
-    return { ...begun, node, outcome, returned, returnedMs: isUnknown ? Infinity : this.#nowMs() };
+    const returned = isUnknown ? Infinity : this.#logicalTime++;
+    return { ...call, node, outcome, returned, returnedMs: isUnknown ? Infinity : this.#nowMs() };
   }
 
   #nowMs(): number {
-    return performance.now() - this.#began;
+    return performance.now() - this.#startedAt;
   }
 }

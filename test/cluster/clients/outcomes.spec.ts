@@ -5,10 +5,10 @@ import type { AddressInfo } from 'node:net';
 import { freePort } from '../../support/free-port';
 import type { Action } from '../checker/operation';
 import { outcomeOf } from './outcomes';
-import type { Answer } from './request';
+import type { NodeResponse } from './request';
 import { isAmbiguous, isRetryable, send } from './request';
 
-const answer = (status: number, body: Record<string, unknown> = {}): Answer => ({
+const response = (status: number, body: Record<string, unknown> = {}): NodeResponse => ({
   type: 'answer',
   status,
   body,
@@ -19,23 +19,23 @@ const write: Action = { type: 'write', value: '{"n":1}', expectedVersion: 1 };
 
 describe('outcomeOf', () => {
   it.each([
-    [read, answer(200, { version: 3, content: { n: 1 } }), { type: 'found', version: 3, value: '{"n":1}' }],
-    [read, answer(404, { code: 'config-not-found' }), { type: 'missing' }],
-    [write, answer(200, { version: 2, content: { n: 1 } }), { type: 'done', version: 2 }],
-    [write, answer(409, { code: 'version-conflict', currentVersion: 5 }), { type: 'conflict', currentVersion: 5 }],
-    [{ type: 'create', value: '1' }, answer(409, { code: 'key-taken' }), { type: 'taken' }],
-    [{ type: 'delete', expectedVersion: null }, answer(204), { type: 'done', version: null }],
-  ] as const)('%j: %j', (action, given, outcome) => {
-    expect(outcomeOf(given, action)).toEqual(outcome);
+    [read, response(200, { version: 3, content: { n: 1 } }), { type: 'found', version: 3, value: '{"n":1}' }],
+    [read, response(404, { code: 'config-not-found' }), { type: 'missing' }],
+    [write, response(200, { version: 2, content: { n: 1 } }), { type: 'done', version: 2 }],
+    [write, response(409, { code: 'version-conflict', currentVersion: 5 }), { type: 'conflict', currentVersion: 5 }],
+    [{ type: 'create', value: '1' }, response(409, { code: 'key-taken' }), { type: 'taken' }],
+    [{ type: 'delete', expectedVersion: null }, response(204), { type: 'done', version: null }],
+  ] as const)('%j: %j', (action, reply, outcome) => {
+    expect(outcomeOf(reply, action)).toEqual(outcome);
   });
 
   it.each([
-    ['a rollback to the wrong content', write, answer(200, { version: 2, content: { n: 2 } })],
-    ['an internal error', write, answer(500, { code: 'internal-error' })],
-    ['a missing project', read, answer(404, { code: 'project-not-found' })],
-    ['a response without a version', read, answer(200, {})],
-  ])('returns undefined for %s', (_name, action, given) => {
-    expect(outcomeOf(given, action)).toBeUndefined();
+    ['a rollback to the wrong content', write, response(200, { version: 2, content: { n: 2 } })],
+    ['an internal error', write, response(500, { code: 'internal-error' })],
+    ['a missing project', read, response(404, { code: 'project-not-found' })],
+    ['a response without a version', read, response(200, {})],
+  ])('returns undefined for %s', (_name, action, reply) => {
+    expect(outcomeOf(reply, action)).toBeUndefined();
   });
 });
 
@@ -54,17 +54,17 @@ describe('send', () => {
     server.close();
   });
 
-  const ask = (timeoutMs = 5_000) => send(url, { method: 'PUT', path: '/', body: { n: 1 }, timeoutMs });
-  const kindOf = async (reply: ReturnType<typeof ask>) => {
+  const sendRequest = (timeoutMs = 5_000) => send(url, { method: 'PUT', path: '/', body: { n: 1 }, timeoutMs });
+  const classify = async (reply: ReturnType<typeof sendRequest>) => {
     const found = await reply;
     return { retryable: isRetryable(found), ambiguous: isAmbiguous(found) };
   };
 
   it('is retryable and unambiguous after a refused connection or a 503', async () => {
-    const nobody = send(`http://127.0.0.1:${await freePort()}`, { method: 'GET', path: '/', timeoutMs: 5_000 });
-    expect(await kindOf(nobody)).toEqual({ retryable: true, ambiguous: false });
+    const refused = send(`http://127.0.0.1:${await freePort()}`, { method: 'GET', path: '/', timeoutMs: 5_000 });
+    expect(await classify(refused)).toEqual({ retryable: true, ambiguous: false });
     listener = (_request, response) => void response.writeHead(503).end();
-    expect(await kindOf(ask())).toEqual({ retryable: true, ambiguous: false });
+    expect(await classify(sendRequest())).toEqual({ retryable: true, ambiguous: false });
   });
 
   it('is ambiguous after a broken connection, a partial or late response, or a 504', async () => {
@@ -77,6 +77,6 @@ describe('send', () => {
       () => undefined,
       (_request, response) => void response.writeHead(504).end(),
     ];
-    for (listener of listeners) expect(await kindOf(ask(300))).toEqual({ retryable: false, ambiguous: true });
+    for (listener of listeners) expect(await classify(sendRequest(300))).toEqual({ retryable: false, ambiguous: true });
   });
 });

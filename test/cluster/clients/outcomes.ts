@@ -1,16 +1,16 @@
 import type { Action, Outcome } from '../checker/operation';
-import type { Answer } from './request';
+import type { NodeResponse } from './request';
 import { codeOf } from './request';
 
 /**
  * Converts an API response to an outcome for the checker. Returns undefined if the API does not specify this response.
  */
-export function outcomeOf(answer: Answer, action: Action): Outcome | undefined {
-  const { status, body } = answer;
-  if (status < 300) return successOf(answer, action);
-  if (status === 404 && codeOf(answer) === 'config-not-found') return { type: 'missing' };
-  if (status === 409 && codeOf(answer) === 'key-taken') return { type: 'taken' };
-  if (status === 409 && codeOf(answer) === 'version-conflict')
+export function outcomeOf(response: NodeResponse, action: Action): Outcome | undefined {
+  const { status, body } = response;
+  if (status < 300) return successOf(response, action);
+  if (status === 404 && codeOf(response) === 'config-not-found') return { type: 'missing' };
+  if (status === 409 && codeOf(response) === 'key-taken') return { type: 'taken' };
+  if (status === 409 && codeOf(response) === 'version-conflict')
     return {
       type: 'conflict',
       currentVersion: typeof body['currentVersion'] === 'number' ? body['currentVersion'] : null,
@@ -18,7 +18,7 @@ export function outcomeOf(answer: Answer, action: Action): Outcome | undefined {
   return undefined;
 }
 
-function successOf({ body }: Answer, action: Action): Outcome | undefined {
+function successOf({ body }: NodeResponse, action: Action): Outcome | undefined {
   if (action.type === 'delete') return { type: 'done', version: null };
   const { version } = body;
   const value = JSON.stringify(body['content']);

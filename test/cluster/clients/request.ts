@@ -1,7 +1,7 @@
 import { Agent, request } from 'node:http';
 import { Agent as SecureAgent, request as requestSecurely } from 'node:https';
 
-export interface Answer {
+export interface NodeResponse {
   readonly type: 'answer';
   readonly status: number;
   readonly body: Readonly<Record<string, unknown>>;
@@ -9,7 +9,7 @@ export interface Answer {
 }
 
 /** `refused`: the request was never sent, so it was not executed. `lost`: it may have been executed. */
-export type Reply = Answer | { readonly type: 'refused' } | { readonly type: 'lost'; readonly why: string };
+export type Reply = NodeResponse | { readonly type: 'refused' } | { readonly type: 'lost'; readonly why: string };
 
 export interface Request {
   readonly method: string;
@@ -41,9 +41,9 @@ export function send(url: string, { method, path, body, headers, timeoutMs }: Re
         ...(text !== undefined && { 'content-type': 'application/json', 'content-length': Buffer.byteLength(text) }),
       },
     });
-    const late = setTimeout(() => outgoing.destroy(new Error(`no response within ${timeoutMs} ms`)), timeoutMs);
+    const timer = setTimeout(() => outgoing.destroy(new Error(`no response within ${timeoutMs} ms`)), timeoutMs);
     const done = (reply: Reply): void => {
-      clearTimeout(late);
+      clearTimeout(timer);
       resolve(reply);
     };
     outgoing.once('error', (error: NodeJS.ErrnoException) =>
@@ -56,14 +56,14 @@ export function send(url: string, { method, path, body, headers, timeoutMs }: Re
       incoming.once('close', () => {
         if (!incoming.complete) return done({ type: 'lost', why: 'incomplete response' });
         const status = incoming.statusCode ?? 0;
-        done({ type: 'answer', status, body: parsed(Buffer.concat(chunks)), headers: incoming.headers });
+        done({ type: 'answer', status, body: parseBody(Buffer.concat(chunks)), headers: incoming.headers });
       });
     });
     outgoing.end(text);
   });
 }
 
-function parsed(bytes: Buffer): Readonly<Record<string, unknown>> {
+function parseBody(bytes: Buffer): Readonly<Record<string, unknown>> {
   try {
     return bytes.length === 0 ? {} : (JSON.parse(bytes.toString('utf8')) as Record<string, unknown>);
   } catch {
@@ -86,6 +86,6 @@ export function replyText(reply: Reply): string {
 }
 
 /** The log index that a response reflects. */
-export const indexOf = ({ headers }: Answer): number => Number(headers['x-config-index']);
+export const indexOf = ({ headers }: NodeResponse): number => Number(headers['x-config-index']);
 
-export const codeOf = ({ body }: Answer): string => String(body['code']);
+export const codeOf = ({ body }: NodeResponse): string => String(body['code']);

@@ -1,13 +1,13 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../../support/eventually';
-import { patienceMs } from '../patience';
-import type { ConfigPlace } from './config-client';
-import type { Answer } from './request';
+import { hangTimeoutMs } from '../timeout';
+import type { TestedProject } from './config-client';
+import type { NodeResponse } from './request';
 import { nextTurn } from './pace';
 import { isAmbiguous, isRetryable, replyText, send } from './request';
 import type { RetryingWriter, WriterOptions } from './retrying-writer';
 
-const defaults = { patienceMs, requestMs: 3_000, paceMs: 5 };
+const defaults = { timeoutMs: hangTimeoutMs, requestMs: 3_000, paceMs: 5 };
 const retryMs = 25;
 
 /** `own index`: a local read with the index of the latest acknowledged write as `minIndex`. */
@@ -32,7 +32,7 @@ export class RetryingReader {
 
   constructor(
     private readonly kind: ReadKind,
-    private readonly place: ConfigPlace,
+    private readonly project: TestedProject,
     private readonly writer: RetryingWriter,
     private readonly urls: () => readonly string[],
     options: Partial<WriterOptions> = {},
@@ -53,12 +53,12 @@ export class RetryingReader {
   /** Waits for a read that starts after this call to complete. */
   async next(): Promise<void> {
     const from = performance.now();
-    const isAnswered = (): boolean => {
+    const isCompleted = (): boolean => {
       if (this.#calledAt >= from) return true;
       if (this.failures.length > 0) throw new Error(this.failures.join('\n'));
       return false;
     };
-    await eventually(`a ${this.kind} read of ${this.writer.key} completes`, isAnswered, patienceMs);
+    await eventually(`a ${this.kind} read of ${this.writer.key} completes`, isCompleted, hangTimeoutMs);
   }
 
   drainTimes(): readonly number[] {
@@ -75,24 +75,24 @@ export class RetryingReader {
   async #read(due: number): Promise<void> {
     const called = performance.now();
     const { acknowledged, acknowledgedIndex } = this.writer;
-    const question = this.kind === 'linearizable' ? '' : `?consistency=local&minIndex=${acknowledgedIndex}`;
-    const path = `/v1/read/${this.place.apiKey}/${this.writer.key}${question}`;
+    const query = this.kind === 'linearizable' ? '' : `?consistency=local&minIndex=${acknowledgedIndex}`;
+    const path = `/v1/read/${this.project.apiKey}/${this.writer.key}${query}`;
     for (;;) {
       const urls = this.urls();
       const url = urls[++this.#node % urls.length] ?? '';
       this.attempts += 1;
       const reply = await send(url, { method: 'GET', path, timeoutMs: this.#options.requestMs });
       if (reply.type === 'answer' && reply.status === 200)
-        return this.#checkAnswer(reply, acknowledged, { due, called }, url);
+        return this.#checkResponse(reply, acknowledged, { due, called }, url);
       if (!isRetryable(reply) && !isAmbiguous(reply)) return this.#fail(`${url}: ${replyText(reply)}`);
-      if (performance.now() - called > this.#options.patienceMs)
+      if (performance.now() - called > this.#options.timeoutMs)
         return this.#fail(`gave up; last response from ${url}: ${replyText(reply)}`);
       await wait(retryMs);
     }
   }
 
-  #checkAnswer(
-    { body }: Answer,
+  #checkResponse(
+    { body }: NodeResponse,
     acknowledged: number,
     { due, called }: { due: number; called: number },
     url: string,
@@ -106,7 +106,7 @@ export class RetryingReader {
     this.slowestMs = Math.max(this.slowestMs, tookMs);
   }
 
-  #fail(why: string): void {
-    this.failures.push(`${this.kind} read of ${this.writer.key}: ${why}`);
+  #fail(reason: string): void {
+    this.failures.push(`${this.kind} read of ${this.writer.key}: ${reason}`);
   }
 }

@@ -1,14 +1,14 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { patienceMs } from '../patience';
+import { hangTimeoutMs } from '../timeout';
 import type { Administrator } from './administrator';
-import type { ConfigPlace } from './config-client';
-import type { Answer } from './request';
+import type { TestedProject } from './config-client';
+import type { NodeResponse } from './request';
 import { nextTurn } from './pace';
 import { indexOf, isAmbiguous, isRetryable, replyText } from './request';
 
 export interface WriterOptions {
   /** A write fails if it is not acknowledged within this time. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   readonly requestMs: number;
   /** The delay between two writes. */
   readonly paceMs: number;
@@ -16,10 +16,10 @@ export interface WriterOptions {
   readonly everyMs?: number;
 }
 
-const defaults: WriterOptions = { patienceMs, requestMs: 1_000, paceMs: 0 };
+const defaults: WriterOptions = { timeoutMs: hangTimeoutMs, requestMs: 1_000, paceMs: 0 };
 const retryMs = 25;
 /** The maximum number of responses listed when a writer gives up. */
-const mostRefusals = 40;
+const maxReportedErrors = 40;
 
 /**
  * Writes 1, 2, 3, ... to its own config. Each write has an Idempotency-Key and is sent to the nodes in turn until it is
@@ -46,7 +46,7 @@ export class RetryingWriter {
 
   constructor(
     private readonly admin: Administrator,
-    private readonly place: ConfigPlace,
+    private readonly project: TestedProject,
     readonly key: string,
     private readonly urls: () => readonly string[],
     options: Partial<WriterOptions> = {},
@@ -55,7 +55,7 @@ export class RetryingWriter {
   }
 
   async create(): Promise<void> {
-    const config = { key: this.key, schemaId: this.place.schemaId, content: { n: 0 } };
+    const config = { key: this.key, schemaId: this.project.schemaId, content: { n: 0 } };
     const { modIndex } = await this.admin.do('POST', this.#configs, config);
     // Readers need the index of the latest write, and may start before the first update.
     this.acknowledgedIndex = Number(modIndex);
@@ -76,7 +76,7 @@ export class RetryingWriter {
    * Waits until a write that starts after this call is acknowledged. Polls frequently, because failovers are timed with
    * it.
    */
-  async next(withinMs = this.#options.patienceMs): Promise<void> {
+  async next(withinMs = this.#options.timeoutMs): Promise<void> {
     const from = performance.now();
     while (this.calledAt < from) {
       if (this.failures.length > 0) throw new Error(this.failures.join('\n'));
@@ -102,7 +102,7 @@ export class RetryingWriter {
       found.push(...(page['items'] as typeof found));
       cursor = page['nextCursor'] as string | null;
     }
-    const wrong = found
+    const mismatches = found
       .reverse()
       .filter(({ version, content }, n) => version !== n + 1 || content.n !== n)
       .map((revision) => `${this.key}: ${JSON.stringify(revision)}`);
@@ -110,8 +110,8 @@ export class RetryingWriter {
     const isComplete =
       found.length === this.acknowledged + 1 || (this.failures.length > 0 && found.length === this.acknowledged + 2);
     if (!isComplete)
-      wrong.push(`${this.key}: ${found.length - 1} writes are stored, ${this.acknowledged} were acknowledged`);
-    return [...this.failures, ...wrong];
+      mismatches.push(`${this.key}: ${found.length - 1} writes are stored, ${this.acknowledged} were acknowledged`);
+    return [...this.failures, ...mismatches];
   }
 
   async #run(): Promise<void> {
@@ -125,27 +125,29 @@ export class RetryingWriter {
     const called = performance.now();
     const body = { content: { n }, expectedVersion: n };
     const headers = { 'idempotency-key': `${this.key}-${n}` };
-    const refusals: string[] = [];
+    const errors: string[] = [];
     for (;;) {
       const urls = this.urls();
       const url = urls[this.#next % urls.length] ?? 'http://127.0.0.1:1';
       this.attempts += 1;
       const reply = await this.admin.send(url, 'PUT', `${this.#configs}/${this.key}`, {
-        ...{ body, headers, timeoutMs: this.#options.requestMs },
+        body,
+        headers,
+        timeoutMs: this.#options.requestMs,
       });
       if (reply.type === 'answer' && reply.status === 200) return this.#acknowledge(n, { due, called }, reply);
       if (!isRetryable(reply) && !isAmbiguous(reply)) return this.#fail(n, replyText(reply));
-      refusals.push(`  ${Math.round(performance.now() - called)} ms ${url}: ${replyText(reply)}`);
-      if (performance.now() - called > this.#options.patienceMs)
-        return this.#fail(n, `gave up\n${refusals.slice(-mostRefusals).join('\n')}`);
+      errors.push(`  ${Math.round(performance.now() - called)} ms ${url}: ${replyText(reply)}`);
+      if (performance.now() - called > this.#options.timeoutMs)
+        return this.#fail(n, `gave up\n${errors.slice(-maxReportedErrors).join('\n')}`);
       this.#next += 1;
       await wait(retryMs);
     }
   }
 
-  #acknowledge(n: number, { due, called }: { due: number; called: number }, answer: Answer): void {
-    const { body } = answer;
-    this.acknowledgedIndex = indexOf(answer);
+  #acknowledge(n: number, { due, called }: { due: number; called: number }, response: NodeResponse): void {
+    const { body } = response;
+    this.acknowledgedIndex = indexOf(response);
     if (body['version'] !== n + 1) this.#fail(n, `acknowledged as version ${String(body['version'])}`);
     this.acknowledged = n;
     this.calledAt = called;
@@ -154,30 +156,30 @@ export class RetryingWriter {
     this.slowestMs = Math.max(this.slowestMs, this.acknowledgedAt - due);
   }
 
-  #fail(n: number, why: string): void {
-    this.failures.push(`${this.key}: ${n}: ${why}`);
+  #fail(n: number, reason: string): void {
+    this.failures.push(`${this.key}: ${n}: ${reason}`);
   }
 
   get #configs(): string {
-    return `/v1/projects/${this.place.projectId}/configs`;
+    return `/v1/projects/${this.project.projectId}/configs`;
   }
 }
 
 /** Starts one writer per config of the project, each using all nodes. */
-export async function startedWriters(
+export async function startWriters(
   admin: Administrator,
-  place: ConfigPlace,
+  project: TestedProject,
   urls: () => readonly string[],
   options: Partial<WriterOptions> = {},
 ): Promise<readonly RetryingWriter[]> {
-  const writers = place.keys.map((key) => new RetryingWriter(admin, place, key, urls, options));
+  const writers = project.keys.map((key) => new RetryingWriter(admin, project, key, urls, options));
   for (const writer of writers) await writer.create();
   for (const writer of writers) writer.start();
   return writers;
 }
 
 /** Stops the writers and returns all failures. */
-export async function verifiedWriters(writers: readonly RetryingWriter[]): Promise<readonly string[]> {
+export async function stopAndVerify(writers: readonly RetryingWriter[]): Promise<readonly string[]> {
   await Promise.all(writers.map((writer) => writer.pause()));
   return (await Promise.all(writers.map((writer) => writer.verify()))).flat();
 }

@@ -1,4 +1,4 @@
-import { Chance } from '../../sim/chance';
+import { Random } from '../../sim/random';
 import { eventually } from '../../support/eventually';
 import { Administrator } from './administrator';
 import { isUnknown } from '../checker/operation';
@@ -7,16 +7,16 @@ import { FakeService } from './fake-service';
 import type { WorkloadReport } from './workload';
 import { Workload } from './workload';
 
-const place = { projectId: 'p', apiKey: 'k', schemaId: 's', keys: ['a', 'b', 'c'] };
+const project = { projectId: 'p', apiKey: 'k', schemaId: 's', keys: ['a', 'b', 'c'] };
 
-async function workedOn(bug: Bug, enough: (workload: Workload) => boolean): Promise<WorkloadReport> {
-  const chance = new Chance(1);
+async function runWorkload(bug: Bug, isEnough: (workload: Workload) => boolean): Promise<WorkloadReport> {
+  const chance = new Random(1);
   const service = await FakeService.start(bug, chance.fork());
   const targets = ['node-1', 'node-2'].map((id) => ({ id, url: service.url }));
-  const workload = new Workload(place, () => targets, new Administrator(() => [service.url]), chance.fork(), 6);
+  const workload = new Workload(project, () => targets, new Administrator(() => [service.url]), chance.fork(), 6);
   workload.start();
   try {
-    await eventually('the clients have done enough work', () => enough(workload));
+    await eventually('the clients have done enough work', () => isEnough(workload));
     return await workload.stop();
   } finally {
     await workload.stop();
@@ -24,14 +24,14 @@ async function workedOn(bug: Bug, enough: (workload: Workload) => boolean): Prom
   }
 }
 
-const enoughOfAll = ({ counts, recorder }: Workload): boolean =>
+const hasEnoughOperations = ({ counts, recorder }: Workload): boolean =>
   counts.writes > 80 && counts.reads > 80 && recorder.localReads.length > 80 && recorder.changesets.length > 10;
 
 describe('Workload', () => {
   it('reports no failures for a correct service that drops responses and rejects requests', async () => {
-    const report = await workedOn(
+    const report = await runWorkload(
       'none',
-      (workload) => enoughOfAll(workload) && workload.recorder.operations.some(isUnknown),
+      (workload) => hasEnoughOperations(workload) && workload.recorder.operations.some(isUnknown),
     );
     expect(report.failures).toEqual([]);
     expect(report.ownWritesRead).toBeGreaterThan(0);
@@ -47,11 +47,11 @@ describe('Workload', () => {
     ['doubled-writes', /is not linearizable/],
     ['local-reads-go-back', /back in time/],
     ['halved-changesets', /part of a changeset/],
-  ] as const)('detects %s', async (bug, what) => {
+  ] as const)('detects %s', async (bug, expected) => {
     // On a busy machine, a run may end before its clients hit the bug.
-    await eventually(`the bug is detected: ${what}`, async () => {
-      const { failures } = await workedOn(bug, enoughOfAll);
-      return what.test(failures.join('\n'));
+    await eventually(`the bug is detected: ${expected}`, async () => {
+      const { failures } = await runWorkload(bug, hasEnoughOperations);
+      return expected.test(failures.join('\n'));
     });
   });
 });

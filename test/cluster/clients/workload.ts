@@ -1,11 +1,11 @@
-import type { Chance } from '../../sim/chance';
+import type { Random } from '../../sim/random';
 import { checkHistory } from '../checker/check-history';
 import { checkLocalReads } from '../checker/local-reads';
 import { isUnknown } from '../checker/operation';
-import { checkWholeReads } from '../checker/whole-reads';
+import { checkSnapshotReads } from '../checker/snapshot-reads';
 import type { Administrator } from './administrator';
 import { ChangesetClient } from './changeset-client';
-import type { ConfigPlace, Target } from './config-client';
+import type { TestedProject, Target } from './config-client';
 import { ConfigClient } from './config-client';
 import { HistoryRecorder } from './history-recorder';
 
@@ -30,7 +30,11 @@ export interface WorkloadReport extends WorkCounts {
 }
 
 /** Creates a project and a schema for the clients' configs. */
-export async function aPlace(admin: Administrator, name: string, keys: readonly string[]): Promise<ConfigPlace> {
+export async function createProject(
+  admin: Administrator,
+  name: string,
+  keys: readonly string[],
+): Promise<TestedProject> {
   const project = await admin.do('POST', '/v1/projects', { name });
   const schema = await admin.do('POST', '/v1/schemas', { name: `schema of ${name}`, content: { type: 'object' } });
   return {
@@ -48,16 +52,16 @@ export class Workload {
   #running: Promise<unknown> = Promise.resolve();
 
   constructor(
-    place: ConfigPlace,
+    project: TestedProject,
     targets: () => readonly Target[],
     admin: Administrator,
-    chance: Chance,
+    chance: Random,
     clients: number,
   ) {
     // Every fifth client uses changesets.
     this.#clients = Array.from({ length: clients }, (_, n) => {
       const Client = n % 5 === 0 ? ChangesetClient : ConfigClient;
-      return new Client(`client-${n + 1}`, place, targets, admin, this.recorder, chance.fork());
+      return new Client(`client-${n + 1}`, project, targets, admin, this.recorder, chance.fork());
     });
   }
 
@@ -96,7 +100,7 @@ export class Workload {
         ...this.#clients.flatMap(({ faults }) => faults),
         ...checkHistory(operations).failures,
         ...checkLocalReads(localReads, changes, operations),
-        ...checkWholeReads(wholeReads, changesets, deletions),
+        ...checkSnapshotReads(wholeReads, changesets, deletions),
       ],
     };
   }

@@ -2,15 +2,15 @@ import { eventually } from '../../support/eventually';
 import { stalledMs } from '../../support/stalled';
 import { queryOnce } from '../../support/postgres-directory';
 import type { OldPrimary, PostgresPair } from '../../support/postgres-pair';
-import { startedWriters, verifiedWriters } from '../clients/retrying-writer';
+import { startWriters, stopAndVerify } from '../clients/retrying-writer';
 import type { RetryingWriter } from '../clients/retrying-writer';
-import { aPlace } from '../clients/workload';
+import { createProject } from '../clients/workload';
 import { withReplicas } from './with-replicas';
 
 const failovers = Number(process.env.CLUSTER_KILLS ?? 20);
 /** The maximum recovery time, measured from when PostgreSQL accepts writes again. */
-const worstMs = 1_000;
-const loaded = Array.from({ length: 8 }, (_, n) => `loaded-${n}`);
+const maxRecoveryMs = 1_000;
+const loadKeys = Array.from({ length: 8 }, (_, n) => `loaded-${n}`);
 
 interface Failover {
   readonly old: OldPrimary;
@@ -19,55 +19,56 @@ interface Failover {
   /** From then until the log had a new entry. All processes share the machine's clock. */
   readonly entryMs: number;
   /** From then until a write was acknowledged. */
-  readonly oursMs: number;
+  readonly writeMs: number;
   /** The same, excluding time lost to other processes on the machine. */
-  readonly ownMs: number;
+  readonly adjustedMs: number;
 }
 
 async function failOver(pair: PostgresPair, old: OldPrimary, writer: RetryingWriter): Promise<Failover> {
   await writer.next();
   const postgresMs = Math.round(await pair.failOver(old));
-  const [began, stalled, now] = [performance.now(), stalledMs(), Date.now()];
-  const acknowledged = (): number | undefined => (writer.acknowledgedAt > began ? writer.acknowledgedAt : undefined);
-  const oursMs = Math.round((await eventually('a write is acknowledged', acknowledged)) - began);
-  const ownMs = Math.max(0, Math.round(oursMs - (stalledMs() - stalled)));
+  const [startedAt, stalled, now] = [performance.now(), stalledMs(), Date.now()];
+  const acknowledged = (): number | undefined =>
+    writer.acknowledgedAt > startedAt ? writer.acknowledgedAt : undefined;
+  const writeMs = Math.round((await eventually('a write is acknowledged', acknowledged)) - startedAt);
+  const adjustedMs = Math.max(0, Math.round(writeMs - (stalledMs() - stalled)));
   const [first] = await queryOnce(
     pair.urlOf(),
     `SELECT min(at)::float - ${now} AS ms FROM log_entries WHERE at > ${now} AND data IS NOT NULL`,
   );
   await pair.complete();
-  return { old, postgresMs, entryMs: Number(first?.['ms']), oursMs, ownMs };
+  return { old, postgresMs, entryMs: Number(first?.['ms']), writeMs, adjustedMs };
 }
 
 describe('losing the primary under load', () => {
-  it(`loses no acknowledged write in ${failovers} failovers, and writes resume within ${worstMs} ms of the new primary`, () =>
+  it(`loses no acknowledged write in ${failovers} failovers, and writes resume within ${maxRecoveryMs} ms of the new primary`, () =>
     withReplicas(async (cluster, pair) => {
-      const place = await aPlace(cluster.admin, 'failovers', loaded);
+      const place = await createProject(cluster.admin, 'failovers', loadKeys);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-      const writers = await startedWriters(cluster.admin, place, urls);
+      const writers = await startWriters(cluster.admin, place, urls);
       const timed = { ...place, keys: ['timed'] };
-      const [writer] = (await startedWriters(cluster.admin, timed, urls, { paceMs: 2, requestMs: 250 })) as [
+      const [writer] = (await startWriters(cluster.admin, timed, urls, { paceMs: 2, requestMs: 250 })) as [
         RetryingWriter,
       ];
       const all = [...writers, writer];
-      const found: Failover[] = [];
+      const results: Failover[] = [];
       // In every other failover the connections hang instead of closing, as if the machine were lost.
-      while (found.length < failovers)
-        found.push(await failOver(pair, found.length % 2 === 0 ? 'dies' : 'hangs', writer));
-      expect(await verifiedWriters(all)).toEqual([]);
+      while (results.length < failovers)
+        results.push(await failOver(pair, results.length % 2 === 0 ? 'dies' : 'hangs', writer));
+      expect(await stopAndVerify(all)).toEqual([]);
       await cluster.converged();
       const acknowledged = all.reduce((sum, each) => sum + each.acknowledged, 0);
       for (const old of ['dies', 'hangs']) {
-        const each = found.filter((failover) => failover.old === old);
-        const told = each.map(
-          ({ postgresMs, entryMs, oursMs, ownMs }) => `${postgresMs} + ${entryMs} / ${oursMs} (${ownMs})`,
+        const each = results.filter((failover) => failover.old === old);
+        const timings = each.map(
+          ({ postgresMs, entryMs, writeMs, adjustedMs }) => `${postgresMs} + ${entryMs} / ${writeMs} (${adjustedMs})`,
         );
         console.log(
-          `the primary ${old}: PostgreSQL + first entry / first response (excluding CPU stalls), in ms: ${told.join(', ')}`,
+          `the primary ${old}: PostgreSQL + first entry / first response (excluding CPU stalls), in ms: ${timings.join(', ')}`,
         );
       }
       console.log(`${failovers} failovers, ${acknowledged} writes acknowledged, 0 lost, 0 duplicated`);
-      expect(acknowledged).toBeGreaterThan(failovers * loaded.length);
-      expect(Math.max(...found.map(({ ownMs }) => ownMs))).toBeLessThanOrEqual(worstMs);
+      expect(acknowledged).toBeGreaterThan(failovers * loadKeys.length);
+      expect(Math.max(...results.map(({ adjustedMs }) => adjustedMs))).toBeLessThanOrEqual(maxRecoveryMs);
     }));
 });

@@ -5,7 +5,7 @@ import { releaseNames } from '../../released/release-names';
 import { NodeProcess } from '../../support/node-process';
 import { OperatorCommand } from '../../support/operator-command';
 import { temporaryDirectory } from '../../support/postgres-directory';
-import { backupOf, restoreOn } from '../clients/backups';
+import { takeBackup, restoreBackup } from '../clients/backups';
 import type { ClusterNode } from '../processes/cluster-node';
 import { withReplicas } from './with-replicas';
 
@@ -32,18 +32,18 @@ describe.each(releaseNames)('the data directory of release %s', (name) => {
     await withReplicas(
       async (cluster) => {
         const [first, second] = cluster.nodes as [ClusterNode, ClusterNode];
-        const restored = await restoreOn(cluster, first, readFileSync(file));
+        const restored = await restoreBackup(cluster, first, readFileSync(file));
         expect(restored).toMatchObject({ status: 200, body: { stateHash } });
         await cluster.admin.logIn();
         await cluster.converged();
         for (const { url } of cluster.nodes)
-          expect(await release.changedAnswers(url, release.answersOfBackup)).toEqual({});
+          expect(await release.changedResponses(url, release.exchangesAfterRestore)).toEqual({});
 
-        const { bytes } = await backupOf(cluster, second);
+        const { bytes } = await takeBackup(cluster, second);
         node = await NodeProcess.on(join(directory.path, 'again'), variables);
         await node.start();
         await release.restoreInto(node.url, bytes);
-        expect(await release.changedAnswers(node.url, release.answersOfBackup)).toEqual({});
+        expect(await release.changedResponses(node.url, release.exchangesAfterRestore)).toEqual({});
       },
       { variables },
     );

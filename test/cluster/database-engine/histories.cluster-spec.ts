@@ -1,5 +1,5 @@
 import { firstSeed, runHistory } from '../history-run';
-import { faultsOfReplicas } from '../nemesis/schedule';
+import { replicaFaults } from '../nemesis/schedule';
 import { binariesFor, withPair } from './with-replicas';
 
 const lengthMs = Number(process.env.CLUSTER_SECONDS ?? 60) * 1_000;
@@ -11,7 +11,7 @@ describe('the client history of three replicas that share a primary with a synch
   it.each(seeds)(
     'is linearizable under replica and database faults, and a restarted replica has the same state (seed %i)',
     (seed) =>
-      withPair((pair) => runHistory({ size: 3, pair, seed, lengthMs, faults: faultsOfReplicas }), {
+      withPair((pair) => runHistory({ size: 3, pair, seed, lengthMs, faults: replicaFaults }), {
         binaries: binariesFor(seed),
       }),
   );

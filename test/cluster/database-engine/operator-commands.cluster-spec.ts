@@ -10,8 +10,8 @@ describe('operator commands on one of two replicas', () => {
       async ({ nodes }) => {
         const [node] = nodes as [ClusterNode];
         const environment = await node.environment();
-        for (const [name, given] of [['restore', [__filename]] as const, ['recover', []] as const])
-          expect(await new OperatorCommand(name, given, environment).ended).toEqual({
+        for (const [name, args] of [['restore', [__filename]] as const, ['recover', []] as const])
+          expect(await new OperatorCommand(name, args, environment).ended).toEqual({
             code: 2,
             output: expect.stringContaining(
               'To restore a backup, send it to a running replica: POST /v1/cluster/restore',

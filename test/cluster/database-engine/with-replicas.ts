@@ -1,5 +1,5 @@
 import { setDatabaseClock } from '../../support/database-clock';
-import { installedByGate } from '../../support/lacking';
+import { requiredInCi } from '../../support/skip-reasons';
 import { olderPostgres } from '../../support/older-postgres';
 import { PostgresPair } from '../../support/postgres-pair';
 import type { PairOptions } from '../../support/postgres-pair';
@@ -30,6 +30,6 @@ export const withReplicas = (
 /** Every other run uses the system's PostgreSQL, if installed, because it is older than the embedded one. */
 export function binariesFor(seed: number): string | undefined {
   const found = olderPostgres()?.directory;
-  installedByGate(found === undefined ? 'PostgreSQL is not installed on this machine' : undefined);
+  requiredInCi(found === undefined ? 'PostgreSQL is not installed on this machine' : undefined);
   return seed % 2 === 0 ? found : undefined;
 }

@@ -11,7 +11,7 @@ class Side {
   isClosed = false;
 
   constructor(readonly socket: Socket) {
-    socket.setEncoding('utf8').on('data', (more) => (this.text += more));
+    socket.setEncoding('utf8').on('data', (chunk) => (this.text += chunk));
     socket.on('error', () => undefined);
     socket.on('close', () => (this.isClosed = true));
   }
@@ -26,7 +26,7 @@ class Side {
 }
 
 /** Waits long enough for bytes to arrive over loopback and be read. */
-async function quiet(): Promise<void> {
+async function settle(): Promise<void> {
   await wait(100);
   await new Promise((resolve) => setImmediate(resolve));
 }
@@ -79,7 +79,7 @@ describe('LinkProxy', () => {
     far.socket.pause();
     const text = 'abcdefghij'.repeat(1_000_000);
     near.socket.end(text);
-    await quiet();
+    await settle();
     far.socket.resume();
     await eventually('all has arrived', () => far.text.length === text.length);
     expect(far.text === text).toBe(true);
@@ -93,7 +93,7 @@ describe('LinkProxy', () => {
       near.socket.write('lost');
       far.socket.write('lost too');
     }
-    await quiet();
+    await settle();
     expect([old, fresh].map(({ near, far }) => near.text + far.text)).toEqual(['', '']);
     expect([old, fresh].map(({ near, far }) => near.isClosed || far.isClosed)).toEqual([false, false]);
   });
@@ -108,7 +108,7 @@ describe('LinkProxy', () => {
     ends[cut][0].socket.write('lost');
     ends[open][0].socket.write('arrives');
     await ends[open][1].received('arrives');
-    await quiet();
+    await settle();
     expect(ends[cut][1].text).toBe('');
   });
 
@@ -116,21 +116,21 @@ describe('LinkProxy', () => {
     const { near, far } = await dial();
     link.cut('forward');
     near.socket.destroy();
-    await quiet();
+    await settle();
     expect(far.isClosed).toBe(false);
     link.heal();
     await far.closed();
   });
 
   it('resets only the connections that lost bytes when it is healed', async () => {
-    const [broken, whole] = [await dial(), await dial()];
+    const [broken, intact] = [await dial(), await dial()];
     link.cut();
     broken.near.socket.write('lost');
-    await quiet();
+    await settle();
     link.heal();
     await Promise.all([broken.near.closed(), broken.far.closed()]);
-    whole.near.socket.write('still here');
-    await whole.far.received('still here');
+    intact.near.socket.write('still here');
+    await intact.far.received('still here');
     const fresh = await dial();
     fresh.near.socket.write('hello');
     await fresh.far.received('hello');
@@ -139,13 +139,13 @@ describe('LinkProxy', () => {
   it('delays bytes and preserves their order', async () => {
     const { near, far } = await dial();
     link.delay(400, 'forward');
-    const began = performance.now();
+    const startedAt = performance.now();
     near.socket.write('one ');
-    await quiet();
+    await settle();
     link.delay(0);
     near.socket.write('two');
     await far.received('one two');
-    expect(performance.now() - began).toBeGreaterThanOrEqual(400 - 1); // Timers have millisecond resolution.
+    expect(performance.now() - startedAt).toBeGreaterThanOrEqual(400 - 1); // Timers have millisecond resolution.
     far.socket.write('at once');
     await near.received('at once');
   });
@@ -163,7 +163,7 @@ describe('LinkProxy', () => {
     const old = await dial();
     const elsewhere = createServer((socket) => socket.end('elsewhere')).listen(0, '127.0.0.1');
     await once(elsewhere, 'listening');
-    link.leadTo(`127.0.0.1:${(elsewhere.address() as AddressInfo).port}`);
+    link.redirectTo(`127.0.0.1:${(elsewhere.address() as AddressInfo).port}`);
     const [host, port] = link.address.split(':');
     await new Side(connect(Number(port), host)).received('elsewhere');
     old.near.socket.write('still here');
@@ -172,10 +172,10 @@ describe('LinkProxy', () => {
   });
 
   it('closes a connection whose target is not listening', async () => {
-    const nowhere = await LinkProxy.to('127.0.0.1:1');
-    const [host, port] = nowhere.address.split(':');
+    const deadLink = await LinkProxy.to('127.0.0.1:1');
+    const [host, port] = deadLink.address.split(':');
     const near = new Side(connect(Number(port), host));
     await near.closed();
-    await nowhere.close();
+    await deadLink.close();
   });
 });

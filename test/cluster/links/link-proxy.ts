@@ -12,7 +12,7 @@ interface Target {
   readonly port: number;
 }
 
-function targetIn(address: string): Target {
+function parseTarget(address: string): Target {
   const colon = address.lastIndexOf(':');
   return { host: address.slice(0, colon), port: Number(address.slice(colon + 1)) };
 }
@@ -29,11 +29,11 @@ export class LinkProxy {
 
   private constructor(private target: Target) {
     // Half-open connections are forwarded as they are.
-    this.#server = createServer({ allowHalfOpen: true, noDelay: true }, (near) => this.#join(near));
+    this.#server = createServer({ allowHalfOpen: true, noDelay: true }, (near) => this.#accept(near));
   }
 
   static async to(target: string): Promise<LinkProxy> {
-    const proxy = new LinkProxy(targetIn(target));
+    const proxy = new LinkProxy(parseTarget(target));
     proxy.#server.listen(0, '127.0.0.1');
     await once(proxy.#server, 'listening');
     return proxy;
@@ -48,20 +48,20 @@ export class LinkProxy {
   }
 
   /** Redirects new connections to this target. Existing ones are unaffected. */
-  leadTo(target: string): void {
-    this.target = targetIn(target);
+  redirectTo(target: string): void {
+    this.target = parseTarget(target);
   }
 
   /** Drops all bytes in these directions from now on, including on new connections. */
-  cut(...which: readonly Direction[]): void {
-    for (const direction of which.length === 0 ? directions : which) {
+  cut(...selected: readonly Direction[]): void {
+    for (const direction of selected.length === 0 ? directions : selected) {
       this.#cut.add(direction);
       for (const connection of this.#connections) connection.streams[direction].isCut = true;
     }
   }
 
-  heal(...which: readonly Direction[]): void {
-    for (const direction of which.length === 0 ? directions : which) {
+  heal(...selected: readonly Direction[]): void {
+    for (const direction of selected.length === 0 ? directions : selected) {
       this.#cut.delete(direction);
       for (const connection of this.#connections) connection.streams[direction].isCut = false;
     }
@@ -69,8 +69,8 @@ export class LinkProxy {
   }
 
   /** Delays all bytes by this long, preserving their order. 0 removes the delay. */
-  delay(ms: number, ...which: readonly Direction[]): void {
-    for (const direction of which.length === 0 ? directions : which) {
+  delay(ms: number, ...selected: readonly Direction[]): void {
+    for (const direction of selected.length === 0 ? directions : selected) {
       this.#delayMs[direction] = ms;
       for (const connection of this.#connections) connection.streams[direction].delayMs = ms;
     }
@@ -88,7 +88,7 @@ export class LinkProxy {
     await closed;
   }
 
-  #join(near: Socket): void {
+  #accept(near: Socket): void {
     const far = connect({ ...this.target, allowHalfOpen: true, noDelay: true });
     const connection = new Connection(near, far, (ended) => this.#connections.delete(ended));
     this.#connections.add(connection);

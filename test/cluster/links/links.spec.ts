@@ -29,28 +29,28 @@ const program = `
     dial();
   }`;
 
-class Talker {
-  readonly said = new Set<string>();
+class Peer {
+  readonly lines = new Set<string>();
   constructor(readonly child: ChildProcess) {
-    if (child.stdout) createInterface(child.stdout).on('line', (line) => this.said.add(line));
+    if (child.stdout) createInterface(child.stdout).on('line', (line) => this.lines.add(line));
   }
 
-  says(line: string): Promise<true> {
-    return eventually(`it says "${line}"`, () => this.said.has(line));
+  prints(line: string): Promise<true> {
+    return eventually(`it says "${line}"`, () => this.lines.has(line));
   }
 }
 
 describe('Links', () => {
   const directory = temporaryDirectory();
-  const talkers = new Map<string, Talker>();
+  const peerProcesses = new Map<string, Peer>();
   let links: Links;
 
   afterEach(async () => {
-    for (const { child } of talkers.values()) {
+    for (const { child } of peerProcesses.values()) {
       child.kill('SIGKILL');
       await once(child, 'close');
     }
-    talkers.clear();
+    peerProcesses.clear();
     await links.close();
   });
   afterAll(() => directory.remove());
@@ -70,18 +70,18 @@ describe('Links', () => {
         env: { PATH: process.env.PATH, ...links.variablesOf(name) },
         stdio: ['ignore', 'pipe', 'inherit'],
       });
-      talkers.set(name, new Talker(child));
-      await talkers.get(name)?.says('listening');
+      peerProcesses.set(name, new Peer(child));
+      await peerProcesses.get(name)?.prints('listening');
     }
   }
 
-  const of = (name: string): Talker => talkers.get(name) as Talker;
+  const processOf = (name: string): Peer => peerProcesses.get(name) as Peer;
 
   /** Waits until none of the unwanted lines appears. Lines from before a cut may arrive late. */
-  const silent = (unwanted: () => readonly string[], talk?: () => Promise<unknown>): Promise<true> =>
+  const expectNoLines = (unwanted: () => readonly string[], exchange?: () => Promise<unknown>): Promise<true> =>
     eventually('no unwanted line appears', async () => {
-      for (const talker of talkers.values()) talker.said.clear();
-      await talk?.();
+      for (const peerProcess of peerProcesses.values()) peerProcess.lines.clear();
+      await exchange?.();
       await wait(200);
       return unwanted().length === 0;
     });
@@ -90,30 +90,39 @@ describe('Links', () => {
     'redirects connections to real addresses through the proxies (%s)',
     async (form) => {
       await start(['a', 'b'], form);
-      await Promise.all([of('a').says('answered by b'), of('b').says('answered by a')]);
+      await Promise.all([processOf('a').prints('answered by b'), processOf('b').prints('answered by a')]);
       links.cut('a', 'b');
-      await silent(() => [...of('a').said, ...of('b').said]);
+      await expectNoLines(() => [...processOf('a').lines, ...processOf('b').lines]);
       links.healAll();
-      await Promise.all([of('a').says('answered by b'), of('b').says('answered by a')]);
+      await Promise.all([processOf('a').prints('answered by b'), processOf('b').prints('answered by a')]);
     },
   );
 
   it('drops everything that one node sends to another after a one-way cut, on connections from either side', async () => {
     await start(['a', 'b', 'c'], 'options');
-    await Promise.all([of('a').says('answered by b'), of('b').says('answered by a'), of('c').says('answered by a')]);
+    await Promise.all([
+      processOf('a').prints('answered by b'),
+      processOf('b').prints('answered by a'),
+      processOf('c').prints('answered by a'),
+    ]);
     links.cutOneWay('a', 'b');
-    await silent(
-      () => [...of('b').said].filter((line) => line.endsWith(' a')),
-      () => Promise.all([of('a').says('called by b'), of('a').says('answered by c'), of('b').says('called by c')]),
+    await expectNoLines(
+      () => [...processOf('b').lines].filter((line) => line.endsWith(' a')),
+      () =>
+        Promise.all([
+          processOf('a').prints('called by b'),
+          processOf('a').prints('answered by c'),
+          processOf('b').prints('called by c'),
+        ]),
     );
   });
 
   it('partitions the nodes into two sides', async () => {
     await start(['a', 'b', 'c'], 'options');
     links.partition(['a']);
-    await silent(
-      () => [...of('a').said],
-      () => Promise.all([of('b').says('answered by c'), of('c').says('answered by b')]),
+    await expectNoLines(
+      () => [...processOf('a').lines],
+      () => Promise.all([processOf('b').prints('answered by c'), processOf('c').prints('answered by b')]),
     );
   });
 });

@@ -57,14 +57,15 @@ export class Links {
     this.link(to, from).cut('backward');
   }
 
-  cut(one: string, other: string): void {
-    this.cutOneWay(one, other);
-    this.cutOneWay(other, one);
+  cut(nodeId: string, other: string): void {
+    this.cutOneWay(nodeId, other);
+    this.cutOneWay(other, nodeId);
   }
 
   /** Isolates these nodes from all others. */
   partition(side: readonly string[]): void {
-    for (const one of side) for (const other of this.#addresses.keys()) if (!side.includes(other)) this.cut(one, other);
+    for (const nodeId of side)
+      for (const other of this.#addresses.keys()) if (!side.includes(other)) this.cut(nodeId, other);
   }
 
   healAll(): void {

@@ -28,27 +28,27 @@ export class Stream {
   }
 
   #forward(deliver: () => void): void {
-    if (this.#loses()) return;
+    if (this.#isDropping()) return;
     if (this.delayMs === 0 && this.#waiting.length === 0) return deliver();
     this.#waiting.push({ due: performance.now() + this.delayMs, deliver });
-    if (this.#waiting.length === 1) this.#awaitFirst();
+    if (this.#waiting.length === 1) this.#scheduleNext();
   }
 
-  #awaitFirst(): void {
+  #scheduleNext(): void {
     const [first] = this.#waiting;
     if (first === undefined) return;
     this.#timer = setTimeout(
       () => {
         this.#waiting.shift();
-        if (!this.#loses()) first.deliver();
-        this.#awaitFirst();
+        if (!this.#isDropping()) first.deliver();
+        this.#scheduleNext();
       },
       Math.ceil(Math.max(0, first.due - performance.now())),
     );
   }
 
   /** After one loss all later bytes are dropped too, because the receiver must not see a stream with a gap. */
-  #loses(): boolean {
+  #isDropping(): boolean {
     this.#hasLost ||= this.isCut;
     return this.#hasLost;
   }

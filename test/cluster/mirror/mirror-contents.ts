@@ -7,7 +7,7 @@ import type { MirroredConfig } from './mirror-observer';
 type Configs = Readonly<Record<string, MirroredConfig>>;
 
 /** Waits until the leader reports that Redis has everything committed so far. */
-export async function mirrorIsWhole(cluster: ClusterOfProcesses): Promise<void> {
+export async function waitForMirror(cluster: ClusterOfProcesses): Promise<void> {
   await eventually('the mirror is up to date', async (seen) => {
     const leader = await cluster.leaderNow();
     if (!leader) return undefined;

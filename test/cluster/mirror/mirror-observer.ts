@@ -9,8 +9,8 @@ export interface MirroredConfig {
   readonly content: string;
 }
 
-const lookMs = 5;
-const mostFaults = 20;
+const pollIntervalMs = 5;
+const maxViolations = 20;
 
 /**
  * Continuously reads a project's configs from Redis and subscribes to change notifications. It checks that no key goes
@@ -18,7 +18,7 @@ const mostFaults = 20;
  * unavailable are ignored.
  */
 export class MirrorObserver {
-  readonly faults: string[] = [];
+  readonly violations: string[] = [];
   /** The number of values read and notifications received. */
   values = 0;
   notices = 0;
@@ -26,7 +26,7 @@ export class MirrorObserver {
   readonly #listener: Redis;
   readonly #newest = new Map<string, MirroredConfig>();
   readonly #fences = new Map<string, number>();
-  readonly #told = new Map<string, number>();
+  readonly #notifiedIndexes = new Map<string, number>();
   #isStopped = false;
   #running: Promise<void> = Promise.resolve();
 
@@ -39,7 +39,7 @@ export class MirrorObserver {
   }
 
   async start(): Promise<void> {
-    this.#listener.on('message', (_: string, notice: string) => this.#hear(notice));
+    this.#listener.on('message', (_: string, notice: string) => this.#onNotice(notice));
     await this.#listener.subscribe(`cfg:changes:${this.projectId}`);
     this.#running = this.#run();
   }
@@ -48,53 +48,53 @@ export class MirrorObserver {
     this.#isStopped = true;
     await this.#running;
     for (const client of [this.#reader, this.#listener]) client.disconnect();
-    return this.faults;
+    return this.violations;
   }
 
   async #run(): Promise<void> {
     while (!this.#isStopped && this.#reader.status !== 'end') {
       await this.#compareAll();
-      await wait(lookMs);
+      await wait(pollIntervalMs);
     }
   }
 
   /** Reads all keys and their fences atomically. */
   async #compareAll(): Promise<void> {
-    const asked = this.#reader.multi().hgetall(`cfg-fences:${this.projectId}`);
-    for (const key of this.keys) asked.hgetall(`cfg:${this.projectId}:${key}`);
-    const answers = (await asked.exec().catch(() => null)) ?? [];
-    if (answers.length === 0 || answers.some(([error]) => error !== null)) return;
-    const [fences = {}, ...values] = answers.map(([, answer]) => answer as Record<string, string>);
-    for (const [at, key] of this.keys.entries()) this.#compare(key, values[at] ?? {}, fences[key]);
+    const transaction = this.#reader.multi().hgetall(`cfg-fences:${this.projectId}`);
+    for (const key of this.keys) transaction.hgetall(`cfg:${this.projectId}:${key}`);
+    const replies = (await transaction.exec().catch(() => null)) ?? [];
+    if (replies.length === 0 || replies.some(([error]) => error !== null)) return;
+    const [fences = {}, ...values] = replies.map(([, reply]) => reply as Record<string, string>);
+    for (const [i, key] of this.keys.entries()) this.#compare(key, values[i] ?? {}, fences[key]);
   }
 
   #compare(key: string, { index, version, content }: Readonly<Record<string, string>>, fence?: string): void {
     const before = this.#fences.get(key) ?? 0;
     if (fence !== undefined) {
-      if (Number(fence) < before) this.#fault(`the fence of ${key} went from ${before} to ${fence}`);
+      if (Number(fence) < before) this.#report(`the fence of ${key} went from ${before} to ${fence}`);
       this.#fences.set(key, Number(fence));
     }
     if (content === undefined) return;
     this.values += 1;
-    if (index !== fence) this.#fault(`${key} has index ${index} and the fence ${fence}`);
+    if (index !== fence) this.#report(`${key} has index ${index} and the fence ${fence}`);
     const found = { index: Number(index), version: Number(version), content };
     const newest = this.#newest.get(key);
     if (newest && !isLaterOrSame(found, newest))
-      this.#fault(`${key} went from ${JSON.stringify(newest)} to ${JSON.stringify(found)}`);
-    if (found.index < before) this.#fault(`${key} reappeared with index ${index} after ${before}`);
+      this.#report(`${key} went from ${JSON.stringify(newest)} to ${JSON.stringify(found)}`);
+    if (found.index < before) this.#report(`${key} reappeared with index ${index} after ${before}`);
     this.#newest.set(key, found);
   }
 
-  #hear(notice: string): void {
+  #onNotice(notice: string): void {
     const { key, index } = JSON.parse(notice) as { readonly key: string; readonly index: number };
     this.notices += 1;
-    const before = this.#told.get(key) ?? 0;
-    if (index < before) this.#fault(`the notification for ${key} at ${index} came after the one at ${before}`);
-    this.#told.set(key, index);
+    const before = this.#notifiedIndexes.get(key) ?? 0;
+    if (index < before) this.#report(`the notification for ${key} at ${index} came after the one at ${before}`);
+    this.#notifiedIndexes.set(key, index);
   }
 
-  #fault(text: string): void {
-    if (this.faults.length < mostFaults) this.faults.push(text);
+  #report(text: string): void {
+    if (this.violations.length < maxViolations) this.violations.push(text);
   }
 }
 

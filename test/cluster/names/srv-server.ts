@@ -10,7 +10,7 @@ export interface SrvTarget {
 
 const headerBytes = 12;
 const types = { srv: 33 };
-const internet = 1;
+const classIn = 1;
 const ttlSeconds = 1;
 
 const labels = (name: string): Buffer =>
@@ -29,7 +29,7 @@ const numbers = (...values: readonly number[]): Buffer => {
 export class SrvServer {
   readonly #records = new Map<string, readonly SrvTarget[]>();
   /** The names of all queries received, in order. */
-  readonly asked: string[] = [];
+  readonly queries: string[] = [];
 
   private constructor(private readonly socket: Socket) {
     socket.on('message', (query, from) => this.#answer(query, from));
@@ -47,10 +47,10 @@ export class SrvServer {
    * NODE_OPTIONS.
    */
   variables(nodeOptions = ''): Readonly<Record<string, string>> {
-    const use = join(__dirname, 'use-srv-server.cjs');
+    const preloadPath = join(__dirname, 'use-srv-server.cjs');
     return {
       TEST_NAME_SERVER: `127.0.0.1:${this.socket.address().port}`,
-      NODE_OPTIONS: `${nodeOptions} --require ${JSON.stringify(use)}`.trim(),
+      NODE_OPTIONS: `${nodeOptions} --require ${JSON.stringify(preloadPath)}`.trim(),
     };
   }
 
@@ -63,13 +63,13 @@ export class SrvServer {
   }
 
   #answer(query: Buffer, from: RemoteInfo): void {
-    const { name, end } = nameIn(query);
-    this.asked.push(name);
+    const { name, end } = parseQuestion(query);
+    this.queries.push(name);
     const found = query.readUInt16BE(end) === types.srv ? (this.#records.get(name) ?? []) : [];
     const answers = found.map(({ name: target, port }) => {
       const data = Buffer.concat([numbers(0, 0, port), labels(target)]);
       // 0xc00c is a compression pointer to the name in the question.
-      return Buffer.concat([numbers(0xc00c, types.srv, internet, 0, ttlSeconds, data.length), data]);
+      return Buffer.concat([numbers(0xc00c, types.srv, classIn, 0, ttlSeconds, data.length), data]);
     });
     const flags = 0x8180;
     const header = Buffer.concat([query.subarray(0, 2), numbers(flags, 1, answers.length, 0, 0)]);
@@ -82,12 +82,12 @@ export class SrvServer {
 }
 
 /** Returns the queried name, and the offset of the query type. */
-function nameIn(query: Buffer): { readonly name: string; readonly end: number } {
+function parseQuestion(query: Buffer): { readonly name: string; readonly end: number } {
   const parts: string[] = [];
-  let at = headerBytes;
-  for (let length = query.readUInt8(at); length > 0; length = query.readUInt8(at)) {
-    parts.push(query.toString('ascii', at + 1, at + 1 + length));
-    at += 1 + length;
+  let offset = headerBytes;
+  for (let length = query.readUInt8(offset); length > 0; length = query.readUInt8(offset)) {
+    parts.push(query.toString('ascii', offset + 1, offset + 1 + length));
+    offset += 1 + length;
   }
-  return { name: parts.join('.'), end: at + 1 };
+  return { name: parts.join('.'), end: offset + 1 };
 }

@@ -4,22 +4,22 @@ import { codeOf, isAmbiguous, isRetryable, replyText } from '../clients/request'
 import type { ClusterNode } from '../processes/cluster-node';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
 import { PairFaults } from './pair-faults';
-import type { Fault, PairFault, Strike } from './schedule';
+import type { Fault, PairFault, ScheduledFault } from './schedule';
 
 /** How long to wait for a leader when a fault needs one. */
-const patienceMs = 10_000;
+const leaderTimeoutMs = 10_000;
 /** A generous timeout, because a failed promotion would leave the cluster with fewer voters. */
-const longMs = 60_000;
+const membershipTimeoutMs = 60_000;
 
 /** Injects a schedule of faults into a cluster. Call `cluster.heal()` afterwards to undo any remaining effects. */
 export class Nemesis {
   /** The number of faults injected, by kind. A fault that needs a leader is skipped if there is none. */
-  readonly struck = new Map<Fault, number>();
+  readonly injected = new Map<Fault, number>();
   /** Unexpected responses to the nemesis's own requests. */
-  readonly faults: string[] = [];
+  readonly unexpectedResponses: string[] = [];
   #joined = 0;
   /** A new node that did not become a voter in time. The next replacement reuses it, or the cluster would only grow. */
-  #late: ClusterNode | undefined;
+  #pendingReplacement: ClusterNode | undefined;
   /** Serializes the starts and kills of each node's process. */
   readonly #lifecycles = new Map<ClusterNode, Promise<void>>();
 
@@ -29,88 +29,93 @@ export class Nemesis {
     this.#pairFaults = cluster.pair && new PairFaults(cluster.pair);
   }
 
-  async run(strikes: readonly Strike[]): Promise<void> {
-    const began = performance.now();
-    const under: Promise<void>[] = [];
-    for (const strike of strikes) {
-      await wait(Math.max(0, strike.atMs - (performance.now() - began)));
-      under.push(this.#carryOut(strike));
+  async run(scheduled: readonly ScheduledFault[]): Promise<void> {
+    const startedAt = performance.now();
+    const running: Promise<void>[] = [];
+    for (const scheduledFault of scheduled) {
+      await wait(Math.max(0, scheduledFault.atMs - (performance.now() - startedAt)));
+      running.push(this.#injectAndCount(scheduledFault));
     }
-    await Promise.all(under);
+    await Promise.all(running);
   }
 
   /** Returns one scheduled fault of each kind that has not been injected yet. */
-  missed(strikes: readonly Strike[]): readonly Strike[] {
-    const first = new Map(strikes.toReversed().map((strike) => [strike.fault, strike]));
-    return [...first.values()].filter(({ fault }) => !this.struck.has(fault));
+  missed(scheduled: readonly ScheduledFault[]): readonly ScheduledFault[] {
+    const first = new Map(scheduled.toReversed().map((scheduledFault) => [scheduledFault.fault, scheduledFault]));
+    return [...first.values()].filter(({ fault }) => !this.injected.has(fault));
   }
 
-  async #carryOut(strike: Strike): Promise<void> {
-    const isDone = await this.#strike(strike);
-    if (isDone) this.struck.set(strike.fault, (this.struck.get(strike.fault) ?? 0) + 1);
+  async #injectAndCount(scheduledFault: ScheduledFault): Promise<void> {
+    const isDone = await this.#inject(scheduledFault);
+    if (isDone) this.injected.set(scheduledFault.fault, (this.injected.get(scheduledFault.fault) ?? 0) + 1);
   }
 
-  async #strike({ fault, victims, lastsMs }: Strike): Promise<boolean> {
-    const nodes = victims.map((place) => this.cluster.nodes[place]).filter((node) => node !== undefined);
+  async #inject({ fault, victims, durationMs }: ScheduledFault): Promise<boolean> {
+    const nodes = victims.map((nodeIndex) => this.cluster.nodes[nodeIndex]).filter((node) => node !== undefined);
     switch (fault) {
       case 'kill':
       case 'restart-all':
-        return this.#outage(nodes, lastsMs);
+        return this.#outage(nodes, durationMs);
       case 'kill-leader': {
-        const leader = await this.#patiently(() => this.cluster.leaderNow());
-        return leader !== undefined && this.#outage([leader], lastsMs);
+        const leader = await this.#retry(() => this.cluster.leaderNow());
+        return leader !== undefined && this.#outage([leader], durationMs);
       }
       case 'pause':
         for (const node of nodes) node.pause();
-        await wait(lastsMs);
+        await wait(durationMs);
         for (const node of nodes) node.resume();
         return true;
       case 'cut':
         this.cluster.links.partition(nodes.map(({ id }) => id));
-        return this.#healLater(lastsMs);
+        return this.#healLater(durationMs);
       case 'cut-one-way': {
         const [from, to] = nodes;
         if (from === undefined || to === undefined) return false;
         this.cluster.links.cutOneWay(from.id, to.id);
-        return this.#healLater(lastsMs);
+        return this.#healLater(durationMs);
       }
       case 'transfer':
-        return this.#asks(nodes[0], ({ id }) => ['POST', '/v1/cluster/leader/transfer', { to: id }]);
+        return this.#sendAdminRequest(nodes[0], ({ id }) => ['POST', '/v1/cluster/leader/transfer', { to: id }]);
       case 'membership':
-        if (!(await this.#asks(nodes[0], ({ id }) => ['POST', `/v1/cluster/members/${id}/demote`]))) return false;
-        await wait(lastsMs);
-        return this.#asks(nodes[0], ({ id }) => ['POST', `/v1/cluster/members/${id}/promote`], longMs);
+        if (!(await this.#sendAdminRequest(nodes[0], ({ id }) => ['POST', `/v1/cluster/members/${id}/demote`])))
+          return false;
+        await wait(durationMs);
+        return this.#sendAdminRequest(
+          nodes[0],
+          ({ id }) => ['POST', `/v1/cluster/members/${id}/promote`],
+          membershipTimeoutMs,
+        );
       case 'replace':
         return this.#replace(nodes[0]);
       case 'database':
         for (const node of nodes) if (node.isRunning) await node.endDatabaseSessions().catch(() => undefined);
         return true;
       case 'database-crash':
-        await Promise.all(nodes.map((node) => node.crashDatabase(lastsMs).catch(() => undefined)));
+        await Promise.all(nodes.map((node) => node.crashDatabase(durationMs).catch(() => undefined)));
         return true;
       case 'primary-dies':
       case 'primary-hangs':
       case 'primary-lives-on':
       case 'waits-cancelled':
       case 'commits-lost':
-        return this.#strikePair(fault, lastsMs);
+        return this.#injectPairFault(fault, durationMs);
     }
   }
 
-  async #strikePair(fault: PairFault, lastsMs: number): Promise<boolean> {
-    await this.#pairFaults?.strike(fault, lastsMs);
+  async #injectPairFault(fault: PairFault, durationMs: number): Promise<boolean> {
+    await this.#pairFaults?.inject(fault, durationMs);
     return this.#pairFaults !== undefined;
   }
 
-  async #outage(nodes: readonly ClusterNode[], lastsMs: number): Promise<boolean> {
-    await Promise.all(nodes.map((node) => this.#inTurn(node, () => node.kill())));
-    await wait(lastsMs);
-    await Promise.all(nodes.map((node) => this.#inTurn(node, () => this.#revive(node))));
+  async #outage(nodes: readonly ClusterNode[], durationMs: number): Promise<boolean> {
+    await Promise.all(nodes.map((node) => this.#serialize(node, () => node.kill())));
+    await wait(durationMs);
+    await Promise.all(nodes.map((node) => this.#serialize(node, () => this.#restart(node))));
     return true;
   }
 
   /** A node that has been replaced in the meantime must not be restarted. */
-  async #revive(node: ClusterNode): Promise<void> {
+  async #restart(node: ClusterNode): Promise<void> {
     if (!node.isRunning && this.cluster.nodes.includes(node)) await node.spawn();
   }
 
@@ -119,15 +124,15 @@ export class Nemesis {
    * removed.
    */
   async #replace(old: ClusterNode | undefined): Promise<boolean> {
-    if (old === undefined || old === this.#late) return false;
-    const fresh = this.#late ?? (await this.#join());
-    this.#late = undefined;
-    await this.#inTurn(fresh, () => this.#revive(fresh));
+    if (old === undefined || old === this.#pendingReplacement) return false;
+    const fresh = this.#pendingReplacement ?? (await this.#join());
+    this.#pendingReplacement = undefined;
+    await this.#serialize(fresh, () => this.#restart(fresh));
     const isReplaced =
-      (await this.#patiently(() => this.#votes(fresh), longMs)) === true &&
-      (await this.#asks(old, ({ id }) => ['DELETE', `/v1/cluster/members/${id}`], longMs));
-    if (isReplaced) await this.#inTurn(old, () => this.cluster.retire(old));
-    else this.#late = fresh;
+      (await this.#retry(() => this.#isVoter(fresh), membershipTimeoutMs)) === true &&
+      (await this.#sendAdminRequest(old, ({ id }) => ['DELETE', `/v1/cluster/members/${id}`], membershipTimeoutMs));
+    if (isReplaced) await this.#serialize(old, () => this.cluster.retire(old));
+    else this.#pendingReplacement = fresh;
     return isReplaced;
   }
 
@@ -136,23 +141,23 @@ export class Nemesis {
     return this.cluster.add(`fresh-${++this.#joined}`, { CLUSTER_JOIN: seeds });
   }
 
-  async #votes({ id }: ClusterNode): Promise<true | undefined> {
+  async #isVoter({ id }: ClusterNode): Promise<true | undefined> {
     const statuses = await this.cluster.statuses();
     const isVoter = statuses.some(({ role, members }) => {
-      const member = members.find((one) => one.id === id);
+      const member = members.find((candidate) => candidate.id === id);
       return role === 'leader' && member?.role === 'voter';
     });
     return isVoter || undefined;
   }
 
-  #inTurn(node: ClusterNode, work: () => Promise<void>): Promise<void> {
+  #serialize(node: ClusterNode, work: () => Promise<void>): Promise<void> {
     const turn = (this.#lifecycles.get(node) ?? Promise.resolve()).then(work);
     this.#lifecycles.set(node, turn);
     return turn;
   }
 
-  async #healLater(lastsMs: number): Promise<boolean> {
-    await wait(lastsMs);
+  async #healLater(durationMs: number): Promise<boolean> {
+    await wait(durationMs);
     this.cluster.links.healAll();
     return true;
   }
@@ -161,13 +166,13 @@ export class Nemesis {
    * Sends an admin request, and returns whether it succeeded. It is not an error if another fault prevents it on all
    * nodes.
    */
-  async #asks(
+  async #sendAdminRequest(
     node: ClusterNode | undefined,
-    what: (node: ClusterNode) => readonly [method: string, path: string, body?: unknown],
-    withinMs = patienceMs,
+    buildRequest: (node: ClusterNode) => readonly [method: string, path: string, body?: unknown],
+    timeoutMs = leaderTimeoutMs,
   ): Promise<boolean> {
     if (node === undefined) return false;
-    const [method, path, body] = what(node);
+    const [method, path, body] = buildRequest(node);
     const headers = { 'idempotency-key': randomUUID() };
     const attempt = async (): Promise<boolean | undefined> => {
       for (const { url } of this.cluster.running) {
@@ -176,16 +181,16 @@ export class Nemesis {
         if (isRetryable(reply) || isAmbiguous(reply) || (reply.type === 'answer' && reply.status === 409)) continue;
         // Another fault has just demoted or replaced the node.
         if (reply.type === 'answer' && codeOf(reply) === 'member-not-found') return false;
-        this.faults.push(`${method} ${path}: ${replyText(reply)}`);
+        this.unexpectedResponses.push(`${method} ${path}: ${replyText(reply)}`);
         return false;
       }
       return undefined;
     };
-    return (await this.#patiently(attempt, withinMs)) ?? false;
+    return (await this.#retry(attempt, timeoutMs)) ?? false;
   }
 
-  async #patiently<T>(attempt: () => Promise<T | undefined>, withinMs = patienceMs): Promise<T | undefined> {
-    for (const deadline = performance.now() + withinMs; performance.now() < deadline; await wait(100)) {
+  async #retry<T>(attempt: () => Promise<T | undefined>, timeoutMs = leaderTimeoutMs): Promise<T | undefined> {
+    for (const deadline = performance.now() + timeoutMs; performance.now() < deadline; await wait(100)) {
       const found = await attempt();
       if (found !== undefined) return found;
     }

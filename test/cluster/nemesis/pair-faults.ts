@@ -4,21 +4,21 @@ import type { PairServer } from '../../support/postgres-pair-server';
 import type { PairFault } from './schedule';
 
 /** Long enough for replicas to see the changes that have become visible. */
-const betweenMs = 50;
+const stepDelayMs = 50;
 
 /** Injects faults into a primary and standby one at a time, because each fault needs an intact pair. */
 export class PairFaults {
-  #before: Promise<void> = Promise.resolve();
+  #previous: Promise<void> = Promise.resolve();
 
   constructor(private readonly pair: PostgresPair) {}
 
-  strike(fault: PairFault, lastsMs: number): Promise<void> {
-    const struck = this.#before.then(() => this.#strike(fault, lastsMs));
-    this.#before = struck.catch(() => undefined);
-    return struck;
+  inject(fault: PairFault, durationMs: number): Promise<void> {
+    const injection = this.#previous.then(() => this.#inject(fault, durationMs));
+    this.#previous = injection.catch(() => undefined);
+    return injection;
   }
 
-  async #strike(fault: PairFault, lastsMs: number): Promise<void> {
+  async #inject(fault: PairFault, durationMs: number): Promise<void> {
     const { pair } = this;
     const { primary, standby } = pair;
     switch (fault) {
@@ -30,17 +30,17 @@ export class PairFaults {
         return pair.complete();
       case 'primary-lives-on':
         await pair.failOver('lives');
-        pair.misleadSome();
-        await endWaits(primary, lastsMs);
-        pair.leadToPrimary();
+        pair.routeSomeToOldPrimary();
+        await endWaits(primary, durationMs);
+        pair.routeToPrimary();
         return pair.complete();
       case 'waits-cancelled':
         await standby.follow(undefined);
-        await endWaits(primary, lastsMs);
+        await endWaits(primary, durationMs);
         return standby.follow(primary);
       case 'commits-lost':
         await standby.follow(undefined);
-        await endWaits(primary, lastsMs);
+        await endWaits(primary, durationMs);
         await pair.failOver('dies');
         return pair.complete();
     }
@@ -48,10 +48,10 @@ export class PairFaults {
 }
 
 /** Simulates a DBA who repeatedly cancels hanging commits and then terminates their sessions. */
-async function endWaits(server: PairServer, lastsMs: number): Promise<void> {
-  for (const until = performance.now() + lastsMs; performance.now() < until; await wait(betweenMs)) {
+async function endWaits(server: PairServer, durationMs: number): Promise<void> {
+  for (const until = performance.now() + durationMs; performance.now() < until; await wait(stepDelayMs)) {
     await server.endWaits('pg_cancel_backend');
-    await wait(betweenMs);
+    await wait(stepDelayMs);
     await server.endWaits('pg_terminate_backend');
   }
 }

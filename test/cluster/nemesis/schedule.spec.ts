@@ -1,6 +1,6 @@
-import { everyFault, faultsOfReplicas, schedule } from './schedule';
+import { allFaults, replicaFaults, schedule } from './schedule';
 
-const options = { nodes: 3, lengthMs: 60_000, faults: everyFault };
+const options = { nodes: 3, lengthMs: 60_000, faults: allFaults };
 
 describe('the fault schedule', () => {
   it('depends only on the seed', () => {
@@ -11,10 +11,10 @@ describe('the fault schedule', () => {
   it.each([1, 2, 3, 4, 5, 6, 7, 8])(
     'includes every kind of fault within a minute, and ends in time (seed %i)',
     (seed) => {
-      for (const faults of [everyFault, faultsOfReplicas]) {
-        const strikes = schedule(seed, { ...options, faults });
-        expect(new Set(strikes.map(({ fault }) => fault))).toEqual(new Set(faults));
-        for (const { atMs, lastsMs } of strikes) expect(atMs + lastsMs).toBeLessThanOrEqual(options.lengthMs);
+      for (const faults of [allFaults, replicaFaults]) {
+        const scheduled = schedule(seed, { ...options, faults });
+        expect(new Set(scheduled.map(({ fault }) => fault))).toEqual(new Set(faults));
+        for (const { atMs, durationMs } of scheduled) expect(atMs + durationMs).toBeLessThanOrEqual(options.lengthMs);
       }
     },
   );
@@ -31,12 +31,12 @@ describe('the fault schedule', () => {
   });
 
   it('lets some faults overlap', () => {
-    const meetings = [1, 2, 3].flatMap((seed) =>
-      schedule(seed, options).filter((strike, n, all) => {
+    const overlaps = [1, 2, 3].flatMap((seed) =>
+      schedule(seed, options).filter((current, n, all) => {
         const before = all[n - 1];
-        return before !== undefined && before.atMs + before.lastsMs > strike.atMs;
+        return before !== undefined && before.atMs + before.durationMs > current.atMs;
       }),
     );
-    expect(meetings.length).toBeGreaterThan(3);
+    expect(overlaps.length).toBeGreaterThan(3);
   });
 });

@@ -1,6 +1,6 @@
-import { Chance } from '../../sim/chance';
+import { Random } from '../../sim/random';
 
-export const everyFault = [
+export const allFaults = [
   'kill',
   'pause',
   'cut',
@@ -15,19 +15,19 @@ export const everyFault = [
 ] as const;
 
 /** Faults of the primary and standby that all replicas share. */
-export const faultsOfPair = [
+export const pairFaults = [
   'primary-dies',
   'primary-hangs',
   'primary-lives-on',
   'waits-cancelled',
   'commits-lost',
 ] as const;
-export type PairFault = (typeof faultsOfPair)[number];
+export type PairFault = (typeof pairFaults)[number];
 
-export type Fault = (typeof everyFault)[number] | PairFault;
+export type Fault = (typeof allFaults)[number] | PairFault;
 
 /** Faults for a single node. */
-export const faultsOfOne: readonly Fault[] = [
+export const singleNodeFaults: readonly Fault[] = [
   'kill',
   'pause',
   'kill-leader',
@@ -37,17 +37,17 @@ export const faultsOfOne: readonly Fault[] = [
 ];
 
 /** Faults for replicas that share a database. They have no links to each other and no membership to change. */
-export const faultsOfReplicas: readonly Fault[] = [
+export const replicaFaults: readonly Fault[] = [
   ...(['kill', 'pause', 'kill-leader', 'restart-all', 'transfer', 'database', 'database-crash'] as const),
-  ...faultsOfPair,
+  ...pairFaults,
 ];
 
-export interface Strike {
+export interface ScheduledFault {
   readonly atMs: number;
   readonly fault: Fault;
   /** Node indexes. A fault that targets the leader looks it up when it starts. */
   readonly victims: readonly number[];
-  readonly lastsMs: number;
+  readonly durationMs: number;
 }
 
 export interface ScheduleOptions {
@@ -57,47 +57,47 @@ export interface ScheduleOptions {
 }
 
 const gapMs = { from: 400, to: 2_000 };
-const strikeMs = { from: 300, to: 3_500 };
+const faultDurationMs = { from: 300, to: 3_500 };
 
 /**
  * Builds a run's fault schedule, which depends only on the seed. Each kind is used once before any repeats. A third of
  * the faults start before the previous one has ended, so that they overlap.
  */
-export function schedule(seed: number, { nodes, lengthMs, faults }: ScheduleOptions): readonly Strike[] {
-  const chance = new Chance(seed);
-  const strikes: Strike[] = [];
-  let waiting: Fault[] = [];
+export function schedule(seed: number, { nodes, lengthMs, faults }: ScheduleOptions): readonly ScheduledFault[] {
+  const chance = new Random(seed);
+  const scheduled: ScheduledFault[] = [];
+  let remainingKinds: Fault[] = [];
   for (let atMs = chance.between(gapMs.from, gapMs.to); ;) {
-    const lastsMs = chance.between(strikeMs.from, strikeMs.to);
-    if (atMs + lastsMs > lengthMs) return strikes;
-    if (waiting.length === 0) waiting = chance.shuffled(faults);
-    const fault = waiting.pop();
-    if (fault === undefined) return strikes;
-    strikes.push({ atMs, fault, victims: victimsOf(fault, nodes, chance), lastsMs });
-    atMs += (chance.happens(1 / 3) ? lastsMs >> 1 : lastsMs) + chance.between(gapMs.from, gapMs.to);
+    const durationMs = chance.between(faultDurationMs.from, faultDurationMs.to);
+    if (atMs + durationMs > lengthMs) return scheduled;
+    if (remainingKinds.length === 0) remainingKinds = chance.shuffle(faults);
+    const fault = remainingKinds.pop();
+    if (fault === undefined) return scheduled;
+    scheduled.push({ atMs, fault, victims: victimsOf(fault, nodes, chance), durationMs });
+    atMs += (chance.happens(1 / 3) ? durationMs >> 1 : durationMs) + chance.between(gapMs.from, gapMs.to);
   }
 }
 
-function victimsOf(fault: Fault, nodes: number, chance: Chance): readonly number[] {
-  const places = chance.shuffled([...Array(nodes).keys()]);
+function victimsOf(fault: Fault, nodes: number, chance: Random): readonly number[] {
+  const nodeIndexes = chance.shuffle([...Array(nodes).keys()]);
   switch (fault) {
     case 'kill':
     case 'pause':
     case 'database':
     case 'database-crash':
       // Sometimes this takes out enough nodes to lose the quorum.
-      return places.slice(0, chance.between(1, Math.max(1, Math.ceil(nodes / 2))));
+      return nodeIndexes.slice(0, chance.between(1, Math.max(1, Math.ceil(nodes / 2))));
     case 'cut':
-      return places.slice(0, chance.between(1, Math.max(1, nodes - 1)));
+      return nodeIndexes.slice(0, chance.between(1, Math.max(1, nodes - 1)));
     case 'cut-one-way':
       // Only the direction from the first to the second node is cut.
-      return places.slice(0, 2);
+      return nodeIndexes.slice(0, 2);
     case 'transfer':
     case 'membership':
     case 'replace':
-      return places.slice(0, 1);
+      return nodeIndexes.slice(0, 1);
     case 'restart-all':
-      return places;
+      return nodeIndexes;
     case 'kill-leader':
     case 'primary-dies':
     case 'primary-hangs':
@@ -108,5 +108,5 @@ function victimsOf(fault: Fault, nodes: number, chance: Chance): readonly number
   }
 }
 
-export const strikeText = ({ atMs, fault, victims, lastsMs }: Strike): string =>
-  `${(atMs / 1000).toFixed(1)}s ${fault} ${victims.map((place) => `node-${place + 1}`).join(' ')} for ${lastsMs} ms`;
+export const formatScheduledFault = ({ atMs, fault, victims, durationMs }: ScheduledFault): string =>
+  `${(atMs / 1000).toFixed(1)}s ${fault} ${victims.map((nodeIndex) => `node-${nodeIndex + 1}`).join(' ')} for ${durationMs} ms`;

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 const fence = /^ *```sh[^\n]*\n([^]*?)^ *```$/gm;
 
 /** Returns the document's one shell block that contains this text. Throws unless there is exactly one. */
-export function commandsIn(document: string, text: string): string {
+export function findShellBlock(document: string, text: string): string {
   const blocks = [...readFileSync(document, 'utf8').matchAll(fence)].map(([, commands = '']) => commands);
   const found = blocks.filter((commands) => commands.includes(text));
   if (found.length !== 1)
@@ -12,9 +12,9 @@ export function commandsIn(document: string, text: string): string {
 }
 
 /** Replaces example values in the commands. Throws if one is missing. */
-export function instead(commands: string, changes: Readonly<Record<string, string>>): string {
-  return Object.entries(changes).reduce((text, [shown, own]) => {
-    if (!text.includes(shown)) throw new Error(`${shown} not found in\n${text}`);
-    return text.replaceAll(shown, own);
+export function substitute(commands: string, changes: Readonly<Record<string, string>>): string {
+  return Object.entries(changes).reduce((text, [example, replacement]) => {
+    if (!text.includes(example)) throw new Error(`${example} not found in\n${text}`);
+    return text.replaceAll(example, replacement);
   }, commands);
 }

@@ -3,15 +3,15 @@ import { once } from 'node:events';
 import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Lacking } from '../../support/lacking';
-import { withoutProc, withoutTools } from '../../support/lacking';
+import type { SkipReason } from '../../support/skip-reasons';
+import { withoutProc, withoutTools } from '../../support/skip-reasons';
 import { isRoot } from '../../support/postgres-directory';
 
 /** The prefix that runs a command as root. */
 export const asRoot: readonly string[] = isRoot ? [] : ['sudo', '-n'];
-const accountsBegin = 'cgnew';
+const accountPrefix = 'cgnew';
 
-function mayBeRoot(): Lacking {
+function checkRootAccess(): SkipReason {
   if (isRoot) return undefined;
   try {
     execFileSync('sudo', ['-n', 'true'], { stdio: 'ignore' });
@@ -22,23 +22,23 @@ function mayBeRoot(): Lacking {
 }
 
 /** The reason to skip these tests on this machine, or undefined if they can run. */
-export function withoutAccounts(): Lacking {
+export function withoutAccounts(): SkipReason {
   const tools = ['bash', 'curl', 'openssl', 'setpriv', 'useradd', 'userdel', 'runuser'];
-  return withoutTools(...tools) ?? withoutProc ?? mayBeRoot();
+  return withoutTools(...tools) ?? withoutProc ?? checkRootAccess();
 }
 
 /** Runs a script as root and returns its stdout. On failure, throws an error that includes the output. */
 export async function root(script: string, { cwd = '/', input = '' } = {}): Promise<string> {
-  const [program = 'bash', ...given] = [...asRoot, 'bash', '-euo', 'pipefail', '-c', script];
-  const child = spawn(program, given, { cwd, stdio: 'pipe' });
-  let printed = '';
-  let complained = '';
-  child.stdout.setEncoding('utf8').on('data', (text: string) => (printed += text));
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (complained += text));
+  const [program = 'bash', ...args] = [...asRoot, 'bash', '-euo', 'pipefail', '-c', script];
+  const child = spawn(program, args, { cwd, stdio: 'pipe' });
+  let stdout = '';
+  let stderr = '';
+  child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
   child.stdin.on('error', () => undefined).end(input);
   const [code] = (await once(child, 'close')) as [number | null];
-  if (code !== 0) throw new Error(`Script exited with ${code}: ${script}\n${printed}${complained}`);
-  return printed;
+  if (code !== 0) throw new Error(`Script exited with ${code}: ${script}\n${stdout}${stderr}`);
+  return stdout;
 }
 
 /** Simulates several servers on one machine. Each gets its own account, address and root directory. */
@@ -59,7 +59,7 @@ export class Machine {
     mkdirSync(this.home, { mode: 0o700 });
     copyFileSync(process.execPath, this.node);
     chmodSync(this.node, 0o755);
-    for (const path of this.#shipped()) {
+    for (const path of this.#shippedPaths()) {
       const folder = join(installed, path, '..');
       mkdirSync(folder, { recursive: true });
       link(join(process.cwd(), path), folder);
@@ -70,7 +70,7 @@ export class Machine {
   }
 
   account(n: number): string {
-    return `${accountsBegin}${process.pid}-${n}`;
+    return `${accountPrefix}${process.pid}-${n}`;
   }
 
   /** Removes this run's accounts, and any that killed runs left behind. */
@@ -78,11 +78,11 @@ export class Machine {
     const accounts = execFileSync('getent', ['passwd'], { encoding: 'utf8' })
       .split('\n')
       .map((line) => line.split(':')[0] ?? '')
-      .filter((name) => new RegExp(`^${accountsBegin}\\d+-\\d+$`).test(name));
+      .filter((name) => new RegExp(`^${accountPrefix}\\d+-\\d+$`).test(name));
     for (const account of accounts) {
       const run = Number(/\d+/.exec(account)?.[0]);
       if (run !== process.pid && existsSync(`/proc/${run}`)) continue;
-      await endProcessesOf(account);
+      await killProcessesOf(account);
       await root(`userdel ${account}`);
     }
   }
@@ -92,7 +92,7 @@ export class Machine {
     await root(`rm -rf ${this.directory}`);
   }
 
-  #shipped(): readonly string[] {
+  #shippedPaths(): readonly string[] {
     const listed = execFileSync('npm', ['ls', '--omit=dev', '--all', '--parseable'], {
       encoding: 'utf8',
       stdio: ['ignore', 'pipe', 'ignore'],
@@ -123,10 +123,10 @@ export async function processesOf(account: string): Promise<readonly number[]> {
 }
 
 /** Sends SIGKILL to the account's processes until none remain. */
-export async function endProcessesOf(account: string): Promise<void> {
-  for (let left = await processesOf(account); left.length > 0; left = await processesOf(account))
-    await root(`kill -9 ${left.join(' ')} 2>/dev/null || true; sleep 0.1`);
+export async function killProcessesOf(account: string): Promise<void> {
+  for (let remaining = await processesOf(account); remaining.length > 0; remaining = await processesOf(account))
+    await root(`kill -9 ${remaining.join(' ')} 2>/dev/null || true; sleep 0.1`);
 }
 
 /** The ids of all processes on the machine. */
-export const everyProcess = (): readonly string[] => readdirSync('/proc').filter((name) => /^\d+$/.test(name));
+export const listProcessIds = (): readonly string[] => readdirSync('/proc').filter((name) => /^\d+$/.test(name));

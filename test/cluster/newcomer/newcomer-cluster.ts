@@ -8,8 +8,8 @@ import { difference, statusIn } from '../processes/cluster-status';
 import type { Authority, RotatedCluster } from '../rotation/rotation';
 import { Machine } from './machine';
 import { OperatorShell } from './operator-shell';
-import { joining, Server } from './server';
-import { ShownSecrets } from './shown-secrets';
+import { joinSetting, Server } from './server';
+import { LeakScanner } from './leak-scanner';
 
 /** The servers and the operator's shell. */
 export class NewcomerCluster implements RotatedCluster<Server> {
@@ -17,7 +17,7 @@ export class NewcomerCluster implements RotatedCluster<Server> {
   readonly shell = new OperatorShell(this.machine.home, (commands) =>
     commands.replaceAll('10.0.0.', this.machine.network).replaceAll('/opt/config-guardian', this.machine.opt),
   );
-  readonly shown = new ShownSecrets(this.machine.directory);
+  readonly leakScanner = new LeakScanner(this.machine.directory);
   readonly admin = new Administrator(
     () => this.nodes.filter(({ isRunning }) => isRunning).map(({ url }) => url),
     () => this.secret('admin-password'),
@@ -31,10 +31,10 @@ export class NewcomerCluster implements RotatedCluster<Server> {
   }
 
   /** Registers the current secrets with the leak scanner, and trusts the API's CA. */
-  know(): void {
+  registerSecrets(): void {
     const shared = ['cluster-secret', 'admin-password', 'jwt-secrets', 'password-peppers', 'secrets-keys'];
-    this.shown.know(...shared.map((name) => this.secret(name)));
-    for (const { number } of this.nodes) this.#knowKeys(number);
+    this.leakScanner.register(...shared.map((name) => this.secret(name)));
+    for (const { number } of this.nodes) this.#registerKeys(number);
     trust(this.secret('api-ca.crt'));
   }
 
@@ -42,15 +42,15 @@ export class NewcomerCluster implements RotatedCluster<Server> {
   async server(n: number, members?: string): Promise<Server> {
     const server = new Server(this.machine, n);
     this.#all.push(server);
-    this.#knowKeys(n);
+    this.#registerKeys(n);
     await server.install();
     await server.configure(members);
     return server;
   }
 
   /** Installs server n, configured to join the existing cluster. */
-  joined(n: number): Promise<Server> {
-    return this.server(n, joining());
+  joiningServer(n: number): Promise<Server> {
+    return this.server(n, joinSetting());
   }
 
   async status(node: Server): Promise<ClusterStatus | undefined> {
@@ -72,7 +72,7 @@ export class NewcomerCluster implements RotatedCluster<Server> {
       issue: async (host) => {
         const n = Number(host.split('.').at(-1));
         await this.shell.run(`issue ${n}`);
-        this.#knowKeys(n);
+        this.#registerKeys(n);
         const [cert, key] = [`${use}.crt`, `${use}.key`].map((name) => `${this.secret(`server-${n}/${name}`)}\n`);
         return { cert: cert!, key: key! };
       },
@@ -85,13 +85,14 @@ export class NewcomerCluster implements RotatedCluster<Server> {
 
   async close(): Promise<void> {
     this.shell.close();
-    this.shown.close();
+    this.leakScanner.close();
     await Promise.all(this.#all.map((server) => server.stop().catch(() => undefined)));
     await this.machine.close();
   }
 
   /** Registers one line of each private key with the leak scanner. The second line is unique to the key. */
-  #knowKeys(n: number): void {
-    for (const use of ['api', 'peer']) this.shown.know(this.secret(`server-${n}/${use}.key`).split('\n')[2] ?? '');
+  #registerKeys(n: number): void {
+    for (const use of ['api', 'peer'])
+      this.leakScanner.register(this.secret(`server-${n}/${use}.key`).split('\n')[2] ?? '');
   }
 }

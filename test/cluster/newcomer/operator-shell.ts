@@ -7,7 +7,7 @@ const separator = '\x1e';
 export class OperatorShell {
   readonly #child: ChildProcess;
   #output = '';
-  #arrived: () => void = () => undefined;
+  #onOutput: () => void = () => undefined;
 
   constructor(
     cwd: string,
@@ -20,9 +20,9 @@ export class OperatorShell {
     for (const stream of [child.stdout, child.stderr])
       stream.setEncoding('utf8').on('data', (text: string) => {
         this.#output += text;
-        this.#arrived();
+        this.#onOutput();
       });
-    child.once('close', () => this.#arrived());
+    child.once('close', () => this.#onOutput());
     child.stdin.write('set -euo pipefail\n');
   }
 
@@ -32,7 +32,7 @@ export class OperatorShell {
     this.#child.stdin?.write(`${this.placed(commands)}\nprintf '${separator}'\n`);
     while (!this.#output.endsWith(separator)) {
       if (this.#child.exitCode !== null) throw new Error(`failed:\n${commands}\n${this.#output}`);
-      await new Promise<void>((resolve) => (this.#arrived = resolve));
+      await new Promise<void>((resolve) => (this.#onOutput = resolve));
     }
     return this.#output.slice(0, -separator.length);
   }

@@ -5,12 +5,12 @@ import { createWriteStream, existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path';
 import { eventually } from '../../support/eventually';
 import { send } from '../clients/request';
-import { commandsIn, instead } from './guide';
+import { findShellBlock, substitute } from './guide';
 import type { Machine } from './machine';
-import { asRoot, endProcessesOf, root } from './machine';
-import { serviceOf, startScript, variablesIn } from './service';
+import { asRoot, killProcessesOf, root } from './machine';
+import { parseService, startScript, parseVariables } from './service';
 
-const installation = 'docs/operate/install.md';
+const installGuide = 'docs/operate/install.md';
 
 /** A simulated server with its own account, address, files and service. */
 export class Server {
@@ -51,7 +51,7 @@ export class Server {
   }
 
   /** Rewrites the paths, account and addresses in the commands for this server. */
-  placed(commands: string): string {
+  localize(commands: string): string {
     return commands
       .replaceAll(/(?<![\w.])\/(?:etc|var\/lib)\/config-guardian|\/etc\/systemd\/system|\/run\/credentials/g, (path) =>
         join(this.files, path),
@@ -63,24 +63,24 @@ export class Server {
 
   /** Runs the commands as root on this server, skipping npm and systemctl lines. */
   run(commands: string): Promise<string> {
-    const own = this.placed(commands)
+    const own = this.localize(commands)
       .split('\n')
       .filter((line) => !/^(?:npm|systemctl) /.test(line));
     return root([`export PATH=${this.#path}`, ...own].join('\n'), { cwd: join(this.files, 'root') });
   }
 
   async install(): Promise<void> {
-    await this.run(commandsIn(installation, 'useradd --system'));
+    await this.run(findShellBlock(installGuide, 'useradd --system'));
   }
 
   /** Configures the server from its `server-N` directory. `members` replaces the documented MEMBERS line. */
   async configure(members?: string): Promise<void> {
     const folder = `server-${this.number}`;
-    const there = join(this.files, 'root', folder);
+    const destination = join(this.files, 'root', folder);
     await root(
-      `umask 077; cp -r --no-preserve=ownership ${join(this.machine.home, 'config-guardian-secrets', folder)} ${there}`,
+      `umask 077; cp -r --no-preserve=ownership ${join(this.machine.home, 'config-guardian-secrets', folder)} ${destination}`,
     );
-    const commands = commandsIn(installation, 'cd server-$N').replace('N=1\n', `N=${this.number}\n`);
+    const commands = findShellBlock(installGuide, 'cd server-$N').replace('N=1\n', `N=${this.number}\n`);
     await this.run(members === undefined ? commands : commands.replace(/^MEMBERS=.*\n/m, members));
   }
 
@@ -94,11 +94,11 @@ export class Server {
     const etc = join(this.files, 'etc');
     const unit = join(etc, 'systemd', 'system', 'config-guardian.service');
     const texts = [unit, `${unit}.d/secrets.conf`].map((path) => readFileSync(path, 'utf8'));
-    const service = serviceOf(texts, (text) => this.placed(text));
-    const own = variablesIn((await root(`cat ${service.environmentFile}`)).split('\n'));
+    const service = parseService(texts, (text) => this.localize(text));
+    const own = parseVariables((await root(`cat ${service.environmentFile}`)).split('\n'));
     const script = startScript(service, { PATH: this.#path, ...own }, this.#pidFile);
-    const [program = 'bash', ...given] = [...asRoot, 'bash', '-euo', 'pipefail', '-c', script];
-    const child = spawn(program, given, { stdio: ['ignore', 'pipe', 'pipe'] });
+    const [program = 'bash', ...args] = [...asRoot, 'bash', '-euo', 'pipefail', '-c', script];
+    const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
     this.#child = child;
     const file = createWriteStream(this.logFile, { flags: 'a', mode: 0o600 });
     for (const stream of [child.stdout, child.stderr]) stream.pipe(file, { end: false });
@@ -124,7 +124,7 @@ export class Server {
 
   /** Simulates losing the server and its disk: kills its processes, and deletes its files and account. */
   async lose(): Promise<void> {
-    await endProcessesOf(this.account);
+    await killProcessesOf(this.account);
     await root(`rm -rf ${this.files} && userdel ${this.account}`);
   }
 
@@ -143,4 +143,4 @@ export class Server {
 }
 
 /** The documented MEMBERS line for a server that joins an existing cluster. */
-export const joining = (): string => instead(commandsIn(installation, 'MEMBERS=CLUSTER_JOIN='), {});
+export const joinSetting = (): string => substitute(findShellBlock(installGuide, 'MEMBERS=CLUSTER_JOIN='), {});

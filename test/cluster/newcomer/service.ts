@@ -20,56 +20,63 @@ const unit = 'config-guardian.service';
 const credentials = `/run/credentials/${unit}`;
 
 /** Parses unit files. `localize` rewrites their paths and accounts for this machine. */
-export function serviceOf(texts: readonly string[], place: (text: string) => string): Service {
+export function parseService(texts: readonly string[], localize: (text: string) => string): Service {
   const settings = new Map<string, string[]>();
   for (const text of texts)
     for (const [, name = '', value = ''] of text.matchAll(/^(\w+)=(.*)$/gm))
       settings.set(name, [...(settings.get(name) ?? []), value.replaceAll('%t', '/run').replaceAll('%n', unit)]);
-  const all = (name: string): readonly string[] => (settings.get(name) ?? []).map(place);
+  const all = (name: string): readonly string[] => (settings.get(name) ?? []).map(localize);
   const one = (name: string): string => {
     const value = all(name).at(-1);
     if (value === undefined) throw new Error(`the unit has no ${name}`);
     return value;
   };
   return {
-    ...{ account: one('User'), workingDirectory: one('WorkingDirectory'), command: one('ExecStart') },
+    account: one('User'),
+    workingDirectory: one('WorkingDirectory'),
+    command: one('ExecStart'),
     stateDirectory: {
-      path: place(`/var/lib/${settings.get('StateDirectory')?.at(-1)}`),
+      path: localize(`/var/lib/${settings.get('StateDirectory')?.at(-1)}`),
       mode: one('StateDirectoryMode'),
     },
-    ...{ umask: one('UMask'), environmentFile: one('EnvironmentFile') },
-    environment: variablesIn(all('Environment').flatMap((line) => line.split(' '))),
+    umask: one('UMask'),
+    environmentFile: one('EnvironmentFile'),
+    environment: parseVariables(all('Environment').flatMap((line) => line.split(' '))),
     credentials: all('LoadCredential').map((value) => value.split(':') as [string, string]),
-    credentialsDirectory: place(credentials),
+    credentialsDirectory: localize(credentials),
   };
 }
 
 /** Parses NAME=value lines. */
-export function variablesIn(lines: readonly string[]): Readonly<Record<string, string>> {
+export function parseVariables(lines: readonly string[]): Readonly<Record<string, string>> {
   return Object.fromEntries(
     lines.filter((line) => /^\w+=/.test(line)).map((line) => line.split(/=(.*)/s, 2) as [string, string]),
   );
 }
 
-const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+const shellQuote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /** Builds a root script that prepares the service as systemd would, writes a PID file, and execs the service. */
-export function startScript(service: Service, own: Readonly<Record<string, string>>, pidFile: string): string {
-  const { account, stateDirectory, credentials, credentialsDirectory: handed } = service;
+export function startScript(service: Service, overrides: Readonly<Record<string, string>>, pidFile: string): string {
+  const { account, stateDirectory, credentials, credentialsDirectory: credentialsDir } = service;
   const owner = `-o ${account} -g ${account}`;
   const variables = {
-    ...{ PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', LANG: 'C.UTF-8' },
-    ...{ HOME: stateDirectory.path, LOGNAME: account, USER: account, CREDENTIALS_DIRECTORY: handed },
+    PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+    LANG: 'C.UTF-8',
+    HOME: stateDirectory.path,
+    LOGNAME: account,
+    USER: account,
+    CREDENTIALS_DIRECTORY: credentialsDir,
     ...service.environment,
-    ...own,
+    ...overrides,
   };
-  const given = Object.entries(variables).map(([name, value]) => quoted(`${name}=${value}`));
+  const assignments = Object.entries(variables).map(([name, value]) => shellQuote(`${name}=${value}`));
   return [
     `install -d -m ${stateDirectory.mode} ${owner} ${stateDirectory.path}`,
-    `rm -rf ${handed} && install -d -m 0500 ${owner} ${handed}`,
-    ...credentials.map(([name, source]) => `install -m 0400 ${owner} ${source} ${handed}/${name}`),
+    `rm -rf ${credentialsDir} && install -d -m 0500 ${owner} ${credentialsDir}`,
+    ...credentials.map(([name, source]) => `install -m 0400 ${owner} ${source} ${credentialsDir}/${name}`),
     `echo $$ > ${pidFile}`,
     `cd ${service.workingDirectory} && umask ${service.umask}`,
-    `exec setpriv --reuid=${account} --regid=${account} --clear-groups --no-new-privs --bounding-set=-all --inh-caps=-all env -i ${given.join(' ')} ${service.command}`,
+    `exec setpriv --reuid=${account} --regid=${account} --clear-groups --no-new-privs --bounding-set=-all --inh-caps=-all env -i ${assignments.join(' ')} ${service.command}`,
   ].join('\n');
 }

@@ -12,7 +12,7 @@ import { queryOnce } from '../../support/postgres-directory';
 import { TcpProxy } from '../../support/tcp-proxy';
 import { send } from '../clients/request';
 import type { LinkProxy } from '../links/link-proxy';
-import { patienceMs } from '../patience';
+import { hangTimeoutMs } from '../timeout';
 import type { Reaper } from './reaper';
 
 /** The current build, unless `CLUSTER_SERVER` points to the main.js of another one. */
@@ -26,7 +26,7 @@ const tailLines = 60;
  */
 export type Databases = 'shared' | 'linked' | 'own';
 
-export interface NodePlace {
+export interface NodeOptions {
   readonly id: string;
   readonly directory: string;
   readonly apiPort: number;
@@ -55,7 +55,7 @@ export class ClusterNode {
   #startedAt = 0;
 
   constructor(
-    readonly place: NodePlace,
+    readonly place: NodeOptions,
     private readonly variables: () => Readonly<Record<string, string>>,
     private readonly reaper: Reaper,
   ) {
@@ -111,9 +111,9 @@ export class ClusterNode {
   }
 
   /** Starts the process without waiting for it. `overrides` changes its environment for this start only. */
-  async spawn(more: Readonly<Record<string, string | undefined>> = {}): Promise<void> {
+  async spawn(overrides: Readonly<Record<string, string | undefined>> = {}): Promise<void> {
     if (this.isRunning) throw new Error(`${this.id} is already running`);
-    const env = { ...(await this.environment()), ...more };
+    const env = { ...(await this.environment()), ...overrides };
     const child = spawn(process.execPath, [this.#entry], {
       env,
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -128,19 +128,19 @@ export class ClusterNode {
     child.once('close', (code, signal) => file.end(`--- process ${child.pid} ended: ${code ?? signal}\n`));
   }
 
-  async start(more: Readonly<Record<string, string | undefined>> = {}): Promise<void> {
-    await this.spawn(more);
+  async start(overrides: Readonly<Record<string, string | undefined>> = {}): Promise<void> {
+    await this.spawn(overrides);
     await this.untilReady();
   }
 
-  async untilReady(withinMs = patienceMs): Promise<void> {
+  async untilReady(timeoutMs = hangTimeoutMs): Promise<void> {
     const hasStarted = async (seen: (log: string) => string): Promise<boolean> => {
       if (!this.isRunning) throw new Error(`${this.id} ended (${this.exitCode}):\n${this.logTail}`);
       const isReady = await this.isReady();
       if (!isReady) seen(this.logTail);
       return isReady;
     };
-    await eventually(`${this.id} is ready`, hasStarted, withinMs);
+    await eventually(`${this.id} is ready`, hasStarted, timeoutMs);
   }
 
   async isReady(): Promise<boolean> {
@@ -177,7 +177,7 @@ export class ClusterNode {
   }
 
   /** Uses another build from the next start on. Undefined selects the current build. */
-  runs(entry: string | undefined): void {
+  useBuild(entry: string | undefined): void {
     this.#entry = entry ?? defaultEntry;
   }
 
@@ -189,7 +189,7 @@ export class ClusterNode {
   }
 
   /** Kills the postmaster of an embedded database, or terminates all sessions of a shared one. */
-  async strikeDatabase(): Promise<void> {
+  async killDatabase(): Promise<void> {
     if (this.place.databases === 'own') return void process.kill(new EmbeddedServer(this.dataDir).processId, 'SIGKILL');
     await this.endDatabaseSessions();
   }
@@ -211,16 +211,16 @@ export class ClusterNode {
    * Crashes the database server. The node restarts an embedded one itself. A server behind a link is unreachable for
    * the given time.
    */
-  async crashDatabase(lastsMs: number): Promise<void> {
+  async crashDatabase(durationMs: number): Promise<void> {
     if (this.#pairLink !== undefined) {
       // The other replicas can still reach the shared server, and this one's connections hang without closing.
       this.#pairLink.cut();
-      await wait(lastsMs);
+      await wait(durationMs);
       return this.healDatabase();
     }
-    if (this.place.databases === 'own') return this.strikeDatabase();
+    if (this.place.databases === 'own') return this.killDatabase();
     await this.databaseLink.close();
-    await wait(lastsMs);
+    await wait(durationMs);
     await this.databaseLink.open();
   }
 
@@ -242,8 +242,13 @@ export class ClusterNode {
   async environment(): Promise<NodeJS.ProcessEnv> {
     const { PATH, HOME, TMPDIR } = process.env;
     return {
-      ...{ PATH, HOME, ...(TMPDIR !== undefined && { TMPDIR }) },
-      ...{ NODE_ID: this.id, DATA_DIR: this.dataDir, PORT: String(this.place.apiPort), API_ADVERTISE: this.url },
+      PATH,
+      HOME,
+      ...(TMPDIR !== undefined && { TMPDIR }),
+      NODE_ID: this.id,
+      DATA_DIR: this.dataDir,
+      PORT: String(this.place.apiPort),
+      API_ADVERTISE: this.url,
       ...(this.place.pair === undefined && { RAFT_LISTEN: this.raftAddress, RAFT_ADVERTISE: this.raftAddress }),
       ...(await this.#databaseVariables()),
       ...this.variables(),
@@ -259,7 +264,7 @@ export class ClusterNode {
     if (this.place.databases === 'own') return {};
     this.#database ??= await createTestDatabase();
     if (this.place.databases === 'shared') return { DATABASE_URL: this.#database.url };
-    this.#databaseLink ??= await TcpProxy.before(this.#database.url);
+    this.#databaseLink ??= await TcpProxy.inFrontOf(this.#database.url);
     return { DATABASE_URL: this.#databaseLink.url };
   }
 

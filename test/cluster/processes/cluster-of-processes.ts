@@ -6,7 +6,7 @@ import type { PostgresPair } from '../../support/postgres-pair';
 import { fastDirectory } from '../../support/postgres-directory';
 import { Administrator, adminEmail, adminPassword } from '../clients/administrator';
 import { Links } from '../links/links';
-import { patienceMs } from '../patience';
+import { hangTimeoutMs } from '../timeout';
 import { ClusterNode } from './cluster-node';
 import type { Databases } from './cluster-node';
 import type { ClusterStatus } from './cluster-status';
@@ -52,7 +52,7 @@ export class ClusterOfProcesses {
     () => this.options.variables?.['ADMIN_PASSWORD'] ?? adminPassword,
   );
   readonly #nodes = new Map<string, ClusterNode>();
-  readonly #formed: string[] = [];
+  readonly #initialIds: string[] = [];
   /** The addresses of removed nodes, which the other nodes' settings still refer to. */
   readonly #retired = new Map<string, string>();
 
@@ -69,7 +69,7 @@ export class ClusterOfProcesses {
     const reaper = new Reaper();
     reaper.own(directory);
     const cluster = new ClusterOfProcesses(directory, new Links(directory), reaper, options);
-    for (let n = 1; n <= options.size; n += 1) cluster.#formed.push((await cluster.add(`node-${n}`)).id);
+    for (let n = 1; n <= options.size; n += 1) cluster.#initialIds.push((await cluster.add(`node-${n}`)).id);
     return cluster;
   }
 
@@ -101,13 +101,18 @@ export class ClusterOfProcesses {
 
   /** Adds a node with links to all others. It is not started, and does not know its peers. */
   async add(id: string, variables: Readonly<Record<string, string>> = {}): Promise<ClusterNode> {
-    const place = {
-      ...{ id, directory: this.directory, databases: this.options.databases ?? 'shared', pair: this.options.pair },
-      ...{ apiPort: await freePort(), raftPort: await freePort(), entry: this.options.entryOf?.(id) },
+    const nodeOptions = {
+      id,
+      directory: this.directory,
+      databases: this.options.databases ?? 'shared',
+      pair: this.options.pair,
+      apiPort: await freePort(),
+      raftPort: await freePort(),
+      entry: this.options.entryOf?.(id),
       isSecure: this.options.isSecure ?? false,
     };
-    const own = { ...this.options.variablesOf?.(id), ...variables };
-    const node = new ClusterNode(place, () => ({ ...this.#variablesOf(id), ...own }), this.reaper);
+    const nodeVariables = { ...this.options.variablesOf?.(id), ...variables };
+    const node = new ClusterNode(nodeOptions, () => ({ ...this.#variablesOf(id), ...nodeVariables }), this.reaper);
     this.#nodes.set(id, node);
     await this.links.add(id, node.raftAddress);
     return node;
@@ -152,8 +157,8 @@ export class ClusterOfProcesses {
     return leader === undefined ? undefined : this.#nodes.get(leader);
   }
 
-  leader(withinMs = patienceMs): Promise<ClusterNode> {
-    return eventually('there is a leader that a majority follows', () => this.leaderNow(), withinMs);
+  leader(timeoutMs = hangTimeoutMs): Promise<ClusterNode> {
+    return eventually('there is a leader that a majority follows', () => this.leaderNow(), timeoutMs);
   }
 
   async followers(): Promise<readonly ClusterNode[]> {
@@ -162,18 +167,18 @@ export class ClusterOfProcesses {
   }
 
   /** Waits until every node has applied and stored everything, and all have the same state hash. */
-  async converged(nodes = this.nodes, withinMs = patienceMs): Promise<readonly ClusterStatus[]> {
-    await Promise.all(nodes.map((node) => node.untilReady(withinMs)));
+  async converged(nodes = this.nodes, timeoutMs = hangTimeoutMs): Promise<readonly ClusterStatus[]> {
+    await Promise.all(nodes.map((node) => node.untilReady(timeoutMs)));
     if (this.nodes.length === 1) return [];
     return eventually(
       'all nodes have the same state',
       async (seen) => {
         const statuses = await this.statuses(nodes);
-        const isAnswered = statuses.length === nodes.length;
-        const differs = seen(isAnswered ? difference(statuses) : `${statuses.length} of ${nodes.length} respond`);
+        const allResponded = statuses.length === nodes.length;
+        const differs = seen(allResponded ? difference(statuses) : `${statuses.length} of ${nodes.length} respond`);
         return differs === undefined && statuses;
       },
-      withinMs,
+      timeoutMs,
     );
   }
 
@@ -182,10 +187,10 @@ export class ClusterOfProcesses {
     const leader = await this.leader();
     await eventually(`${nodes.map(({ id }) => id).join()} have caught up`, async () => {
       const leaderStatus = await this.status(leader);
-      const near = (await this.statuses(nodes)).filter(
+      const caughtUpNodes = (await this.statuses(nodes)).filter(
         ({ appliedIndex }) => appliedIndex >= (leaderStatus?.commitIndex ?? Infinity) - 100,
       );
-      return near.length === nodes.length;
+      return caughtUpNodes.length === nodes.length;
     });
   }
 
@@ -220,13 +225,14 @@ export class ClusterOfProcesses {
   #variablesOf(id: string): Readonly<Record<string, string>> {
     if (this.options.pair !== undefined) return { ...defaults, ...replicaSecrets, ...this.options.variables };
     // A single node needs no peers. The initial nodes of a larger cluster know each other.
-    const isFirst = this.#formed.includes(id);
-    const peers = this.#formed
+    const isInitial = this.#initialIds.includes(id);
+    const peers = this.#initialIds
       .map((peer) => `${peer}=${this.#nodes.get(peer)?.raftAddress ?? this.#retired.get(peer)}`)
       .join();
     return {
-      ...{ ...defaults, ...raftSecrets },
-      ...(isFirst && this.options.size > 1 && { CLUSTER_PEERS: peers }),
+      ...defaults,
+      ...raftSecrets,
+      ...(isInitial && this.options.size > 1 && { CLUSTER_PEERS: peers }),
       ...this.links.variablesOf(id),
       ...this.options.variables,
     };

@@ -3,12 +3,20 @@ import type { ClusterStatus } from './cluster-status';
 
 const voters = ['node-1', 'node-2', 'node-3'];
 
-function status(nodeId: string, more: Partial<ClusterStatus> = {}): ClusterStatus {
+function status(nodeId: string, overrides: Partial<ClusterStatus> = {}): ClusterStatus {
   const members = voters.map((id) => ({ id, role: 'voter' as const })) as unknown as ClusterStatus['members'];
   return {
-    ...{ clusterId: 'c', nodeId, role: 'follower', term: 4, leaderId: 'node-1', members },
-    ...{ commitIndex: 9, appliedIndex: 9, flushedIndex: 9, stateHash: 'a' },
-    ...more,
+    clusterId: 'c',
+    nodeId,
+    role: 'follower',
+    term: 4,
+    leaderId: 'node-1',
+    members,
+    commitIndex: 9,
+    appliedIndex: 9,
+    flushedIndex: 9,
+    stateHash: 'a',
+    ...overrides,
   };
 }
 
@@ -31,7 +39,7 @@ describe('cluster status', () => {
 
   it('reports differences in the commit, applied and flushed indexes and the state hash', () => {
     expect(difference([leader, status('node-2')])).toBeUndefined();
-    for (const more of [{ appliedIndex: 8 }, { flushedIndex: 8 }, { stateHash: 'b' }, { commitIndex: 10 }])
-      expect(difference([leader, status('node-2', more)])).toContain('node-2');
+    for (const overrides of [{ appliedIndex: 8 }, { flushedIndex: 8 }, { stateHash: 'b' }, { commitIndex: 10 }])
+      expect(difference([leader, status('node-2', overrides)])).toContain('node-2');
   });
 });

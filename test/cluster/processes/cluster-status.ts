@@ -1,4 +1,4 @@
-import type { Answer } from '../clients/request';
+import type { NodeResponse } from '../clients/request';
 
 export interface Member {
   readonly id: string;
@@ -25,7 +25,7 @@ export interface ClusterStatus {
   readonly members: readonly Member[];
 }
 
-export const statusIn = ({ body }: Answer): ClusterStatus => body as unknown as ClusterStatus;
+export const statusIn = ({ body }: NodeResponse): ClusterStatus => body as unknown as ClusterStatus;
 
 /** Returns the node that claims to be the leader, if a majority of voters follows it in the same term. */
 export function agreedLeader(statuses: readonly ClusterStatus[]): string | undefined {
@@ -41,7 +41,7 @@ export function agreedLeader(statuses: readonly ClusterStatus[]): string | undef
 
 /** Describes how the nodes' states differ, or returns undefined if they are the same. */
 export function difference(statuses: readonly ClusterStatus[]): string | undefined {
-  const shown = statuses.map(
+  const summaries = statuses.map(
     ({ nodeId, appliedIndex, flushedIndex, stateHash }) => `${nodeId} ${appliedIndex}/${flushedIndex} ${stateHash}`,
   );
   const [first] = statuses;
@@ -52,5 +52,5 @@ export function difference(statuses: readonly ClusterStatus[]): string | undefin
       appliedIndex === first?.appliedIndex &&
       stateHash === first.stateHash,
   );
-  return isSame ? undefined : shown.join(', ');
+  return isSame ? undefined : summaries.join(', ');
 }

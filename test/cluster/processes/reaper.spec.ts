@@ -24,7 +24,7 @@ const run = `
   });
   nodes[2].kill('SIGKILL');`;
 
-function isThere(pid: number): boolean {
+function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);
     return true;
@@ -41,20 +41,20 @@ describe('the reaper', () => {
     directory.remove();
   });
 
-  it.each(['killed', 'interrupted', 'end'])('removes all nodes and files after a run ends (%s)', async (how) => {
-    const data = join(directory.path, how);
+  it.each(['killed', 'interrupted', 'end'])('removes all nodes and files after a run ends (%s)', async (ending) => {
+    const data = join(directory.path, ending);
     mkdirSync(data);
-    const child = spawn(process.execPath, ['-e', run, '--', reaperProgram, data, how], {
+    const child = spawn(process.execPath, ['-e', run, '--', reaperProgram, data, ending], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     started.push(child);
     const [line] = (await once(createInterface(child.stdout), 'line')) as [string];
     const nodes = JSON.parse(line) as number[];
-    if (how !== 'end') {
-      expect(nodes.map(isThere)).toEqual([true, true, false]);
-      child.kill(how === 'killed' ? 'SIGKILL' : 'SIGINT');
+    if (ending !== 'end') {
+      expect(nodes.map(isAlive)).toEqual([true, true, false]);
+      child.kill(ending === 'killed' ? 'SIGKILL' : 'SIGINT');
     }
-    await eventually('all nodes have exited', () => !nodes.some(isThere));
+    await eventually('all nodes have exited', () => !nodes.some(isAlive));
     await eventually('its files are deleted', () => !existsSync(data));
   });
 });

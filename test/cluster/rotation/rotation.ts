@@ -41,7 +41,7 @@ export interface RotatedCluster<Node extends RotatedNode> {
 }
 
 /** Replaces a node's secret files. */
-export interface GivenFiles {
+export interface SecretFileWriter {
   put(nodeId: string, name: string, text: string): unknown;
 }
 
@@ -53,10 +53,10 @@ export interface SharedSecrets {
 }
 
 /** Returns the guide's SQL statement that starts with this prefix, with the password filled in. */
-function documented(beginning: string, password = ''): string {
+function documentedSql(prefix: string, password = ''): string {
   const found = [...guide.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code.replace(/\s+/g, ' '));
-  const sql = found.find((code) => code.startsWith(beginning));
-  if (sql === undefined) throw new Error(`the guide has no ${beginning}`);
+  const sql = found.find((code) => code.startsWith(prefix));
+  if (sql === undefined) throw new Error(`the guide has no ${prefix}`);
   return sql.replace("'...'", `'${password}'`);
 }
 
@@ -64,7 +64,7 @@ function documented(beginning: string, password = ''): string {
 export class Rotation<Node extends RotatedNode> {
   constructor(
     private readonly cluster: RotatedCluster<Node>,
-    private readonly files: GivenFiles,
+    private readonly files: SecretFileWriter,
     private readonly clients: readonly (RetryingWriter | RetryingReader)[],
   ) {}
 
@@ -73,7 +73,7 @@ export class Rotation<Node extends RotatedNode> {
   }
 
   /** Restarts the nodes one by one, and calls `after` after each restart. */
-  async rolling(after: () => Promise<unknown> = () => Promise.resolve()): Promise<void> {
+  async rollingRestart(after: () => Promise<unknown> = () => Promise.resolve()): Promise<void> {
     for (const node of this.cluster.nodes) {
       await this.restart(node);
       await after();
@@ -81,14 +81,14 @@ export class Rotation<Node extends RotatedNode> {
   }
 
   async restart(node: Node): Promise<void> {
-    await this.go();
+    await this.waitForClients();
     await node.stop();
     await node.start();
     await this.cluster.caughtUp(this.cluster.nodes);
   }
 
   /** Waits until every client has received another response. */
-  async go(): Promise<void> {
+  async waitForClients(): Promise<void> {
     await Promise.all(this.clients.map((client) => client.next()));
   }
 
@@ -96,82 +96,83 @@ export class Rotation<Node extends RotatedNode> {
   async sharedSecrets({ tokens, cluster, peppers }: SharedSecrets): Promise<void> {
     const { admin } = this.cluster;
     const first = await admin.newTokens();
-    const give = async (order: readonly (0 | 1)[]): Promise<void> => {
+    const writeFiles = async (order: readonly (0 | 1)[]): Promise<void> => {
       await this.put('jwt-secrets', order.map((n) => tokens[n]).join());
       await this.put('cluster-secret', order.map((n) => cluster[n]).join());
       await this.put('password-peppers', (order.length > 1 ? order : ([1, 0] as const)).map((n) => peppers[n]).join());
     };
-    await give([0, 1]);
+    await writeFiles([0, 1]);
     // Every node must accept every other node's tokens, because the writers send each token to all nodes.
-    await this.rolling(() => admin.logIn());
-    await give([1, 0]);
-    await this.rolling(() => admin.logIn());
-    for (const node of this.cluster.nodes) expect(await this.#isGood(node, first.accessToken)).toBe(true);
+    await this.rollingRestart(() => admin.logIn());
+    await writeFiles([1, 0]);
+    await this.rollingRestart(() => admin.logIn());
+    for (const node of this.cluster.nodes) expect(await this.#acceptsToken(node, first.accessToken)).toBe(true);
     // The first token has not expired, so its rejection proves that the old secret is gone.
     await admin.logIn();
-    await give([1]);
-    await this.rolling();
-    for (const node of this.cluster.nodes) expect(await this.#isGood(node, first.accessToken)).toBe(false);
+    await writeFiles([1]);
+    await this.rollingRestart();
+    for (const node of this.cluster.nodes) expect(await this.#acceptsToken(node, first.accessToken)).toBe(false);
     const renewed = await admin.do('POST', '/v1/auth/refresh', { refreshToken: first.refreshToken });
-    for (const node of this.cluster.nodes) expect(await this.#isGood(node, String(renewed['accessToken']))).toBe(true);
+    for (const node of this.cluster.nodes)
+      expect(await this.#acceptsToken(node, String(renewed['accessToken']))).toBe(true);
   }
 
   /** Switches to a second database role, and back to the first. */
   async databaseRole(node: Node, database: PasswordPostgres, old: string): Promise<void> {
-    const [ofB, newA] = [aSecret(), aSecret()];
-    await database.administer(documented('CREATE ROLE cg_b', ofB));
-    await database.administer(documented('ALTER ROLE cg_b SET role'));
-    await this.#restartWith(node, database.url('cg_b', ofB));
-    await database.administer(documented('ALTER ROLE cg_a NOLOGIN'));
-    expect(await connects(database.url('cg_a', old))).toBe(false);
-    await this.#belongsToA(database);
+    const [passwordB, newPasswordA] = [aSecret(), aSecret()];
+    await database.administer(documentedSql('CREATE ROLE cg_b', passwordB));
+    await database.administer(documentedSql('ALTER ROLE cg_b SET role'));
+    await this.#restartWith(node, database.url('cg_b', passwordB));
+    await database.administer(documentedSql('ALTER ROLE cg_a NOLOGIN'));
+    expect(await canConnect(database.url('cg_a', old))).toBe(false);
+    await this.#expectOwnedByFirstRole(database);
 
-    await database.administer(documented('ALTER ROLE cg_a LOGIN', newA));
-    await this.#restartWith(node, database.url('cg_a', newA));
-    await database.administer(documented('DROP ROLE cg_b'));
-    expect(await connects(database.url('cg_b', ofB))).toBe(false);
-    await this.#belongsToA(database);
+    await database.administer(documentedSql('ALTER ROLE cg_a LOGIN', newPasswordA));
+    await this.#restartWith(node, database.url('cg_a', newPasswordA));
+    await database.administer(documentedSql('DROP ROLE cg_b'));
+    expect(await canConnect(database.url('cg_b', passwordB))).toBe(false);
+    await this.#expectOwnedByFirstRole(database);
   }
 
   /** Replaces the password without a second role. */
   async databasePassword(node: Node, database: PasswordPostgres, old: string): Promise<void> {
     const fresh = aSecret();
     await this.files.put(node.id, 'database-url', database.url('cg_a', fresh));
-    await database.administer(documented('ALTER ROLE cg_a PASSWORD', fresh));
+    await database.administer(documentedSql('ALTER ROLE cg_a PASSWORD', fresh));
     await this.restart(node);
-    expect(await connects(database.url('cg_a', old))).toBe(false);
+    expect(await canConnect(database.url('cg_a', old))).toBe(false);
   }
 
   /** Issues new API certificates from the same CA. */
   async renewApiCertificates(authority: Authority): Promise<void> {
-    for (const node of this.cluster.nodes) await this.#apiShows(node, authority);
+    for (const node of this.cluster.nodes) await this.#installApiCertificate(node, authority);
   }
 
   async changeApiAuthority(old: Authority, fresh: Authority): Promise<void> {
     trust(old.ca, fresh.ca);
     await this.renewApiCertificates(fresh);
     trust(fresh.ca);
-    await this.go();
+    await this.waitForClients();
   }
 
   async renewPeerCertificates(authority: Authority): Promise<void> {
-    await this.#taken(async () => {
+    await this.#waitForReload(async () => {
       for (const node of this.cluster.nodes) await this.#putPair(node, 'peer', authority);
     });
   }
 
   async changePeerAuthority(old: Authority, fresh: Authority): Promise<void> {
-    await this.#taken(() => this.put('peer-ca.crt', old.ca + fresh.ca));
+    await this.#waitForReload(() => this.put('peer-ca.crt', old.ca + fresh.ca));
     await this.renewPeerCertificates(fresh);
-    await this.#taken(() => this.put('peer-ca.crt', fresh.ca));
+    await this.#waitForReload(() => this.put('peer-ca.crt', fresh.ca));
   }
 
   /** Installs a new certificate from this CA, and waits until the node serves it. */
-  async #apiShows(node: Node, authority: Authority): Promise<void> {
+  async #installApiCertificate(node: Node, authority: Authority): Promise<void> {
     const cert = await this.#putPair(node, 'api', authority);
-    const wanted = new X509Certificate(cert).fingerprint256;
-    await eventually(`${node.id} serves its new certificate`, async () => (await shown(node)) === wanted);
-    await this.go();
+    const expected = new X509Certificate(cert).fingerprint256;
+    await eventually(`${node.id} serves its new certificate`, async () => (await servedFingerprint(node)) === expected);
+    await this.waitForClients();
   }
 
   async #putPair({ id, url }: Node, use: 'api' | 'peer', authority: Authority): Promise<string> {
@@ -182,14 +183,14 @@ export class Rotation<Node extends RotatedNode> {
   }
 
   /** Changes the files, and waits until every node has logged the reload. */
-  async #taken(give: () => Promise<void>): Promise<void> {
+  async #waitForReload(writeFiles: () => Promise<void>): Promise<void> {
     const line = 'RAFT_TLS_CERT: loaded a new certificate';
     const count = ({ log }: Node): number => log.split(line).length;
     const before = this.cluster.nodes.map((node) => ({ node, lines: count(node) }));
-    await give();
+    await writeFiles();
     for (const { node, lines } of before)
       await eventually(`${node.id} reloads its certificate`, () => count(node) > lines);
-    await this.go();
+    await this.waitForClients();
   }
 
   async #restartWith(node: Node, databaseUrl: string): Promise<void> {
@@ -197,27 +198,27 @@ export class Rotation<Node extends RotatedNode> {
     await this.restart(node);
   }
 
-  async #isGood(node: Node, token: string): Promise<boolean> {
+  async #acceptsToken(node: Node, token: string): Promise<boolean> {
     const headers = { authorization: `Bearer ${token}` };
     const reply = await send(node.url, { method: 'GET', path: '/v1/auth/me', headers, timeoutMs: 5_000 });
     if (reply.type !== 'answer' || ![200, 401].includes(reply.status)) throw new Error(JSON.stringify(reply));
     return reply.status === 200;
   }
 
-  async #belongsToA(database: PasswordPostgres): Promise<void> {
+  async #expectOwnedByFirstRole(database: PasswordPostgres): Promise<void> {
     const owners = await database.query("SELECT DISTINCT tableowner FROM pg_tables WHERE schemaname = 'public'");
     expect(owners).toEqual([{ tableowner: 'cg_a' }]);
   }
 }
 
-const connects = (url: string): Promise<boolean> =>
+const canConnect = (url: string): Promise<boolean> =>
   queryOnce(url, 'SELECT 1').then(
     () => true,
     () => false,
   );
 
 /** The fingerprint of the certificate that the node serves to a new connection. */
-function shown({ url }: RotatedNode): Promise<string> {
+function servedFingerprint({ url }: RotatedNode): Promise<string> {
   const { hostname: host, port } = new URL(url);
   return new Promise((resolve, reject) => {
     const socket = connect({ host, port: Number(port), rejectUnauthorized: false }, () => {

@@ -1,5 +1,5 @@
 import { eventually } from '../../support/eventually';
-import type { Answer } from '../clients/request';
+import type { NodeResponse } from '../clients/request';
 import { replyText, send } from '../clients/request';
 import type { ClusterNode } from '../processes/cluster-node';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
@@ -26,7 +26,7 @@ export class SecretProject {
   }
 
   /** Stores the secret through one node. Retries while the cluster has no leader. */
-  put(node: ClusterNode, value: string): Promise<Answer> {
+  put(node: ClusterNode, value: string): Promise<NodeResponse> {
     return eventually(`${node.id} accepts or rejects the secret`, async (seen) => {
       const path = `/v1/projects/${this.id}/secrets/password`;
       const reply = await this.cluster.admin.send(node.url, 'PUT', path, { body: { value } });
@@ -45,7 +45,7 @@ export class SecretProject {
   }
 }
 
-const isFinal = ({ status, body }: Answer): boolean => status < 500 || body['code'] === 'secrets-key-missing';
+const isFinal = ({ status, body }: NodeResponse): boolean => status < 500 || body['code'] === 'secrets-key-missing';
 
 /** Waits until the encryption check in /ready contains this text and all other checks pass. Returns the HTTP status. */
 export function untilKeyCheck(node: ClusterNode, text: string): Promise<number> {

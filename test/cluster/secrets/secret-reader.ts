@@ -2,23 +2,23 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { EventStream } from '../../support/event-stream';
 import { eventually } from '../../support/eventually';
 import { isAmbiguous, isRetryable, replyText, send } from '../clients/request';
-import type { Answer } from '../clients/request';
-import { patienceMs } from '../patience';
-import type { Seen, SeenConfig } from './pairs';
-import { Repeated } from './repeated';
+import type { NodeResponse } from '../clients/request';
+import { hangTimeoutMs } from '../timeout';
+import type { Observation, SeenConfig } from './secret-oracle';
+import { Loop } from './loop';
 
 /** The ways in which a service can read configs. */
-export const waysToRead = ['one', 'local', 'some', 'all', 'wait', 'stream'] as const;
-export type WayToRead = (typeof waysToRead)[number];
+export const readModes = ['one', 'local', 'some', 'all', 'wait', 'stream'] as const;
+export type ReadMode = (typeof readModes)[number];
 
 const retryMs = 25;
 
 /** A service that reads a project's configs in one mode, cycling through the nodes. */
 export class SecretReader {
-  readonly seen: Seen[] = [];
+  readonly seen: Observation[] = [];
   /** The longest wait for a response. */
   slowestMs = 0;
-  readonly #running: Repeated;
+  readonly #running: Loop;
   readonly #by: string;
   #node = 0;
   #index = 0;
@@ -28,11 +28,11 @@ export class SecretReader {
     project: string,
     private readonly apiKey: string,
     private readonly keys: readonly string[],
-    readonly way: WayToRead,
+    readonly way: ReadMode,
     private readonly urls: () => readonly string[],
   ) {
     this.#by = `${way} of ${project}`;
-    this.#running = new Repeated(this.#by, way === 'stream' ? () => this.#follow() : () => this.#read());
+    this.#running = new Loop(this.#by, way === 'stream' ? () => this.#watch() : () => this.#read());
   }
 
   get failures(): readonly string[] {
@@ -57,23 +57,23 @@ export class SecretReader {
       if (this.failures.length > 0) throw new Error(this.failures.join('\n'));
       return false;
     };
-    await eventually(`${this.#by} sees something`, hasSeenMore, patienceMs);
+    await eventually(`${this.#by} sees something`, hasSeenMore, hangTimeoutMs);
   }
 
-  get #question(): string {
+  get #pathSuffix(): string {
     const [key = ''] = this.keys;
-    const questions: Readonly<Record<Exclude<WayToRead, 'stream'>, string>> = {
+    const suffixes: Readonly<Record<Exclude<ReadMode, 'stream'>, string>> = {
       one: `/${key}`,
       local: `/${key}?consistency=local&minIndex=${this.#index}`,
       some: `?keys=${this.keys.join()}`,
       all: '',
       wait: `/${key}?waitIndex=${this.#index}&wait=1s`,
     };
-    return this.way === 'stream' ? '' : questions[this.way];
+    return this.way === 'stream' ? '' : suffixes[this.way];
   }
 
   async #read(): Promise<void> {
-    const { status, body, headers } = await this.#answer(`/v1/read/${this.apiKey}${this.#question}`);
+    const { status, body, headers } = await this.#fetch(`/v1/read/${this.apiKey}${this.#pathSuffix}`);
     this.#index = Math.max(this.#index, Number(headers['x-config-index'] ?? 0));
     // The long poll timed out without a change.
     if (status === 304) return;
@@ -81,22 +81,22 @@ export class SecretReader {
     this.seen.push({ by: this.#by, configs });
   }
 
-  async #answer(path: string): Promise<Answer> {
-    const began = performance.now();
+  async #fetch(path: string): Promise<NodeResponse> {
+    const startedAt = performance.now();
     for (;;) {
       const reply = await send(this.#nextUrl(), { method: 'GET', path, timeoutMs: 3_000 });
-      const tookMs = performance.now() - began;
+      const tookMs = performance.now() - startedAt;
       if (reply.type === 'answer' && [200, 304].includes(reply.status)) {
         this.slowestMs = Math.max(this.slowestMs, tookMs);
         return reply;
       }
-      if ((!isRetryable(reply) && !isAmbiguous(reply)) || tookMs > patienceMs) throw new Error(replyText(reply));
+      if ((!isRetryable(reply) && !isAmbiguous(reply)) || tookMs > hangTimeoutMs) throw new Error(replyText(reply));
       await wait(retryMs);
     }
   }
 
   /** Watches one node until its stream ends. */
-  async #follow(): Promise<void> {
+  async #watch(): Promise<void> {
     const options = { headers: { 'X-API-Key': this.apiKey }, lastEventId: String(this.#index) };
     const stream = await EventStream.open(`${this.#nextUrl()}/v1/watch`, options).catch(() => undefined);
     if (!stream) return;

@@ -1,8 +1,8 @@
 import type { Administrator } from '../clients/administrator';
-import type { Put, Revision, Seen } from './pairs';
-import { Truth } from './pairs';
-import { Repeated } from './repeated';
-import type { WayToRead } from './secret-reader';
+import type { SecretWrite, Revision, Observation } from './secret-oracle';
+import { SecretOracle } from './secret-oracle';
+import { Loop } from './loop';
+import type { ReadMode } from './secret-reader';
 import { SecretReader } from './secret-reader';
 
 export const keys = ['one', 'two'];
@@ -17,8 +17,8 @@ interface Place {
 
 /** A project and one environment whose configs and secrets change continuously. */
 export class Shop {
-  readonly #puts = new Map<string, Put[]>();
-  readonly #writers: readonly Repeated[];
+  readonly #puts = new Map<string, SecretWrite[]>();
+  readonly #writers: readonly Loop[];
   readonly #versions = new Map(keys.map((key) => [key, 1]));
   #written = 0;
 
@@ -29,21 +29,21 @@ export class Shop {
     const [shop, live] = places as readonly [Place, Place];
     this.#writers = [
       ...places.flatMap((place) =>
-        names.map((name) => new Repeated(`${name} of ${place.name}`, () => this.#put(place, name), 40)),
+        names.map((name) => new Loop(`${name} of ${place.name}`, () => this.#put(place, name), 40)),
       ),
-      ...keys.map((key) => new Repeated(`changes of ${key}`, () => this.#change(shop, key), 30)),
-      new Repeated('promotions', () => this.#promote(live), 100),
+      ...keys.map((key) => new Loop(`changes of ${key}`, () => this.#change(shop, key), 30)),
+      new Loop('promotions', () => this.#promote(live), 100),
     ];
   }
 
   static async open(admin: Administrator): Promise<Shop> {
-    const made = await admin.do('POST', '/v1/projects', { name: 'shop with secrets' });
+    const project = await admin.do('POST', '/v1/projects', { name: 'shop with secrets' });
     const schema = await admin.do('POST', '/v1/schemas', { name: 'any content of the shop', content: true });
-    const live = await admin.do('POST', `/v1/projects/${String(made['id'])}/environments`, { name: 'live' });
-    const places = [made, live].map(({ id, name, apiKey }) => ({ id, name, apiKey }) as Place);
+    const live = await admin.do('POST', `/v1/projects/${String(project['id'])}/environments`, { name: 'live' });
+    const places = [project, live].map(({ id, name, apiKey }) => ({ id, name, apiKey }) as Place);
     const shop = new Shop(admin, places);
     for (const place of places) for (const name of names) await shop.#put(place, name);
-    const configs = `/v1/projects/${String(made['id'])}/configs`;
+    const configs = `/v1/projects/${String(project['id'])}/configs`;
     for (const key of keys) await admin.do('POST', configs, { key, schemaId: schema['id'], content: references });
     await shop.#promote(places[1] as Place);
     return shop;
@@ -60,26 +60,26 @@ export class Shop {
   }
 
   /** The number of writes made by the slowest writer. */
-  get leastWritten(): number {
+  get minWriteCount(): number {
     return Math.min(...this.#writers.map(({ count }) => count));
   }
 
-  readers(ways: readonly WayToRead[], urls: () => readonly string[]): readonly SecretReader[] {
+  readers(modes: readonly ReadMode[], urls: () => readonly string[]): readonly SecretReader[] {
     return this.places.flatMap(({ name, apiKey }) =>
-      ways.map((way) => new SecretReader(name, apiKey, keys, way, urls)),
+      modes.map((mode) => new SecretReader(name, apiKey, keys, mode, urls)),
     );
   }
 
   /** Checks the services' observations against the actual history. */
-  async faultsIn(seen: readonly Seen[]): Promise<readonly string[]> {
-    const faults: string[] = [];
+  async findViolations(seen: readonly Observation[]): Promise<readonly string[]> {
+    const violations: string[] = [];
     for (const place of this.places) {
       const histories = new Map<string, readonly Revision[]>();
       for (const key of keys) histories.set(key, await this.#revisions(place, key));
-      const truth = new Truth(histories, this.#puts.get(place.id) ?? []);
-      faults.push(...truth.faultsIn(seen.filter(({ by }) => by.endsWith(` of ${place.name}`))));
+      const oracle = new SecretOracle(histories, this.#puts.get(place.id) ?? []);
+      violations.push(...oracle.findViolations(seen.filter(({ by }) => by.endsWith(` of ${place.name}`))));
     }
-    return faults;
+    return violations;
   }
 
   async #put({ id, name: place }: Place, name: string): Promise<void> {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { eventually } from '../../support/eventually';
 import { freePort } from '../../support/free-port';
-import type { ProvidedAccount } from '../../support/identity-provider';
+import type { ProviderAccount } from '../../support/identity-provider';
 import { providerClient } from '../../support/identity-provider';
 
 const version = '26.5.6';
@@ -16,7 +16,7 @@ const run = promisify(execFile);
 /** A real Keycloak from Maven Central on loopback, configured as in docs/admin/sso/keycloak.md. */
 export class KeycloakServer {
   /** Changes take effect with `save`. */
-  readonly accounts = new Map<string, ProvidedAccount>();
+  readonly accounts = new Map<string, ProviderAccount>();
   readonly issuer: string;
 
   private constructor(

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { PageLogin } from '../../support/company-accounts';
-import { CompanyAccounts } from '../../support/company-accounts';
+import type { ConsoleSession } from '../../support/sso-setup';
+import { SsoSetup } from '../../support/sso-setup';
 import { eventually } from '../../support/eventually';
 import { MockProvider } from '../../support/mock-provider';
 import { temporaryDirectory } from '../../support/postgres-directory';
@@ -21,7 +21,7 @@ const engines: readonly [string, Run][] = [
 // Dex rotates refresh tokens and never returns `invalid_grant`, so both the token and the grace period must survive a
 // leader change.
 it.each(engines)('with %s, a new leader continues the SSO checks where the old one stopped', async (_engine, run) => {
-  const company = await CompanyAccounts.with(() => MockProvider.start(providerProfiles.dex));
+  const company = await SsoSetup.with(() => MockProvider.start(providerProfiles.dex));
   const directory = temporaryDirectory();
   const clockFile = join(directory.path, 'clock');
   const setClock = (minutes: number): void => writeFileSync(clockFile, String(minutes * 60_000));
@@ -29,7 +29,7 @@ it.each(engines)('with %s, a new leader continues the SSO checks where the old o
   const variables = { ...company.variables, OIDC_ADMIN_GROUP: 'operators', CLOCK_AHEAD_FILE: clockFile };
   const entryOf = (): string => join(__dirname, 'adjustable-clock.cjs');
 
-  async function apiTokenOf({ user, accessToken }: PageLogin): Promise<string> {
+  async function apiTokenOf({ user, accessToken }: ConsoleSession): Promise<string> {
     const response = await fetch(`${company.url}/v1/users/${user?.id}/tokens`, {
       method: 'POST',
       headers: { authorization: `Bearer ${accessToken}`, 'content-type': 'application/json', connection: 'close' },
@@ -46,16 +46,19 @@ it.each(engines)('with %s, a new leader continues the SSO checks where the old o
         if (!response.ok) return response.status === 401 ? 'none' : 'unknown';
         return isAdmin ? 'admin' : 'user';
       };
-      const reaches = (token: string, access: Access): Promise<boolean> =>
+      const waitForAccess = (token: string, access: Access): Promise<boolean> =>
         eventually(`the access on every node is ${access}`, async (seen) => {
           const found = await Promise.all(cluster.running.map(({ url }) => accessOn(url, token)));
-          return seen(found).every((each) => each === access);
+          return seen(found).every((nodeAccess) => nodeAccess === access);
         });
       company.serve(...cluster.nodes);
-      const [leaver, stayer] = [company.aPerson({ groups: ['operators'] }), company.aPerson({ groups: ['operators'] })];
-      const leaverSession = await company.loginOf(leaver.login);
+      const [leaver, stayer] = [
+        company.anAccount({ groups: ['operators'] }),
+        company.anAccount({ groups: ['operators'] }),
+      ];
+      const leaverSession = await company.newSession(leaver.login);
       const leaverToken = await apiTokenOf(leaverSession);
-      const stayerToken = await apiTokenOf(await company.loginOf(stayer.login));
+      const stayerToken = await apiTokenOf(await company.newSession(stayer.login));
 
       company.provider.accounts.delete(leaver.login);
       company.provider.accounts.set(stayer.login, { email: stayer.email });
@@ -63,16 +66,16 @@ it.each(engines)('with %s, a new leader continues the SSO checks where the old o
       await eventually('a check has failed', () =>
         cluster.nodes.some(({ log }) => log.includes('SSO account checks failed')),
       );
-      await reaches(stayerToken, 'user');
+      await waitForAccess(stayerToken, 'user');
       await (await cluster.leader()).kill();
       await cluster.leader();
 
       setClock(17);
-      await reaches(leaverToken, 'none');
-      await reaches(leaverSession.accessToken, 'none');
+      await waitForAccess(leaverToken, 'none');
+      await waitForAccess(leaverSession.accessToken, 'none');
       company.provider.accounts.set(stayer.login, { email: stayer.email, groups: ['operators'] });
       setClock(30);
-      await reaches(stayerToken, 'admin');
+      await waitForAccess(stayerToken, 'admin');
     });
   } finally {
     await company.close();

@@ -1,5 +1,5 @@
 import { JwtService } from '@nestjs/jwt';
-import { accessTokenTerms } from '../../../apps/server/src/auth/access-tokens';
+import { accessTokenOptions } from '../../../apps/server/src/auth/access-tokens';
 import type { RemoteWorld, Session, TestProject, TestSchema } from '../../support/remote-world';
 import { unique } from '../../support/remote-world';
 
@@ -19,7 +19,7 @@ export type Actor = (typeof actorNames)[number];
 export const signingSecret = { kid: 'known', secret: 'a secret that the test knows as well as the node' };
 
 /** The fixtures of the matrix: one project and one caller of each kind. */
-export interface Cast {
+export interface MatrixFixture {
   readonly world: RemoteWorld;
   readonly project: TestProject;
   readonly schema: TestSchema;
@@ -29,7 +29,7 @@ export interface Cast {
   readonly tokens: Readonly<Record<Actor, string | null>>;
 }
 
-export async function aCast(world: RemoteWorld): Promise<Cast> {
+export async function createMatrixFixture(world: RemoteWorld): Promise<MatrixFixture> {
   const [project, schema] = [await world.aProject(), await world.aSchema()];
   const projectAdmin = await world.aMember(project, 'admin');
   const editor = await world.aMember(project, 'editor');
@@ -39,7 +39,7 @@ export async function aCast(world: RemoteWorld): Promise<Cast> {
   await world.asAdmin('delete', `/v1/users/${deleted.userId}`).expect(204);
   const tokens = {
     'system admin': world.admin.accessToken,
-    'system admin API token': await aProgramToken(world, world.admin),
+    'system admin API token': await createApiToken(world, world.admin),
     'project admin': projectAdmin.accessToken,
     editor: editor.accessToken,
     viewer: viewer.accessToken,
@@ -51,14 +51,14 @@ export async function aCast(world: RemoteWorld): Promise<Cast> {
   return { world, project, schema, viewer, guest: await world.aUser(), tokens };
 }
 
-export async function aProgramToken(world: RemoteWorld, user: Session, limits: object = {}): Promise<string> {
-  const wanted = { name: unique('program'), ...limits };
-  const { body } = await world.as(user, 'post', `/v1/users/${user.userId}/tokens`).send(wanted).expect(201);
+export async function createApiToken(world: RemoteWorld, user: Session, limits: object = {}): Promise<string> {
+  const input = { name: unique('program'), ...limits };
+  const { body } = await world.as(user, 'post', `/v1/users/${user.userId}/tokens`).send(input).expect(201);
   return body.token;
 }
 
 function expiredToken(userId: string): string {
   const { kid: keyid, secret } = signingSecret;
   const exp = Math.floor(Date.now() / 1000) - 1;
-  return new JwtService().sign({ exp }, { ...accessTokenTerms, secret, keyid, subject: userId });
+  return new JwtService().sign({ exp }, { ...accessTokenOptions, secret, keyid, subject: userId });
 }

@@ -1,4 +1,4 @@
-import type { Actor, Cast } from './actors';
+import type { Actor, MatrixFixture } from './actors';
 import type { Rule } from './rules';
 
 /** A request that succeeds for any authorized caller. It is prepared again for each caller. */
@@ -10,7 +10,7 @@ export interface Call {
 
 export interface Row {
   readonly rule: Rule;
-  readonly call: (cast: Cast, actor: Actor) => Call | Promise<Call>;
+  readonly call: (fixture: MatrixFixture, actor: Actor) => Call | Promise<Call>;
   /**
    * The expected status, if it differs from the OpenAPI document's, for example because the row sends a request that
    * needs no setup.

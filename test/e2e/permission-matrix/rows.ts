@@ -1,9 +1,9 @@
 import { unique } from '../../support/remote-world';
-import { accounts } from './account-rows';
+import { accounts } from './sso-rows';
 import { activity } from './activity-rows';
-import type { Cast } from './actors';
+import type { MatrixFixture } from './actors';
 import type { Call, Row } from './row';
-import { requests, requestsOfPrograms } from './request-rows';
+import { requests, requestsWithApiTokens } from './change-request-rows';
 import { row } from './row';
 import * as may from './rules';
 import { schemas } from './schema-rows';
@@ -11,19 +11,19 @@ import { webhooks } from './webhook-rows';
 
 const password = 'a long password';
 
-async function aConfig({ world, project, schema }: Cast): Promise<{ key: string }> {
+async function aConfig({ world, project, schema }: MatrixFixture): Promise<{ key: string }> {
   const { key } = await world.aConfig(project, schema);
   return { key };
 }
 
 /** Grants or revokes the guest's role. */
-async function aRole({ world, project, guest }: Cast, isThere: boolean): Promise<void> {
+async function aRole({ world, project, guest }: MatrixFixture, hasRole: boolean): Promise<void> {
   const path = `/v1/projects/${project.id}/roles`;
-  if (isThere) await world.asAdmin('post', path).send({ userId: guest.userId, role: 'viewer' });
+  if (hasRole) await world.asAdmin('post', path).send({ userId: guest.userId, role: 'viewer' });
   else await world.asAdmin('delete', `${path}/${guest.userId}`);
 }
 
-async function aToken({ world, viewer }: Cast): Promise<{ readonly tokenId: string }> {
+async function aToken({ world, viewer }: MatrixFixture): Promise<{ readonly tokenId: string }> {
   const path = `/v1/users/${viewer.userId}/tokens`;
   const { body } = await world
     .as(viewer, 'post', path)
@@ -33,17 +33,17 @@ async function aToken({ world, viewer }: Cast): Promise<{ readonly tokenId: stri
 }
 
 const tokens: Readonly<Record<string, Row>> = {
-  listTokens: row(may.theViewer),
-  createToken: row(may.theViewerAlone, () => ({ body: { name: unique('token') } })),
-  revokeToken: row(may.theViewer, async (cast) => ({ parameters: await aToken(cast) })),
+  listTokens: row(may.targetUserOrAdmin),
+  createToken: row(may.targetUserOnly, () => ({ body: { name: unique('token') } })),
+  revokeToken: row(may.targetUserOrAdmin, async (fixture) => ({ parameters: await aToken(fixture) })),
 };
 
 const users: Readonly<Record<string, Row>> = {
   listUsers: row(may.systemAdmin),
   createUser: row(may.systemAdmin, () => ({ body: { email: `${unique('user')}@example.com`, password } })),
   registerUser: row(may.systemAdmin, () => ({ body: { email: `${unique('user')}@example.com`, password } })),
-  getUser: row(may.theViewer),
-  updateUser: row(may.theViewer, () => ({ body: { name: unique('name') } })),
+  getUser: row(may.targetUserOrAdmin),
+  updateUser: row(may.targetUserOrAdmin, () => ({ body: { name: unique('name') } })),
   deleteUser: row(
     may.systemAdmin,
     async ({ world }) => ({ parameters: { userId: (await world.aUser()).userId } }),
@@ -54,7 +54,7 @@ const users: Readonly<Record<string, Row>> = {
     await world.asAdmin('delete', `/v1/users/${userId}`).expect(204);
     return { parameters: { userId } };
   }),
-  listRolesOfUser: row(may.theViewer),
+  listRolesOfUser: row(may.targetUserOrAdmin),
   getMe: row(may.anyUser),
   listSessions: row(may.anyUser),
   endSessions: row(may.anyUser, () => ({ body: {} }), 400),
@@ -86,21 +86,21 @@ const projects: Readonly<Record<string, Row>> = {
     return { parameters: { projectId } };
   }),
   listRoles: row(may.members),
-  grantRole: row(may.projectAdmins, async (cast) => {
-    await aRole(cast, false);
-    return { body: { userId: cast.guest.userId, role: 'viewer' } };
+  grantRole: row(may.projectAdmins, async (fixture) => {
+    await aRole(fixture, false);
+    return { body: { userId: fixture.guest.userId, role: 'viewer' } };
   }),
   changeRole: row(may.projectAdmins, ({ viewer }) => ({
     parameters: { userId: viewer.userId },
     body: { role: 'viewer' },
   })),
-  revokeRole: row(may.projectAdmins, async (cast) => {
-    await aRole(cast, true);
-    return { parameters: { userId: cast.guest.userId } };
+  revokeRole: row(may.projectAdmins, async (fixture) => {
+    await aRole(fixture, true);
+    return { parameters: { userId: fixture.guest.userId } };
   }),
 };
 
-async function anEnvironment({ world, project }: Cast): Promise<{ readonly projectId: string }> {
+async function anEnvironment({ world, project }: MatrixFixture): Promise<{ readonly projectId: string }> {
   const path = `/v1/projects/${project.id}/environments`;
   const { body } = await world
     .asAdmin('post', path)
@@ -110,9 +110,9 @@ async function anEnvironment({ world, project }: Cast): Promise<{ readonly proje
 }
 
 /** An environment with the project's roles and a config that is behind its base. */
-async function anOldConfig(cast: Cast): Promise<Call> {
-  const { world, project } = cast;
-  const [environment, { key }] = [await anEnvironment(cast), await aConfig(cast)];
+async function aConfigBehindBase(fixture: MatrixFixture): Promise<Call> {
+  const { world, project } = fixture;
+  const [environment, { key }] = [await anEnvironment(fixture), await aConfig(fixture)];
   const promote = () => world.asAdmin('post', `/v1/projects/${environment.projectId}/promotions`).send({ keys: [key] });
   await promote().expect(200);
   const change = { content: { port: 2 }, expectedVersion: 1 };
@@ -123,23 +123,23 @@ async function anOldConfig(cast: Cast): Promise<Call> {
 const environments: Readonly<Record<string, Row>> = {
   listEnvironments: row(may.projectAdmins),
   createEnvironment: row(may.projectAdmins, () => ({ body: { name: unique('environment') } })),
-  promote: row(may.editors, anOldConfig),
-  'promote as a dry run': row(may.members, async (cast) => ({
-    parameters: await anEnvironment(cast),
+  promote: row(may.editors, aConfigBehindBase),
+  'promote as a dry run': row(may.members, async (fixture) => ({
+    parameters: await anEnvironment(fixture),
     body: { dryRun: true },
   })),
-  listOverrides: row(may.members, async (cast) => {
-    const { parameters = {} } = await anOldConfig(cast);
+  listOverrides: row(may.members, async (fixture) => {
+    const { parameters = {} } = await aConfigBehindBase(fixture);
     return { parameters };
   }),
-  'updateProject that is an environment': row(may.projectAdmins, async (cast) => ({
-    parameters: await anEnvironment(cast),
+  'updateProject that is an environment': row(may.projectAdmins, async (fixture) => ({
+    parameters: await anEnvironment(fixture),
     body: { description: unique('text') },
   })),
   'deleteProject that is an environment': row(
     may.projectAdmins,
-    async (cast) => ({
-      parameters: await anEnvironment(cast),
+    async (fixture) => ({
+      parameters: await anEnvironment(fixture),
     }),
     204,
   ),
@@ -154,17 +154,17 @@ const configs: Readonly<Record<string, Row>> = {
   })),
   getConfig: row(may.members),
   validateConfig: row(may.members, () => ({ body: { content: 1 } })),
-  updateConfig: row(may.editors, async (cast) => ({
-    parameters: await aConfig(cast),
+  updateConfig: row(may.editors, async (fixture) => ({
+    parameters: await aConfig(fixture),
     body: { content: { port: 2 }, expectedVersion: 1 },
   })),
-  'updateConfig with another schema': row(may.projectAdmins, async (cast) => ({
-    parameters: await aConfig(cast),
-    body: { content: {}, expectedVersion: 1, schemaId: (await cast.world.aSchema({})).id },
+  'updateConfig with another schema': row(may.projectAdmins, async (fixture) => ({
+    parameters: await aConfig(fixture),
+    body: { content: {}, expectedVersion: 1, schemaId: (await fixture.world.aSchema({})).id },
   })),
-  deleteConfig: row(may.projectAdmins, async (cast) => ({ parameters: await aConfig(cast) }), 204),
-  rollbackConfig: row(may.projectAdmins, async (cast) => ({
-    parameters: await aConfig(cast),
+  deleteConfig: row(may.projectAdmins, async (fixture) => ({ parameters: await aConfig(fixture) }), 204),
+  rollbackConfig: row(may.projectAdmins, async (fixture) => ({
+    parameters: await aConfig(fixture),
     body: { targetVersion: 1, expectedVersion: 1 },
   })),
   listRevisions: row(may.members),
@@ -193,32 +193,45 @@ const secrets: Readonly<Record<string, Row>> = {
 const changesets: Readonly<Record<string, Row>> = {
   listChangesets: row(may.anyUser),
   'listChangesets of a project': row(may.members, ({ project }) => ({ query: `?projectId=${project.id}` })),
-  createChangeset: row(may.editors, (cast) => aChangeset(cast, 'update'), 201),
-  'createChangeset that deletes': row(may.projectAdmins, (cast) => aChangeset(cast, 'delete'), 201),
-  'createChangeset as a dry run': row(may.editors, (cast) => aChangeset(cast, 'update', { dryRun: true })),
-  getChangeset: row(may.membersOfChangeset, async (cast) => ({ parameters: await aWrittenChangeset(cast, 'update') })),
+  createChangeset: row(may.editors, (fixture) => aChangeset(fixture, 'update'), 201),
+  'createChangeset that deletes': row(may.projectAdmins, (fixture) => aChangeset(fixture, 'delete'), 201),
+  'createChangeset as a dry run': row(may.editors, (fixture) => aChangeset(fixture, 'update', { dryRun: true })),
+  getChangeset: row(may.membersOfChangeset, async (fixture) => ({
+    parameters: await aWrittenChangeset(fixture, 'update'),
+  })),
   revertChangeset: row(
     may.editorsOfChangeset,
-    async (cast) => ({ parameters: await aWrittenChangeset(cast, 'update') }),
+    async (fixture) => ({ parameters: await aWrittenChangeset(fixture, 'update') }),
     201,
   ),
   'revertChangeset that deletes': row(
     may.adminsOfChangeset,
-    async (cast) => ({ parameters: await aWrittenChangeset(cast, 'delete') }),
+    async (fixture) => ({ parameters: await aWrittenChangeset(fixture, 'delete') }),
     201,
   ),
 };
 
-async function aChangeset(cast: Cast, operation: 'update' | 'delete', more: object = {}): Promise<Call> {
-  const item = { ...(await aConfig(cast)), projectId: cast.project.id, operation, expectedVersion: 1 };
+async function aChangeset(
+  fixture: MatrixFixture,
+  operation: 'update' | 'delete',
+  overrides: object = {},
+): Promise<Call> {
+  const item = { ...(await aConfig(fixture)), projectId: fixture.project.id, operation, expectedVersion: 1 };
   return {
-    body: { title: 'together', items: [operation === 'update' ? { ...item, content: { port: 2 } } : item], ...more },
+    body: {
+      title: 'together',
+      items: [operation === 'update' ? { ...item, content: { port: 2 } } : item],
+      ...overrides,
+    },
   };
 }
 
-async function aWrittenChangeset(cast: Cast, operation: 'update' | 'delete'): Promise<{ changesetId: string }> {
-  const { body } = await aChangeset(cast, operation);
-  const written = await cast.world.asAdmin('post', '/v1/changesets').send(body).expect(201);
+async function aWrittenChangeset(
+  fixture: MatrixFixture,
+  operation: 'update' | 'delete',
+): Promise<{ changesetId: string }> {
+  const { body } = await aChangeset(fixture, operation);
+  const written = await fixture.world.asAdmin('post', '/v1/changesets').send(body).expect(201);
   return { changesetId: written.body.id };
 }
 
@@ -260,8 +273,14 @@ const cluster: Readonly<Record<string, Row>> = {
 };
 
 /** All other operations are forbidden for API tokens. */
-const openToPrograms: Readonly<Record<string, Row>> = {
-  ...{ ...environments, ...schemas, ...configs, ...secrets, ...changesets, ...activity, ...requestsOfPrograms },
+const apiTokenRows: Readonly<Record<string, Row>> = {
+  ...environments,
+  ...schemas,
+  ...configs,
+  ...secrets,
+  ...changesets,
+  ...activity,
+  ...requestsWithApiTokens,
   ...pick(projects, 'listProjects', 'getProject', 'getProjectPermissions', 'listInstances', 'watchProject'),
   ...pick(users, 'getMe'),
 };
@@ -272,8 +291,15 @@ function pick(from: Readonly<Record<string, Row>>, ...names: readonly string[]):
 
 /** Keyed by operationId. Additional rows for an operation have a suffix that describes the variant. */
 export const rows: Readonly<Record<string, Row>> = {
-  ...{ ...users, ...tokens, ...projects, ...accounts, ...webhooks, ...requests, ...cluster, ...others },
+  ...users,
+  ...tokens,
+  ...projects,
+  ...accounts,
+  ...webhooks,
+  ...requests,
+  ...cluster,
+  ...others,
   ...Object.fromEntries(
-    Object.entries(openToPrograms).map(([name, open]) => [name, { ...open, rule: may.forPrograms(open.rule) }]),
+    Object.entries(apiTokenRows).map(([name, open]) => [name, { ...open, rule: may.allowApiTokens(open.rule) }]),
   ),
 };

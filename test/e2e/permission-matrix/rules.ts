@@ -23,12 +23,17 @@ const noTokens = {
 const verdicts = (
   ...[admin, projectAdmin, editor, viewer, stranger]: readonly [Verdict, Verdict, Verdict, Verdict, Verdict]
 ): Rule => ({
-  ...{ 'system admin': admin, 'system admin API token': 'forbidden' },
-  ...{ 'project admin': projectAdmin, editor, viewer, stranger, ...noTokens },
+  'system admin': admin,
+  'system admin API token': 'forbidden',
+  'project admin': projectAdmin,
+  editor,
+  viewer,
+  stranger,
+  ...noTokens,
 });
 
 /** An API token has the same access as its owner. */
-export const forPrograms = (rule: Rule): Rule => ({ ...rule, 'system admin API token': rule['system admin'] });
+export const allowApiTokens = (rule: Rule): Rule => ({ ...rule, 'system admin API token': rule['system admin'] });
 
 export const anybody = Object.fromEntries(actorNames.map((actor) => [actor, 'allowed'])) as Rule;
 export const anyUser = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'allowed');
@@ -36,8 +41,8 @@ export const anyUser = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'all
 export const adminsOfSchema = verdicts('allowed', 'allowed', 'forbidden', 'forbidden', 'forbidden');
 export const systemAdmin = verdicts('allowed', 'forbidden', 'forbidden', 'forbidden', 'forbidden');
 /** The target user is the viewer. */
-export const theViewer = verdicts('allowed', 'forbidden', 'forbidden', 'allowed', 'forbidden');
-export const theViewerAlone = verdicts('forbidden', 'forbidden', 'forbidden', 'allowed', 'forbidden');
+export const targetUserOrAdmin = verdicts('allowed', 'forbidden', 'forbidden', 'allowed', 'forbidden');
+export const targetUserOnly = verdicts('forbidden', 'forbidden', 'forbidden', 'allowed', 'forbidden');
 export const members = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'hidden');
 export const membersOfChangeset = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'hidden changeset');
 export const editorsOfChangeset = verdicts('allowed', 'allowed', 'allowed', 'forbidden', 'hidden changeset');

@@ -1,19 +1,19 @@
 import { unique } from '../../support/remote-world';
-import type { Cast } from './actors';
+import type { MatrixFixture } from './actors';
 import type { Row } from './row';
 import { row } from './row';
 import * as may from './rules';
 
 /** Creates a schema that is global or belongs to the given project. */
-async function aSchema({ world }: Cast, projectId?: string): Promise<{ readonly schemaId: string }> {
-  const wanted = { name: unique('schema'), content: {}, projectId };
-  const { body } = await world.asAdmin('post', '/v1/schemas').send(wanted).expect(201);
+async function aSchema({ world }: MatrixFixture, projectId?: string): Promise<{ readonly schemaId: string }> {
+  const input = { name: unique('schema'), content: {}, projectId };
+  const { body } = await world.asAdmin('post', '/v1/schemas').send(input).expect(201);
   return { schemaId: body.id };
 }
 
-async function aDeletedSchema(cast: Cast, projectId?: string): Promise<{ readonly schemaId: string }> {
-  const { schemaId } = await aSchema(cast, projectId);
-  await cast.world.asAdmin('delete', `/v1/schemas/${schemaId}`).expect(204);
+async function aDeletedSchema(fixture: MatrixFixture, projectId?: string): Promise<{ readonly schemaId: string }> {
+  const { schemaId } = await aSchema(fixture, projectId);
+  await fixture.world.asAdmin('delete', `/v1/schemas/${schemaId}`).expect(204);
   return { schemaId };
 }
 
@@ -30,28 +30,28 @@ export const schemas: Readonly<Record<string, Row>> = {
   listSchemaVersions: row(may.anyUser),
   getSchemaVersion: row(may.anyUser),
   validateWithSchema: row(may.anyUser, () => ({ body: { content: 1 } })),
-  updateSchema: row(may.systemAdmin, async (cast) => ({ parameters: await aSchema(cast), body: change })),
-  'updateSchema of a project': row(may.adminsOfSchema, async (cast) => ({
-    parameters: await aSchema(cast, cast.project.id),
+  updateSchema: row(may.systemAdmin, async (fixture) => ({ parameters: await aSchema(fixture), body: change })),
+  'updateSchema of a project': row(may.adminsOfSchema, async (fixture) => ({
+    parameters: await aSchema(fixture, fixture.project.id),
     body: change,
   })),
-  'updateSchema that detaches it from its project': row(may.systemAdmin, async (cast) => ({
-    parameters: await aSchema(cast, cast.project.id),
+  'updateSchema that detaches it from its project': row(may.systemAdmin, async (fixture) => ({
+    parameters: await aSchema(fixture, fixture.project.id),
     body: { ...change, projectId: null },
   })),
   assessSchemaImpact: row(may.systemAdmin, () => ({ body: { content } })),
-  'assessSchemaImpact of a project': row(may.adminsOfSchema, async (cast) => ({
-    parameters: await aSchema(cast, cast.project.id),
+  'assessSchemaImpact of a project': row(may.adminsOfSchema, async (fixture) => ({
+    parameters: await aSchema(fixture, fixture.project.id),
     body: { content },
   })),
-  deleteSchema: row(may.systemAdmin, async (cast) => ({ parameters: await aSchema(cast) }), 204),
+  deleteSchema: row(may.systemAdmin, async (fixture) => ({ parameters: await aSchema(fixture) }), 204),
   'deleteSchema of a project': row(
     may.adminsOfSchema,
-    async (cast) => ({ parameters: await aSchema(cast, cast.project.id) }),
+    async (fixture) => ({ parameters: await aSchema(fixture, fixture.project.id) }),
     204,
   ),
-  restoreSchema: row(may.systemAdmin, async (cast) => ({ parameters: await aDeletedSchema(cast) })),
-  'restoreSchema of a project': row(may.adminsOfSchema, async (cast) => ({
-    parameters: await aDeletedSchema(cast, cast.project.id),
+  restoreSchema: row(may.systemAdmin, async (fixture) => ({ parameters: await aDeletedSchema(fixture) })),
+  'restoreSchema of a project': row(may.adminsOfSchema, async (fixture) => ({
+    parameters: await aDeletedSchema(fixture, fixture.project.id),
   })),
 };

@@ -1,36 +1,39 @@
-import type { Cast } from './actors';
+import type { MatrixFixture } from './actors';
 import type { Call, Row } from './row';
 import { row } from './row';
 import * as may from './rules';
 
 /** Subscribes to an event that never occurs here. A test event would go to the node itself, which has no such route. */
-async function aWebhook({ world, project }: Cast): Promise<{ readonly webhookId: string; readonly secret: string }> {
+async function aWebhook({
+  world,
+  project,
+}: MatrixFixture): Promise<{ readonly webhookId: string; readonly secret: string }> {
   const webhook = { url: `${world.url}/hook`, events: ['webhook.disabled'] };
   const { body } = await world.asAdmin('post', `/v1/projects/${project.id}/webhooks`).send(webhook).expect(201);
   return { webhookId: body.id, secret: body.secret };
 }
 
-const usualDeliveries = new WeakMap<Cast, Promise<UsualDelivery>>();
-export interface UsualDelivery {
+const sharedDeliveries = new WeakMap<MatrixFixture, Promise<SharedDelivery>>();
+export interface SharedDelivery {
   readonly webhookId: string;
   readonly deliveryId: string;
   readonly secret: string;
 }
 
 /** One shared webhook with one delivery that is never deleted, because a project can have only a few webhooks. */
-export function aDelivery(cast: Cast): Promise<UsualDelivery> {
-  const make = async (): Promise<UsualDelivery> => {
-    const { webhookId, secret } = await aWebhook(cast);
-    const path = `/v1/projects/${cast.project.id}/webhooks/${webhookId}/test`;
-    const { body } = await cast.world.asAdmin('post', path).expect(200);
+export function aDelivery(fixture: MatrixFixture): Promise<SharedDelivery> {
+  const make = async (): Promise<SharedDelivery> => {
+    const { webhookId, secret } = await aWebhook(fixture);
+    const path = `/v1/projects/${fixture.project.id}/webhooks/${webhookId}/test`;
+    const { body } = await fixture.world.asAdmin('post', path).expect(200);
     return { webhookId, secret, deliveryId: body.id };
   };
-  const known = usualDeliveries.get(cast) ?? make();
-  usualDeliveries.set(cast, known);
-  return known;
+  const delivery = sharedDeliveries.get(fixture) ?? make();
+  sharedDeliveries.set(fixture, delivery);
+  return delivery;
 }
-const ofTheWebhook = async (cast: Cast): Promise<Call> => {
-  const { webhookId, deliveryId } = await aDelivery(cast);
+const sharedWebhookCall = async (fixture: MatrixFixture): Promise<Call> => {
+  const { webhookId, deliveryId } = await aDelivery(fixture);
   return { parameters: { webhookId, deliveryId } };
 };
 
@@ -39,29 +42,29 @@ export const webhooks: Readonly<Record<string, Row>> = {
   createWebhook: row(may.projectAdmins, ({ world }) => ({
     body: { url: `${world.url}/hook`, events: ['webhook.disabled'] },
   })),
-  getWebhook: row(may.projectAdmins, ofTheWebhook),
-  updateWebhook: row(may.projectAdmins, async (cast) => ({
-    ...(await ofTheWebhook(cast)),
+  getWebhook: row(may.projectAdmins, sharedWebhookCall),
+  updateWebhook: row(may.projectAdmins, async (fixture) => ({
+    ...(await sharedWebhookCall(fixture)),
     body: { description: 'new' },
   })),
   deleteWebhook: row(
     may.projectAdmins,
-    async (cast, actor) => ({
+    async (fixture, actor) => ({
       parameters: {
-        webhookId: (await (may.projectAdmins[actor] === 'allowed' ? aWebhook(cast) : aDelivery(cast))).webhookId,
+        webhookId: (await (may.projectAdmins[actor] === 'allowed' ? aWebhook(fixture) : aDelivery(fixture))).webhookId,
       },
     }),
     204,
   ),
-  restoreWebhook: row(may.projectAdmins, async (cast, actor) => {
-    if (may.projectAdmins[actor] !== 'allowed') return ofTheWebhook(cast);
-    const { webhookId } = await aWebhook(cast);
-    await cast.world.asAdmin('delete', `/v1/projects/${cast.project.id}/webhooks/${webhookId}`).expect(204);
+  restoreWebhook: row(may.projectAdmins, async (fixture, actor) => {
+    if (may.projectAdmins[actor] !== 'allowed') return sharedWebhookCall(fixture);
+    const { webhookId } = await aWebhook(fixture);
+    await fixture.world.asAdmin('delete', `/v1/projects/${fixture.project.id}/webhooks/${webhookId}`).expect(204);
     return { parameters: { webhookId } };
   }),
-  rotateWebhookSecret: row(may.projectAdmins, ofTheWebhook),
-  testWebhook: row(may.projectAdmins, ofTheWebhook),
-  listWebhookDeliveries: row(may.projectAdmins, ofTheWebhook),
-  getWebhookDelivery: row(may.projectAdmins, ofTheWebhook),
-  redeliverWebhook: row(may.projectAdmins, ofTheWebhook),
+  rotateWebhookSecret: row(may.projectAdmins, sharedWebhookCall),
+  testWebhook: row(may.projectAdmins, sharedWebhookCall),
+  listWebhookDeliveries: row(may.projectAdmins, sharedWebhookCall),
+  getWebhookDelivery: row(may.projectAdmins, sharedWebhookCall),
+  redeliverWebhook: row(may.projectAdmins, sharedWebhookCall),
 };

@@ -11,7 +11,7 @@ const wrongMethod = (method: Method, path: string): Case =>
   cases(405, 'method-not-allowed')(`${method.toUpperCase()} ${path}`, (shop) =>
     shop.admin(method, path.replace('{project}', shop.project.id).replace('{key}', shop.key)),
   );
-const nobody = '00000000-0000-4000-8000-000000000000';
+const unknownId = '00000000-0000-4000-8000-000000000000';
 
 export const accessProblems: readonly Case[] = [
   unauthenticated('no token', ({ world }) => world.http('get', '/v1/auth/me')),
@@ -43,14 +43,14 @@ export const accessProblems: readonly Case[] = [
   ),
   missing('an unknown route', 'route-not-found', (shop) => shop.admin('get', '/v1/nowhere')),
   missing('an unknown route without a token', 'route-not-found', ({ world }) => world.http('post', '/nowhere')),
-  missing('an unknown user', 'user-not-found', (shop) => shop.admin('get', `/v1/users/${nobody}`)),
-  missing('an unknown project', 'project-not-found', (shop) => shop.admin('get', `/v1/projects/${nobody}`)),
+  missing('an unknown user', 'user-not-found', (shop) => shop.admin('get', `/v1/users/${unknownId}`)),
+  missing('an unknown project', 'project-not-found', (shop) => shop.admin('get', `/v1/projects/${unknownId}`)),
   missing('a user without a role', 'role-not-found', (shop) =>
     shop.admin('delete', shop.at(`/roles/${shop.world.admin.userId}`)),
   ),
-  missing('an unknown schema', 'schema-not-found', (shop) => shop.admin('get', `/v1/schemas/${nobody}`)),
+  missing('an unknown schema', 'schema-not-found', (shop) => shop.admin('get', `/v1/schemas/${unknownId}`)),
   missing('an unknown schema for a config', 'schema-not-found', (shop) =>
-    shop.admin('post', shop.at('/configs'), { key: 'x', schemaId: nobody, content: 1 }),
+    shop.admin('post', shop.at('/configs'), { key: 'x', schemaId: unknownId, content: 1 }),
   ),
   missing('an unknown schema version', 'schema-version-not-found', (shop) =>
     shop.admin('get', `/v1/schemas/${shop.schema.id}/versions/9`),

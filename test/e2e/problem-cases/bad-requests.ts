@@ -11,7 +11,7 @@ const parameter = (path: string, name: string): Case =>
     [{ parameter: name }],
   );
 
-const texts: readonly Case[] = [
+const unparsableBodies: readonly Case[] = [
   malformed('a body that is not JSON', (shop) => shop.text('post', '/v1/projects', '{"name":}')),
   malformed('a blank body', (shop) => shop.text('post', '/v1/projects', ' ')),
   cases(400, 'malformed-file')('a YAML file indented with a tab', (shop) =>
@@ -44,11 +44,11 @@ const bodies: readonly Case[] = [
     invalid(
       `a whitespace-only name at ${path}`,
       (shop) => {
-        const more = {
+        const extraFields = {
           '/v1/schemas': { content: {} },
           '/v1/users': { email: 'b@example.com', password: 'x'.repeat(8) },
         };
-        return shop.admin('post', path, { name: ' \t ', ...(more as Record<string, object>)[path] });
+        return shop.admin('post', path, { name: ' \t ', ...(extraFields as Record<string, object>)[path] });
       },
       [{ pointer: '/name', keyword: 'matches', message: 'must not be blank' }],
     ),
@@ -172,4 +172,4 @@ const headers: readonly Case[] = [
   ),
 ];
 
-export const badRequests: readonly Case[] = [...texts, ...bodies, ...parameters, ...headers];
+export const badRequests: readonly Case[] = [...unparsableBodies, ...bodies, ...parameters, ...headers];

@@ -6,7 +6,7 @@ const conflict = (what: string, code: string, send: Case['send']): Case => cases
 const required = cases(428, 'version-required');
 const uri = 'https://schemas.example.com/taken';
 
-const taken: readonly Case[] = [
+const duplicates: readonly Case[] = [
   conflict('a duplicate email address', 'email-taken', (shop) =>
     shop.admin('post', '/v1/users', { email: shop.viewer.email.toUpperCase(), password: 'x'.repeat(8) }),
   ),
@@ -49,26 +49,26 @@ const taken: readonly Case[] = [
   ),
 ];
 
-const anEnvironment = async (shop: Shop): Promise<string> => {
-  const made = await shop.admin('post', shop.at('/environments'), { name: unique('environment') }).expect(201);
-  return made.body.id;
+const createEnvironment = async (shop: Shop): Promise<string> => {
+  const created = await shop.admin('post', shop.at('/environments'), { name: unique('environment') }).expect(201);
+  return created.body.id;
 };
 
-const inTheWay: readonly Case[] = [
+const blockedByState: readonly Case[] = [
   conflict('deleting a project with environments', 'project-has-environments', async (shop) => {
-    await anEnvironment(shop);
+    await createEnvironment(shop);
     return shop.admin('delete', shop.at(''));
   }),
   conflict('an environment of an environment', 'nested-environment', async (shop) =>
-    shop.admin('post', `/v1/projects/${await anEnvironment(shop)}/environments`, { name: 'test' }),
+    shop.admin('post', `/v1/projects/${await createEnvironment(shop)}/environments`, { name: 'test' }),
   ),
   conflict('promoting to a project that is not an environment', 'not-an-environment', (shop) =>
     shop.admin('post', shop.at('/promotions')),
   ),
   conflict('too many environments', 'too-many-environments', async (shop) => {
     for (;;) {
-      const answer = await shop.admin('post', shop.at('/environments'), { name: unique('environment') });
-      if (answer.status !== 201) return answer;
+      const response = await shop.admin('post', shop.at('/environments'), { name: unique('environment') });
+      if (response.status !== 201) return response;
     }
   }),
   conflict('deleting a schema in use', 'schema-in-use', (shop) =>
@@ -86,7 +86,7 @@ const inTheWay: readonly Case[] = [
 ];
 
 const node = { id: 'node-2', raftAddress: '127.0.0.1:7402', apiAddress: 'http://127.0.0.1:8082' };
-const ofTheCluster: readonly Case[] = [
+const clusterConflicts: readonly Case[] = [
   conflict('removing the only node', 'last-voter', (shop) => shop.admin('delete', '/v1/cluster/members/node-1')),
   conflict('demoting the only voter', 'last-voter', (shop) => shop.admin('post', '/v1/cluster/members/node-1/demote')),
   conflict('transferring leadership without another voter', 'last-voter', (shop) =>
@@ -137,10 +137,16 @@ const stale: readonly Case[] = [
   ),
 ];
 
-const unguarded: readonly Case[] = [
+const missingPreconditions: readonly Case[] = [
   required('a config PUT', (shop) => shop.admin('put', shop.config(), { content: { port: 1 } })),
   required('a rollback', (shop) => shop.admin('post', shop.config('/rollback'), { targetVersion: 1 })),
   required('a schema PUT', (shop) => shop.admin('put', `/v1/schemas/${shop.schema.id}`, { content: portSchema })),
 ];
 
-export const conflicts: readonly Case[] = [...taken, ...inTheWay, ...ofTheCluster, ...stale, ...unguarded];
+export const conflicts: readonly Case[] = [
+  ...duplicates,
+  ...blockedByState,
+  ...clusterConflicts,
+  ...stale,
+  ...missingPreconditions,
+];

@@ -4,7 +4,7 @@ import { cases } from './case';
 
 const large = cases(413, 'payload-too-large');
 const media = cases(415, 'unsupported-media-type');
-const changed = (what: string, json: string, pointer: string): Case =>
+const unrepresentable = (what: string, json: string, pointer: string): Case =>
   cases(422, 'value-not-representable')(what, (shop) => shop.content(json), [{ pointer: `/content${pointer}` }]);
 const invalidSchema = (what: string, content: unknown): Case =>
   cases(422, 'schema-invalid')(what, (shop) => shop.admin('post', '/v1/schemas', { name: unique('schema'), content }));
@@ -37,11 +37,11 @@ const types: readonly Case[] = [
 ];
 
 const values: readonly Case[] = [
-  changed('a duplicate field', '{"a":{"b":1,"b":1}}', '/a/b'),
-  changed('a lone surrogate', '["\\ud800"]', '/0'),
-  changed('a lone surrogate in a name', '{"\\udc00":1}', '/\ufffd'),
-  changed('one level more than MAX_DEPTH', nested(101), '/0'.repeat(100)),
-  changed('many levels more than MAX_DEPTH', `[1,${nested(2000)}]`, `/1${'/0'.repeat(99)}`),
+  unrepresentable('a duplicate field', '{"a":{"b":1,"b":1}}', '/a/b'),
+  unrepresentable('a lone surrogate', '["\\ud800"]', '/0'),
+  unrepresentable('a lone surrogate in a name', '{"\\udc00":1}', '/\ufffd'),
+  unrepresentable('one level more than MAX_DEPTH', nested(101), '/0'.repeat(100)),
+  unrepresentable('many levels more than MAX_DEPTH', `[1,${nested(2000)}]`, `/1${'/0'.repeat(99)}`),
   cases(422, 'content-invalid')(
     'content that does not match its schema',
     (shop) => shop.admin('put', shop.config(), { content: { port: 'x', more: 1 }, expectedVersion: 1 }),
@@ -63,10 +63,10 @@ const values: readonly Case[] = [
   cases(422, 'validation-cut-off')('a pattern that takes exponential time', async (shop) => {
     const { id } = await shop.world.aSchema({ pattern: '^(a+)+$' });
     const check = () => shop.admin('post', `/v1/schemas/${id}/validate`, { content: `${'a'.repeat(60)}!` });
-    let answer = await check();
+    let response = await check();
     // A busy machine returns 503 instead of a verdict, so retry.
-    for (let attempt = 0; answer.status === 503 && attempt < 10; attempt++) answer = await check();
-    return answer;
+    for (let attempt = 0; response.status === 503 && attempt < 10; attempt++) response = await check();
+    return response;
   }),
 ];
 

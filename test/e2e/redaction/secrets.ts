@@ -3,7 +3,7 @@ import { signingSecret } from '../permission-matrix/actors';
 /** Values that must not leak, keyed by the name that a failing test reports. */
 export type Secrets = ReadonlyMap<string, string>;
 
-export const marked = {
+export const canaries = {
   adminPassword: 'marked-password-of-the-administrator',
   clusterSecret: 'marked-secret-of-the-cluster-0123456789',
   jwtSecret: signingSecret.secret,
@@ -19,17 +19,24 @@ export const marked = {
 } as const;
 
 /** The operations that intentionally return a secret to its owner, once. */
-export const shownOnce: ReadonlySet<string> = new Set([
-  ...['login', 'refreshTokens', 'createProject', 'regenerateApiKey'],
-  ...['createWebhook', 'rotateWebhookSecret', 'createToken'],
+export const operationsReturningSecrets: ReadonlySet<string> = new Set([
+  'login',
+  'refreshTokens',
+  'createProject',
+  'regenerateApiKey',
+  'createWebhook',
+  'rotateWebhookSecret',
+  'createToken',
 ]);
 
 /** Returns the encodings in which a secret could appear. */
-function writings(secret: string): ReadonlySet<string> {
+function encodingsOf(secret: string): ReadonlySet<string> {
   const base64 = Buffer.from(secret).toString('base64').replace(/=+$/, '');
   return new Set([secret, encodeURIComponent(secret), JSON.stringify(secret).slice(1, -1), base64]);
 }
 
 /** Returns the names of the secrets that appear in a text. */
-export const shownIn = (text: string, secrets: Secrets): readonly string[] =>
-  [...secrets].filter(([, secret]) => [...writings(secret)].some((form) => text.includes(form))).map(([name]) => name);
+export const findLeaks = (text: string, secrets: Secrets): readonly string[] =>
+  [...secrets]
+    .filter(([, secret]) => [...encodingsOf(secret)].some((form) => text.includes(form)))
+    .map(([name]) => name);

@@ -1,5 +1,5 @@
 import type { Operation } from '../../support/operations';
-import { filled } from '../../support/operations';
+import { fillPath } from '../../support/operations';
 
 export interface WrongRequest {
   readonly what: string;
@@ -9,7 +9,7 @@ export interface WrongRequest {
   readonly body?: string;
 }
 
-interface From {
+interface LeakOptions {
   /** Valid path parameters for the operation. */
   readonly usual: Readonly<Record<string, string | number>>;
   readonly accessToken: string;
@@ -31,57 +31,62 @@ const headersWithValues = [
 const otherHeaders = ['Cookie', 'X-Api-Key', 'Proxy-Authorization', 'Referer', 'Origin', 'User-Agent', 'traceparent'];
 
 /** Builds variants of one operation with the secret in every place where a confused client could put it. */
-export function wrongRequests({ method, path, query, members }: Operation, from: From): readonly WrongRequest[] {
-  const { usual, accessToken, secret, isOfKnownForm } = from;
+export function wrongRequests(
+  { method, path, query, members }: Operation,
+  options: LeakOptions,
+): readonly WrongRequest[] {
+  const { usual, accessToken, secret, isOfKnownForm } = options;
   const authorized = { Authorization: `Bearer ${accessToken}` };
-  const right = filled(path, usual);
+  const validPath = fillPath(path, usual);
   const parameters = [...query, 'password', 'apiKey', 'access_token', 'refreshToken'];
-  const made: WrongRequest[] = [
+  const requests: WrongRequest[] = [
     ...parameters.map((name) => ({
       what: `query ${name}`,
       method,
       headers: authorized,
-      path: `${right}?${name}=${encodeURIComponent(secret)}`,
+      path: `${validPath}?${name}=${encodeURIComponent(secret)}`,
     })),
     ...[...headersWithValues, ...otherHeaders].map((name) => ({
       what: `header ${name}`,
       method,
-      path: right,
+      path: validPath,
       headers: { ...authorized, [name]: secret },
     })),
     ...['Bearer', 'Basic', 'Digest', ''].map((scheme) => ({
       what: `authorization ${scheme}`,
       method,
-      path: right,
+      path: validPath,
       headers: { Authorization: `${scheme} ${secret}`.trim() },
     })),
-    { what: 'another method', method: 'TRACE', path: right, headers: authorized },
+    { what: 'another method', method: 'TRACE', path: validPath, headers: authorized },
   ];
-  if (isOfKnownForm) made.push(...inPath({ method, path, usual, authorized, secret }));
-  return method === 'get' ? made : [...made, ...inBody({ method, path: right, authorized, secret, members })];
+  if (isOfKnownForm) requests.push(...inPath({ method, path, usual, authorized, secret }));
+  return method === 'get'
+    ? requests
+    : [...requests, ...inBody({ method, path: validPath, authorized, secret, members })];
 }
 
-interface InPath extends Pick<From, 'usual' | 'secret'> {
+interface PathOptions extends Pick<LeakOptions, 'usual' | 'secret'> {
   readonly method: string;
   readonly path: string;
   readonly authorized: Readonly<Record<string, string>>;
 }
 
-function inPath({ method, path, usual, authorized, secret }: InPath): readonly WrongRequest[] {
-  const places = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name = '']) => name);
-  const paths = places.map((name) => filled(path, { ...usual, [name]: secret }));
-  const wrong = [...paths, `${filled(path, usual)}/${secret}`, `/elsewhere/${secret}`];
-  return wrong.map((each) => ({ what: 'path', method, path: each, headers: authorized }));
+function inPath({ method, path, usual, authorized, secret }: PathOptions): readonly WrongRequest[] {
+  const parameterNames = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name = '']) => name);
+  const paths = parameterNames.map((name) => fillPath(path, { ...usual, [name]: secret }));
+  const variants = [...paths, `${fillPath(path, usual)}/${secret}`, `/elsewhere/${secret}`];
+  return variants.map((variant) => ({ what: 'path', method, path: variant, headers: authorized }));
 }
 
-function inBody(of: {
+function inBody(options: {
   readonly method: string;
   readonly path: string;
   readonly authorized: Readonly<Record<string, string>>;
   readonly secret: string;
   readonly members: readonly string[];
 }): readonly WrongRequest[] {
-  const { method, path, authorized, secret, members } = of;
+  const { method, path, authorized, secret, members } = options;
   const bodies: readonly (readonly [string, string])[] = [
     ['not JSON', secret],
     ['truncated', `{"password":"${secret}`],

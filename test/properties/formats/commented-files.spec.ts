@@ -1,8 +1,8 @@
 import type { JsonValue } from '@config-guardian/values';
-import { isJsonArray, isJsonObject, isSameJsonValue, jsonText, member } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, isSameJsonValue, jsonText, getOwnField } from '@config-guardian/values';
 import fc from 'fast-check';
 import { envFile } from '../../../apps/cli/src/files/env-file';
-import { Mistake } from '../../../apps/cli/src/files/file-format';
+import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { jsonFile } from '../../../apps/cli/src/files/json-file';
 import { cases } from '../../support/cases';
 
@@ -12,16 +12,16 @@ const gaps = fc.array(
   { minLength: 1, maxLength: 12 },
 );
 
-function written(value: JsonValue, gapsInOrder: readonly string[]): string {
+function writeWithGaps(value: JsonValue, gapsInOrder: readonly string[]): string {
   let count = 0;
   const gap = (): string => gapsInOrder[count++ % gapsInOrder.length] ?? '';
   const write = (one: JsonValue): string => {
     if (isJsonArray(one)) return `[${one.map((item) => gap() + write(item) + gap()).join()}${gap()}]`;
     if (!isJsonObject(one)) return jsonText(one);
-    const members = Object.keys(one).map(
-      (name) => `${gap()}${JSON.stringify(name)}${gap()}:${gap()}${write(member(one, name) ?? null)}${gap()}`,
+    const fields = Object.keys(one).map(
+      (name) => `${gap()}${JSON.stringify(name)}${gap()}:${gap()}${write(getOwnField(one, name) ?? null)}${gap()}`,
     );
-    return `{${members.join()}${gap()}}`;
+    return `{${fields.join()}${gap()}}`;
   };
   return write(value);
 }
@@ -45,7 +45,7 @@ describe('editing a file with comments', () => {
         [{ a: 1 }, { a: 1, b: own }],
         [[shared], [shared, own]],
       ] as const) {
-        const edited = jsonFile.edit(written(from as JsonValue, between), to as JsonValue);
+        const edited = jsonFile.edit(writeWithGaps(from as JsonValue, between), to as JsonValue);
         expect([edited, isSameJsonValue(jsonFile.read(edited), to as JsonValue)]).toEqual([edited, true]);
       }
     });
@@ -63,7 +63,7 @@ describe('editing a file with comments', () => {
         } catch (error) {
           // Some values are parsed differently by different .env readers and are rejected.
           if (
-            error instanceof Mistake &&
+            error instanceof FormatError &&
             error.message.includes('contains characters that .env parsers handle inconsistently')
           )
             return undefined;

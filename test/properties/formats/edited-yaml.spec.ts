@@ -1,9 +1,9 @@
 import type { JsonValue } from '@config-guardian/values';
 import fc from 'fast-check';
-import { Mistake } from '../../../apps/cli/src/files/file-format';
+import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { yamlFile } from '../../../apps/cli/src/files/yaml-file';
 import { cases } from '../../support/cases';
-import { installedByGate, itUnless } from '../../support/lacking';
+import { requiredInCi, itUnless } from '../../support/skip-reasons';
 import { readWithPyYaml, withoutPyYaml } from './py-yaml';
 
 const { value: values } = fc.letrec<{ value: JsonValue }>((tie) => ({
@@ -16,26 +16,26 @@ const { value: values } = fc.letrec<{ value: JsonValue }>((tie) => ({
 }));
 
 /** Common variations in saved files, such as a missing final line break. */
-const habits = fc.constantFrom<(text: string) => string>(
+const variations = fc.constantFrom<(text: string) => string>(
   (text) => text,
   (text) => text.replace(/\n+$/, ''),
   (text) => `${text}# last`,
   (text) => `# first\n${text}\n`,
 );
 
-itUnless(installedByGate(withoutPyYaml), 'edits YAML so that PyYAML reads the intended value', () => {
+itUnless(requiredInCi(withoutPyYaml), 'edits YAML so that PyYAML reads the intended value', () => {
   const edited: { readonly text: string; readonly value: JsonValue }[] = [];
-  for (const [before, after, shared, saved] of fc.sample(fc.tuple(values, values, values, habits), cases(800))) {
+  for (const [before, after, shared, saved] of fc.sample(fc.tuple(values, values, values, variations), cases(800))) {
     const text = saved(yamlFile.write({ a: before, b: shared }));
     try {
       const value = { a: after, b: (yamlFile.read(text) as { readonly b: JsonValue }).b };
       const changed = yamlFile.edit(text, value);
       if (changed !== text) edited.push({ text: changed, value });
     } catch (error) {
-      if (!(error instanceof Mistake)) throw error;
+      if (!(error instanceof FormatError)) throw error;
     }
   }
   expect(edited.length).toBeGreaterThan(500);
   const found = readWithPyYaml(edited.map(({ text }) => text));
-  for (const [place, { text, value }] of edited.entries()) expect([text, found[place]]).toEqual([text, { value }]);
+  for (const [index, { text, value }] of edited.entries()) expect([text, found[index]]).toEqual([text, { value }]);
 });

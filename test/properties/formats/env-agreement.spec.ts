@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import fc from 'fast-check';
 import { envFile } from '../../../apps/cli/src/files/env-file';
-import { Mistake } from '../../../apps/cli/src/files/file-format';
+import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { cases } from '../../support/cases';
-import { installedByGate, itUnless, withoutTools } from '../../support/lacking';
+import { requiredInCi, itUnless, withoutTools } from '../../support/skip-reasons';
 import { texts } from './generated-values';
 
 const names = fc.stringMatching(/^[A-Z][A-Z0-9_]{0,5}$/).map((name) => `T_${name}`);
@@ -18,12 +18,12 @@ const values = fc.oneof(
 const variables = fc.dictionary(names, values, { minKeys: 1, maxKeys: 4 });
 
 /** Samples of variables with their .env text. Values that cannot be written are rejected and skipped. */
-const written = fc.sample(variables, cases(1_500)).flatMap((value) => {
+const samples = fc.sample(variables, cases(1_500)).flatMap((value) => {
   const own = { ...value };
   try {
     return [{ value: own, text: envFile.write(own) }];
   } catch (error) {
-    expect(error).toBeInstanceOf(Mistake);
+    expect(error).toBeInstanceOf(FormatError);
     return [];
   }
 });
@@ -34,21 +34,21 @@ const withoutDotenv = existsSync(dotenv) ? undefined : 'dotenv is not installed 
 
 describe('variables in a .env file', () => {
   it('round-trip through write and read', () => {
-    expect(written.length).toBeGreaterThan(500);
-    for (const { value, text } of written) expect([text, envFile.read(text)]).toEqual([text, value]);
+    expect(samples.length).toBeGreaterThan(500);
+    for (const { value, text } of samples) expect([text, envFile.read(text)]).toEqual([text, value]);
   });
 
-  itUnless(installedByGate(withoutDotenv), 'are read identically by dotenv', () => {
+  itUnless(requiredInCi(withoutDotenv), 'are read identically by dotenv', () => {
     const { parse } = jest.requireActual<{ parse: (text: string) => unknown }>(dotenv);
-    for (const { value, text } of written) expect([text, parse(text)]).toEqual([text, value]);
+    for (const { value, text } of samples) expect([text, parse(text)]).toEqual([text, value]);
   });
 
   it('are read identically by Node', () => {
-    for (const { value, text } of written) expect([text, { ...parseEnv(text) }]).toEqual([text, value]);
+    for (const { value, text } of samples) expect([text, { ...parseEnv(text) }]).toEqual([text, value]);
   });
 
   itUnless(withoutTools('sh', 'env'), 'are read identically by a shell, without executing anything', () => {
-    for (const { value, text } of written.slice(0, cases(150))) {
+    for (const { value, text } of samples.slice(0, cases(150))) {
       const { stdout, stderr } = spawnSync('sh', ['-c', `set -a\n${text}\nenv -0`], {
         env: { PATH: process.env['PATH'] },
       });
@@ -66,15 +66,33 @@ describe('variables in a .env file', () => {
     }
   });
 
-  itUnless(installedByGate(withoutDotenv), 'are either read as dotenv reads them or rejected', () => {
+  itUnless(requiredInCi(withoutDotenv), 'are either read as dotenv reads them or rejected', () => {
     const { parse } = jest.requireActual<{ parse: (text: string) => unknown }>(dotenv);
     const part = fc.constantFrom(
-      ...['a', 'B1', ' ', '\t', '#', ' # why', '"', "'", '`', '=', ','],
-      ...['\\', '\\n', '\\r', '\\t', '\\"', '$', '${X}', 'C:\\temp', '\n'],
+      'a',
+      'B1',
+      ' ',
+      '\t',
+      '#',
+      ' # why',
+      '"',
+      "'",
+      '`',
+      '=',
+      ',',
+      '\\',
+      '\\n',
+      '\\r',
+      '\\t',
+      '\\"',
+      '$',
+      '${X}',
+      'C:\\temp',
+      '\n',
     );
     const quote = fc.constantFrom('', '', '"', "'", '`');
-    const lines = fc.tuple(quote, fc.array(part, { minLength: 1, maxLength: 6 })).map(([around, parts]) => {
-      return `A=${around}${parts.join('')}${around}\nB=2\n`;
+    const lines = fc.tuple(quote, fc.array(part, { minLength: 1, maxLength: 6 })).map(([quoteChar, parts]) => {
+      return `A=${quoteChar}${parts.join('')}${quoteChar}\nB=2\n`;
     });
     let read = 0;
     for (const text of fc.sample(lines, cases(2_000))) {
@@ -82,7 +100,7 @@ describe('variables in a .env file', () => {
       try {
         own = envFile.read(text);
       } catch (error) {
-        expect(error).toBeInstanceOf(Mistake);
+        expect(error).toBeInstanceOf(FormatError);
         continue;
       }
       expect([text, own]).toEqual([text, parse(text)]);

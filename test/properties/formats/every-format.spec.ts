@@ -64,63 +64,57 @@ function outcome(read: () => unknown): unknown {
 
 describe('a JSON text', () => {
   const parts = fc.constantFrom(
-    ...[
-      '{',
-      '}',
-      '[',
-      ']',
-      ',',
-      ':',
-      '"a"',
-      '"b"',
-      '"',
-      '\\',
-      '\\u',
-      'ud83d',
-      '1',
-      '0',
-      '-',
-      '.5',
-      'e2',
-      '+',
-      'true',
-      'null',
-    ],
-    ...[
-      ' ',
-      '\n',
-      '\t',
-      '\r',
-      '\f',
-      '\u00a0',
-      '\ufeff',
-      '\u2028',
-      '\0',
-      '/',
-      '//',
-      "'",
-      '{"a":1}',
-      '[1,2]',
-      'NaN',
-      '😀',
-      '\ud800',
-    ],
+    '{',
+    '}',
+    '[',
+    ']',
+    ',',
+    ':',
+    '"a"',
+    '"b"',
+    '"',
+    '\\',
+    '\\u',
+    'ud83d',
+    '1',
+    '0',
+    '-',
+    '.5',
+    'e2',
+    '+',
+    'true',
+    'null',
+
+    ' ',
+    '\n',
+    '\t',
+    '\r',
+    '\f',
+    '\u00a0',
+    '\ufeff',
+    '\u2028',
+    '\0',
+    '/',
+    '//',
+    "'",
+    '{"a":1}',
+    '[1,2]',
+    'NaN',
+    '😀',
+    '\ud800',
   );
   const anyText = fc.array(parts, { minLength: 1, maxLength: 8 }).map((found) => found.join(''));
   /** A valid text with one fragment inserted or one character replaced. */
-  const damaged = fc.tuple(jsonValues, fc.nat(), parts, fc.nat(1)).map(([text, place, part, removed]) => {
-    const at = place % (text.length + 1);
+  const damaged = fc.tuple(jsonValues, fc.nat(), parts, fc.nat(1)).map(([text, position, part, removed]) => {
+    const at = position % (text.length + 1);
     return text.slice(0, at) + part + text.slice(at + removed);
   });
-  const withoutMarks = (text: string): string =>
+  const withoutBoms = (text: string): string =>
     text.replace(/"(?:[^"\\]|\\.)*"|\ufeff/gs, (found) => (found === '\ufeff' ? ' ' : found));
 
   it('is either parsed like JSON.parse does or rejected', () => {
     const property = fc.property(fc.oneof(anyText, damaged), (text) => {
-      const [found, reference] = [
-        outcome(() => parseJson(text, limits)),
-        outcome(() => JSON.parse(withoutMarks(text))),
-      ];
+      const [found, reference] = [outcome(() => parseJson(text, limits)), outcome(() => JSON.parse(withoutBoms(text)))];
       // Duplicate field names and lone surrogates are valid JSON, but some parsers drop or alter them.
       if (found instanceof UnrepresentableJson) expect(reference).not.toBeInstanceOf(Error);
       else if (found instanceof MalformedJson) expect(reference).toBeInstanceOf(Error);

@@ -1,12 +1,12 @@
 import { spawnSync } from 'node:child_process';
-import type { Lacking } from '../../support/lacking';
+import type { SkipReason } from '../../support/skip-reasons';
 
 /** Prefer Debian's Python, which has `python3-yaml`. Another one on the PATH may not. */
 const python = ['/usr/bin/python3', 'python3'].find(
-  (each) => spawnSync(each, ['-c', 'import yaml'], { stdio: 'ignore' }).status === 0,
+  (candidate) => spawnSync(candidate, ['-c', 'import yaml'], { stdio: 'ignore' }).status === 0,
 );
 
-export const withoutPyYaml: Lacking = python === undefined ? 'PyYAML is not installed (python3-yaml)' : undefined;
+export const withoutPyYaml: SkipReason = python === undefined ? 'PyYAML is not installed (python3-yaml)' : undefined;
 
 /** Dates, infinite numbers and non-string keys are tagged with their type, because JSON cannot represent them. */
 const program = `

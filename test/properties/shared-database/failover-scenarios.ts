@@ -3,15 +3,15 @@ import type { CommittedEntry } from '@config-guardian/raft-node';
 import { startIndexOf } from '@config-guardian/raft-node';
 import { HashCheckpoints } from '../../../apps/server/src/consensus/hash-checkpoints';
 import { NodeObservation } from '../../../apps/server/src/consensus/node-observation';
-import { SharedState } from '../../../apps/server/src/consensus/shared/shared-state';
+import { SharedState } from '../../../apps/server/src/consensus/shared-database/shared-state';
 import { runMigrations } from '../../../apps/server/src/database/run-migrations';
-import { eventually, patienceMs } from '../../support/eventually';
+import { eventually, waitTimeoutMs } from '../../support/eventually';
 import { openedDataSource } from '../../support/persisted-node';
 import { queryOnce } from '../../support/postgres-directory';
 import type { PostgresPair } from '../../support/postgres-pair';
 import { aProjectRow } from '../../support/rows';
 import { aRowRegistry, changeEntry } from '../../support/state-rows';
-import { TestReplica } from '../../../libs/database-log/test/some-replicas';
+import { TestReplica } from '../../../libs/database-log/test/test-replicas';
 
 /** Injects a failure into a primary/standby pair. Returns the violated guarantee, or undefined. */
 export type Scenario = (pair: PostgresPair) => Promise<string | undefined>;
@@ -41,7 +41,7 @@ export const readsOfDeposedPrimary: Scenario = (pair) =>
     if (!one || !two) return 'there are no replicas';
     await one.propose('before');
     await pair.failOver('lives');
-    pair.misleadSome();
+    pair.routeSomeToOldPrimary();
     const { index } = await two.propose('after');
     const read = await one.log.readIndex({ deadlineMs: performance.now() + 10_000 }).catch(() => Infinity);
     return read < index ? `a read was confirmed at ${read}, after ${index} was acknowledged` : undefined;
@@ -57,14 +57,14 @@ export const waitForStandbyCancelled: Scenario = (pair) =>
     await one.propose('before');
     await pair.standby.follow(undefined);
     const proposed = one.propose('alone');
-    const endWaits = (): Promise<number> => pair.primary.endWaits('pg_cancel_backend');
-    await eventually('a commit waits', async () => (await endWaits()) || undefined);
+    const cancelWaits = (): Promise<number> => pair.primary.endWaits('pg_cancel_backend');
+    await eventually('a commit waits', async () => (await cancelWaits()) || undefined);
     // The lease commit may be waiting too, so cancel repeatedly.
-    const isOver = Promise.race([proposed.then(Boolean, Boolean), delay(10_000, true)]);
-    while (!(await Promise.race([isOver, delay(100, false)]))) await endWaits();
+    const isDone = Promise.race([proposed.then(Boolean, Boolean), delay(10_000, true)]);
+    while (!(await Promise.race([isDone, delay(100, false)]))) await cancelWaits();
     const applied = one.consumer.commands.length;
     await pair.failOver();
-    await one.log.readIndex({ deadlineMs: performance.now() + patienceMs }).catch(() => undefined);
+    await one.log.readIndex({ deadlineMs: performance.now() + waitTimeoutMs }).catch(() => undefined);
     await proposed.catch(() => undefined);
     return applied > 1 || one.behind.length > 0 ? 'an entry was applied that the new primary does not have' : undefined;
   });
@@ -86,7 +86,7 @@ export const indexesAfterLoss: Scenario = (pair) =>
   });
 
 /** Needs many rounds, because two writers rarely overlap on a busy machine. */
-const mostRounds = 500;
+const maxRounds = 500;
 
 /** Two replicas writing the tables concurrently must produce the same result as one. */
 export const twoWriters: Scenario = async (pair) => {
@@ -97,7 +97,7 @@ export const twoWriters: Scenario = async (pair) => {
   const failures: string[] = [];
   let fail: () => void = () => undefined;
   const failed = new Promise<void>((resolve) => (fail = resolve));
-  const note = (failure: string): void => {
+  const recordFailure = (failure: string): void => {
     failures.push(failure);
     fail();
   };
@@ -107,8 +107,8 @@ export const twoWriters: Scenario = async (pair) => {
       aRowRegistry(),
       { clusterId },
       {
-        onFatal: (error) => note(error.message),
-        onBehind: note,
+        onFatal: (error) => recordFailure(error.message),
+        onBehind: recordFailure,
         onDurable: () => undefined,
         log: { warn: () => undefined, error: () => undefined },
         hashCheckpoints: new HashCheckpoints(),
@@ -123,9 +123,9 @@ export const twoWriters: Scenario = async (pair) => {
       index += 1;
       return changeEntry(index, { put: [['projects', aProjectRow(`project-${index}`)]] });
     };
-    for (let round = 0; round < mostRounds && failures.length === 0; round += 1) {
-      const some = [entry(), entry()];
-      for (const state of states) state.apply(some);
+    for (let round = 0; round < maxRounds && failures.length === 0; round += 1) {
+      const batch = [entry(), entry()];
+      for (const state of states) state.apply(batch);
       await Promise.race([states[round % 2]?.waitForFlush(index), failed]);
     }
     return failures[0];

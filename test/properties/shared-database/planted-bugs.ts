@@ -3,10 +3,10 @@ import type { Mutant } from '../../sim/mutants';
 import type * as Scenarios from './failover-scenarios';
 
 /**
- * Each scenario must pass on the original code and fail with its mutant. `test/long/planted-database-bugs.spec.ts` runs
+ * Each scenario must pass on the original code and fail with its mutant. `test/slow/database-mutations.slow-spec.ts` runs
  * this and reads one output line per run.
  */
-const planted: readonly (Mutant & { readonly caughtBy: keyof typeof Scenarios })[] = [
+const mutants: readonly (Mutant & { readonly caughtBy: keyof typeof Scenarios })[] = [
   {
     name: 'the read barrier only runs a SELECT',
     caughtBy: 'readsOfDeposedPrimary',
@@ -25,7 +25,7 @@ const planted: readonly (Mutant & { readonly caughtBy: keyof typeof Scenarios })
     name: 'entries are applied before a commit covers them',
     caughtBy: 'waitForStandbyCancelled',
     file: 'libs/database-log/src/session.ts',
-    find: 'if (this.#isSettled && isDoubt(notice))',
+    find: 'if (this.#isConfigured && invalidatesResponse(notice))',
     replace: 'if (notice === null)',
   },
   {
@@ -51,7 +51,7 @@ export async function run(load: Load, only = ''): Promise<void> {
   const program = require.resolve('./failover-scenarios');
   const pair = await PostgresPair.start();
   try {
-    for (const bug of planted.filter(({ name }) => name.includes(only))) {
+    for (const bug of mutants.filter(({ name }) => name.includes(only))) {
       for (const mutant of [null, bug]) {
         const broken = await load(program, mutant)[bug.caughtBy](pair);
         process.stdout.write(

@@ -1,12 +1,12 @@
 import { ApiClient } from '../../support/api-client';
 import { eventually } from '../../support/eventually';
 import { people } from '../people';
-import type { ToldFirst } from './first-routes';
-import type { Made, MadeProject, Storyteller } from './storyteller';
+import type { SeededBasics } from './basics';
+import type { Created, CreatedProject, Seeder } from './seeder';
 
 const hourMs = 3_600_000;
 
-interface ChangeRequest extends Made {
+interface ChangeRequest extends Created {
   readonly hash: string;
   readonly state: string;
   readonly emergency: string | null;
@@ -23,7 +23,7 @@ export interface PendingChange {
   readonly content: unknown;
 }
 
-export interface ToldChangeRequests {
+export interface SeededChangeRequests {
   readonly projects: readonly string[];
   readonly requests: readonly string[];
   readonly pending: readonly PendingChange[];
@@ -44,64 +44,64 @@ const update = (projectId: string, key: string, content: unknown): object => ({
 });
 
 const open = (author: ApiClient, title: string, fields: object): Promise<ChangeRequest> =>
-  author.ask('POST', '/v1/requests', { title, ...fields });
+  author.call('POST', '/v1/requests', { title, ...fields });
 
 const act = (actor: ApiClient, action: string, { id, hash }: ChangeRequest, note?: string): Promise<ChangeRequest> =>
-  actor.ask('POST', `/v1/requests/${id}/${action}`, { hash, note });
+  actor.call('POST', `/v1/requests/${id}/${action}`, { hash, note });
 
 const untilState = (client: ApiClient, id: string, state: string): Promise<true> =>
   eventually(
     `change request ${id} is ${state}`,
-    async () => (await client.ask<ChangeRequest>('GET', `/v1/requests/${id}`)).state === state,
+    async () => (await client.call<ChangeRequest>('GET', `/v1/requests/${id}`)).state === state,
   );
 
 /**
  * Opens two change requests on a node whose clock is at `nowMs`, two days behind. Both become due while no node is
  * running.
  */
-export async function tellEarlierChangeRequests(teller: Storyteller, nowMs: number): Promise<EarlierChangeRequests> {
-  const { id: projectId } = await teller.project('kiosk');
-  const { id: schemaId } = await teller.schema('kiosk settings', { type: 'object' });
-  await teller.create(projectId, 'hours', schemaId, { opens: 9 });
-  await teller.create(projectId, 'sale', schemaId, { percent: 0, sign: 'none' });
+export async function seedEarlierChangeRequests(seeder: Seeder, nowMs: number): Promise<EarlierChangeRequests> {
+  const { id: projectId } = await seeder.project('kiosk');
+  const { id: schemaId } = await seeder.schema('kiosk settings', { type: 'object' });
+  await seeder.create(projectId, 'hours', schemaId, { opens: 9 });
+  await seeder.create(projectId, 'sale', schemaId, { percent: 0, sign: 'none' });
   const inAnHour = new Date(nowMs + hourMs).toISOString();
-  const missed = await open(teller.admin, 'Open earlier', {
+  const missed = await open(seeder.admin, 'Open earlier', {
     items: [update(projectId, 'hours', { opens: 8 })],
     publishAt: inAnHour,
   });
-  const expired = await open(teller.admin, 'A sale of one hour', {
+  const expired = await open(seeder.admin, 'A sale of one hour', {
     items: [update(projectId, 'sale', { percent: 30, sign: 'none' })],
     until: inAnHour,
   });
-  await untilState(teller.admin, expired.id, 'published');
-  await teller.update(projectId, 'sale', { content: { percent: 30, sign: 'changed during the sale' } });
+  await untilState(seeder.admin, expired.id, 'published');
+  await seeder.update(projectId, 'sale', { content: { percent: 30, sign: 'changed during the sale' } });
   return { projectId, missed: missed.id, expired: expired.id };
 }
 
 /** Change requests in every state in protected projects, with schedules, temporary changes and emergencies. */
-export async function tellChangeRequests(
-  teller: Storyteller,
-  { olga: olgaId, anything }: ToldFirst,
+export async function seedChangeRequests(
+  seeder: Seeder,
+  { olga: olgaId, anything }: SeededBasics,
   earlier: EarlierChangeRequests,
-): Promise<ToldChangeRequests> {
-  const { admin } = teller;
+): Promise<SeededChangeRequests> {
+  const { admin } = seeder;
   await untilState(admin, earlier.missed, 'failed');
   await untilState(admin, earlier.expired, 'ended');
 
-  const { id: bistro } = await teller.project('bistro');
-  const { id: patisserie } = await teller.project('patisserie');
-  for (const projectId of [bistro, patisserie]) await teller.grant(projectId, olgaId, 'admin');
-  const { id: production } = await teller.change<MadeProject>('POST', `/v1/projects/${bistro}/environments`, {
+  const { id: bistro } = await seeder.project('bistro');
+  const { id: patisserie } = await seeder.project('patisserie');
+  for (const projectId of [bistro, patisserie]) await seeder.grant(projectId, olgaId, 'admin');
+  const { id: production } = await seeder.change<CreatedProject>('POST', `/v1/projects/${bistro}/environments`, {
     name: 'production',
   });
   const keys = ['open', 'approved', 'rejected', 'withdrawn', 'published', 'behind', 'emergency'];
   for (const key of [...keys, 'on-time', 'scheduled', 'temporary', 'happy-hour'])
-    await teller.create(bistro, key, anything, { price: 1, name: key });
-  await teller.create(patisserie, 'bread', anything, 'rye');
-  await teller.change('PUT', `/v1/projects/${bistro}/protection`, { approvals: 1, emergency: 'editor' });
-  await teller.change('PUT', `/v1/projects/${production}/protection`, { approvals: 2, undoHours: 4 });
-  await teller.change('PUT', `/v1/projects/${patisserie}/protection`, { approvals: 1 });
-  await teller.change('DELETE', `/v1/projects/${patisserie}/protection`);
+    await seeder.create(bistro, key, anything, { price: 1, name: key });
+  await seeder.create(patisserie, 'bread', anything, 'rye');
+  await seeder.change('PUT', `/v1/projects/${bistro}/protection`, { approvals: 1, emergency: 'editor' });
+  await seeder.change('PUT', `/v1/projects/${production}/protection`, { approvals: 2, undoHours: 4 });
+  await seeder.change('PUT', `/v1/projects/${patisserie}/protection`, { approvals: 1 });
+  await seeder.change('DELETE', `/v1/projects/${patisserie}/protection`);
 
   const olga = new ApiClient(admin.url);
   await olga.logIn(people.olga.email, people.olga.password);
@@ -111,7 +111,7 @@ export async function tellChangeRequests(
     act(admin, 'approve', await raisePrice(key, fields), 'Looks right 👍');
 
   const edited = await raisePrice('open', { note: 'In two\nlines.' });
-  await teller.change(
+  await seeder.change(
     'PUT',
     `/v1/requests/${edited.id}`,
     {
@@ -132,11 +132,11 @@ export async function tellChangeRequests(
 
   // The first emergency change makes a change request outdated. Only the second one is acknowledged.
   await raisePrice('behind');
-  await teller.update(bistro, 'behind', { content: { price: 1, name: 'renamed' }, emergency: 'The till is down.' });
-  await teller.update(bistro, 'emergency', { content: { price: 0 }, emergency: 'The till is still down.' });
-  const { items: waiting } = await olga.ask<{ items: readonly ChangeRequest[] }>('GET', '/v1/requests?waitingFor=me');
+  await seeder.update(bistro, 'behind', { content: { price: 1, name: 'renamed' }, emergency: 'The till is down.' });
+  await seeder.update(bistro, 'emergency', { content: { price: 0 }, emergency: 'The till is still down.' });
+  const { items: waiting } = await olga.call<{ items: readonly ChangeRequest[] }>('GET', '/v1/requests?waitingFor=me');
   const emergency = waiting.find((request) => request.emergency === 'The till is still down.');
-  await olga.ask('POST', `/v1/requests/${emergency?.id}/seen`, { note: 'Acknowledged.' });
+  await olga.call('POST', `/v1/requests/${emergency?.id}/seen`, { note: 'Acknowledged.' });
 
   const later = (ms: number): string => new Date(Date.now() + ms).toISOString();
   await untilState(admin, (await approved('on-time', { publishAt: later(10_000) })).id, 'published');
@@ -146,8 +146,8 @@ export async function tellChangeRequests(
   const temporary = await act(olga, 'publish', await approved('temporary', { until: dueAt }));
 
   const projects = [earlier.projectId, bistro, production, patisserie];
-  for (const projectId of projects) await teller.noteCurrentVersions(projectId);
-  const pending = (request: Made, key: string, state: PendingChange['state'], price: number): PendingChange => ({
+  for (const projectId of projects) await seeder.recordCurrentVersions(projectId);
+  const pending = (request: Created, key: string, state: PendingChange['state'], price: number): PendingChange => ({
     requestId: request.id,
     projectId: bistro,
     key,
@@ -171,7 +171,7 @@ export const changeRequestStates = ['open', 'approved', 'rejected', 'failed', 'p
 async function requestsInEveryState(admin: ApiClient): Promise<readonly string[]> {
   const ids: string[] = [];
   for (const state of changeRequestStates) {
-    const { items } = await admin.ask<{ items: readonly Made[] }>('GET', `/v1/requests?state=${state}&limit=200`);
+    const { items } = await admin.call<{ items: readonly Created[] }>('GET', `/v1/requests?state=${state}&limit=200`);
     if (items.length === 0) throw new Error(`the scenario has no change request that is ${state}`);
     ids.push(...items.map(({ id }) => id));
   }

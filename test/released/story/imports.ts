@@ -1,6 +1,6 @@
-import type { MadeChangeset, Storyteller } from './storyteller';
+import type { CreatedChangeset, Seeder } from './seeder';
 
-export interface ToldImports {
+export interface SeededImports {
   readonly project: string;
   readonly schemas: readonly string[];
   readonly changesets: readonly string[];
@@ -9,7 +9,7 @@ export interface ToldImports {
 const uri = (name: string): string => `https://schemas.example.com/${name}`;
 
 /** Cycles of two or three schemas, which can be created only by an import. */
-const circles = {
+const cyclicSchemas = {
   'a tree': {
     $id: uri('tree'),
     type: 'object',
@@ -28,7 +28,7 @@ const circles = {
 const garden = {
   format: 1,
   project: 'garden',
-  schemas: { ...circles, 'from a file': { type: ['integer', 'string'] } },
+  schemas: { ...cyclicSchemas, 'from a file': { type: ['integer', 'string'] } },
   configs: {
     oak: { schema: 'a tree', content: { branches: [{ leaves: 3, tree: { branches: [] } }] } },
     game: { schema: 'rock', content: [['scissors']] },
@@ -54,26 +54,26 @@ configs:
 `;
 
 /** Seeds configs and schemas by importing JSON and YAML files. */
-export async function tellImports(teller: Storyteller): Promise<ToldImports> {
-  const project = (await teller.project('garden')).id;
+export async function seedImports(seeder: Seeder): Promise<SeededImports> {
+  const project = (await seeder.project('garden')).id;
   const changesets: string[] = [];
   const importFile = async (type: string, text: string, query: string): Promise<void> => {
-    const answer = await fetch(`${teller.admin.url}/v1/projects/${project}/import?${query}`, {
+    const response = await fetch(`${seeder.admin.url}/v1/projects/${project}/import?${query}`, {
       method: 'POST',
-      headers: { authorization: teller.admin.authorization, 'content-type': type },
+      headers: { authorization: seeder.admin.authorization, 'content-type': type },
       body: text,
     });
-    if (!answer.ok) throw new Error(`the import returned ${answer.status}: ${await answer.text()}`);
-    const imported = (await answer.json()) as { readonly changesets: readonly MadeChangeset[] };
+    if (!response.ok) throw new Error(`the import returned ${response.status}: ${await response.text()}`);
+    const imported = (await response.json()) as { readonly changesets: readonly CreatedChangeset[] };
     for (const { id, items } of imported.changesets) {
       changesets.push(id);
-      teller.note(items);
+      seeder.recordVersions(items);
     }
   };
   await importFile('application/json', JSON.stringify(garden), 'note=From%20the%20garden');
   await importFile('application/yaml', gardenInYaml, 'onConflict=replace');
 
-  const { items } = await teller.admin.ask<{ items: readonly { id: string; name: string }[] }>(
+  const { items } = await seeder.admin.call<{ items: readonly { id: string; name: string }[] }>(
     'GET',
     '/v1/schemas?limit=200',
   );

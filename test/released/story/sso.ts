@@ -1,9 +1,9 @@
 import { hash, randomBytes } from 'node:crypto';
 import { ApiClient } from '../../support/api-client';
-import type { CompanyAccounts } from '../../support/company-accounts';
+import type { SsoSetup } from '../../support/sso-setup';
 import { eventually } from '../../support/eventually';
 import { PlainBrowser } from '../../support/plain-browser';
-import type { Made, Storyteller } from './storyteller';
+import type { Created, Seeder } from './seeder';
 
 interface SsoUser {
   readonly id: string;
@@ -18,13 +18,13 @@ export interface SsoCredentials {
   readonly refreshTokens: readonly string[];
 }
 
-export interface ToldSso {
+export interface SeededSso {
   readonly projectId: string;
   readonly users: readonly string[];
   readonly credentials: SsoCredentials;
 }
 
-async function signIn(sso: CompanyAccounts, login: string, browser = new PlainBrowser()): Promise<SsoUser> {
+async function signIn(sso: SsoSetup, login: string, browser = new PlainBrowser()): Promise<SsoUser> {
   await sso.signIn(browser, login);
   const { user, accessToken } = await sso.sessionOf(browser);
   if (!user) throw new Error(`${login} could not sign in with SSO`);
@@ -38,7 +38,7 @@ async function signIn(sso: CompanyAccounts, login: string, browser = new PlainBr
 }
 
 /** Seeds a user who signs in two days before the rest of the scenario, and is then removed at the identity provider. */
-export async function tellLeaver(sso: CompanyAccounts): Promise<SsoUser> {
+export async function seedLeaver(sso: SsoSetup): Promise<SsoUser> {
   sso.provider.accounts.set('leaver', { email: 'leaver@example.com', name: 'Lee Ver', groups: ['developers'] });
   const leaver = await signIn(sso, 'leaver');
   sso.provider.accounts.delete('leaver');
@@ -46,19 +46,19 @@ export async function tellLeaver(sso: CompanyAccounts): Promise<SsoUser> {
 }
 
 /** Seeds SSO users with group roles: a new user, a system administrator, a linked user, and one who has left. */
-export async function tellSso(teller: Storyteller, sso: CompanyAccounts, leaver: SsoUser): Promise<ToldSso> {
-  const { admin } = teller;
+export async function seedSso(seeder: Seeder, sso: SsoSetup, leaver: SsoUser): Promise<SeededSso> {
+  const { admin } = seeder;
   await eventually('the node has noticed the removed user', async () => {
-    const { items } = await admin.ask<{ items: readonly unknown[] }>('GET', '/v1/audit?command=account.refuse');
+    const { items } = await admin.call<{ items: readonly unknown[] }>('GET', '/v1/audit?command=account.refuse');
     return items.length > 0;
   });
 
-  const { id: projectId } = await teller.project('intranet');
+  const { id: projectId } = await seeder.project('intranet');
   const groupRoles = `/v1/projects/${projectId}/group-roles`;
   for (const group of ['developers', 'Büro / 営業', 'contractors'])
-    await teller.change('POST', groupRoles, { group, role: 'viewer' });
-  await teller.change('PATCH', `${groupRoles}?group=developers`, { role: 'editor' });
-  await teller.change('DELETE', `${groupRoles}?group=contractors`);
+    await seeder.change('POST', groupRoles, { group, role: 'viewer' });
+  await seeder.change('PATCH', `${groupRoles}?group=developers`, { role: 'editor' });
+  await seeder.change('DELETE', `${groupRoles}?group=contractors`);
 
   const { accounts } = sso.provider;
   accounts.set('developer', { email: 'dev@example.com', name: 'Dev 🛠', groups: ['developers', 'Büro / 営業'] });
@@ -68,7 +68,7 @@ export async function tellSso(teller: Storyteller, sso: CompanyAccounts, leaver:
   const operator = await signIn(sso, 'operator');
 
   const password = 'a password from before SSO';
-  const linked = await admin.ask<Made>('POST', '/v1/users', { email: 'linked@example.com', password });
+  const linked = await admin.call<Created>('POST', '/v1/users', { email: 'linked@example.com', password });
   const browser = new PlainBrowser();
   await sso.signIn(browser, 'linked');
   const link = await sso.link(browser, password);
@@ -78,10 +78,10 @@ export async function tellSso(teller: Storyteller, sso: CompanyAccounts, leaver:
   const allowLogin = async (machine: string): Promise<string> => {
     const secret = randomBytes(32).toString('base64url');
     const code = hash('sha256', secret, 'hex').slice(0, 15);
-    await teller.change('POST', '/v1/auth/grants', { code, machine }, { authorization: developer.authorization });
+    await seeder.change('POST', '/v1/auth/grants', { code, machine }, { authorization: developer.authorization });
     return secret;
   };
-  await admin.ask('POST', '/v1/auth/exchange', { secret: await allowLogin('laptop') });
+  await admin.call('POST', '/v1/auth/exchange', { secret: await allowLogin('laptop') });
   await allowLogin('desktop');
 
   return {

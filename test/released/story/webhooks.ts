@@ -1,20 +1,20 @@
 import { eventually } from '../../support/eventually';
-import { answering, WebhookReceiver } from '../../support/webhook-receiver';
-import type { ToldFirst } from './first-routes';
-import type { Made, Storyteller } from './storyteller';
+import { respondWith, WebhookReceiver } from '../../support/webhook-receiver';
+import type { SeededBasics } from './basics';
+import type { Created, Seeder } from './seeder';
 
-interface MadeWebhook extends Made {
+interface CreatedWebhook extends Created {
   readonly secret: string;
 }
 
-interface Delivery extends Made {
+interface Delivery extends Created {
   readonly index: number;
   readonly type: string;
   readonly status: 'waiting' | 'delivered';
   readonly attempts: number;
 }
 
-export interface ToldWebhook extends Made {
+export interface SeededWebhook extends Created {
   readonly projectId: string;
   /** The signing secrets, newest first. */
   readonly secrets: readonly string[];
@@ -25,116 +25,119 @@ export interface ToldWebhook extends Made {
 /** Webhook receivers on loopback: one accepts every message, one fails, and one returns 410 Gone. */
 export class Receivers {
   private constructor(
-    readonly taking: WebhookReceiver,
+    readonly accepting: WebhookReceiver,
     readonly failing: WebhookReceiver,
     readonly gone: WebhookReceiver,
   ) {}
 
   static async start(): Promise<Receivers> {
-    const [taking, failing, gone] = await Promise.all(
-      [204, 500, 410].map((status) => WebhookReceiver.start(answering(status))),
+    const [accepting, failing, gone] = await Promise.all(
+      [204, 500, 410].map((status) => WebhookReceiver.start(respondWith(status))),
     );
-    return new Receivers(taking as WebhookReceiver, failing as WebhookReceiver, gone as WebhookReceiver);
+    return new Receivers(accepting as WebhookReceiver, failing as WebhookReceiver, gone as WebhookReceiver);
   }
 
   async stop(): Promise<void> {
-    await Promise.all([this.taking, this.failing, this.gone].map((receiver) => receiver.stop()));
+    await Promise.all([this.accepting, this.failing, this.gone].map((receiver) => receiver.stop()));
   }
 }
 
 const hooksOf = (projectId: string): string => `/v1/projects/${projectId}/webhooks`;
 
 const create = async (
-  { admin }: Storyteller,
+  { admin }: Seeder,
   projectId: string,
   { url }: WebhookReceiver,
-  more: object = {},
-): Promise<ToldWebhook> => {
-  const { id, secret } = await admin.ask<MadeWebhook>('POST', hooksOf(projectId), { url, ...more });
+  fields: object = {},
+): Promise<SeededWebhook> => {
+  const { id, secret } = await admin.call<CreatedWebhook>('POST', hooksOf(projectId), { url, ...fields });
   return { id, projectId, secrets: [secret] };
 };
 
 /** The node records its progress every ten seconds. */
-const untilOnRecord = (
-  { admin }: Storyteller,
-  { projectId, id }: ToldWebhook,
-  isIt: (deliveries: readonly Delivery[]) => boolean,
+const untilRecorded = (
+  { admin }: Seeder,
+  { projectId, id }: SeededWebhook,
+  matches: (deliveries: readonly Delivery[]) => boolean,
 ): Promise<readonly Delivery[]> =>
   eventually('the deliveries are recorded', async () => {
     const path = `${hooksOf(projectId)}/${id}/deliveries`;
-    const { items } = await admin.ask<{ items: readonly Delivery[] }>('GET', path);
-    return isIt(items) ? items : undefined;
+    const { items } = await admin.call<{ items: readonly Delivery[] }>('GET', path);
+    return matches(items) ? items : undefined;
   });
 
-const untilAttempts = (teller: Storyteller, webhook: ToldWebhook, attempts: number): Promise<readonly Delivery[]> =>
-  untilOnRecord(teller, webhook, (deliveries) => deliveries.some((delivery) => delivery.attempts >= attempts));
+const untilAttempts = (seeder: Seeder, webhook: SeededWebhook, attempts: number): Promise<readonly Delivery[]> =>
+  untilRecorded(seeder, webhook, (deliveries) => deliveries.some((delivery) => delivery.attempts >= attempts));
 
 /**
  * Seeds a webhook whose receiver always fails, two days before the rest of the scenario. Its third attempt happens
  * during the rest, and the fourth is due half an hour later, so the responses are stable until then.
  */
-export async function tellUnheardWebhook(teller: Storyteller, { failing }: Receivers): Promise<ToldWebhook> {
-  const { id: projectId } = await teller.project('unheard');
-  const webhook = await create(teller, projectId, failing, { events: ['webhook.disabled'] });
-  await teller.change('POST', `${hooksOf(projectId)}/${webhook.id}/test`);
-  await untilAttempts(teller, webhook, 2);
+export async function seedFailingWebhook(seeder: Seeder, { failing }: Receivers): Promise<SeededWebhook> {
+  const { id: projectId } = await seeder.project('unheard');
+  const webhook = await create(seeder, projectId, failing, { events: ['webhook.disabled'] });
+  await seeder.change('POST', `${hooksOf(projectId)}/${webhook.id}/test`);
+  await untilAttempts(seeder, webhook, 2);
   return webhook;
 }
 
 /** Seeds webhooks that were delivered to, disabled by a user or by their receiver, given a new secret, and deleted. */
-export async function tellWebhooks(
-  teller: Storyteller,
-  { anything }: ToldFirst,
-  { taking, failing, gone }: Receivers,
-  unheard: ToldWebhook,
-): Promise<readonly ToldWebhook[]> {
-  const { id: projectId } = await teller.project('newsroom');
-  const of = ({ id }: ToldWebhook, rest = ''): string => `${hooksOf(projectId)}/${id}${rest}`;
+export async function seedWebhooks(
+  seeder: Seeder,
+  { anything }: SeededBasics,
+  { accepting, failing, gone }: Receivers,
+  failingWebhook: SeededWebhook,
+): Promise<readonly SeededWebhook[]> {
+  const { id: projectId } = await seeder.project('newsroom');
+  const pathOf = ({ id }: SeededWebhook, rest = ''): string => `${hooksOf(projectId)}/${id}${rest}`;
 
-  const paused = await create(teller, projectId, failing, { events: ['config.changed'] });
-  await teller.change('POST', of(paused, '/test'));
-  await untilAttempts(teller, paused, 1);
-  await teller.change('PATCH', of(paused), { enabled: false, description: 'The receiver moves.' });
+  const paused = await create(seeder, projectId, failing, { events: ['config.changed'] });
+  await seeder.change('POST', pathOf(paused, '/test'));
+  await untilAttempts(seeder, paused, 1);
+  await seeder.change('PATCH', pathOf(paused), { enabled: false, description: 'The receiver moves.' });
 
-  const told = await create(teller, projectId, taking, { description: 'Restarts the "newsroom" 🗞️' });
-  const deleted = await create(teller, projectId, taking);
-  await teller.change('DELETE', of(deleted));
-  const left = await create(teller, projectId, gone, { events: ['webhook.disabled'] });
-  await teller.change('POST', of(left, '/test'));
-  await taking.until('the webhook.disabled event', ({ event }) => event.type === 'webhook.disabled');
+  const active = await create(seeder, projectId, accepting, { description: 'Restarts the "newsroom" 🗞️' });
+  const deleted = await create(seeder, projectId, accepting);
+  await seeder.change('DELETE', pathOf(deleted));
+  const goneWebhook = await create(seeder, projectId, gone, { events: ['webhook.disabled'] });
+  await seeder.change('POST', pathOf(goneWebhook, '/test'));
+  await accepting.waitFor('the webhook.disabled event', ({ event }) => event.type === 'webhook.disabled');
 
-  await teller.create(projectId, 'front-page', anything, 1);
-  await teller.changeset('The evening edition', [
+  await seeder.create(projectId, 'front-page', anything, 1);
+  await seeder.changeset('The evening edition', [
     { projectId, key: 'front-page', operation: 'update', expectedVersion: 1, content: 2 },
     { projectId, key: 'last-page', operation: 'create', schemaId: anything, content: 'the weather' },
   ]);
-  await teller.change('POST', `/v1/projects/${projectId}/api-key/regenerate`, {});
-  const { secret } = await teller.change<MadeWebhook>('POST', of(told, '/rotate-secret'));
-  await teller.change('POST', of(told, '/test'));
+  await seeder.change('POST', `/v1/projects/${projectId}/api-key/regenerate`, {});
+  const { secret } = await seeder.change<CreatedWebhook>('POST', pathOf(active, '/rotate-secret'));
+  await seeder.change('POST', pathOf(active, '/test'));
   const isAllDelivered = (items: readonly Delivery[]): boolean =>
     items.length === 5 && items.every(({ status }) => status === 'delivered');
-  const deliveries = await untilOnRecord(teller, told, isAllDelivered);
+  const deliveries = await untilRecorded(seeder, active, isAllDelivered);
   const first = deliveries.at(-1);
-  await teller.change('POST', of(told, `/deliveries/${first?.id}/redeliver`));
-  await taking.until('the redelivered message', () => taking.received.filter(({ id }) => id === first?.id).length > 1);
-  await untilOnRecord(teller, told, isAllDelivered);
-  await untilAttempts(teller, unheard, 3);
-  return [{ ...told, secrets: [secret, ...told.secrets] }, paused, deleted, left, unheard];
+  await seeder.change('POST', pathOf(active, `/deliveries/${first?.id}/redeliver`));
+  await accepting.waitFor(
+    'the redelivered message',
+    () => accepting.received.filter(({ id }) => id === first?.id).length > 1,
+  );
+  await untilRecorded(seeder, active, isAllDelivered);
+  await untilAttempts(seeder, failingWebhook, 3);
+  return [{ ...active, secrets: [secret, ...active.secrets] }, paused, deleted, goneWebhook, failingWebhook];
 }
 
 /** Seeds a chat webhook that has delivered one message. Its URL is a credential. */
-export async function tellChatWebhook(
-  teller: Storyteller,
+export async function seedChatWebhook(
+  seeder: Seeder,
   projectId: string,
-  { taking }: Receivers,
-): Promise<ToldWebhook> {
-  const webhook = await create(teller, projectId, taking, {
-    url: `${taking.url}/services/T000/B000/the-credential`,
+  { accepting }: Receivers,
+): Promise<SeededWebhook> {
+  const webhook = await create(seeder, projectId, accepting, {
+    url: `${accepting.url}/services/T000/B000/the-credential`,
     format: 'slack',
     includeEnvironments: true,
     events: ['request.opened'],
   });
-  await teller.change('POST', `${hooksOf(projectId)}/${webhook.id}/test`);
-  const [delivery] = await untilOnRecord(teller, webhook, ([first]) => first?.status === 'delivered');
+  await seeder.change('POST', `${hooksOf(projectId)}/${webhook.id}/test`);
+  const [delivery] = await untilRecorded(seeder, webhook, ([first]) => first?.status === 'delivered');
   return { ...webhook, deliveryId: delivery?.id };
 }

@@ -9,8 +9,8 @@ import type { MemberView } from './member-view';
 import { ReadOrder } from './read-order';
 
 const voters = ['n1#a', 'n2#a', 'n3#a'];
-const formedWith = configuration(voters);
-const nothing: Ready = {
+const initialConfiguration = configuration(voters);
+const emptyReady: Ready = {
   softState: null,
   hardState: null,
   entries: [],
@@ -33,7 +33,7 @@ const change = (index: number, term: number): Entry => {
 
 /** Builds a history by hand: what each member emits and what it syncs to disk. */
 class History {
-  readonly checker = new Checker(formedWith);
+  readonly checker = new Checker(initialConfiguration);
   private readonly views = voters.map((id) => {
     const view = this.checker.newMember(id);
     const base = { index: 0, term: 0 };
@@ -42,7 +42,7 @@ class History {
       vote: null,
       commit: 0,
       applied: 0,
-      configuration: formedWith,
+      configuration: initialConfiguration,
       base,
       entries: [],
     });
@@ -53,8 +53,8 @@ class History {
     return this.views[member - 1]!;
   }
 
-  show(member: number, shown: Partial<Ready>): this {
-    this.checker.ready(this.view(member), { ...nothing, ...shown });
+  emit(member: number, ready: Partial<Ready>): this {
+    this.checker.ready(this.view(member), { ...emptyReady, ...ready });
     return this;
   }
 
@@ -69,71 +69,75 @@ class History {
   votes(term: number, candidate: number, ...members: number[]): this {
     for (const member of members) {
       this.sync(member, term, candidate);
-      this.show(member, { hardState: { term, vote: `n${candidate}#a`, commit: this.view(member).commit } });
-      if (member !== candidate) this.says(member, candidate, { type: 'vote-response', term, reject: false });
+      this.emit(member, { hardState: { term, vote: `n${candidate}#a`, commit: this.view(member).commit } });
+      if (member !== candidate) this.send(member, candidate, { type: 'vote-response', term, reject: false });
     }
     return this;
   }
 
   leads(member: number, term: number, index = 1): this {
-    return this.show(member, { softState: { role: 'leader', leader: `n${member}#a` }, entries: [noOp(index, term)] });
+    return this.emit(member, { softState: { role: 'leader', leader: `n${member}#a` }, entries: [noOp(index, term)] });
   }
 
   commits(member: number, term: number, commit: number): this {
-    return this.show(member, { hardState: { term, vote: this.view(member).vote, commit } });
+    return this.emit(member, { hardState: { term, vote: this.view(member).vote, commit } });
   }
 
-  says(from: number, to: number, what: object): this {
-    return this.show(from, { messages: [{ from: `n${from}#a`, to: `n${to}#a`, ...what } as Message] });
+  send(from: number, to: number, message: object): this {
+    return this.emit(from, { messages: [{ from: `n${from}#a`, to: `n${to}#a`, ...message } as Message] });
   }
 }
 
 /** Member 1 leads term 1 and has committed its no-op, which is on the disks of members 1 and 2. */
-const aLedGroup = (): History =>
+const aGroupWithLeader = (): History =>
   new History()
     .votes(1, 1, 1, 2)
     .leads(1, 1)
     .sync(1, 1, 1, noOp(1, 1))
     .sync(2, 1, 1, noOp(1, 1))
-    .show(2, { entries: [noOp(1, 1)] })
+    .emit(2, { entries: [noOp(1, 1)] })
     .commits(1, 1, 1);
 
 describe('Checker', () => {
   it('accepts a valid history', () => {
-    const history = aLedGroup();
-    history.show(1, { committed: [noOp(1, 1)] });
+    const history = aGroupWithLeader();
+    history.emit(1, { committed: [noOp(1, 1)] });
     history.checker.applied(history.view(1), 1, nextState(0, noOp(1, 1), digestOf(noOp(1, 1))));
-    history.says(2, 1, { type: 'append-response', term: 1, reject: false, index: 1 });
+    history.send(2, 1, { type: 'append-response', term: 1, reject: false, index: 1 });
     history.votes(2, 2, 2, 3).leads(2, 2, 2);
     expect(history.checker.elections).toBe(2);
-    expect(history.checker.decided.lastIndex).toBe(1);
+    expect(history.checker.committed.lastIndex).toBe(1);
   });
 
-  const bad: readonly (readonly [string, string, () => unknown])[] = [
-    ['two leaders in a term', 'Election Safety', () => aLedGroup().votes(1, 3, 3).leads(3, 1)],
+  const violations: readonly (readonly [string, string, () => unknown])[] = [
+    ['two leaders in a term', 'Election Safety', () => aGroupWithLeader().votes(1, 3, 3).leads(3, 1)],
     ['a leader without a majority of votes', 'Election Safety', () => new History().votes(1, 1, 1).leads(1, 1)],
     [
       'a leader that overwrites its log',
       'Leader Append-Only',
-      () => aLedGroup().show(1, { entries: [command(1, 1, 'x')] }),
+      () => aGroupWithLeader().emit(1, { entries: [command(1, 1, 'x')] }),
     ],
     [
       'two different entries at one index and term',
       'Log Matching',
       () =>
-        aLedGroup()
-          .show(1, { entries: [command(2, 1, 'x')] })
-          .show(2, { entries: [command(2, 1, 'y')] }),
+        aGroupWithLeader()
+          .emit(1, { entries: [command(2, 1, 'x')] })
+          .emit(2, { entries: [command(2, 1, 'y')] }),
     ],
     [
       'two different predecessors of one entry',
       'Log Matching',
       () =>
-        aLedGroup()
-          .show(2, { entries: [noOp(2, 2), noOp(3, 2)] })
-          .show(3, { entries: [noOp(1, 1), noOp(2, 1), noOp(3, 2)] }),
+        aGroupWithLeader()
+          .emit(2, { entries: [noOp(2, 2), noOp(3, 2)] })
+          .emit(3, { entries: [noOp(1, 1), noOp(2, 1), noOp(3, 2)] }),
     ],
-    ['a leader without a committed entry', 'Leader Completeness', () => aLedGroup().votes(2, 3, 2, 3).leads(3, 2)],
+    [
+      'a leader without a committed entry',
+      'Leader Completeness',
+      () => aGroupWithLeader().votes(2, 3, 2, 3).leads(3, 2),
+    ],
     [
       'a leader without an entry that an earlier leader commits later',
       'Leader Completeness',
@@ -152,7 +156,7 @@ describe('Checker', () => {
       'Own Term Commits',
       () =>
         new History()
-          .show(1, { entries: [noOp(1, 1)] })
+          .emit(1, { entries: [noOp(1, 1)] })
           .sync(1, 2, 1, noOp(1, 1))
           .sync(2, 2, 1, noOp(1, 1))
           .commits(1, 2, 1),
@@ -161,34 +165,34 @@ describe('Checker', () => {
       'two different entries committed at one index',
       'State Machine Safety',
       () =>
-        aLedGroup()
-          .show(3, { entries: [noOp(1, 2)] })
+        aGroupWithLeader()
+          .emit(3, { entries: [noOp(1, 2)] })
           .commits(3, 2, 1),
     ],
     [
       'a diverged state machine',
       'State Machine Safety',
       () => {
-        const history = aLedGroup();
+        const history = aGroupWithLeader();
         history.checker.applied(history.view(1), 1, 42);
       },
     ],
-    ['a commit index that decreases', 'Monotone Commit', () => aLedGroup().commits(1, 1, 0)],
+    ['a commit index that decreases', 'Monotone Commit', () => aGroupWithLeader().commits(1, 1, 0)],
     [
       'an entry delivered twice',
       'Monotone Applied',
       () =>
-        aLedGroup()
-          .show(1, { committed: [noOp(1, 1)] })
-          .show(1, { committed: [noOp(1, 1)] }),
+        aGroupWithLeader()
+          .emit(1, { committed: [noOp(1, 1)] })
+          .emit(1, { committed: [noOp(1, 1)] }),
     ],
     [
       'two pending membership changes',
       'Single Pending Change',
       () =>
-        aLedGroup()
-          .show(1, { entries: [change(2, 1)] })
-          .show(1, { entries: [change(3, 1)] }),
+        aGroupWithLeader()
+          .emit(1, { entries: [change(2, 1)] })
+          .emit(1, { entries: [change(3, 1)] }),
     ],
     [
       'a membership change before the first commit of the term',
@@ -197,7 +201,7 @@ describe('Checker', () => {
         new History()
           .votes(1, 1, 1, 2)
           .leads(1, 1)
-          .show(1, { entries: [change(2, 1)] }),
+          .emit(1, { entries: [change(2, 1)] }),
     ],
     [
       'a commit that is on one disk only',
@@ -208,54 +212,55 @@ describe('Checker', () => {
       'a member counted for an entry it does not have',
       'Acknowledged Is Durable',
       () => {
-        const history = aLedGroup();
+        const history = aGroupWithLeader();
         const progress = { member: 'n3#a', match: 1 };
-        history.checker.believes(history.view(1), [progress as never]);
+        history.checker.checkProgress(history.view(1), [progress as never]);
       },
     ],
     [
       'a log compacted beyond the database',
       'Acknowledged Is Durable',
       () => {
-        const history = aLedGroup();
-        history.checker.cut(history.view(1), 8, 6);
+        const history = aGroupWithLeader();
+        history.checker.checkCompaction(history.view(1), 8, 6);
       },
     ],
     [
       'a vote that is not on disk',
       'Promised Is Durable',
-      () => new History().says(2, 1, { type: 'vote-response', term: 1, reject: false }),
+      () => new History().send(2, 1, { type: 'vote-response', term: 1, reject: false }),
     ],
     [
       'an acknowledgement that is not on disk',
       'Promised Is Durable',
-      () => aLedGroup().sync(3, 1, null).says(3, 1, { type: 'append-response', term: 1, reject: false, index: 1 }),
+      () =>
+        aGroupWithLeader().sync(3, 1, null).send(3, 1, { type: 'append-response', term: 1, reject: false, index: 1 }),
     ],
     [
       'a vote request for a term that is not on disk',
       'Promised Is Durable',
-      () => new History().says(1, 2, { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false }),
+      () => new History().send(1, 2, { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false }),
     ],
     [
       'two votes in a term',
       'One Vote Per Term',
-      () => new History().votes(1, 1, 2).show(2, { hardState: { term: 1, vote: 'n3#a', commit: 0 } }),
+      () => new History().votes(1, 1, 2).emit(2, { hardState: { term: 1, vote: 'n3#a', commit: 0 } }),
     ],
     [
       'an entry applied before the local sync',
       'Applied Is Synced',
       () =>
-        aLedGroup()
-          .show(3, { entries: [noOp(1, 1)] })
+        aGroupWithLeader()
+          .emit(3, { entries: [noOp(1, 1)] })
           .commits(3, 1, 1)
-          .show(3, { committed: [noOp(1, 1)] }),
+          .emit(3, { committed: [noOp(1, 1)] }),
     ],
     [
       'an outdated configuration in use',
       'Latest Configuration Applies',
       () => {
-        const history = aLedGroup();
-        history.checker.goesBy(history.view(1), { configurationIndex: 7 } as never);
+        const history = aGroupWithLeader();
+        history.checker.checkConfiguration(history.view(1), { configurationIndex: 7 } as never);
       },
     ],
     [
@@ -278,8 +283,8 @@ describe('Checker', () => {
     ],
   ];
 
-  it.each(bad)('detects %s (%s)', (_what, invariant, happen) => {
-    expect(happen).toThrow(expect.objectContaining({ name: 'Violation', invariant }));
+  it.each(violations)('detects %s (%s)', (_name, invariant, run) => {
+    expect(run).toThrow(expect.objectContaining({ name: 'Violation', invariant }));
   });
 
   it('allows reads to see newer state, and concurrent reads to differ', () => {

@@ -16,20 +16,21 @@ export interface KnownEntry {
 export class EntryRegistry {
   private readonly known: KnownEntry[][] = [];
 
-  note(entry: Entry, previousTerm: number, where: string): void {
+  record(entry: Entry, previousTerm: number, memberId: string): void {
     const { index, term } = entry;
-    const same = this.find(index, term);
+    const existing = this.find(index, term);
     const digest = digestOf(entry);
-    if (same === undefined) {
+    if (existing === undefined) {
       const configuration = entry.type === 'configuration' ? entry.configuration : null;
       (this.known[index] ??= []).push({ term, previousTerm, digest, configuration });
       require(previousTerm <= term, 'Log Matching', () =>
-        `${where}: the term decreases at ${index}, from ${previousTerm} to ${term}`);
+        `${memberId}: the term decreases at ${index}, from ${previousTerm} to ${term}`);
       return;
     }
-    require(same.digest === digest, 'Log Matching', () => `${where} has a different entry at (${index}, term ${term})`);
-    require(same.previousTerm === previousTerm, 'Log Matching', () =>
-      `${where}: (${index}, term ${term}) follows term ${previousTerm}, but term ${same.previousTerm} in another log`);
+    require(existing.digest === digest, 'Log Matching', () =>
+      `${memberId} has a different entry at (${index}, term ${term})`);
+    require(existing.previousTerm === previousTerm, 'Log Matching', () =>
+      `${memberId}: (${index}, term ${term}) follows term ${previousTerm}, but term ${existing.previousTerm} in another log`);
   }
 
   find(index: number, term: number): KnownEntry | undefined {

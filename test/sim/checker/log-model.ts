@@ -38,9 +38,9 @@ export class LogModel {
    * The last index up to which this log matches the committed history. Given Log Matching, only the tail needs
    * comparing.
    */
-  heldOf(decided: { readonly lastIndex: number; termAt(index: number): number | undefined }): number {
-    let index = Math.min(this.lastIndex, decided.lastIndex);
-    while (index > this.base && this.termAt(index) !== decided.termAt(index)) index--;
+  lastMatchingIndex(committed: { readonly lastIndex: number; termAt(index: number): number | undefined }): number {
+    let index = Math.min(this.lastIndex, committed.lastIndex);
+    while (index > this.base && this.termAt(index) !== committed.termAt(index)) index--;
     return index;
   }
 }

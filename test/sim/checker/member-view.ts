@@ -2,7 +2,7 @@ import type { Configuration, Entry, MemberId, Role } from '@config-guardian/raft
 import type { DurableLog } from './durable-log';
 import { LogModel } from './log-model';
 
-interface Placed {
+interface IndexedConfiguration {
   readonly index: number;
   readonly configuration: Configuration;
 }
@@ -14,12 +14,12 @@ export class MemberView {
   role: Role = 'follower';
   commit = 0;
   /** For a leader, the index of the first entry of its term. */
-  leadsFrom = 0;
+  termStartIndex = 0;
   /** The last index delivered for applying, and the last one applied. */
-  handedOut = 0;
+  deliveredIndex = 0;
   applied = 0;
   log = new LogModel();
-  configurations: Placed[] = [];
+  configurations: IndexedConfiguration[] = [];
 
   constructor(
     readonly id: MemberId,
@@ -40,9 +40,10 @@ export class MemberView {
     this.log.put(entry);
   }
 
-  uncommittedChanges(decided: number): number {
+  uncommittedChanges(committedIndex: number): number {
     let count = 0;
-    for (let at = this.configurations.length - 1; at >= 0 && this.configurations[at]!.index > decided; at--) count++;
+    for (let at = this.configurations.length - 1; at >= 0 && this.configurations[at]!.index > committedIndex; at--)
+      count++;
     return count;
   }
 }

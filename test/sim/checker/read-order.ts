@@ -17,10 +17,10 @@ export class ReadOrder {
     return this.visible;
   }
 
-  end(floor: number, saw: number, where: string): void {
+  end(floor: number, readIndex: number, memberId: string): void {
     this.checked++;
-    require(saw >= floor, 'Linearizable Reads', () =>
-      `a read on ${where} saw the state at ${saw}; ${floor} was visible before it began`);
-    if (saw > this.visible) this.visible = saw;
+    require(readIndex >= floor, 'Linearizable Reads', () =>
+      `a read on ${memberId} saw the state at ${readIndex}; ${floor} was visible before it began`);
+    if (readIndex > this.visible) this.visible = readIndex;
   }
 }

@@ -32,6 +32,6 @@ export class Violation extends Error {
   }
 }
 
-export function require(holds: boolean, invariant: Invariant, detail: () => string): asserts holds {
-  if (!holds) throw new Violation(invariant, detail());
+export function require(condition: boolean, invariant: Invariant, detail: () => string): asserts condition {
+  if (!condition) throw new Violation(invariant, detail());
 }

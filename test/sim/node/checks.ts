@@ -7,7 +7,7 @@ import type { WatchedDisk } from '../watched-disk';
 import type { SimulatedServer } from './database/server';
 import type { Scene } from './scene';
 import { LOG, LOG_DIRECTORY } from './settings';
-import type { Truth } from './truth';
+import type { ReferenceModel } from './reference-model';
 
 /**
  * Checks the node's invariants from the outside, by observing its disk, database, applied entries and acknowledgements.
@@ -20,7 +20,7 @@ export class Checks {
 
   constructor(
     private readonly scene: Scene,
-    private readonly truth: Truth,
+    private readonly truth: ReferenceModel,
     private readonly isAlone: boolean,
   ) {}
 
@@ -34,7 +34,7 @@ export class Checks {
     try {
       this.durable.synced(bytes);
     } catch (error) {
-      this.scene.violated('Synced Is Recovered', String(error));
+      this.scene.reportViolation('Synced Is Recovered', String(error));
     }
   }
 
@@ -50,11 +50,11 @@ export class Checks {
     this.isRecovering = true;
     try {
       const log = WriteAheadLog.open(disk, LOG_DIRECTORY, LOG);
-      this.kept(log);
+      this.checkSyncedEntries(log);
       this.durable.recovered(log);
       this.installing = log.installing?.index ?? null;
     } catch (error) {
-      this.scene.violated('Boots Unattended', String(error));
+      this.scene.reportViolation('Boots Unattended', String(error));
     } finally {
       this.isRecovering = false;
     }
@@ -64,14 +64,17 @@ export class Checks {
    * Synced entries may have been replaced by a later leader's entries or by a finished install. Such writes can survive
    * a crash without having been synced.
    */
-  private kept(log: WriteAheadLog): void {
+  private checkSyncedEntries(log: WriteAheadLog): void {
     const { log: before } = this.durable;
     if (this.installing !== null && log.installing === null) return;
     for (let index = Math.max(before.base + 1, log.firstIndex); index <= before.lastIndex; index += 1) {
-      const [now, then] = [log.termAt(index) ?? 0, before.termAt(index)!];
-      if (now > then) return;
-      if (now === then) continue;
-      return this.scene.violated('Synced Is Recovered', `entry ${index} was synced, the log ends at ${log.lastIndex}`);
+      const [currentTerm, syncedTerm] = [log.termAt(index) ?? 0, before.termAt(index)!];
+      if (currentTerm > syncedTerm) return;
+      if (currentTerm === syncedTerm) continue;
+      return this.scene.reportViolation(
+        'Synced Is Recovered',
+        `entry ${index} was synced, the log ends at ${log.lastIndex}`,
+      );
     }
   }
 
@@ -94,9 +97,10 @@ export class Checks {
     for (const entry of entries) {
       const isNew = entry.index === this.truth.lastIndex + 1;
       if (isNew && this.isAlone) this.truth.commit(entry);
-      else if (isNew) this.scene.violated('Only Committed Is Applied', `entry ${entry.index} of term ${entry.term}`);
+      else if (isNew)
+        this.scene.reportViolation('Only Committed Is Applied', `entry ${entry.index} of term ${entry.term}`);
       else if (!this.truth.isSame(entry)) {
-        this.scene.violated(
+        this.scene.reportViolation(
           'Applied Never Changes',
           `entry ${entry.index} of term ${entry.term} differs from the committed one`,
         );
@@ -112,7 +116,7 @@ export class Checks {
     const index = server.appliedIndex ?? 0;
     const { lastIndex } = this.durable.log;
     if (index <= lastIndex || index === this.installing) return;
-    this.scene.violated(
+    this.scene.reportViolation(
       'Database Never Ahead Of Log',
       `the database is at ${index}, but the durable log ends at ${lastIndex}`,
     );
@@ -129,22 +133,25 @@ export class Checks {
     this.scene.counts['changesets seen'] += 1;
     if (items === Number(title) && revisions === items) return;
     const found = `but ${items} items and ${revisions} revisions are stored`;
-    this.scene.violated('Changesets Are Atomic', `the changeset at ${index} has ${title} items, ${found}`);
+    this.scene.reportViolation('Changesets Are Atomic', `the changeset at ${index} has ${title} items, ${found}`);
   }
 
   /** Called when the log is allowed to compact up to `index`. */
   released(index: number, server: SimulatedServer): void {
-    if (index <= server.safeIndex) return;
-    this.scene.violated(
+    if (index <= server.durableIndex) return;
+    this.scene.reportViolation(
       'Compacted Is Durable',
-      `${index} was released, but the database is only durable up to ${server.safeIndex}`,
+      `${index} was released, but the database is only durable up to ${server.durableIndex}`,
     );
   }
 
   acknowledged(index: number): void {
     this.scene.counts.acknowledged += 1;
     if (index <= this.durable.log.lastIndex) return;
-    this.scene.violated('Acknowledged Is Durable', `${index} is acknowledged, ${this.durable.log.lastIndex} is synced`);
+    this.scene.reportViolation(
+      'Acknowledged Is Durable',
+      `${index} is acknowledged, ${this.durable.log.lastIndex} is synced`,
+    );
   }
 
   promised(message: AppendResponse, termAt: (index: number) => number): void {
@@ -152,13 +159,13 @@ export class Checks {
     const { index } = message;
     const { log } = this.durable;
     if (index <= log.base || log.termAt(index) === termAt(index)) return;
-    this.scene.violated('Promised Is Durable', `${index} is promised, ${log.lastIndex} is synced`);
+    this.scene.reportViolation('Promised Is Durable', `${index} is promised, ${log.lastIndex} is synced`);
   }
 
   flushed(index: number, { appliedIndex = 0 }: SimulatedServer): void {
     this.scene.counts['flushes awaited'] += 1;
     if (appliedIndex >= index) return;
-    this.scene.violated(
+    this.scene.reportViolation(
       'Flushed Is Visible',
       `${index} was reported as visible, but the database is at ${appliedIndex}`,
     );
@@ -166,8 +173,8 @@ export class Checks {
 
   database({ visible }: SimulatedServer): void {
     const { counts } = this.scene;
-    const fault = this.truth.differenceOf(visible, (rows) => (counts['rows compared'] += rows));
-    if (fault !== undefined) this.scene.violated('Database Matches Replay', fault);
+    const difference = this.truth.findDifference(visible, (rows) => (counts['rows compared'] += rows));
+    if (difference !== undefined) this.scene.reportViolation('Database Matches Replay', difference);
   }
 
   private state({ machine }: NodeState): void {
@@ -175,6 +182,9 @@ export class Checks {
     if (position.index === 0) return;
     const expected = this.truth.at(position.index)?.position;
     if (expected?.rowHash === position.rowHash && expected.auditHead.hash === position.auditHead.hash) return;
-    this.scene.violated('State Matches Replay', `the state at ${position.index} differs from a replay of the log`);
+    this.scene.reportViolation(
+      'State Matches Replay',
+      `the state at ${position.index} differs from a replay of the log`,
+    );
   }
 }

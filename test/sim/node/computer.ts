@@ -10,25 +10,25 @@ import { NodeState } from '../../../apps/server/src/consensus/node-state';
 import type { Applied } from '../../../apps/server/src/consensus/state-machine';
 import { isTransient } from '../../../apps/server/src/database/transient-error';
 import type { FileSystem } from '../../../libs/raft-node/src/disk/file-system';
-import type { Chance } from '../chance';
+import type { Random } from '../random';
 import { WatchedDisk } from '../watched-disk';
 import type { Checks } from './checks';
-import { dataSourceOf, fateBy } from './database/client';
+import { createSimulatedDataSource, pickDisconnectOutcome } from './database/client';
 import { SimulatedServer } from './database/server';
 import type { Schema } from './database/tables';
 import { SteppedDisk } from './disk';
-import { BEGINNING, IDENTITY, LIMITS, LOG_DIRECTORY, PERSISTER, TIMING, WINDOW } from './settings';
+import { INITIAL_CONFIGURATION, IDENTITY, LIMITS, LOG_DIRECTORY, PERSISTER, TIMING, WINDOW } from './settings';
 import type { Scene } from './scene';
-import type { Death, Step } from './steps';
+import type { CrashKind, Step } from './steps';
 
 export interface Link {
   send(message: Message): void;
   request(method: string, body: Uint8Array): Promise<Uint8Array>;
 }
 
-export interface ComputerParts {
+export interface ComputerOptions {
   readonly scene: Scene;
-  readonly chance: Chance;
+  readonly chance: Random;
   readonly registry: CommandRegistry;
   readonly layouts: DataSource;
   readonly schema: Schema;
@@ -53,13 +53,13 @@ export class Computer {
   /** A disk error was injected, so a fatal log error is expected. */
   diskFails = false;
   life: Process = { isOver: true };
-  private readonly diskChance: Chance;
+  private readonly diskChance: Random;
 
-  constructor(readonly parts: ComputerParts) {
+  constructor(readonly parts: ComputerOptions) {
     const { scene, chance, schema, checks } = parts;
     this.diskChance = chance.fork();
     this.disk = new WatchedDisk(chance.below(2 ** 31), (bytes) => checks.synced(bytes));
-    const die = (death: Death, step: Step): void => this.die(death, step);
+    const die = (crash: CrashKind, step: Step): void => this.die(crash, step);
     const onCommit = (): void => checks.committed(this.server);
     this.server = new SimulatedServer({ scene, chance, schema, die, onCommit });
   }
@@ -69,12 +69,12 @@ export class Computer {
   }
 
   /** Injects a crash. Whatever crashed restarts automatically. */
-  die(death: Death, at?: Step): void {
+  die(crash: CrashKind, at?: Step): void {
     const { scene, chance } = this.parts;
-    scene.counts[death] += 1;
-    scene.trace(`${death}${at ? ` at ${at}` : ''}`);
-    if (death === 'database-crash') return this.server.crash(chance.between(5, 600));
-    if (!this.life.isOver) this.end(death);
+    scene.counts[crash] += 1;
+    scene.trace(`${crash}${at ? ` at ${at}` : ''}`);
+    if (crash === 'database-crash') return this.server.crash(chance.between(5, 600));
+    if (!this.life.isOver) this.end(crash);
   }
 
   async boot(): Promise<void> {
@@ -89,7 +89,7 @@ export class Computer {
     checks.recovered(this.disk);
     try {
       const { disk } = this;
-      const die = (death: Death, step: Step): void => this.die(death, step);
+      const die = (crash: CrashKind, step: Step): void => this.die(crash, step);
       const fileSystem = new SteppedDisk({
         scene,
         chance: this.diskChance,
@@ -100,7 +100,7 @@ export class Computer {
       });
       const log = await this.openLog(fileSystem, life);
       checks.restoring(log.status(), this.server);
-      const state = await this.restore(dataSourceOf(layouts, this.server, life), log, life);
+      const state = await this.restore(createSimulatedDataSource(layouts, this.server, life), log, life);
       checks.restored(state);
       life.node = { log, state };
       const apply: NodeState['apply'] = (entries) => {
@@ -116,12 +116,13 @@ export class Computer {
         get membership() {
           return state.membership;
         },
-        ...{ snapshots, apply },
+        snapshots,
+        apply,
         ready: () => state.ready(),
       });
     } catch (error) {
       if (life.isOver) scene.counts['boots interrupted'] += 1;
-      else this.gaveUp(error, chance.between(20, 200));
+      else this.handleBootError(error, chance.between(20, 200));
     }
   }
 
@@ -131,7 +132,7 @@ export class Computer {
     return openRaftLog<Applied>({
       directory: LOG_DIRECTORY,
       nodeId: IDENTITY.nodeId,
-      begin: { identity: IDENTITY, configuration: BEGINNING[isAlone ? 'alone' : 'group'] },
+      begin: { identity: IDENTITY, configuration: INITIAL_CONFIGURATION[isAlone ? 'alone' : 'group'] },
       ...(!isAlone && {
         transport: {
           send: (message: Message) => void (life.isOver || link.send(message)),
@@ -180,37 +181,38 @@ export class Computer {
   private fatal(error: Error, life: Process): void {
     const { scene, chance, checks } = this.parts;
     if (life.isOver) return;
-    const isOfDisk = this.diskFails && /EIO|simulated fault/.test(String(error));
-    const isOfInstall = checks.isInstalling && isTransient(error);
-    if (!isOfDisk && !isOfInstall)
-      scene.violated('No Unexpected Exit', `the process exits: ${error.stack ?? error.message}`);
+    const isDiskError = this.diskFails && /EIO|simulated fault/.test(String(error));
+    const isInstallError = checks.isInstalling && isTransient(error);
+    if (!isDiskError && !isInstallError)
+      scene.reportViolation('No Unexpected Exit', `the process exits: ${error.stack ?? error.message}`);
     scene.trace(`the process exits: ${error.message}`);
     this.end(chance.happens(0.5) ? 'kill' : 'power-loss');
   }
 
-  private gaveUp(error: unknown, pauseMs: number): void {
+  private handleBootError(error: unknown, pauseMs: number): void {
     const { scene } = this.parts;
     const text = error instanceof Error ? error.message : String(error);
-    const isOfDisk = this.diskFails && /EIO|simulated fault/.test(text);
-    if (!isTransient(error) && !isOfDisk) scene.violated('Boots Unattended', text);
+    const isDiskError = this.diskFails && /EIO|simulated fault/.test(text);
+    if (!isTransient(error) && !isDiskError) scene.reportViolation('Boots Unattended', text);
     scene.trace(`failed to start: ${text}`);
     this.end('kill', pauseMs);
   }
 
   private end(
-    death: Exclude<Death, 'database-crash'>,
+    crash: Exclude<CrashKind, 'database-crash'>,
     pauseMs = this.parts.chance.between(1, this.parts.chance.happens(0.5) ? 20 : 400),
   ): void {
     const { scene, chance, directory } = this.parts;
     this.life.isOver = true;
     this.diskFails = false;
-    if (death === 'power-loss') {
+    if (crash === 'power-loss') {
       if (this.disk.losePower()) scene.counts['writes-lost'] += 1;
       this.server.losePower();
       if (chance.happens(0.5)) rmSync(directory, { recursive: true, force: true });
     } else {
       this.disk.kill();
-      for (const backend of this.server.connections) backend.cut(fateBy(this.server), new Error('the client is gone'));
+      for (const backend of this.server.connections)
+        backend.cut(pickDisconnectOutcome(this.server), new Error('the client is gone'));
     }
     scene.time.later(pauseMs, () => void this.boot());
   }

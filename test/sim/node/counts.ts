@@ -35,4 +35,4 @@ export const NODE_COUNTS = [
 export type NodeCount = (typeof NODE_COUNTS)[number];
 export type NodeCounts = Record<NodeCount, number>;
 
-export const noNodeCounts = (): NodeCounts => Object.fromEntries(NODE_COUNTS.map((name) => [name, 0])) as NodeCounts;
+export const emptyNodeCounts = (): NodeCounts => Object.fromEntries(NODE_COUNTS.map((name) => [name, 0])) as NodeCounts;

@@ -1,33 +1,33 @@
 import type { FileSystem, OpenFile } from '../../../libs/raft-node/src/disk/file-system';
 import { readFrame } from '../../../libs/raft-node/src/wal/frame';
 import { decodeRecords } from '../../../libs/raft-node/src/wal/record-codec';
-import type { Chance } from '../chance';
+import type { Random } from '../random';
 import type { WatchedDisk } from '../watched-disk';
 import type { Scene } from './scene';
-import type { Death, Side, Step } from './steps';
+import type { CrashKind, Side, Step } from './steps';
 
-export interface DiskParts {
+export interface DiskOptions {
   readonly scene: Scene;
   readonly disk: WatchedDisk;
   /** The process that uses the disk. */
   readonly life: { readonly isOver: boolean };
-  readonly chance: Chance;
-  readonly die: (death: Death, step: Step) => void;
+  readonly chance: Random;
+  readonly die: (crash: CrashKind, step: Step) => void;
   /** Called when the start or end marker of a snapshot install becomes durable. */
   readonly onMark: (installing: number | null) => void;
 }
 
-interface Written {
+interface WriteSteps {
   readonly write: Step;
   readonly sync: Step;
   readonly installing?: number | null;
 }
 
-const inLog: Written = { write: 'log write', sync: 'log sync' };
+const logSteps: WriteSteps = { write: 'log write', sync: 'log sync' };
 
 /** The disk as one run of the process sees it, with a crash point before and after every operation. */
 export class SteppedDisk implements FileSystem {
-  constructor(private readonly parts: DiskParts) {}
+  constructor(private readonly parts: DiskOptions) {}
 
   makeDirectory(): void {
     this.parts.disk.makeDirectory();
@@ -65,19 +65,19 @@ export class SteppedDisk implements FileSystem {
   /** Simulates disk latency, so that work waiting for the disk interleaves with other work. */
   waitWhileStalled(): Promise<void> | undefined {
     const { scene, chance } = this.parts;
-    const dice = chance.next();
-    if (dice < 0.4) return undefined;
-    const ms = dice < 0.97 ? chance.between(1, 12) : chance.between(30, 300);
+    const roll = chance.next();
+    if (roll < 0.4) return undefined;
+    const ms = roll < 0.97 ? chance.between(1, 12) : chance.between(30, 300);
     return new Promise((resolve) => scene.time.later(ms, resolve));
   }
 
   private file(file: OpenFile): OpenFile {
-    let written = inLog;
+    let written = logSteps;
     return {
       size: file.size,
       readAt: (position, length) => file.readAt(position, length),
       writeAt: (position, bytes) => {
-        written = whatIsIn(bytes);
+        written = classifyWrite(bytes);
         this.step(written.write, () => file.writeAt(position, bytes));
       },
       sync: () => {
@@ -100,27 +100,27 @@ export class SteppedDisk implements FileSystem {
 
   private reachCrashPoint(step: Step, side: Side): void {
     const { scene, life, die } = this.parts;
-    if (life.isOver) throw noProcess();
-    const death = scene.plan.meet(step, side);
-    if (death === undefined) return;
+    if (life.isOver) throw shutdownError();
+    const crash = scene.plan.take(step, side);
+    if (crash === undefined) return;
     scene.crashes[step][side] += 1;
-    die(death, step);
-    if (death !== 'database-crash') throw noProcess();
+    die(crash, step);
+    if (crash !== 'database-crash') throw shutdownError();
   }
 }
 
 /** Every log write either starts with a frame or is all zeroes. */
-function whatIsIn(bytes: Uint8Array): Written {
+function classifyWrite(bytes: Uint8Array): WriteSteps {
   const frame = readFrame(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength), 0);
-  if (typeof frame === 'string') return inLog;
+  if (typeof frame === 'string') return logSteps;
   if (frame.kind === 'segment') return { write: 'segment create', sync: 'segment create' };
   for (const record of decodeRecords(frame.payload)) {
     if (record.type === 'installing') return { write: 'mark write', sync: 'mark sync', installing: record.index };
     if (record.type === 'installed') return { write: 'install-end write', sync: 'install-end sync', installing: null };
   }
-  return inLog;
+  return logSteps;
 }
 
-function noProcess(): Error {
+function shutdownError(): Error {
   return Object.assign(new Error('ESHUTDOWN: the process is gone'), { code: 'ESHUTDOWN' });
 }

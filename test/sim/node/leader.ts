@@ -2,27 +2,27 @@ import type { Configuration, Entry, MemberId, Message } from '@config-guardian/r
 import { configuration } from '@config-guardian/raft';
 import { stamp, withHeader } from '../../../libs/raft-node/src/driver/command-header';
 import { toCommittedEntry } from '../../../libs/raft-node/src/driver/apply-queue';
-import type { Chance } from '../chance';
+import type { Random } from '../random';
 import type { Commands } from './registry';
 import type { Scene } from './scene';
 import type { OfferedSnapshot } from './snapshot-offer';
 import { SnapshotOffer } from './snapshot-offer';
-import type { Truth } from './truth';
+import type { ReferenceModel } from './reference-model';
 
 const NODE = 'n#1';
 const LEADERS: readonly MemberId[] = ['l#1', 'm#1'];
 export const GROUP: Configuration = configuration([NODE, ...LEADERS]);
 
-export interface LeaderParts {
+export interface LeaderOptions {
   readonly scene: Scene;
-  readonly chance: Chance;
-  readonly truth: Truth;
+  readonly chance: Random;
+  readonly truth: ReferenceModel;
   readonly commands: Commands;
   readonly send: (message: Message) => void;
 }
 
 /** How long to wait for a response before resending. */
-const PATIENCE_MS = 150;
+const RESEND_INTERVAL_MS = 150;
 const HEARTBEAT_MS = 50;
 
 /**
@@ -35,18 +35,18 @@ export class Leader {
   readonly offer: SnapshotOffer;
   private entries: Entry[] = [];
   private leader: MemberId = LEADERS[0]!;
-  private begins = 1;
-  private leadsFrom = 1;
+  private firstIndex = 1;
+  private termStartIndex = 1;
   private next = 1;
   private match = 0;
   private sentAt = -Infinity;
   private silentUntil = 0;
 
-  constructor(private readonly parts: LeaderParts) {
+  constructor(private readonly parts: LeaderOptions) {
     this.offer = new SnapshotOffer(parts.truth, parts.chance);
     this.append({ type: 'configuration', index: 1, term: 1, configuration: GROUP });
     this.commitTo(1);
-    this.beat();
+    this.scheduleHeartbeat();
   }
 
   get lastIndex(): number {
@@ -71,9 +71,9 @@ export class Leader {
     this.term += chance.between(1, 2);
     this.leader = chance.pick(LEADERS)!;
     this.entries.length = chance.between(this.commit, this.lastIndex);
-    this.leadsFrom = this.lastIndex + 1;
+    this.termStartIndex = this.lastIndex + 1;
     this.offer.withdraw();
-    this.append({ type: 'no-op', index: this.leadsFrom, term: this.term });
+    this.append({ type: 'no-op', index: this.termStartIndex, term: this.term });
     [this.match, this.next] = [0, this.lastIndex];
     scene.counts['leader-changes'] += 1;
   }
@@ -101,7 +101,10 @@ export class Leader {
     const { chance, scene } = this.parts;
     const until = scene.time.now + chance.between(50, 500);
     this.silentUntil = until;
-    scene.time.later(until - scene.time.now, () => (this.begins = chance.between(this.begins, this.commit + 1)));
+    scene.time.later(
+      until - scene.time.now,
+      () => (this.firstIndex = chance.between(this.firstIndex, this.commit + 1)),
+    );
   }
 
   receive(message: Message): void {
@@ -123,25 +126,26 @@ export class Leader {
   }
 
   private commitTo(index: number): void {
-    if (index < this.leadsFrom) return;
+    if (index < this.termStartIndex) return;
     while (this.commit < index) this.parts.truth.commit(toCommittedEntry(this.entries[this.commit]!));
   }
 
-  private beat(): void {
+  private scheduleHeartbeat(): void {
     const { time } = this.parts.scene;
     time.later(HEARTBEAT_MS, () => {
       const commit = Math.min(this.match, this.commit);
       this.send({ type: 'heartbeat', ...this.envelope, commit, context: 0 });
       this.replicate();
-      this.beat();
+      this.scheduleHeartbeat();
     });
   }
 
   private replicate(): void {
     const { time } = this.parts.scene;
-    if (this.match >= this.lastIndex || time.now < this.silentUntil || time.now - this.sentAt < PATIENCE_MS) return;
+    if (this.match >= this.lastIndex || time.now < this.silentUntil || time.now - this.sentAt < RESEND_INTERVAL_MS)
+      return;
     this.sentAt = time.now;
-    if (this.next < this.begins) return this.feed(this.offer.current ?? this.offer.make(this.commit));
+    if (this.next < this.firstIndex) return this.sendSnapshot(this.offer.current ?? this.offer.create(this.commit));
     const { chance } = this.parts;
     const prevIndex = this.next - 1;
     const entries = this.entries.slice(prevIndex, prevIndex + chance.between(1, 40));
@@ -149,7 +153,7 @@ export class Leader {
     this.send({ type: 'append', ...this.envelope, prevIndex, prevTerm, entries, commit: this.commit });
   }
 
-  private feed({ index, data }: OfferedSnapshot): void {
+  private sendSnapshot({ index, data }: OfferedSnapshot): void {
     const { membership } = this.parts.truth.at(index)!;
     const snapshot = { index, term: this.termAt(index), configuration: JSON.parse(membership) as Configuration, data };
     this.send({ type: 'snapshot', ...this.envelope, snapshot });

@@ -10,8 +10,8 @@ const node = (name: string) => `libs/raft-node/src/${name}.ts`;
 export const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: 'one node: a changeset applied partially',
-    file: 'apps/server/src/changesets/refused-items.ts',
-    find: '    }\n  }\n  refuseSome(refused);',
+    file: 'apps/server/src/changesets/item-errors.ts',
+    find: '    }\n  }\n  throwIfAnyRejected(rejected);',
     replace: '    }\n  }',
   },
   {
@@ -48,8 +48,8 @@ export const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: 'one node: rows dequeued before a synchronous commit',
     file: server('persister/persister'),
-    find: 'if (durable) {\n      this.#queue.forgetSent();',
-    replace: 'this.#queue.forgetSent();\n    if (durable) {',
+    find: 'if (durable) {\n      this.#queue.dropSent();',
+    replace: 'this.#queue.dropSent();\n    if (durable) {',
   },
   {
     name: 'one node: an asynchronous commit reported as durable',
@@ -96,9 +96,9 @@ export const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: 'one node: the first change of a row wins, not the last',
     file: server('persister/batch'),
-    find: 'else entryOf(last, table, () => new Map<string, PendingRow>()).set(key, pending);',
+    find: 'else getOrCreate(last, table, () => new Map<string, PendingRow>()).set(key, pending);',
     replace:
-      'else { const of = entryOf(last, table, () => new Map<string, PendingRow>()); if (!of.has(key)) of.set(key, pending); }',
+      'else { const of = getOrCreate(last, table, () => new Map<string, PendingRow>()); if (!of.has(key)) of.set(key, pending); }',
   },
   {
     name: 'one node: a command outcome deleted too early',
@@ -109,7 +109,7 @@ export const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: 'one node: boot trusts commits that are not durable',
     file: server('restore-state'),
-    find: 'if (found) await writeThrough(session, found.appliedIndex);',
+    find: 'if (meta) await forceDurable(session, meta.appliedIndex);',
     replace: '',
   },
   {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { textArray } from '../../../apps/server/src/consensus/persister/text-array';
 import { readArguments } from './arguments';
-import { elementsOf } from './database/array-elements';
+import { parseArray } from './database/array-elements';
 import { NODE_MUTANTS } from './mutants';
 import { NodeTotals, report } from './report';
 import type { NodeOutcome } from './simulation';
@@ -29,11 +29,11 @@ describe('the single-node simulator', () => {
     const outcome = await simulate({ seed: 2, milliseconds: 500 });
     const totals = new NodeTotals();
     totals.add(outcome);
-    const given = readArguments([], 1);
-    const { lines, passed } = report(given, totals, 1);
+    const args = readArguments([], 1);
+    const { lines, passed } = report(args, totals, 1);
     expect(passed).toBe(false);
     expect(lines.join('\n')).toContain('a crash before install commit');
-    expect(report({ ...given, seeds: 10 }, totals, 1).passed).toBe(true);
+    expect(report({ ...args, seeds: 10 }, totals, 1).passed).toBe(true);
   });
 
   it('fails a run with a violation', async () => {
@@ -45,7 +45,11 @@ describe('the single-node simulator', () => {
 
   it('parses its arguments', () => {
     expect(readArguments(['--seed', '9', '--trace'], 2)).toEqual({
-      ...{ firstSeed: 9, seeds: 1, milliseconds: 10_000, trace: true, jobs: 2 },
+      firstSeed: 9,
+      seeds: 1,
+      milliseconds: 10_000,
+      trace: true,
+      jobs: 2,
     });
     expect(() => readArguments(['--seeds', 'many'], 2)).toThrow('--seeds');
   });
@@ -56,11 +60,11 @@ describe('the single-node simulator', () => {
 
   it('parses arrays in the wire format', () => {
     const texts = ['a', null, '', 'NULL', 'b"c\\d, {é}'];
-    expect(elementsOf(textArray(texts))).toEqual(texts);
-    expect(elementsOf(textArray([]))).toEqual([]);
-    expect(elementsOf('{1,NULL,3}')).toEqual(['1', null, '3']);
-    expect(elementsOf('{}')).toEqual([]);
-    expect(() => elementsOf('{"a"}')).toThrow('cannot parse');
+    expect(parseArray(textArray(texts))).toEqual(texts);
+    expect(parseArray(textArray([]))).toEqual([]);
+    expect(parseArray('{1,NULL,3}')).toEqual(['1', null, '3']);
+    expect(parseArray('{}')).toEqual([]);
+    expect(() => parseArray('{"a"}')).toThrow('cannot parse');
   });
 });
 

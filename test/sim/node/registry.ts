@@ -15,7 +15,7 @@ import { schemasFeature } from '../../../apps/server/src/schemas/schemas.feature
 import { schemas } from '../../../apps/server/src/schemas/schemas.table';
 import { usersFeature } from '../../../apps/server/src/users/users.feature';
 import { users } from '../../../apps/server/src/users/users.table';
-import type { Chance } from '../chance';
+import type { Random } from '../random';
 
 /**
  * Assigns an email address to a user. The previous owner gets another address or is deleted. A null address deletes the
@@ -33,15 +33,15 @@ const shuffle = defineCommand<Shuffle, null>({
   requires: theSystem,
   apply(state, { user, email, revision }, { index, at }) {
     const rows = state.of(users);
-    const held = rows.get(user);
+    const existing = rows.get(user);
     if (email === null) {
-      if (!held) return reject('user-not-found');
+      if (!existing) return reject('user-not-found');
       rows.delete(user);
       return null;
     }
-    const holder = rows.find('email', email);
-    if (holder && holder.id !== user && held) rows.put({ ...holder, email: `was-${user}-${index}`, modIndex: index });
-    else if (holder && holder.id !== user) rows.delete(holder.id);
+    const owner = rows.find('email', email);
+    if (owner && owner.id !== user && existing) rows.put({ ...owner, email: `was-${user}-${index}`, modIndex: index });
+    else if (owner && owner.id !== user) rows.delete(owner.id);
     rows.put(aUser(user, email, index, at));
     if (revision) state.append(configRevisions, aRevision(user, email, index, at));
     return null;
@@ -77,19 +77,19 @@ const aRevision = (user: string, content: string, index: number, at: string) => 
 });
 
 const [root, keys] = ['root', ['a', 'b', 'c', 'd', 'e', 'f']];
-const place = { projectId: 'together', schemaId: 'schema' };
+const ids = { projectId: 'together', schemaId: 'schema' };
 
 /**
  * Creates the user, project and schema that changesets need, if missing. It is proposed repeatedly, because a proposal
  * may never commit.
  */
-const found = defineCommand<object, null>({
+const seed = defineCommand<object, null>({
   type: 'sim.found',
   version: 1,
   requires: theSystem,
   apply(state, _payload, { index, at }) {
     const stamps = { modIndex: index, createdAt: at, createdBy: null, updatedAt: at, updatedBy: null };
-    const { projectId: id, schemaId } = place;
+    const { projectId: id, schemaId } = ids;
     if (state.of(projects).get(id)) return null;
     state.of(users).put({ ...aUser(root, 'root@example.com', index, at), isAdmin: true });
     state.of(projects).put({ ...stamps, id, name: id, description: null, apiKeyHint: '' });
@@ -97,24 +97,24 @@ const found = defineCommand<object, null>({
     state.of(schemas).put({ ...stamps, ...schema, id: schemaId });
     return null;
   },
-  audit: () => ({ subject: { type: 'project', id: place.projectId }, summary: 'Everything has a beginning.' }),
+  audit: () => ({ subject: { type: 'project', id: ids.projectId }, summary: 'Everything has a beginning.' }),
 });
 
 export const aSimulatedRegistry = (): CommandRegistry =>
   new CommandRegistry(usersFeature, rolesFeature, projectsFeature, schemasFeature, configsFeature, changesetsFeature, {
-    commands: [shuffle, found],
+    commands: [shuffle, seed],
   });
 
 /**
  * Creates, updates or deletes several configs. Often one item is invalid, and then none may be applied. The title is
  * the number of items.
  */
-function aChangeset(chance: Chance, number: number): ApplyChangeset {
-  const chosen = keys.filter(() => chance.happens(0.4));
-  const closure = [{ schemaId: place.schemaId, version: 1 }];
-  const items = chosen.map((key): ChangesetItem => {
-    const item = { projectId: place.projectId, key, expectedVersion: null, ifMatch: null };
-    const checked = { ...item, schemaId: place.schemaId, closure, content: `{"by":${number}}` };
+function aChangeset(chance: Random, number: number): ApplyChangeset {
+  const selectedKeys = keys.filter(() => chance.happens(0.4));
+  const closure = [{ schemaId: ids.schemaId, version: 1 }];
+  const items = selectedKeys.map((key): ChangesetItem => {
+    const item = { projectId: ids.projectId, key, expectedVersion: null, ifMatch: null };
+    const checked = { ...item, schemaId: ids.schemaId, closure, content: `{"by":${number}}` };
     if (chance.happens(0.15)) return { ...item, operation: 'delete' };
     return chance.happens(0.2)
       ? { ...checked, operation: 'create' }
@@ -127,13 +127,13 @@ function aChangeset(chance: Chance, number: number): ApplyChangeset {
 export class Commands {
   private count = 0;
 
-  constructor(private readonly chance: Chance) {}
+  constructor(private readonly chance: Random) {}
 
   next(birthIndex: number): Uint8Array {
     const { chance } = this;
-    const again = this.count > 0 && chance.happens(0.05);
-    const number = again ? this.count - 1 : this.count++;
-    const { command, payload } = this.one(number);
+    const isDuplicate = this.count > 0 && chance.happens(0.05);
+    const number = isDuplicate ? this.count - 1 : this.count++;
+    const { command, payload } = this.nextCommand(number);
     return encodeEnvelope({
       id: `command-${number}`,
       type: command.type,
@@ -147,9 +147,12 @@ export class Commands {
     });
   }
 
-  private one(number: number): { readonly command: { type: string; version: number }; readonly payload: object } {
+  private nextCommand(number: number): {
+    readonly command: { type: string; version: number };
+    readonly payload: object;
+  } {
     const { chance } = this;
-    if (chance.happens(0.1)) return { command: found, payload: {} };
+    if (chance.happens(0.1)) return { command: seed, payload: {} };
     if (chance.happens(0.3)) return { command: applyChangeset, payload: aChangeset(chance, number) };
     const payload: Shuffle = {
       user: `user-${chance.below(12)}`,

@@ -1,15 +1,15 @@
 import type { NodeArguments } from './arguments';
-import { USUAL_MS } from './arguments';
-import { NODE_COUNTS, noNodeCounts } from './counts';
+import { DEFAULT_DURATION_MS } from './arguments';
+import { NODE_COUNTS, emptyNodeCounts } from './counts';
 import type { NodeOutcome } from './simulation';
-import { noCrashes, SIDES, STEPS } from './steps';
+import { emptyCrashCounts, SIDES, STEPS } from './steps';
 
 /** With this many seeds of the default length, every fault and activity is expected to occur. */
-const SEEDS_FOR_ALL = 300;
+const FULL_COVERAGE_SEEDS = 300;
 
 export class NodeTotals {
-  readonly counts = noNodeCounts();
-  readonly crashes = noCrashes();
+  readonly counts = emptyNodeCounts();
+  readonly crashes = emptyCrashCounts();
   readonly failed: NodeOutcome[] = [];
   seeds = 0;
   events = 0;
@@ -39,9 +39,9 @@ export interface NodeReport {
 }
 
 /** Summarizes a run and decides whether its coverage is sufficient. */
-export function report(given: NodeArguments, totals: NodeTotals, seconds: number): NodeReport {
+export function report(args: NodeArguments, totals: NodeTotals, seconds: number): NodeReport {
   const { counts, crashes, failed, missing } = totals;
-  const isJudged = given.milliseconds >= USUAL_MS && given.seeds >= SEEDS_FOR_ALL;
+  const checksCoverage = args.milliseconds >= DEFAULT_DURATION_MS && args.seeds >= FULL_COVERAGE_SEEDS;
   const hours = (totals.milliseconds / 3_600_000).toFixed(1);
   const points = STEPS.map((step) => `${step} ${crashes[step].before}/${crashes[step].after}`);
   const lines = [
@@ -50,12 +50,13 @@ export function report(given: NodeArguments, totals: NodeTotals, seconds: number
     `crashes before/after: ${points.join(', ')}`,
     `violations ${failed.length}`,
   ];
-  if (!isJudged) lines.push(`coverage not checked: it needs ${SEEDS_FOR_ALL} seeds of ${USUAL_MS} ms`);
+  if (!checksCoverage)
+    lines.push(`coverage not checked: it needs ${FULL_COVERAGE_SEEDS} seeds of ${DEFAULT_DURATION_MS} ms`);
   else if (missing.length > 0) lines.push(`never happened: ${missing.join(', ')}: insufficient coverage`);
-  return { lines, passed: failed.length === 0 && !(isJudged && missing.length > 0) };
+  return { lines, passed: failed.length === 0 && !(checksCoverage && missing.length > 0) };
 }
 
-export function failureText({ milliseconds }: NodeArguments, { seed, events, failure }: NodeOutcome): string {
+export function formatFailure({ milliseconds }: NodeArguments, { seed, events, failure }: NodeOutcome): string {
   return [
     `seed ${seed}, event ${events}: ${failure!.invariant}: ${failure!.detail}`,
     `  npm run sim:node -- --seed ${seed} --milliseconds ${milliseconds} --trace`,

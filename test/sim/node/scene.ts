@@ -1,8 +1,8 @@
-import { Chance } from '../chance';
+import { Random } from '../random';
 import type { NodeCounts } from './counts';
-import { noNodeCounts } from './counts';
+import { emptyNodeCounts } from './counts';
 import type { CrashCounts } from './steps';
-import { CrashPlan, noCrashes } from './steps';
+import { CrashPlan, emptyCrashCounts } from './steps';
 import { VirtualTime } from './virtual-time';
 
 /** The invariants that must hold across any crash. */
@@ -35,26 +35,26 @@ export interface SceneOptions {
 /** The state shared by all parts of the single-node simulation: time, randomness, counters and the result. */
 export class Scene {
   readonly time = new VirtualTime();
-  readonly chance: Chance;
-  readonly counts: NodeCounts = noNodeCounts();
-  readonly crashes: CrashCounts = noCrashes();
+  readonly chance: Random;
+  readonly counts: NodeCounts = emptyNodeCounts();
+  readonly crashes: CrashCounts = emptyCrashCounts();
   readonly plan = new CrashPlan();
   /** The first violation. It is not thrown, because the code under test would treat it as a disk or database error. */
   violation: { readonly invariant: NodeInvariant; readonly detail: string } | undefined;
   private fingerprint = 0;
 
   constructor(readonly options: SceneOptions) {
-    this.chance = new Chance(options.seed);
+    this.chance = new Random(options.seed);
   }
 
-  violated(invariant: NodeInvariant, detail: string): void {
+  reportViolation(invariant: NodeInvariant, detail: string): void {
     if (this.violation) return;
     this.violation = { invariant, detail };
     this.trace(`${invariant}: ${detail}`);
   }
 
-  trace(what: string): void {
-    this.options.trace?.(`${String(this.time.now).padStart(7)} ms  ${what}`);
+  trace(message: string): void {
+    this.options.trace?.(`${String(this.time.now).padStart(7)} ms  ${message}`);
   }
 
   /** Mixes a value into the fingerprint. Identical runs have the same fingerprint. */

@@ -6,7 +6,7 @@ export const IDENTITY = { clusterId: 'simulated', nodeId: 'n', incarnation: '1' 
 export const LOG_DIRECTORY = '/log';
 
 /** The initial configuration in the node's log. */
-export const BEGINNING = { alone: configuration(['n#1']), group: GROUP };
+export const INITIAL_CONFIGURATION = { alone: configuration(['n#1']), group: GROUP };
 
 /** Limits small enough that each one is reached. */
 export const LOG = { segmentBytes: 8192, frameBytes: 4096 };

@@ -12,14 +12,14 @@ import type { NodeCounts } from './counts';
 import { schemaOf } from './database/tables';
 import { Leader } from './leader';
 import { Nemesis } from './nemesis';
-import { PlantedFaults } from './planted';
+import { CorruptionInjector } from './corruption-injector';
 import { aSimulatedRegistry, Commands } from './registry';
 import type { SceneOptions } from './scene';
 import { Scene } from './scene';
 import { WINDOW } from './settings';
 import type { CrashCounts } from './steps';
-import { Truth } from './truth';
-import { Work } from './work';
+import { ReferenceModel } from './reference-model';
+import { Workload } from './workload';
 
 export interface NodeOutcome {
   readonly seed: number;
@@ -32,7 +32,7 @@ export interface NodeOutcome {
 }
 
 /** How long the node has to catch up, including its database, after the faults stop. */
-const HEALING_MS = 20_000;
+const RECOVERY_TIMEOUT_MS = 20_000;
 
 /** Runs one node through many crashes and restarts. The result depends only on the options. */
 export async function simulate(options: SceneOptions): Promise<NodeOutcome> {
@@ -40,26 +40,31 @@ export async function simulate(options: SceneOptions): Promise<NodeOutcome> {
   const parent = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
   const directory = mkdtempSync(join(parent, 'node-simulation-'));
   try {
-    await live(scene, await layouts(), directory);
+    await runScenario(scene, await layouts(), directory);
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
   const { counts, crashes, hash, violation, time } = scene;
   return {
-    ...{ seed: options.seed, events: time.events, milliseconds: time.now, counts, crashes, hash },
+    seed: options.seed,
+    events: time.events,
+    milliseconds: time.now,
+    counts,
+    crashes,
+    hash,
     failure: violation ?? null,
   };
 }
 
-async function live(scene: Scene, dataSource: DataSource, directory: string): Promise<void> {
+async function runScenario(scene: Scene, dataSource: DataSource, directory: string): Promise<void> {
   const { time, chance } = scene;
   const registry = aSimulatedRegistry();
   const schema = schemaOf(dataSource, registry.tables);
   const isAlone = scene.options.seed % 3 === 0;
-  const truth = new Truth(registry, schema, WINDOW);
+  const truth = new ReferenceModel(registry, schema, WINDOW);
   const checks = new Checks(scene, truth, isAlone);
   const commands = new Commands(chance.fork());
-  const planted = new PlantedFaults(chance.fork());
+  const corruption = new CorruptionInjector(chance.fork());
   const network = chance.fork();
   const toNode = (message: Message): void => {
     if (network.happens(0.03)) return void (scene.counts['messages-lost'] += 1);
@@ -86,42 +91,43 @@ async function live(scene: Scene, dataSource: DataSource, directory: string): Pr
         });
       }),
   };
-  const beforeBoot = (on: Computer): Promise<void> => planted.tryOne(on);
+  const beforeBoot = (on: Computer): Promise<void> => corruption.tryOne(on);
   const computer = new Computer({
-    ...{
-      scene,
-      chance: chance.fork(),
-      registry,
-      layouts: dataSource,
-      schema,
-      checks,
-      isAlone,
-      link,
-      directory,
-      beforeBoot,
-    },
+    scene,
+    chance: chance.fork(),
+    registry,
+    layouts: dataSource,
+    schema,
+    checks,
+    isAlone,
+    link,
+    directory,
+    beforeBoot,
   });
-  const work = new Work({ scene, chance: chance.fork(), computer, leader, checks, commands, truth });
-  const nemesis = new Nemesis({ scene, chance: chance.fork(), computer, leader, planted }, chance.between(60, 400));
+  const work = new Workload({ scene, chance: chance.fork(), computer, leader, checks, commands, truth });
+  const nemesis = new Nemesis(
+    { scene, chance: chance.fork(), computer, leader, planted: corruption },
+    chance.between(60, 400),
+  );
   void computer.boot();
   await time.until(scene.options.milliseconds, () => scene.violation !== undefined);
   nemesis.stop();
   work.stop();
-  if (!(await time.until(time.now + HEALING_MS, () => scene.violation !== undefined || work.isDone))) {
-    scene.violated('Progress', work.shortfall);
+  if (!(await time.until(time.now + RECOVERY_TIMEOUT_MS, () => scene.violation !== undefined || work.isDone))) {
+    scene.reportViolation('Progress', work.progressSummary);
   }
   checks.database(computer.server);
   computer.life.isOver = true;
 }
 
-let known: Promise<DataSource> | undefined;
+let cachedLayouts: Promise<DataSource> | undefined;
 
 /** The table metadata, built once. */
 function layouts(): Promise<DataSource> {
-  return (known ??= (async () => {
-    const nowhere = { url: 'postgres://nowhere/none', poolMax: 1, connectTimeoutMs: 1, statementTimeoutMs: 1 };
+  return (cachedLayouts ??= (async () => {
+    const unusedConnection = { url: 'postgres://nowhere/none', poolMax: 1, connectTimeoutMs: 1, statementTimeoutMs: 1 };
     const entities = [...aSimulatedRegistry().tables.map(({ entity }) => entity), RaftMetaEntity];
-    const dataSource = createDataSource(nowhere, entities);
+    const dataSource = createDataSource(unusedConnection, entities);
     await (dataSource as unknown as { buildMetadatas(): Promise<void> }).buildMetadatas();
     return dataSource;
   })());

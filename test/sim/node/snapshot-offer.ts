@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { historyTables } from '../../../apps/server/src/consensus/snapshots/read-history';
-import { lineOf, rowTexts } from '../../../apps/server/src/consensus/snapshots/snapshot-lines';
+import { toLine, rowTexts } from '../../../apps/server/src/consensus/snapshots/snapshot-lines';
 import { encodeManifest } from '../../../libs/raft-node/src/driver/snapshots/manifest';
 import type { ChunkRequest, HistoryRequest } from '../../../libs/raft-node/src/driver/snapshots/parts';
 import { encodePart } from '../../../libs/raft-node/src/driver/snapshots/parts';
 import { PeerError } from '../../../libs/raft-node/src/transport/transport';
-import type { Chance } from '../chance';
-import type { Truth } from './truth';
+import type { Random } from '../random';
+import type { ReferenceModel } from './reference-model';
 
 export interface OfferedSnapshot {
   readonly id: string;
@@ -16,7 +16,7 @@ export interface OfferedSnapshot {
   readonly data: Buffer;
 }
 
-const nothing = new Uint8Array(0);
+const emptyBody = new Uint8Array(0);
 
 /**
  * The snapshot that the leader offers to the node. It is built from the committed entries, in the same file format as a
@@ -29,18 +29,18 @@ export class SnapshotOffer {
   private readonly otherTables: readonly string[];
 
   constructor(
-    private readonly truth: Truth,
-    private readonly chance: Chance,
+    private readonly truth: ReferenceModel,
+    private readonly chance: Random,
   ) {
     this.historyTables = historyTables(truth.tables).map(({ name }) => name);
     this.otherTables = truth.tables.map(({ name }) => name).filter((name) => !this.historyTables.includes(name));
   }
 
-  make(index: number): OfferedSnapshot {
+  create(index: number): OfferedSnapshot {
     const { position } = this.truth.at(index)!;
     const rows = this.truth.rowsAt(index);
     const text = this.otherTables.flatMap((name) => [...rowTexts(name, [...rows.get(name)!.values()])]);
-    const current = Buffer.from(lineOf({ format: 1, ...position }) + text.join(''));
+    const current = Buffer.from(toLine({ format: 1, ...position }) + text.join(''));
     const id = (this.count += 1).toString(16).padStart(16, '0');
     const sha256 = createHash('sha256').update(current).digest('hex');
     const data = encodeManifest({ id, nodeId: 'l', files: [{ name: 'current', size: current.length, sha256 }] });
@@ -56,7 +56,7 @@ export class SnapshotOffer {
     const offered = this.current;
     if (offered?.id !== request.id) {
       if (method === 'snapshot/chunk' || method === 'snapshot/history') throw new PeerError('snapshot-gone', 'gone');
-      return nothing;
+      return emptyBody;
     }
     switch (method) {
       case 'snapshot/chunk':
@@ -65,9 +65,9 @@ export class SnapshotOffer {
         return this.history(offered.index, request);
       case 'snapshot/done':
         this.withdraw();
-        return nothing;
+        return emptyBody;
       default:
-        return nothing;
+        return emptyBody;
     }
   }
 

@@ -34,13 +34,13 @@ export const SIDES = ['before', 'after'] as const;
 export type Side = (typeof SIDES)[number];
 
 /** What crashes: only the process, the whole machine, or the database while the process keeps running. */
-export const DEATHS = ['kill', 'power-loss', 'database-crash'] as const;
-export type Death = (typeof DEATHS)[number];
+export const CRASH_KINDS = ['kill', 'power-loss', 'database-crash'] as const;
+export type CrashKind = (typeof CRASH_KINDS)[number];
 
 interface CrashPoint {
   readonly step: Step;
   readonly side: Side;
-  readonly death: Death;
+  readonly death: CrashKind;
 }
 
 /** The next crash: the step, whether before or after it, and what crashes. */
@@ -52,7 +52,7 @@ export class CrashPlan {
   }
 
   /** Returns the crash planned for this point, if any. Each crash fires once. */
-  meet(step: Step, side: Side): Death | undefined {
+  take(step: Step, side: Side): CrashKind | undefined {
     const { point } = this;
     if (point?.step !== step || point.side !== side) return undefined;
     this.point = undefined;
@@ -62,5 +62,5 @@ export class CrashPlan {
 
 export type CrashCounts = Record<Step, Record<Side, number>>;
 
-export const noCrashes = (): CrashCounts =>
+export const emptyCrashCounts = (): CrashCounts =>
   Object.fromEntries(STEPS.map((step) => [step, { before: 0, after: 0 }])) as CrashCounts;

@@ -2,7 +2,7 @@ import type { Clock } from '../../../libs/raft-node/src/clock';
 import { EventQueue } from '../event-queue';
 
 /** The start time of a simulation, in milliseconds since the epoch. */
-const BEGINNING = Date.UTC(2026, 0, 1);
+const START_TIME = Date.UTC(2026, 0, 1);
 
 /**
  * Simulated time that jumps from event to event. The code under test is asynchronous, so the event loop is drained of
@@ -13,20 +13,20 @@ export class VirtualTime {
   events = 0;
   private readonly queue = new EventQueue();
   /** Whether the last event ran, rather than being cancelled. */
-  private stirred = false;
+  private didRun = false;
 
   later(ms: number, work: () => void): () => void {
     let cancelled = false;
     this.queue.add(this.now + Math.max(0, Math.ceil(ms)), () => {
       if (cancelled) return;
-      this.stirred = true;
+      this.didRun = true;
       work();
     });
     return () => (cancelled = true);
   }
 
   get wall(): number {
-    return BEGINNING + this.now;
+    return START_TIME + this.now;
   }
 
   /** A clock for one process. Its timers are dropped when the process dies. */
@@ -40,7 +40,7 @@ export class VirtualTime {
 
   /** Runs events until the condition holds or the time is up. Returns whether the condition was met. */
   async until(end: number, condition: () => boolean): Promise<boolean> {
-    await quiet();
+    await drainEventLoop();
     while (!condition()) {
       const event = this.queue.removeFirst();
       if (event === undefined) return false;
@@ -49,23 +49,23 @@ export class VirtualTime {
         return false;
       }
       this.now = event.at;
-      this.stirred = false;
+      this.didRun = false;
       event.run();
-      if (!this.stirred) continue;
+      if (!this.didRun) continue;
       this.events += 1;
-      await quiet();
+      await drainEventLoop();
     }
     return true;
   }
 }
 
 /** Drains the event loop. Promises settle within one iteration, but immediates and file operations may take more. */
-async function quiet(): Promise<void> {
+async function drainEventLoop(): Promise<void> {
   do await new Promise((resolve) => setImmediate(resolve));
-  while (process.getActiveResourcesInfo().some((name) => working.has(name)));
+  while (process.getActiveResourcesInfo().some((name) => pendingResourceTypes.has(name)));
 }
 
-const working: ReadonlySet<string> = new Set([
+const pendingResourceTypes: ReadonlySet<string> = new Set([
   'Immediate',
   'FSReqPromise',
   'FSReqCallback',

@@ -16,7 +16,7 @@ type Generator = (state: LargeState) => readonly LargeInput[];
 export function pathOf(template: string, state: LargeState, { at, query }: LargeInput): string {
   const defaults = { key: 'large', apiKeyOrKey: state.apiKey, version: 1, name: 'short' };
   const values: Readonly<Record<string, unknown>> = { ...state, ...defaults, ...at };
-  const path = template.replace(/\{(\w+)\}/g, (_place, name: string) => String(values[name] ?? 'unknown'));
+  const path = template.replace(/\{(\w+)\}/g, (_match, name: string) => String(values[name] ?? 'unknown'));
   return query === undefined ? path : `${path}?${query}`;
 }
 

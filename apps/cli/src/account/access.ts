@@ -1,11 +1,11 @@
 import type { Access } from '../api/api';
-import type { Answer, Server } from '../api/send-request';
+import type { ApiResponse, Server } from '../api/send-request';
 import { sendRequest } from '../api/send-request';
-import { stop } from '../command-line/stopped';
-import type { Login, Logins } from './logins';
+import { stop } from '../command-line/command-error';
+import type { Session, SessionStore } from './session-store';
 
 /** Refresh a token this long before it expires, so that it does not expire while a request is in flight. */
-const marginMs = 30_000;
+const refreshMarginMs = 30_000;
 
 export interface TokenPair {
   readonly accessToken: string;
@@ -13,14 +13,14 @@ export interface TokenPair {
   readonly expiresIn: number;
 }
 
-export const tokensOf = ({ accessToken, refreshToken, expiresIn }: TokenPair) => ({
+export const toStoredTokens = ({ accessToken, refreshToken, expiresIn }: TokenPair) => ({
   accessToken,
   refreshToken,
   expiresAt: Date.now() + expiresIn * 1_000,
 });
 
 /** Uses `CG_TOKEN` with `CG_URL`, or else the profile's session. A token is only sent to the server that issued it. */
-export function accessFrom(variables: NodeJS.ProcessEnv, logins: Logins, profile: string): Access {
+export function resolveAccess(variables: NodeJS.ProcessEnv, logins: SessionStore, profile: string): Access {
   const { CG_URL: url, CG_TOKEN: token } = variables;
   if (url && !/^https?:\/\/[^/]/i.test(url))
     stop('failed', 'CG_URL must start with http:// or https://, for example https://config.example.com.');
@@ -32,20 +32,21 @@ export function accessFrom(variables: NodeJS.ProcessEnv, logins: Logins, profile
           '(cgt_...) instead.',
       );
     if (!url) stop('failed', 'CG_TOKEN requires CG_URL. Set it to the URL of the server that issued the token.');
-    return new TokenAccess(serverFrom(variables, url), token.trim());
+    return new TokenAccess(resolveServer(variables, url), token.trim());
   }
-  const held = logins.get(profile);
-  const name = profile === 'default' ? '' : ` --profile ${profile}`;
-  if (!held) return stop('login-needed', `Log in first: cg login ${url ?? 'https://config.example.com'}${name}`);
-  if (url && new URL(url).href !== new URL(held.url).href)
+  const stored = logins.get(profile);
+  const profileFlag = profile === 'default' ? '' : ` --profile ${profile}`;
+  if (!stored)
+    return stop('login-needed', `Log in first: cg login ${url ?? 'https://config.example.com'}${profileFlag}`);
+  if (url && new URL(url).href !== new URL(stored.url).href)
     stop(
       'login-needed',
-      `CG_URL is ${url}, but you are logged in to ${held.url}. To use both, run: cg login ${url} --profile NAME`,
+      `CG_URL is ${url}, but you are logged in to ${stored.url}. To use both, run: cg login ${url} --profile NAME`,
     );
-  return new LoginAccess(held, logins, profile);
+  return new SessionAccess(stored, logins, profile);
 }
 
-export function serverFrom(variables: NodeJS.ProcessEnv, url: string): Server {
+export function resolveServer(variables: NodeJS.ProcessEnv, url: string): Server {
   const { CG_CA: ca, CG_CERT: cert, CG_CERT_KEY: key } = variables;
   return { url, ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) };
 }
@@ -65,10 +66,10 @@ class TokenAccess implements Access {
   }
 }
 
-class LoginAccess implements Access {
+class SessionAccess implements Access {
   constructor(
-    private login: Login,
-    private readonly logins: Logins,
+    private login: Session,
+    private readonly logins: SessionStore,
     private readonly profile: string,
   ) {}
 
@@ -77,31 +78,35 @@ class LoginAccess implements Access {
   }
 
   async authorization(): Promise<string> {
-    if (this.login.expiresAt - marginMs < Date.now()) await this.renew();
+    if (this.login.expiresAt - refreshMarginMs < Date.now()) await this.renew();
     return `Bearer ${this.login.accessToken}`;
   }
 
   async renew(): Promise<boolean> {
-    const used = this.login.accessToken;
-    const renewed = await this.logins.change(this.profile, async (held) => {
+    const usedToken = this.login.accessToken;
+    const renewed = await this.logins.change(this.profile, async (stored) => {
       // Another process has already refreshed the session or logged out.
-      if (!held || held.accessToken !== used) return held;
-      const answer = await refresh(held);
-      if (answer.status === 200) return { ...held, ...tokensOf(JSON.parse(answer.text) as TokenPair) };
-      if (answer.status === 401) return undefined;
-      return stop('failed', `Could not refresh your session: ${held.url} returned HTTP ${answer.status}. Try again.`);
+      if (!stored || stored.accessToken !== usedToken) return stored;
+      const response = await refresh(stored);
+      if (response.status === 200) return { ...stored, ...toStoredTokens(JSON.parse(response.text) as TokenPair) };
+      if (response.status === 401) return undefined;
+      return stop(
+        'failed',
+        `Could not refresh your session: ${stored.url} returned HTTP ${response.status}. Try again.`,
+      );
     });
-    const more = this.profile === 'default' ? '' : ` --profile ${this.profile}`;
-    if (!renewed) stop('login-needed', `Your session has expired. Log in again: cg login ${this.login.url}${more}`);
+    const profileFlag = this.profile === 'default' ? '' : ` --profile ${this.profile}`;
+    if (!renewed)
+      stop('login-needed', `Your session has expired. Log in again: cg login ${this.login.url}${profileFlag}`);
     this.login = renewed;
     return true;
   }
 }
 
-const refresh = (login: Login): Promise<Answer> =>
+const refresh = (login: Session): Promise<ApiResponse> =>
   sendRequest(login, {
     method: 'POST',
     path: '/v1/auth/refresh',
     body: JSON.stringify({ refreshToken: login.refreshToken }),
-    patienceMs: 15_000,
+    timeoutMs: 15_000,
   });

@@ -12,10 +12,10 @@ export function hasBrowser(variables: NodeJS.ProcessEnv): boolean {
  * Opens a URL in the browser. The promise resolves only on failure, because the opener may be the browser itself and
  * run for hours.
  */
-export function openBrowser(variables: NodeJS.ProcessEnv, address: string): Promise<void> {
-  const [program, ...given] = openerOf(variables);
+export function openBrowser(variables: NodeJS.ProcessEnv, url: string): Promise<void> {
+  const [program, ...args] = findOpener(variables);
   // Use a separate process group, so that Ctrl-C does not kill the browser.
-  const child = spawn(program, [...given, new URL(address).href], { detached: true, stdio: 'ignore' });
+  const child = spawn(program, [...args, new URL(url).href], { detached: true, stdio: 'ignore' });
   child.unref();
   return new Promise((resolve) => {
     child.once('error', () => resolve());
@@ -26,7 +26,7 @@ export function openBrowser(variables: NodeJS.ProcessEnv, address: string): Prom
 }
 
 /** Returns the platform's URL opener. Avoids `start` on Windows, because the shell would interpret the URL. */
-function openerOf(variables: NodeJS.ProcessEnv): readonly [program: string, ...given: string[]] {
+function findOpener(variables: NodeJS.ProcessEnv): readonly [program: string, ...given: string[]] {
   if (process.platform === 'darwin') return ['open'];
   if (process.platform !== 'win32') return ['xdg-open'];
   const system = join(variables['SystemRoot'] || 'C:\\Windows', 'System32');

@@ -1,42 +1,42 @@
 import type { Command } from 'commander';
-import { Unreachable, sendRequest } from '../api/send-request';
-import { aCommand, running } from '../command-line/command';
-import { stop, Stopped } from '../command-line/stopped';
-import type { Login } from './logins';
+import { ConnectionError, sendRequest } from '../api/send-request';
+import { defineCommand, withContext } from '../command-line/command';
+import { stop, CommandError } from '../command-line/command-error';
+import type { Session } from './session-store';
 
 export const logoutCommand = (): Command =>
-  aCommand('logout', 'Log out and revoke the session on the server', [
+  defineCommand('logout', 'Log out and revoke the session on the server', [
     'cg logout',
     'cg logout --profile staging',
   ]).action(
-    running(async ({ out, logins, profile }) => {
+    withContext(async ({ out, logins, profile }) => {
       try {
-        await logins.change(profile, async (held) => {
-          if (!held) out.tell('You are not logged in.');
-          else if (await endOnServer(held)) out.tell(`Logged out of ${held.url}.`);
+        await logins.change(profile, async (session) => {
+          if (!session) out.message('You are not logged in.');
+          else if (await revokeSession(session)) out.message(`Logged out of ${session.url}.`);
           else
-            out.tell(
-              `Logged out locally. Could not revoke the session on ${held.url}, so it stays valid until it expires.`,
+            out.message(
+              `Logged out locally. Could not revoke the session on ${session.url}, so it stays valid until it expires.`,
             );
           return undefined;
         });
       } catch (error) {
         // A full or read-only disk prevents removing the session from the file, but it must still be revoked.
-        const held = error instanceof Stopped ? logins.get(profile) : undefined;
-        if (!held || !(await endOnServer(held))) throw error;
-        const left = 'The tokens are revoked, but could not be removed because the session file is not writable.';
-        stop('failed', `Logged out of ${held.url}. ${left}`);
+        const session = error instanceof CommandError ? logins.get(profile) : undefined;
+        if (!session || !(await revokeSession(session))) throw error;
+        const warning = 'The tokens are revoked, but could not be removed because the session file is not writable.';
+        stop('failed', `Logged out of ${session.url}. ${warning}`);
       }
     }),
   );
 
-async function endOnServer(held: Login): Promise<boolean> {
-  const body = JSON.stringify({ refreshToken: held.refreshToken });
+async function revokeSession(session: Session): Promise<boolean> {
+  const body = JSON.stringify({ refreshToken: session.refreshToken });
   try {
-    const answer = await sendRequest(held, { method: 'POST', path: '/v1/auth/logout', body, patienceMs: 10_000 });
-    return answer.status < 300;
+    const response = await sendRequest(session, { method: 'POST', path: '/v1/auth/logout', body, timeoutMs: 10_000 });
+    return response.status < 300;
   } catch (error) {
-    if (error instanceof Unreachable) return false;
+    if (error instanceof ConnectionError) return false;
     throw error;
   }
 }

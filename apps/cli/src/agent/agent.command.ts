@@ -1,16 +1,16 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { aCommand } from '../command-line/a-command';
-import { stop } from '../command-line/stopped';
+import { defineCommand } from '../command-line/define-command';
+import { stop } from '../command-line/command-error';
 import type { AgentOption } from './settings/agent-options';
 import { agentOptions, fileOption } from './settings/agent-options';
-import type { Flags } from './settings/given-options';
+import type { Flags } from './settings/merge-options';
 
-const describeStrange = (word: string): string =>
+const describeUnexpectedArgument = (word: string): string =>
   `Unexpected argument "${word}". Put the command to run after --, for example: cg agent --safe-env --restart -- ${word} ...`;
 
 export function agentCommand(): Command {
-  const command = aCommand('agent', 'Run a sidecar that keeps config files and a service up to date', [
+  const command = defineCommand('agent', 'Run a sidecar that keeps config files and a service up to date', [
     '# Run a service with its configs as environment variables, and restart it on changes',
     'cg agent --safe-env --restart -- npm start',
     '# Keep a file up to date, and signal a process after each change',
@@ -28,17 +28,17 @@ export function agentCommand(): Command {
         'file.\nThe examples assume that CG_URL, CG_AGENT_API_KEY_FILE and CG_AGENT_APP are set.',
     )
     .action(async (words: readonly string[], flags: Flags) => {
-      const given = process.argv.slice(2);
-      const behind = given.includes('--') ? given.slice(given.indexOf('--') + 1) : [];
-      const [strange] = words.slice(0, words.length - behind.length);
-      if (strange !== undefined) stop('failed', describeStrange(strange));
-      const { checkedAddress, parseSettings } = await import('./settings/parse-settings.later.js');
+      const argv = process.argv.slice(2);
+      const serviceCommand = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
+      const [unexpected] = words.slice(0, words.length - serviceCommand.length);
+      if (unexpected !== undefined) stop('failed', describeUnexpectedArgument(unexpected));
+      const { resolveCheckAddress, parseSettings } = await import('./settings/parse-settings.later.js');
       if (flags['check'] === true) {
         const { checkAgent } = await import('./port/check-agent.later.js');
-        process.stdout.write(`${await checkAgent(await checkedAddress(flags, process.env))}\n`);
+        process.stdout.write(`${await checkAgent(await resolveCheckAddress(flags, process.env))}\n`);
         return;
       }
-      const settings = await parseSettings(flags, process.env, behind.length > 0 ? behind : undefined);
+      const settings = await parseSettings(flags, process.env, serviceCommand.length > 0 ? serviceCommand : undefined);
       const runAgent = settings.once
         ? (await import('./write-once.later.js')).writeOnce
         : (await import('./agent.later.js')).runAgent;
@@ -50,12 +50,12 @@ export function agentCommand(): Command {
   command.configureOutput({
     outputError: (text, write) => {
       const [word] = command.args;
-      write(word === undefined || word.startsWith('-') ? text : `${describeStrange(word)}\n`);
+      write(word === undefined || word.startsWith('-') ? text : `${describeUnexpectedArgument(word)}\n`);
     },
   });
   for (const { flag, help, variable, isList } of [fileOption, ...Object.values<AgentOption>(agentOptions)]) {
     const option = new Option(flag, `${help} (${variable})`);
-    if (isList) option.argParser((text: string, before: readonly string[] = []) => [...before, text]);
+    if (isList) option.argParser((text: string, previous: readonly string[] = []) => [...previous, text]);
     command.addOption(option);
   }
   return command.option('--check', 'Check the health of the agent at --listen and exit');

@@ -1,16 +1,16 @@
 import { parseStored } from '@config-guardian/values';
 import type { Signal } from '../command-line/signals';
-import { handlingSignals, isStopSignal } from '../command-line/signals';
+import { withSignalHandler, isStopSignal } from '../command-line/signals';
 import { configVariables } from '../programs/config-variables';
 import { initWarning } from '../programs/init-process';
 import { describeUnsafeVariables } from '../programs/unsafe-variables';
 import { AgentLog } from './agent-log';
-import { Bell } from './bell';
-import type { WriteResult } from './file-upkeep';
-import { FileUpkeep } from './file-upkeep';
-import type { Positions } from './followed-projects';
-import { FollowedProjects } from './followed-projects';
-import { GrowingPauses, seconds } from './pauses';
+import { Wakeup } from './wakeup';
+import type { WriteResult } from './file-sync';
+import { FileSync } from './file-sync';
+import type { Positions } from './watched-projects';
+import { WatchedProjects } from './watched-projects';
+import { Backoff, formatSeconds } from './backoff';
 import type { openPort } from './port/open-port.later';
 import type { Action } from './reload/reloads';
 import { Reloads } from './reload/reloads';
@@ -18,11 +18,11 @@ import { SignalAction } from './reload/signal-action';
 import type { CommandAction } from './reload/command-action.later';
 import type { Service, ServiceVariables } from './service.later';
 import type { AgentSettings } from './settings/agent-settings';
-import { Turns } from './turns';
+import { Mutex } from './mutex';
 
-const [firstPauseMs, mostPauseMs] = [1_000, 60_000];
+const [minBackoffMs, maxBackoffMs] = [1_000, 60_000];
 /** How often the agent checks for deleted files and for a restored connection. */
-const checkMs = 2_000;
+const checkIntervalMs = 2_000;
 
 /**
  * Runs the agent and resolves with its exit code. Optional features are loaded on demand, because the agent runs for
@@ -37,7 +37,7 @@ export async function runAgent(settings: AgentSettings): Promise<number> {
   }).run();
 }
 
-interface Loaded {
+interface OptionalModules {
   readonly Service?: typeof Service;
   readonly CommandAction?: typeof CommandAction;
   readonly openPort?: typeof openPort;
@@ -46,122 +46,123 @@ interface Loaded {
 /** Keeps files and the service in sync with the configs, and triggers reloads, until it is stopped. */
 class Agent {
   readonly #log: AgentLog;
-  readonly #end = new AbortController();
-  readonly #bell = new Bell();
-  readonly #projects: FollowedProjects;
-  readonly #files: FileUpkeep;
+  readonly #shutdown = new AbortController();
+  readonly #wakeup = new Wakeup();
+  readonly #projects: WatchedProjects;
+  readonly #files: FileSync;
   readonly #reloads: Reloads;
   readonly #service: Service | undefined;
   /** Prevents file writes while a finished reload checks whether it was the last pending one. */
-  readonly #turns = new Turns();
+  readonly #mutex = new Mutex();
   /** Positions that are written but not yet reported as applied, each with the number of the reload it waits for. */
   #written: readonly { readonly positions: Positions; readonly reload: number }[] = [];
-  #hasNews = false;
+  #hasUpdates = false;
 
   constructor(
     private readonly settings: AgentSettings,
-    private readonly loaded: Loaded,
+    private readonly modules: OptionalModules,
   ) {
     const { service, restart, stopTimeoutMs, spreadMs } = settings;
     const log = (this.#log = new AgentLog(settings.log));
-    this.#projects = new FollowedProjects(settings, log, () => {
-      this.#hasNews = true;
-      this.#bell.ring();
+    this.#projects = new WatchedProjects(settings, log, () => {
+      this.#hasUpdates = true;
+      this.#wakeup.notify();
     });
     const variables = (): ServiceVariables => (restart ? this.#variables() : { variables: {}, withNul: [] });
-    this.#service = service && loaded.Service && new loaded.Service(service, variables, stopTimeoutMs, log);
+    this.#service = service && modules.Service && new modules.Service(service, variables, stopTimeoutMs, log);
     const actions = this.#actions();
-    this.#files = new FileUpkeep(settings, actions.length > 0, log);
-    const onDone = (number: number): Promise<void> => this.#turns.runNext(async () => this.#reloaded(number));
+    this.#files = new FileSync(settings, actions.length > 0, log);
+    const onDone = (number: number): Promise<void> => this.#mutex.runExclusive(async () => this.#onReloaded(number));
     this.#reloads = new Reloads(actions, { log, spreadMs, random: Math.random, onDone });
   }
 
   async run(): Promise<number> {
-    const { signal } = this.#end;
-    return handlingSignals(
-      (received) => this.#handle(received),
+    const { signal } = this.#shutdown;
+    return withSignalHandler(
+      (received) => this.#handleSignal(received),
       async () => {
         const { port: settings, service, commands } = this.settings;
         const warning = initWarning();
         if (warning !== undefined && (service || commands.length > 0)) this.#log.warn(warning);
         // Open the port first, so that health probes get a response before the configs are loaded.
-        const port = settings && (await this.loaded.openPort?.(settings, this.#projects));
+        const port = settings && (await this.modules.openPort?.(settings, this.#projects));
         if (port) this.#log.info(`Listening on ${port.address}.`);
-        signal.addEventListener('abort', () => this.#bell.ring());
-        void this.#service?.ended.then(() => this.#end.abort());
+        signal.addEventListener('abort', () => this.#wakeup.notify());
+        void this.#service?.ended.then(() => this.#shutdown.abort());
         try {
-          if (await this.#projects.connect(signal)) await this.#follow(signal);
+          if (await this.#projects.connect(signal)) await this.#watch(signal);
           return this.#service?.isStarted ? await this.#service.ended : 0;
         } finally {
-          this.#end.abort();
-          await this.#files.cleanedUp();
+          this.#shutdown.abort();
+          await this.#files.waitForCleanup();
           await port?.close();
         }
       },
     );
   }
 
-  async #follow(signal: AbortSignal): Promise<void> {
-    if (this.#files.isReloadLeft) this.#reloads.due();
-    const checking = setInterval(() => this.#checkFilesAndNodes(), checkMs);
-    await Promise.all([this.#keepUp(), this.#reloads.run(signal)]).finally(() => clearInterval(checking));
+  async #watch(signal: AbortSignal): Promise<void> {
+    if (this.#files.hasPendingReload) this.#reloads.schedule();
+    const checkTimer = setInterval(() => this.#checkFilesAndNodes(), checkIntervalMs);
+    await Promise.all([this.#syncLoop(), this.#reloads.run(signal)]).finally(() => clearInterval(checkTimer));
     await this.#projects.close();
   }
 
   #checkFilesAndNodes(): void {
-    this.#projects.logReturnOfNodes();
-    if (this.#files.areGone) this.#bell.ring();
+    this.#projects.logReconnection();
+    if (this.#files.anyDeleted) this.#wakeup.notify();
   }
 
-  #handle(signal: Signal): void {
-    if (this.#service?.isStarted) return this.#service.passOn(signal);
+  #handleSignal(signal: Signal): void {
+    if (this.#service?.isStarted) return this.#service.forwardSignal(signal);
     if (signal === 'SIGWINCH') return;
     if (!isStopSignal(signal) && signal !== 'SIGHUP')
       return this.#log.info(`Ignored ${signal}: there is no service to forward it to.`);
     this.#log.info(`Received ${signal}, shutting down.`);
-    return this.#end.abort();
+    return this.#shutdown.abort();
   }
 
   /** Syncs the files at startup, after each change, and after a failure. */
-  async #keepUp(): Promise<void> {
-    const pauses = new GrowingPauses(firstPauseMs, mostPauseMs);
-    this.#bell.ring();
-    for (let withinMs = Infinity; ;) {
-      await this.#bell.heard(withinMs);
-      if (this.#end.signal.aborted) return;
-      const { problems, isMissing, isKept } = await this.#turns.runNext(() => this.#write());
-      withinMs = problems.length > 0 || isKept ? pauses.next() : Infinity;
+  async #syncLoop(): Promise<void> {
+    const backoff = new Backoff(minBackoffMs, maxBackoffMs);
+    this.#wakeup.notify();
+    for (let retryInMs = Infinity; ;) {
+      await this.#wakeup.wait(retryInMs);
+      if (this.#shutdown.signal.aborted) return;
+      const { problems, isMissing, isKept } = await this.#mutex.runExclusive(() => this.#write());
+      retryInMs = problems.length > 0 || isKept ? backoff.next() : Infinity;
       // A stop signal may have arrived during the write.
-      if (this.#end.signal.aborted) return;
-      for (const problem of problems) this.#log.warn(`${problem} Retrying in ${seconds(withinMs)}.`);
+      if (this.#shutdown.signal.aborted) return;
+      for (const problem of problems) this.#log.warn(`${problem} Retrying in ${formatSeconds(retryInMs)}.`);
       if (problems.length > 0) continue;
-      if (!isKept) pauses.reset();
+      if (!isKept) backoff.reset();
       if (this.#service && !this.#service.isStarted && !isMissing) this.#service.start();
     }
   }
 
   async #write(): Promise<WriteResult> {
     const { positions } = this.#projects;
-    const hasNews = this.#hasNews;
-    this.#hasNews = false;
+    const hasUpdates = this.#hasUpdates;
+    this.#hasUpdates = false;
     const result = await this.#files.write(this.#projects);
     // The service may have read any field from the agent's port when it started.
-    if (result.hasChanged || (hasNews && this.settings.port)) this.#service?.markOutdated();
-    if (result.hasChanged || (hasNews && this.settings.restart && this.#service?.isOutdated())) this.#reloads.due();
+    if (result.hasChanged || (hasUpdates && this.settings.port)) this.#service?.markOutdated();
+    if (result.hasChanged || (hasUpdates && this.settings.restart && this.#service?.isOutdated()))
+      this.#reloads.schedule();
     if (result.problems.length === 0 && !result.isKept) {
       this.#written = [...this.#written, { positions, reload: this.#reloads.newest }];
-      this.#sayApplied();
+      this.#reportApplied();
     }
     return result;
   }
 
-  #reloaded(number: number): void {
-    if (number === this.#reloads.newest) this.#files.forgetReload();
-    this.#sayApplied();
+  #onReloaded(number: number): void {
+    if (number === this.#reloads.newest) this.#files.clearPendingReload();
+    this.#reportApplied();
   }
 
   /** Reports to the server only versions that the service really has: written, and reloaded if necessary. */
-  #sayApplied(): void {
+  #reportApplied(): void {
     const applied = this.#written.filter(({ reload }) => this.#reloads.isDone(reload)).at(-1);
     if (!applied) return;
     this.#written = this.#written.filter(({ reload }) => !this.#reloads.isDone(reload));
@@ -170,10 +171,10 @@ class Agent {
 
   #actions(): readonly Action[] {
     const { signals, commands, reloadTimeoutMs, restart } = this.settings;
-    const [service, { CommandAction: Command }] = [this.#service, this.loaded];
+    const [service, { CommandAction: Command }] = [this.#service, this.modules];
     const isNeeded = (changedAt: number): boolean => !service?.hasStartedSince(changedAt);
     return [
-      ...signals.map((one) => new SignalAction(one)),
+      ...signals.map((target) => new SignalAction(target)),
       ...(Command ? commands.map((command) => new Command(command, reloadTimeoutMs, { isNeeded })) : []),
       ...(restart && service ? [service] : []),
     ];
@@ -181,18 +182,18 @@ class Agent {
 
   #variables(): ServiceVariables {
     const configs = this.#projects.keys().flatMap((key) => {
-      const held = this.#projects.get(key);
-      return held ? [{ key, content: parseStored(held.text) }] : [];
+      const config = this.#projects.get(key);
+      return config ? [{ key, content: parseStored(config.text) }] : [];
     });
     const { safeEnv } = this.settings;
-    const { variables, nested, misnamed, long, withNul, unsafe, clashes } = configVariables(configs, safeEnv);
-    const leftOut = (why: string, fields: readonly string[]): readonly string[] =>
-      fields.length > 0 ? [`Skipped environment variables because ${why}: ${fields.join(', ')}.`] : [];
-    this.#log.warnOfNew('variables', [
-      ...leftOut('they are nested', nested),
-      ...leftOut('their names are invalid', misnamed),
-      ...leftOut('they are too long', long),
-      ...leftOut('they contain a NUL character', withNul),
+    const { variables, nested, invalidNames, long, withNul, unsafe, clashes } = configVariables(configs, safeEnv);
+    const describeSkipped = (reason: string, fields: readonly string[]): readonly string[] =>
+      fields.length > 0 ? [`Skipped environment variables because ${reason}: ${fields.join(', ')}.`] : [];
+    this.#log.warnIfNew('variables', [
+      ...describeSkipped('they are nested', nested),
+      ...describeSkipped('their names are invalid', invalidNames),
+      ...describeSkipped('they are too long', long),
+      ...describeSkipped('they contain a NUL character', withNul),
       ...(unsafe.length > 0 ? [describeUnsafeVariables(unsafe, safeEnv)] : []),
       ...clashes.map(
         ({ name, first, other }) => `${first} and ${other} both define ${name}. Using the value from ${first}.`,

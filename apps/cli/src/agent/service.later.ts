@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isStopSignal, shellCode } from '../command-line/signals';
-import { endOfProgram, fitsInEnvironment, startProgram, tooManyVariables } from '../programs/child-program';
+import { isStopSignal, toShellExitCode } from '../command-line/signals';
+import { waitForExitCode, fitsInEnvironment, startProgram, tooManyVariables } from '../programs/child-program';
 import type { ProcessTree } from '../programs/process-tree';
 import type { AgentLog } from './agent-log';
 import type { Action } from './reload/reloads';
@@ -55,8 +55,8 @@ export class Service implements Action {
     return this.#instance !== undefined;
   }
 
-  hasStartedSince(moment: number): boolean {
-    return this.#instance !== undefined && this.#instance.startedAt > moment;
+  hasStartedSince(time: number): boolean {
+    return this.#instance !== undefined && this.#instance.startedAt > time;
   }
 
   markOutdated(): void {
@@ -74,7 +74,7 @@ export class Service implements Action {
   start(variables = this.variables().variables): void {
     const tree = startProgram(this.#name, this.command.slice(1), { ...process.env, ...variables }, advice);
     const { pid } = tree.child;
-    const exitCode = endOfProgram(tree.child, this.#name);
+    const exitCode = waitForExitCode(tree.child, this.#name);
     const instance: Instance = {
       tree,
       variables,
@@ -90,7 +90,7 @@ export class Service implements Action {
   }
 
   /** Forwards a signal. A stop signal also cancels a restart. */
-  passOn(signal: NodeJS.Signals): void {
+  forwardSignal(signal: NodeJS.Signals): void {
     const instance = this.#instance;
     if (!instance) return;
     if (!instance.isReplaced) instance.tree.forward(signal);
@@ -108,7 +108,7 @@ export class Service implements Action {
     if (this.#isEnding) return `${this.#name} has exited.`;
     if (!instance || !this.isOutdated()) return `${this.#name} has the current values, so it needs no restart.`;
     const checked = this.variables();
-    const problem = this.#problemWith(checked);
+    const problem = this.#validate(checked);
     if (problem !== undefined) throw new Error(`${this.#name} keeps running with its current values. ${problem}`);
     instance.isReplaced = true;
     const survivors = await this.#stop(instance);
@@ -116,11 +116,11 @@ export class Service implements Action {
     await instance.tree.release();
     if (this.#isEnding) return `${this.#name} has exited.`;
     const latest = this.variables();
-    this.start((this.#problemWith(latest) === undefined ? latest : checked).variables);
+    this.start((this.#validate(latest) === undefined ? latest : checked).variables);
     return `Restarted ${this.#name}.`;
   }
 
-  #problemWith({ variables, withNul }: ServiceVariables): string | undefined {
+  #validate({ variables, withNul }: ServiceVariables): string | undefined {
     if (withNul.length > 0) return `A variable cannot contain a NUL character: correct ${withNul.join(', ')}.`;
     if (!fitsInEnvironment(this.command, { ...process.env, ...variables })) return `${tooManyVariables} ${advice}.`;
     return undefined;
@@ -142,8 +142,8 @@ export class Service implements Action {
       );
     await instance.tree.release();
     // Exiting on a requested SIGTERM is a clean stop, but service managers count exit code 143 as a failure.
-    const isRequested = this.#stopSignal === 'SIGTERM' && code === shellCode(null, 'SIGTERM');
-    if (isRequested) this.#end(instance.wasKilled ? shellCode(null, 'SIGKILL') : 0);
+    const isRequested = this.#stopSignal === 'SIGTERM' && code === toShellExitCode(null, 'SIGTERM');
+    if (isRequested) this.#end(instance.wasKilled ? toShellExitCode(null, 'SIGKILL') : 0);
     else this.#end(code);
   }
 

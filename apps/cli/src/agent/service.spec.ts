@@ -29,7 +29,7 @@ describe('Service', () => {
     expect(await service.run()).toBe('Restarted sh.');
     await eventually('it has restarted', () => lines() === '80\n81\n');
     expect(logged).toContain('warning: sh did not exit within 0.1 s. Sending SIGKILL to its processes.');
-    service.passOn('SIGTERM');
+    service.forwardSignal('SIGTERM');
     expect(logged).toContain('SIGTERM: waiting for sh to exit.');
     expect(await service.run()).toBe('sh has exited.');
     expect(await service.ended).toBe(137);
@@ -45,7 +45,7 @@ describe('Service', () => {
     await expect(service.run()).rejects.toThrow('The environment variables are too large');
     text = 'shorter';
     expect(await service.run()).toBe('Restarted sleep.');
-    service.passOn('SIGTERM');
+    service.forwardSignal('SIGTERM');
     expect(await service.ended).toBe(0);
   });
 

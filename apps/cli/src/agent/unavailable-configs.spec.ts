@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ScriptedNode } from '../../../../libs/client/test/scripted-node';
 import { eventually } from '../../../../test/support/eventually';
-import { GivenValues } from '../../../../test/support/given-values';
+import { FakeAgentValues } from '../../../../test/support/fake-agent-values';
 import { AgentLog } from './agent-log';
-import { FollowedProjects } from './followed-projects';
-import { configAnswer, configsAnswer, healthAnswer } from './port/config-answers';
+import { WatchedProjects } from './watched-projects';
+import { configReply, configsReply, healthReply } from './port/config-replies';
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-unavailable-'));
 const apiKeyFile = join(folder, 'key');
@@ -21,14 +21,14 @@ beforeEach(async () => {
 });
 afterEach(() => node.close());
 
-function following({ once }: { readonly once: boolean }): FollowedProjects {
+function watchProjects({ once }: { readonly once: boolean }): WatchedProjects {
   const projects = [{ urls: [node.url], apiKeyFile, keys: ['db', 'flags'] }];
   const settings = { app: 'shop', instance: undefined, cacheDir: undefined, tls: {}, once, waitMs: 300, projects };
-  return new FollowedProjects(settings, new AgentLog('text', (line) => void lines.push(line)), () => undefined);
+  return new WatchedProjects(settings, new AgentLog('text', (line) => void lines.push(line)), () => undefined);
 }
 
 it('warns and reports unhealthy while a config cannot be decrypted, but keeps watching the others', async () => {
-  const projects = following({ once: false });
+  const projects = watchProjects({ once: false });
   await projects.connect(new AbortController().signal);
   await eventually('a stream', () => node.streams.size === 1);
   node.undecryptable.add('db');
@@ -37,26 +37,26 @@ it('warns and reports unhealthy while a config cannot be decrypted, but keeps wa
   node.change({ db: 'new', flags: 2 });
   await eventually('the other config changes', () => projects.get('flags')?.text === '2');
   expect(lines.join()).toContain('cannot serve db');
-  const { status, body } = healthAnswer(projects);
+  const { status, body } = healthReply(projects);
   expect([status, JSON.parse(body as string)]).toMatchObject([503, { source: 'partial', unavailable: ['db'] }]);
-  expect(configAnswer(projects, 'db').body).toBe('"old"');
+  expect(configReply(projects, 'db').body).toBe('"old"');
   await projects.close();
 });
 
 it('does not write an incomplete state with --once', async () => {
   node.undecryptable.add('db');
   const stop = new AbortController();
-  const connected = following({ once: true }).connect(stop.signal);
+  const connected = watchProjects({ once: true }).connect(stop.signal);
   await eventually('a warning', () => lines.join().includes('no cached value for db'));
   stop.abort();
   expect(await connected).toBe(false);
 });
 
 it('returns 503, not 404 or a partial list, for an undecryptable config without a cached value', () => {
-  const values = new GivenValues({ flags: '1' });
+  const values = new FakeAgentValues({ flags: '1' });
   values.status = { ...values.status, unavailable: ['db'] };
-  const refusal = expect.objectContaining({ status: 503, code: 'secrets-key-missing' }) as Error;
-  expect(() => configAnswer(values, 'db')).toThrow(refusal);
-  expect(() => configsAnswer(values)).toThrow(refusal);
-  expect(configAnswer(values, 'flags').body).toBe('1');
+  const keyMissing = expect.objectContaining({ status: 503, code: 'secrets-key-missing' }) as Error;
+  expect(() => configReply(values, 'db')).toThrow(keyMissing);
+  expect(() => configsReply(values)).toThrow(keyMissing);
+  expect(configReply(values, 'flags').body).toBe('1');
 });

@@ -1,9 +1,9 @@
-import { dieBySignal, handlingSignals, isStopSignal } from '../command-line/signals';
-import { exitCodes } from '../command-line/stopped';
+import { dieBySignal, withSignalHandler, isStopSignal } from '../command-line/signals';
+import { exitCodes } from '../command-line/command-error';
 import { AgentLog } from './agent-log';
-import { FileUpkeep } from './file-upkeep';
-import { FollowedProjects } from './followed-projects';
-import { seconds } from './pauses';
+import { FileSync } from './file-sync';
+import { WatchedProjects } from './watched-projects';
+import { formatSeconds } from './backoff';
 import { CommandAction } from './reload/command-action.later';
 import { NoSuchProcess, SignalAction } from './reload/signal-action';
 import type { AgentSettings } from './settings/agent-settings';
@@ -11,21 +11,25 @@ import type { AgentSettings } from './settings/agent-settings';
 /** `--once`, for an init container, a cron job or systemd's ExecStartPre. Resolves with the exit code. */
 export async function writeOnce(settings: AgentSettings): Promise<number> {
   const log = new AgentLog(settings.log);
-  const projects = new FollowedProjects(settings, log, () => undefined);
-  const isReloaded = settings.signals.length + settings.commands.length > 0;
-  const files = new FileUpkeep(settings, isReloaded, log);
+  const projects = new WatchedProjects(settings, log, () => undefined);
+  const needsReload = settings.signals.length + settings.commands.length > 0;
+  const files = new FileSync(settings, needsReload, log);
   if (!(await projects.connect(AbortSignal.timeout(settings.waitMs)))) {
-    const late = `No node returned the configs within ${seconds(settings.waitMs)}`;
-    log.warn(files.areThere ? `${late}. Keeping the existing files.` : `${late}, and there are no existing files.`);
-    return files.areThere ? 0 : exitCodes.failed;
+    const timeoutMessage = `No node returned the configs within ${formatSeconds(settings.waitMs)}`;
+    log.warn(
+      files.allExist
+        ? `${timeoutMessage}. Keeping the existing files.`
+        : `${timeoutMessage}, and there are no existing files.`,
+    );
+    return files.allExist ? 0 : exitCodes.failed;
   }
   const { problems, isMissing } = await files.write(projects);
   for (const problem of problems) log.warn(problem);
   await projects.close();
   // The reload marker is set by a change in this run, or by an earlier run whose reload failed.
-  const outcome = isReloaded && files.isReloadLeft ? await reload(settings, log) : undefined;
-  if (outcome === 'done') files.forgetReload();
-  await files.cleanedUp();
+  const outcome = needsReload && files.hasPendingReload ? await reload(settings, log) : undefined;
+  if (outcome === 'done') files.clearPendingReload();
+  await files.waitForCleanup();
   return problems.length > 0 || isMissing || outcome === 'failed' ? exitCodes.failed : 0;
 }
 
@@ -37,11 +41,11 @@ async function reload(
   const changedAt = performance.now();
   const actions = [
     ...signals.map((signal) => new SignalAction(signal)),
-    ...commands.map((command) => new CommandAction(command, reloadTimeoutMs, { farewellMs: 0 })),
+    ...commands.map((command) => new CommandAction(command, reloadTimeoutMs, { shutdownGraceMs: 0 })),
   ];
   const errors: unknown[] = [];
   const stopped = new AbortController();
-  await handlingSignals(
+  await withSignalHandler(
     (signal) => void ((isStopSignal(signal) || signal === 'SIGHUP') && stopped.abort(signal)),
     async () => {
       for (const action of actions)

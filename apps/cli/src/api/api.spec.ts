@@ -7,14 +7,14 @@ import { Api } from './api';
 
 const seen: { readonly key: unknown; readonly body: string }[] = [];
 
-async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
   seen.push({ key: request.headers['idempotency-key'], body: await text(request) });
   // The node accepts the write, but the response is lost.
   if (seen.length === 1) request.socket.destroy();
   else response.end('{"version":2}');
 }
 
-const server = createServer((request, response) => void answer(request, response));
+const server = createServer((request, response) => void handle(request, response));
 beforeAll(() => new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve)));
 afterAll(async () => {
   const closed = new Promise((resolve) => server.close(resolve));
@@ -28,10 +28,10 @@ it('retries a write whose response was lost with the same Idempotency-Key, and u
   const api = new Api(access, new Progress());
   expect(await api.change('PUT', '/v1/one', { content: 1 })).toEqual({ version: 2 });
   await api.change('PUT', '/v1/one', { content: 1 });
-  const [lost, again, next] = seen;
+  const [lost, retried, next] = seen;
   expect(seen).toHaveLength(3);
   expect(lost).toEqual({ key: expect.stringMatching(/^[0-9a-f-]{36}$/), body: '{"content":1}' });
-  expect(again).toEqual(lost);
+  expect(retried).toEqual(lost);
   expect(next?.key).not.toBe(lost?.key);
 });
 
@@ -43,7 +43,7 @@ describe('when the node crashes after accepting a write', () => {
   });
 
   /** Starts a node that accepts one write and then crashes. */
-  async function fallen(): Promise<{ readonly url: string; readonly port: number }> {
+  async function startCrashingNode(): Promise<{ readonly url: string; readonly port: number }> {
     const node = createServer((request) => {
       request.socket.destroy();
       node.close();
@@ -54,33 +54,33 @@ describe('when the node crashes after accepting a write', () => {
   }
 
   it('retries until the node has restarted', async () => {
-    const { url, port } = await fallen();
+    const { url, port } = await startCrashingNode();
     const changed = new Api(access(url), new Progress()).change('PUT', '/v1/one', { content: 1 });
     // Longer than the first backoff delays, so that some connection attempts are refused.
     await new Promise((resolve) => setTimeout(resolve, 1_000));
-    let asked = 0;
-    const back = createServer((_request, response) => {
-      const isStarting = ++asked <= 3;
+    let requestCount = 0;
+    const restarted = createServer((_request, response) => {
+      const isStarting = ++requestCount <= 3;
       response.statusCode = isStarting ? 503 : 200;
       response.end(isStarting ? '{"code":"not-ready","title":"The node is starting."}' : '{"version":2}');
     });
-    await new Promise<void>((resolve) => void back.listen(port, '127.0.0.1', resolve));
+    await new Promise<void>((resolve) => void restarted.listen(port, '127.0.0.1', resolve));
     expect(await changed).toEqual({ version: 2 });
-    back.closeAllConnections();
-    await new Promise((resolve) => back.close(resolve));
+    restarted.closeAllConnections();
+    await new Promise((resolve) => restarted.close(resolve));
   });
 
   it('reports that the change may have been applied if the node does not come back', async () => {
-    const { url } = await fallen();
+    const { url } = await startCrashingNode();
     const changed = new Api(access(url), new Progress(), 0).change('PUT', '/v1/one', { content: 1 });
     await expect(changed).rejects.toThrow(/ECONNREFUSED.* The change may have been applied/);
   });
 });
 
 it('gives up sooner when each error response is slow', async () => {
-  let asked = 0;
+  let requestCount = 0;
   const slow = createServer((_request, response) => {
-    asked += 1;
+    requestCount += 1;
     response.statusCode = 503;
     setTimeout(() => response.end('{"code":"not-ready","title":"The database is unavailable."}'), 60);
   });
@@ -89,7 +89,7 @@ it('gives up sooner when each error response is slow', async () => {
   const access = { server: { url }, authorization: async () => 'Bearer test', renew: async () => false };
   await expect(new Api(access, new Progress(), 100).get('/v1/history')).rejects.toThrow('The database is unavailable.');
   // Two requests exhaust the timeout, or one on a busy machine. Immediate errors would be retried four times.
-  expect(asked).toBeLessThanOrEqual(2);
+  expect(requestCount).toBeLessThanOrEqual(2);
   slow.closeAllConnections();
   await new Promise((resolve) => slow.close(resolve));
 });

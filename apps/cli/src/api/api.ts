@@ -5,11 +5,11 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { jsonText, parseStored } from '@config-guardian/values';
 import type { StreamBlock } from '../../../../libs/client/src/event-parser';
 import type { Progress } from '../command-line/progress';
-import { whileChanging } from '../command-line/signals';
-import { eventsOf } from './event-stream';
-import { Refusal } from './refusal';
-import type { Answer, ApiRequest, Server } from './send-request';
-import { openRequest, sendRequest, Unreachable } from './send-request';
+import { withWriteInFlight } from '../command-line/signals';
+import { readEvents } from './event-stream';
+import { ApiError } from './api-error';
+import type { ApiResponse, ApiRequest, Server } from './send-request';
+import { openRequest, sendRequest, ConnectionError } from './send-request';
 
 /** How a command authenticates: with `CG_TOKEN` or with a stored session. */
 export interface Access {
@@ -21,29 +21,29 @@ export interface Access {
 
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>;
 
-const patienceMs = 60_000;
-const attempts = 5;
-const longestPauseMs = 15_000;
+const requestTimeoutMs = 60_000;
+const maxAttempts = 5;
+const maxBackoffMs = 15_000;
 /**
  * A request that may have reached the node is retried longer and more often, because a crashed node needs a few seconds
  * to restart.
  */
-const afterLoss = { timeoutMs: 30_000, maxBackoffMs: 2_000 } as const;
+const lostResponseRetry = { timeoutMs: 30_000, maxBackoffMs: 2_000 } as const;
 /** A stream ends when its access token expires after 15 minutes, so reconnect before that. */
-const streamMs = 10 * 60_000;
+const streamTimeoutMs = 10 * 60_000;
 
 /** Whether the string is a UUID rather than a name. */
 export const isId = (text: string): boolean => /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text);
 
 /**
- * A client for the public API. Numbers that would lose precision in JavaScript are `KeptNumber`s in both requests and
+ * A client for the public API. Numbers that would lose precision in JavaScript are `RawNumber`s in both requests and
  * responses.
  */
 export class Api {
   constructor(
     private readonly access: Access,
     private readonly progress: Progress,
-    private readonly returnsWithinMs: number = afterLoss.timeoutMs,
+    private readonly retryTimeoutMs: number = lostResponseRetry.timeoutMs,
   ) {}
 
   get url(): string {
@@ -51,8 +51,8 @@ export class Api {
   }
 
   async get<Body>(path: string, query: Query = {}): Promise<Body> {
-    const request = { method: 'GET', path: path + queryText(query), patienceMs };
-    return parseStored((await this.#patiently(() => this.#ask(request))).text) as Body;
+    const request = { method: 'GET', path: path + toQueryString(query), timeoutMs: requestTimeoutMs };
+    return parseStored((await this.#withProgress(() => this.#sendWithRetries(request))).text) as Body;
   }
 
   /** Fetches all pages of a list. */
@@ -61,9 +61,9 @@ export class Api {
     let cursor: string | undefined;
     do {
       const page = () => this.get<{ items: Item[]; nextCursor: string | null }>(path, { limit: 200, ...query, cursor });
-      const about = items.length === 0 ? 'Reading' : `Reading, ${items.length} so far`;
-      const { items: more, nextCursor } = await this.progress.during(about, page);
-      for (const item of more) items.push(item);
+      const label = items.length === 0 ? 'Reading' : `Reading, ${items.length} so far`;
+      const { items: pageItems, nextCursor } = await this.progress.during(label, page);
+      for (const item of pageItems) items.push(item);
       cursor = nextCursor ?? undefined;
     } while (cursor !== undefined);
     return items;
@@ -78,66 +78,74 @@ export class Api {
   ): Promise<Body> {
     const request = {
       method,
-      path: path + queryText(query),
+      path: path + toQueryString(query),
       headers: { 'Idempotency-Key': randomUUID() },
       body: body && jsonText(body),
-      patienceMs,
+      timeoutMs: requestTimeoutMs,
     };
-    const ask = () => this.#patiently(() => this.#ask(request));
-    const isTrial = (body as { readonly dryRun?: boolean } | undefined)?.dryRun === true;
-    const answer = await (isTrial ? ask() : whileChanging(ask).catch(tellIfLost));
-    return (answer.text === '' ? undefined : parseStored(answer.text)) as Body;
+    const send = () => this.#withProgress(() => this.#sendWithRetries(request));
+    const isDryRun = (body as { readonly dryRun?: boolean } | undefined)?.dryRun === true;
+    const response = await (isDryRun ? send() : withWriteInFlight(send).catch(rethrowWithLostWriteHint));
+    return (response.text === '' ? undefined : parseStored(response.text)) as Body;
   }
 
   /** Previews what a deletion would remove. */
   async previewDeletion<Body>(path: string): Promise<Body> {
     // Older nodes ignore `dryRun`. `If-Match: "0"` never matches, so they do not delete anything either.
-    const request = { method: 'DELETE', path: `${path}?dryRun=true`, headers: { 'If-Match': '"0"' }, patienceMs };
-    return parseStored((await this.#patiently(() => this.#ask(request))).text) as Body;
+    const request = {
+      method: 'DELETE',
+      path: `${path}?dryRun=true`,
+      headers: { 'If-Match': '"0"' },
+      timeoutMs: requestTimeoutMs,
+    };
+    return parseStored((await this.#withProgress(() => this.#sendWithRetries(request))).text) as Body;
   }
 
   /** Sends a POST request that has no side effects, such as a validation. */
   async check<Body>(path: string, body: object): Promise<Body> {
-    const request = { method: 'POST', path, body: jsonText(body), patienceMs };
-    return parseStored((await this.#patiently(() => this.#ask(request))).text) as Body;
+    const request = { method: 'POST', path, body: jsonText(body), timeoutMs: requestTimeoutMs };
+    return parseStored((await this.#withProgress(() => this.#sendWithRetries(request))).text) as Body;
   }
 
-  #patiently<T>(work: () => Promise<T>): Promise<T> {
+  #withProgress<T>(work: () => Promise<T>): Promise<T> {
     return this.progress.during(`Waiting for ${this.url}`, work);
   }
 
-  async #ask(request: ApiRequest): Promise<Answer> {
+  async #sendWithRetries(request: ApiRequest): Promise<ApiResponse> {
     let isRenewed = false;
     let lostAt: number | undefined;
-    let askedMs = 0;
+    let elapsedMs = 0;
     for (let attempt = 1; ; attempt++) {
-      const isLast = (): boolean =>
+      const isLastAttempt = (): boolean =>
         lostAt === undefined
-          ? attempt >= attempts || askedMs >= this.returnsWithinMs
-          : attempt >= attempts && performance.now() - lostAt >= this.returnsWithinMs;
-      const askedAt = performance.now();
-      const answer = await this.#send(request).catch((error: unknown) => {
-        if (!(error instanceof Unreachable)) throw error;
+          ? attempt >= maxAttempts || elapsedMs >= this.retryTimeoutMs
+          : attempt >= maxAttempts && performance.now() - lostAt >= this.retryTimeoutMs;
+      const sentAt = performance.now();
+      const response = await this.#send(request).catch((error: unknown) => {
+        if (!(error instanceof ConnectionError)) throw error;
         if (error.wasConnected) lostAt ??= performance.now();
         if (lostAt === undefined) throw error;
-        if (isLast()) throw new Unreachable(error.message, true);
+        if (isLastAttempt()) throw new ConnectionError(error.message, true);
         return error;
       });
-      askedMs += performance.now() - askedAt;
-      if (!(answer instanceof Unreachable)) {
-        if (answer.status < 300) return answer;
-        if (answer.status === 401 && !isRenewed && (await this.access.renew())) {
+      elapsedMs += performance.now() - sentAt;
+      if (!(response instanceof ConnectionError)) {
+        if (response.status < 300) return response;
+        if (response.status === 401 && !isRenewed && (await this.access.renew())) {
           isRenewed = true;
           continue;
         }
-        const refusal = new Refusal(answer, this.url);
-        if (!refusal.isTemporary) throw refusal;
-        if (isLast()) throw lostAt === undefined ? refusal : new Unreachable(refusal.message, true);
+        const apiError = new ApiError(response, this.url);
+        if (!apiError.isTemporary) throw apiError;
+        if (isLastAttempt()) throw lostAt === undefined ? apiError : new ConnectionError(apiError.message, true);
       }
-      const told = answer instanceof Unreachable ? 0 : Number(answer.headers['retry-after'] ?? 0);
-      const backoffMs = Math.min(200 * 2 ** attempt, lostAt === undefined ? longestPauseMs : afterLoss.maxBackoffMs);
+      const retryAfterSeconds = response instanceof ConnectionError ? 0 : Number(response.headers['retry-after'] ?? 0);
+      const backoffMs = Math.min(
+        200 * 2 ** attempt,
+        lostAt === undefined ? maxBackoffMs : lostResponseRetry.maxBackoffMs,
+      );
       // Add jitter, so that clients that failed together do not retry together.
-      await wait(Math.min(Math.max(told * 1_000, backoffMs), longestPauseMs) * (1 + Math.random() / 4));
+      await wait(Math.min(Math.max(retryAfterSeconds * 1_000, backoffMs), maxBackoffMs) * (1 + Math.random() / 4));
     }
   }
 
@@ -147,7 +155,7 @@ export class Api {
     const streamHeaders = { Accept: 'text/event-stream', 'Accept-Encoding': 'identity', 'Last-Event-ID': lastEventId };
     const open = async (): Promise<IncomingMessage> => {
       const headers = { ...streamHeaders, Authorization: await this.access.authorization() };
-      return openRequest(server, { method: 'GET', path, headers, patienceMs: streamMs });
+      return openRequest(server, { method: 'GET', path, headers, timeoutMs: streamTimeoutMs });
     };
     let stream = await open();
     if (stream.statusCode === 401 && (await this.access.renew())) {
@@ -155,26 +163,26 @@ export class Api {
       stream = await open();
     }
     const { statusCode: status = 0, headers } = stream;
-    if (status !== 200) throw new Refusal({ status, headers, text: await text(stream) }, server.url);
-    yield* eventsOf(stream);
+    if (status !== 200) throw new ApiError({ status, headers, text: await text(stream) }, server.url);
+    yield* readEvents(stream);
   }
 
-  async #send(request: ApiRequest): Promise<Answer> {
+  async #send(request: ApiRequest): Promise<ApiResponse> {
     const Authorization = await this.access.authorization();
     return sendRequest(this.access.server, { ...request, headers: { ...request.headers, Authorization } });
   }
 }
 
-function tellIfLost(error: unknown): never {
-  if (!(error instanceof Unreachable && error.wasConnected)) throw error;
-  throw new Unreachable(
+function rethrowWithLostWriteHint(error: unknown): never {
+  if (!(error instanceof ConnectionError && error.wasConnected)) throw error;
+  throw new ConnectionError(
     `${error.message.replace(/\.?$/, '.')} The change may have been applied. Check before you retry.`,
     true,
   );
 }
 
-function queryText(query: Query): string {
-  const given = new URLSearchParams();
-  for (const [name, value] of Object.entries(query)) if (value !== undefined) given.set(name, String(value));
-  return given.size === 0 ? '' : `?${given}`;
+function toQueryString(query: Query): string {
+  const params = new URLSearchParams();
+  for (const [name, value] of Object.entries(query)) if (value !== undefined) params.set(name, String(value));
+  return params.size === 0 ? '' : `?${params.toString()}`;
 }

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { eventsOf } from './event-stream';
+import { readEvents } from './event-stream';
 
 it('treats only a line feed as a line ending, wherever the response is split into chunks', async () => {
   const data = JSON.stringify({ text: 'one\u2028two\u2029three\u0085four\v\f' });
@@ -12,12 +12,14 @@ it('treats only a line feed as a line ending, wherever the response is split int
     response.end();
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const [answer] = (await once(
+  const [incoming] = (await once(
     get({ port: (server.address() as AddressInfo).port, host: '127.0.0.1' }),
     'response',
   )) as [IncomingMessage];
-  const told: unknown[] = [];
-  for await (const { id, event, data: line } of eventsOf(answer)) told.push([id, event, line]);
-  expect(told).toEqual([[], ['7', 'change', data], ['8']].map((one) => Object.assign(Array(3).fill(undefined), one)));
+  const events: unknown[] = [];
+  for await (const { id, event, data: line } of readEvents(incoming)) events.push([id, event, line]);
+  expect(events).toEqual(
+    [[], ['7', 'change', data], ['8']].map((expected) => Object.assign(Array(3).fill(undefined), expected)),
+  );
   server.close();
 });

@@ -3,11 +3,11 @@ import type { StreamBlock } from '../../../../libs/client/src/event-parser';
 import { EventParser } from '../../../../libs/client/src/event-parser';
 
 /** Nodes send a heartbeat every 10 seconds. */
-const silenceMs = 30_000;
+const idleTimeoutMs = 30_000;
 
 /** Yields events until the stream ends or has been idle for too long. */
-export async function* eventsOf(stream: IncomingMessage): AsyncGenerator<StreamBlock, void> {
-  stream.socket.setTimeout(silenceMs, () => stream.destroy(new Error('the node stopped sending heartbeats')));
+export async function* readEvents(stream: IncomingMessage): AsyncGenerator<StreamBlock, void> {
+  stream.socket.setTimeout(idleTimeoutMs, () => stream.destroy(new Error('the node stopped sending heartbeats')));
   const blocks: StreamBlock[] = [];
   const parser = new EventParser((block) => void blocks.push(block));
   for await (const chunk of stream) {

@@ -7,10 +7,10 @@ import { gunzipSync } from 'node:zlib';
 import { beginRequest } from '../../../../libs/client/src/outgoing-request';
 import { findProxy } from '../../../../libs/client/src/proxies';
 import { version } from '../../package.json';
-import { stop } from '../command-line/stopped';
-import { Unreachable } from './unreachable';
+import { stop } from '../command-line/command-error';
+import { ConnectionError } from './unreachable';
 
-export { Unreachable };
+export { ConnectionError };
 
 /** The server's URL and optional PEM files for TLS. `ca` is trusted in addition to Node's default CAs. */
 export interface Server {
@@ -26,10 +26,10 @@ export interface ApiRequest {
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | undefined;
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
 }
 
-export interface Answer {
+export interface ApiResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
@@ -39,14 +39,14 @@ export interface Answer {
 const agents = { 'http:': new HttpAgent({ keepAlive: true }), 'https:': new HttpsAgent({ keepAlive: true }) };
 
 /** Sends the request once, without retries. */
-export async function sendRequest(server: Server, request: ApiRequest): Promise<Answer> {
+export async function sendRequest(server: Server, request: ApiRequest): Promise<ApiResponse> {
   const incoming = await openRequest(server, request);
   const { statusCode: status = 0, headers } = incoming;
   try {
     const bytes = await buffer(incoming);
     return { status, headers, text: (headers['content-encoding'] === 'gzip' ? gunzipSync(bytes) : bytes).toString() };
   } catch (error) {
-    throw new Unreachable(`The response from ${server.url} was interrupted: ${causeOf(error)}`, true);
+    throw new ConnectionError(`The response from ${server.url} was interrupted: ${describeCause(error)}`, true);
   }
 }
 
@@ -57,17 +57,26 @@ export async function sendRequest(server: Server, request: ApiRequest): Promise<
 export async function openRequest(server: Server, request: ApiRequest): Promise<IncomingMessage> {
   const url = new URL(server.url.replace(/\/+$/, '') + request.path);
   const proxy = proxyFor(url);
-  const signal = AbortSignal.timeout(request.patienceMs);
+  const signal = AbortSignal.timeout(request.timeoutMs);
   let wasConnected = false;
   try {
     return await new Promise<IncomingMessage>((resolve, reject) => {
       const headers = {
-        ...{ Accept: 'application/json', 'Accept-Encoding': 'gzip' },
+        Accept: 'application/json',
+        'Accept-Encoding': 'gzip',
         'User-Agent': `config-guardian-cli/${version} node/${process.versions.node}`,
         ...(request.body !== undefined && { 'Content-Type': 'application/json' }),
         ...request.headers,
       };
-      const options = { method: request.method, headers, signal, agents, tls: tlsOf(server), proxy, holds: true };
+      const options = {
+        method: request.method,
+        headers,
+        signal,
+        agents,
+        tls: readTlsFiles(server),
+        proxy,
+        holds: true,
+      };
       const outgoing = beginRequest(url, options).once('response', resolve);
       outgoing.once('socket', (socket) => {
         if (socket.connecting) socket.once('connect', () => void (wasConnected = true));
@@ -77,9 +86,9 @@ export async function openRequest(server: Server, request: ApiRequest): Promise<
       outgoing.end(request.body);
     });
   } catch (error) {
-    const why = signal.aborted ? 'the request timed out.' : causeOf(error);
-    const way = proxy === undefined ? '' : ` through the proxy ${proxy.origin}`;
-    throw new Unreachable(`Cannot reach ${url.origin}${way}: ${why}`, wasConnected);
+    const reason = signal.aborted ? 'the request timed out.' : describeCause(error);
+    const viaProxy = proxy === undefined ? '' : ` through the proxy ${proxy.origin}`;
+    throw new ConnectionError(`Cannot reach ${url.origin}${viaProxy}: ${reason}`, wasConnected);
   }
 }
 
@@ -91,7 +100,7 @@ function proxyFor(url: URL): URL | undefined {
   }
 }
 
-function tlsOf({ ca, cert, key }: Server): { ca?: Buffer; cert?: Buffer; key?: Buffer } {
+function readTlsFiles({ ca, cert, key }: Server): { ca?: Buffer; cert?: Buffer; key?: Buffer } {
   const read = (path: string): Buffer => {
     try {
       return readFileSync(path);
@@ -102,19 +111,19 @@ function tlsOf({ ca, cert, key }: Server): { ca?: Buffer; cert?: Buffer; key?: B
   return { ...(ca && { ca: read(ca) }), ...(cert && { cert: read(cert) }), ...(key && { key: read(key) }) };
 }
 
-const unknownAuthority = "If the certificate is signed by a private CA, set CG_CA to that CA's PEM file.";
+const unknownCaHint = "If the certificate is signed by a private CA, set CG_CA to that CA's PEM file.";
 /** Hints by network error code. */
 const hints: Readonly<Record<string, string>> = {
-  SELF_SIGNED_CERT_IN_CHAIN: unknownAuthority,
-  DEPTH_ZERO_SELF_SIGNED_CERT: unknownAuthority,
-  UNABLE_TO_VERIFY_LEAF_SIGNATURE: unknownAuthority,
-  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: unknownAuthority,
+  SELF_SIGNED_CERT_IN_CHAIN: unknownCaHint,
+  DEPTH_ZERO_SELF_SIGNED_CERT: unknownCaHint,
+  UNABLE_TO_VERIFY_LEAF_SIGNATURE: unknownCaHint,
+  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: unknownCaHint,
   ECONNREFUSED: 'Check the URL and that the server is running.',
   ENOTFOUND: 'Check the URL.',
 };
 
 /** If a host name has several addresses, the error is an AggregateError with one message per address. */
-function causeOf(error: unknown): string {
+function describeCause(error: unknown): string {
   const {
     errors,
     message,
@@ -123,8 +132,8 @@ function causeOf(error: unknown): string {
     readonly errors?: readonly Error[];
     readonly code?: string;
   };
-  const why = errors?.map((one) => one.message).join(', ') ?? (message || code || 'unknown reason');
-  if (why.includes('wrong version number')) return 'the server does not use TLS. Try http:// instead of https://.';
+  const reason = errors?.map((cause) => cause.message).join(', ') ?? (message || code || 'unknown reason');
+  if (reason.includes('wrong version number')) return 'the server does not use TLS. Try http:// instead of https://.';
   const hint = hints[code];
-  return `${why.replace(/[.]$/, '')}.${hint === undefined ? '' : ` ${hint}`}`;
+  return `${reason.replace(/[.]$/, '')}.${hint === undefined ? '' : ` ${hint}`}`;
 }

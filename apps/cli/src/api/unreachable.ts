@@ -1,5 +1,5 @@
 /** The server did not respond. */
-export class Unreachable extends Error {
+export class ConnectionError extends Error {
   constructor(
     message: string,
     /** True when the node may have received the request. */

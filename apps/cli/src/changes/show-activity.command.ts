@@ -1,11 +1,11 @@
 import type { Change } from '@config-guardian/values';
 import type { Command } from 'commander';
 import type { Api, Query } from '../api/api';
-import { aCommand, running, wholeNumber } from '../command-line/command';
+import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
 import { count } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
 import { describeChanges } from '../configs/describe-changes';
-import { pastMomentFrom } from '../requests/moment';
+import { parsePastTime } from '../change-requests/time-arguments';
 
 interface Item {
   readonly key: string;
@@ -13,7 +13,7 @@ interface Item {
   readonly changes: readonly (Change & { readonly isCut: boolean })[];
 }
 
-interface Place {
+interface ProjectRef {
   readonly projectName: string | null;
   readonly environment: string | null;
 }
@@ -24,7 +24,7 @@ interface Activity {
   readonly actorName: string | null;
   readonly title: string | null;
   readonly note: string | null;
-  readonly places: readonly Place[];
+  readonly places: readonly ProjectRef[];
   readonly configs: number;
   readonly items: readonly Item[];
   readonly hasMore: boolean;
@@ -39,60 +39,63 @@ interface Options {
 }
 
 export const activityCommand = (): Command =>
-  aCommand('activity', 'List recent changes in a project and its environments', [
+  defineCommand('activity', 'List recent changes in a project and its environments', [
     'cg activity --since 2h',
     'cg activity --mine --everywhere --limit 5',
   ])
-    .option('-n, --limit <n>', 'Maximum number of changes to list', wholeNumber, 20)
+    .option('-n, --limit <n>', 'Maximum number of changes to list', parsePositiveInteger, 20)
     .option('--since <time>', 'Only changes since this time: 2h, "yesterday 18:00" or 2026-12-24T18:00')
     .option('--mine', 'Only your own changes')
     .option('--everywhere', 'Include all projects and environments in which you have a role')
     .action(
-      running(async ({ api, out, chosenProject }, { limit, since, mine, everywhere }: Options) => {
+      withContext(async ({ api, out, currentProject }, { limit, since, mine, everywhere }: Options) => {
         const query = {
-          projectId: everywhere ? undefined : (await chosenProject()).id,
-          since: since && pastMomentFrom(since, { option: '--since', now: new Date() }).toISOString(),
+          projectId: everywhere ? undefined : (await currentProject()).id,
+          since: since && parsePastTime(since, { option: '--since', now: new Date() }).toISOString(),
           actorId: mine && (await api.get<{ readonly id: string }>('/v1/auth/me')).id,
         };
-        const changes = await newest(api, query, limit);
-        if (changes.length === 0) out.tell('No changes found.');
-        out.object(changes, changes.flatMap(describe));
-        if (changes.length > 0) out.tell('To undo a change, run: cg undo NUMBER');
+        const changes = await fetchLatest(api, query, limit);
+        if (changes.length === 0) out.message('No changes found.');
+        out.object(changes, changes.flatMap(formatActivity));
+        if (changes.length > 0) out.message('To undo a change, run: cg undo NUMBER');
       }),
     );
 
-async function newest(api: Api, query: Query, most: number): Promise<readonly Activity[]> {
+async function fetchLatest(api: Api, query: Query, maxItems: number): Promise<readonly Activity[]> {
   const found: Activity[] = [];
   for (let cursor: string | undefined; ;) {
-    const limit = Math.min(200, most - found.length);
+    const limit = Math.min(200, maxItems - found.length);
     const page = await api.get<{ items: readonly Activity[]; nextCursor: string | null }>('/v1/activity', {
-      ...{ ...query, limit, cursor },
+      ...query,
+      limit,
+      cursor,
     });
     found.push(...page.items);
-    if (page.nextCursor === null || found.length >= most) return found;
+    if (page.nextCursor === null || found.length >= maxItems) return found;
     cursor = page.nextCursor;
   }
 }
 
-const placeOf = ({ projectName, environment }: Place): string =>
+const formatProject = ({ projectName, environment }: ProjectRef): string =>
   environment === null ? (projectName ?? '') : `${projectName}/${environment}`;
 
-const doneTo = { create: 'create ', update: '', rollback: '', delete: 'delete ' } as const;
+const operationLabels = { create: 'create ', update: '', rollback: '', delete: 'delete ' } as const;
 
-function describe(change: Activity): readonly string[] {
+function formatActivity(change: Activity): readonly string[] {
   const { index, at, actorName, places, title, note, items, configs, hasMore, isUndone } = change;
-  const why = [title, note].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
+  const descriptions = [title, note].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
   const more = hasMore ? [`… and more (${count(configs, 'config')} in total)`] : [];
   const entry = [
-    `${index}  ${at}  ${actorName ?? 'the server'}  ${places.map(placeOf).join(', ')}`,
-    ...[...why, ...(isUndone ? ['(undone)'] : [])],
+    `${index}  ${at}  ${actorName ?? 'the server'}  ${places.map(formatProject).join(', ')}`,
+    ...descriptions,
+    ...(isUndone ? ['(undone)'] : []),
     ...items.flatMap(({ key, operation, changes }) => {
-      const lines = changes.map((one) =>
-        one.isCut ? `${one.pointer} (value too long to show)` : describeChanges([one]).join(''),
+      const lines = changes.map((fieldChange) =>
+        fieldChange.isCut ? `${fieldChange.pointer} (value too long to show)` : describeChanges([fieldChange]).join(''),
       );
       return lines.length === 0
-        ? [`${doneTo[operation]}${key}`]
-        : lines.map((line) => `${doneTo[operation]}${key}${line.startsWith('/') ? '' : ' '}${line}`);
+        ? [`${operationLabels[operation]}${key}`]
+        : lines.map((line) => `${operationLabels[operation]}${key}${line.startsWith('/') ? '' : ' '}${line}`);
     }),
     ...more,
   ];

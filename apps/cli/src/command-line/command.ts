@@ -1,21 +1,21 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { accessFrom } from '../account/access';
-import { Logins } from '../account/logins';
+import { resolveAccess } from '../account/access';
+import { SessionStore } from '../account/session-store';
 import { Api } from '../api/api';
 import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
-import { pastMomentFrom } from '../requests/moment';
-import { aCommand } from './a-command';
+import { parsePastTime } from '../change-requests/time-arguments';
+import { defineCommand } from './define-command';
 import { getExamples, isComment } from './examples';
 import type { Format } from './output';
 import { Output } from './output';
 import { Progress } from './progress';
 import { shellWord } from './shell-word';
 
-export * from './a-command';
+export * from './define-command';
 
-interface Everywhere {
+interface GlobalOptions {
   readonly output?: Format;
   readonly profile?: string;
   readonly project?: string;
@@ -26,60 +26,65 @@ export interface Context {
   readonly out: Output;
   readonly progress: Progress;
   readonly variables: NodeJS.ProcessEnv;
-  readonly logins: Logins;
+  readonly logins: SessionStore;
   readonly profile: string;
   /** The value of `--project`. */
-  readonly givenProject: string | undefined;
+  readonly projectFlag: string | undefined;
   /**
    * The `-p` and `--profile` flags that the user passed, such as ` -p shop --profile work`. Append them to any
    * suggested command, or it could act on another project.
    */
-  readonly target: string;
+  readonly targetFlags: string;
   /** The API client, authenticated with the user's session or token. Fails with `login-needed` if there is neither. */
   readonly api: Api;
   /**
    * Resolves the project from `--project`, `CG_PROJECT` or the session. Falls back to the only project that the user
    * can see.
    */
-  readonly chosenProject: () => Promise<Project>;
+  readonly currentProject: () => Promise<Project>;
 }
 
 /** Defines a command with subcommands, such as `cg role`. Its help shows the first example of each. */
-export function aGroup(name: string, summary: string, commands: readonly Command[]): Command {
+export function defineGroup(name: string, summary: string, commands: readonly Command[]): Command {
   const examples = commands.flatMap((command) => getExamples(command).find((line) => !isComment(line)) ?? []);
-  const group = aCommand(name, summary, examples).helpCommand('help [command]', 'Show help for a command');
+  const group = defineCommand(name, summary, examples).helpCommand('help [command]', 'Show help for a command');
   for (const command of commands)
     group.addCommand(command.showHelpAfterError(`Run \`cg ${name} ${command.name()} --help\` for usage.`));
   return group;
 }
 
 /** Wraps a command's action to pass it a `Context`, followed by commander's arguments and options. */
-export const running =
-  <Given extends unknown[]>(work: (context: Context, ...given: Given) => Promise<void>) =>
-  async (...given: [...Given, Command]): Promise<void> => {
-    const command = given.at(-1) as Command;
-    await work(contextOf(command.optsWithGlobals()), ...(given.slice(0, -1) as Given));
+export const withContext =
+  <Args extends unknown[]>(action: (context: Context, ...args: Args) => Promise<void>) =>
+  async (...args: [...Args, Command]): Promise<void> => {
+    const command = args.at(-1) as Command;
+    await action(createContext(command.optsWithGlobals()), ...(args.slice(0, -1) as Args));
   };
 
-export function contextOf({ output, profile: named, project }: Everywhere): Context {
+export function createContext({ output, profile: profileFlag, project }: GlobalOptions): Context {
   const variables = process.env;
-  const logins = new Logins(variables);
-  const profile = named ?? (variables['CG_PROFILE'] || 'default');
+  const logins = new SessionStore(variables);
+  const profile = profileFlag ?? (variables['CG_PROFILE'] || 'default');
   const progress = new Progress();
-  let known: Api | undefined;
-  const api = (): Api => (known ??= new Api(accessFrom(variables, logins, profile), progress));
+  let cachedApi: Api | undefined;
+  const api = (): Api => (cachedApi ??= new Api(resolveAccess(variables, logins, profile), progress));
   return {
-    ...{ out: new Output(output), progress, variables, logins, profile, givenProject: project },
-    target: [
+    out: new Output(output),
+    progress,
+    variables,
+    logins,
+    profile,
+    projectFlag: project,
+    targetFlags: [
       project === undefined ? '' : ` -p ${shellWord(project)}`,
-      named ? ` --profile ${shellWord(named)}` : '',
+      profileFlag ? ` --profile ${shellWord(profileFlag)}` : '',
     ].join(''),
     get api() {
       return api();
     },
-    chosenProject() {
-      const ofLogin = variables['CG_TOKEN'] ? undefined : logins.get(profile)?.project;
-      return findProject(api(), project ?? (variables['CG_PROJECT'] || ofLogin));
+    currentProject() {
+      const sessionProject = variables['CG_TOKEN'] ? undefined : logins.get(profile)?.project;
+      return findProject(api(), project ?? (variables['CG_PROJECT'] || sessionProject));
     },
   };
 }
@@ -87,7 +92,7 @@ export function contextOf({ output, profile: named, project }: Everywhere): Cont
 /** The option for commands that support point-in-time reads. */
 export const asOfOption = (): Option =>
   new Option('--as-of <time>', 'Point in time: 2h, "yesterday 18:00" or 2026-12-24T18:00').argParser((text: string) =>
-    pastMomentFrom(text, { option: '--as-of', now: new Date() }).toISOString(),
+    parsePastTime(text, { option: '--as-of', now: new Date() }).toISOString(),
   );
 
 /** The reason for a change, which is stored in the history and the audit log. */

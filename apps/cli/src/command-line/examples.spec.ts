@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { program } from '../program.later';
+import { createProgram } from '../program.later';
 import { getExamples, isComment } from './examples';
 
 // Jest cannot load this ES module. It only adds `cg completion`, which the spec of the CLI reference covers.
@@ -28,7 +28,7 @@ function argumentsOf(example: string): string[] {
 
 /** Parses an example without running it, and returns the path of the command that it selects. */
 async function parse(example: string): Promise<string> {
-  const root = program();
+  const root = createProgram();
   let selected = '';
   for (const command of flatten(root).slice(1))
     command.configureOutput({ writeErr: () => undefined }).action(() => void (selected = pathOf(command)));
@@ -43,7 +43,7 @@ function helpOf(command: Command): string {
 }
 
 describe('command examples', () => {
-  const commands = flatten(program());
+  const commands = flatten(createProgram());
 
   it("end every command's help, exactly once", () => {
     const withoutExamples = commands.filter((command) => {

@@ -1,6 +1,6 @@
 import { reasonOf } from '../files/system-error';
 import type { Output } from './output';
-import { exitCodes, stop } from './stopped';
+import { exitCodes, stop } from './command-error';
 import { printMessage } from './terminal-text';
 
 /** A key, token or password that the server returns only once. */
@@ -10,18 +10,21 @@ export interface NewSecret {
   /** A description for messages, such as `the API key of shop`. */
   readonly name: string;
   /** How to recover if the secret is lost. */
-  readonly otherwise: string;
+  readonly recoveryHint: string;
 }
 
-let lost: string | undefined;
+let lostSecretMessage: string | undefined;
 
 /** Exits when stdout cannot be written. If a secret was being printed, reports that it is lost. */
-export function endWithoutOutput(): void {
+export function exitOnOutputError(): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     // `head` and others close the pipe when they have read enough.
-    if (error.code === 'EPIPE' && lost === undefined) process.exit();
-    const why = error.code === 'EPIPE' ? 'the pipe is closed' : reasonOf(error);
-    printMessage([`Cannot write the output: ${why}.`, ...(lost === undefined ? [] : [lost])]);
+    if (error.code === 'EPIPE' && lostSecretMessage === undefined) process.exit();
+    const reason = error.code === 'EPIPE' ? 'the pipe is closed' : reasonOf(error);
+    printMessage([
+      `Cannot write the output: ${reason}.`,
+      ...(lostSecretMessage === undefined ? [] : [lostSecretMessage]),
+    ]);
     process.exit(exitCodes.failed);
   });
 }
@@ -30,12 +33,12 @@ export function endWithoutOutput(): void {
  * Prints the created resource with its secret, and resolves once it is flushed. If that fails, the process exits and
  * reports the lost secret.
  */
-export async function showOnce(out: Output, made: object, { secret, name, otherwise }: NewSecret): Promise<void> {
+export async function showOnce(out: Output, created: object, { secret, name, recoveryHint }: NewSecret): Promise<void> {
   if (secret === undefined)
-    return stop('failed', `The response with ${name} was lost, and it cannot be shown again. ${otherwise}`);
-  lost = `This lost ${name}, which cannot be shown again. ${otherwise}`;
-  out.object(made, secret);
+    return stop('failed', `The response with ${name} was lost, and it cannot be shown again. ${recoveryHint}`);
+  lostSecretMessage = `As a result, ${name} was lost and cannot be shown again. ${recoveryHint}`;
+  out.object(created, secret);
   // On failure this never resolves: the stdout error handler exits the process.
   await new Promise<void>((resolve) => process.stdout.write('', (error) => void (error ?? resolve())));
-  lost = undefined;
+  lostSecretMessage = undefined;
 }

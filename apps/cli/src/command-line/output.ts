@@ -2,16 +2,16 @@ import {
   indentJson,
   isJsonObject,
   jsonText,
-  member,
-  secretNamed,
+  getOwnField,
+  referencedSecretName,
   shortenPair,
   truncate,
 } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
-import { environmentOf, envFile } from '../files/env-file';
+import { toEnvVariables, envFile } from '../files/env-file';
 import type { formats } from './formats';
-import { stop } from './stopped';
+import { stop } from './command-error';
 import { tableLines } from './table';
 import type { Lines } from './terminal-text';
 import { printMessage, terminalText } from './terminal-text';
@@ -48,7 +48,7 @@ export class Output {
   }
 
   /** Prints a message to stderr. */
-  tell(lines: Lines): void {
+  message(lines: Lines): void {
     printMessage(lines);
   }
 
@@ -63,29 +63,30 @@ export class Output {
   /** Prints the fields that `cg run` would pass as environment variables. */
   #environment(value: JsonValue): void {
     const object = isJsonObject(value) ? value : {};
-    const { texts, nested: others, misnamed } = environmentOf(object);
-    const isSecret = (name: string): boolean => secretNamed(member(object, name)) !== undefined;
+    const { texts, nested: others, invalidNames } = toEnvVariables(object);
+    const isSecret = (name: string): boolean => referencedSecretName(getOwnField(object, name)) !== undefined;
     const [secrets, nested] = [others.filter(isSecret), others.filter((name) => !isSecret(name))];
     // If no field is usable, let `write` reject the whole value and report why.
     this.raw(envFile.write(Object.keys(texts).length === 0 ? value : texts));
-    if (secrets.length > 0) this.tell(`Skipped fields that are secret references: ${secrets.join(', ')}.`);
-    if (nested.length > 0) this.tell(`Skipped nested fields: ${nested.join(', ')}.`);
-    if (misnamed.length > 0) this.tell(`Skipped fields that are not valid variable names: ${misnamed.join(', ')}.`);
+    if (secrets.length > 0) this.message(`Skipped fields that are secret references: ${secrets.join(', ')}.`);
+    if (nested.length > 0) this.message(`Skipped nested fields: ${nested.join(', ')}.`);
+    if (invalidNames.length > 0)
+      this.message(`Skipped fields that are not valid variable names: ${invalidNames.join(', ')}.`);
   }
 
   /** Prints the text by default, or the object if `--output` selects a data format. */
-  object(object: object, forPeople: Lines): void {
-    if (this.format === undefined || this.format === 'table') this.print(forPeople);
+  object(object: object, text: Lines): void {
+    if (this.format === undefined || this.format === 'table') this.print(text);
     else this.value(object as JsonObject);
   }
 
   /** Like `object`, but colors each line by its diff marker. */
-  differences(object: object, marked: Lines): void {
+  differences(object: object, diffLines: Lines): void {
     if (this.format !== undefined && this.format !== 'table') return this.value(object as JsonObject);
     // `hasColors` respects NO_COLOR and FORCE_COLOR.
     const hasColors = process.stdout.isTTY === true && process.stdout.hasColors();
     const colored = (line: string): string => `\x1b[${colors[line.charAt(0)] ?? 0}m${line}\x1b[0m`;
-    const text = terminalText(marked);
+    const text = terminalText(diffLines);
     this.raw(hasColors ? text.replace(/^[-+~<!] .*$/gm, colored) : text);
   }
 
@@ -98,7 +99,7 @@ export class Output {
 }
 
 /** Pluralizes a count: `1 config`, `2 configs`. */
-export const count = (number: number, thing: string): string => `${number} ${thing}${number === 1 ? '' : 's'}`;
+export const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
 /** Formats a value on one line, truncated. */
 export const shortText = (value: JsonValue | undefined): string =>

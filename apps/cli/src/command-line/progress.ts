@@ -1,6 +1,6 @@
 import { escapeControls } from './terminal-text';
 
-const patienceMs = 1_000;
+const showAfterMs = 1_000;
 
 /** On a terminal, shows what the command is doing if it takes longer than a second. */
 export class Progress {
@@ -27,7 +27,7 @@ export class Progress {
       this.#timer ??= setTimeout(() => {
         this.#isShown = true;
         this.#draw();
-      }, patienceMs).unref();
+      }, showAfterMs).unref();
   }
 
   #draw(): void {

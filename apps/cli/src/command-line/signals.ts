@@ -11,20 +11,20 @@ export type Signal = (typeof forwardedSignals)[number];
 export const isStopSignal = (signal: NodeJS.Signals): boolean => ['SIGINT', 'SIGQUIT', 'SIGTERM'].includes(signal);
 
 let handler: ((signal: Signal) => void) | undefined;
-let isChanging = false;
+let isWriteInFlight = false;
 
 /**
  * Handles signals between event loop turns, so that no file is left half-written. The process then dies from the signal
  * itself, as shells expect. Otherwise Ctrl-C would not break out of a loop in the calling script.
  */
-export function endBySignals(): void {
+export function exitOnSignals(): void {
   for (const signal of signals) {
     const listener = (): void => {
       if (handler) return handler(signal);
-      if (isChanging) {
-        const overProgress = process.stderr.isTTY ? '\r\x1b[K' : '';
+      if (isWriteInFlight) {
+        const clearLine = process.stderr.isTTY ? '\r\x1b[K' : '';
         process.stderr.write(
-          `${overProgress}Interrupted before the server responded. The change may have been applied.\n`,
+          `${clearLine}Interrupted before the server responded. The change may have been applied.\n`,
         );
       }
       dieBySignal(signal);
@@ -38,13 +38,13 @@ export function endBySignals(): void {
 /** Exits as a process without a handler for the signal would. */
 export function dieBySignal(signal: NodeJS.Signals): void {
   // The kernel does not apply default signal actions to PID 1.
-  if (process.pid === 1) process.exit(shellCode(null, signal));
+  if (process.pid === 1) process.exit(toShellExitCode(null, signal));
   process.removeAllListeners(signal);
   process.kill(process.pid, signal);
 }
 
 /** Passes signals to `handle` while `work` runs, instead of exiting. */
-export async function handlingSignals<T>(handle: (signal: Signal) => void, work: () => Promise<T>): Promise<T> {
+export async function withSignalHandler<T>(handle: (signal: Signal) => void, work: () => Promise<T>): Promise<T> {
   handler = handle;
   const listener = (signal: NodeJS.Signals): void => handle(signal as Signal);
   for (const signal of programSignals) process.on(signal, listener);
@@ -57,15 +57,15 @@ export async function handlingSignals<T>(handle: (signal: Signal) => void, work:
 }
 
 /** Marks a write as in flight, so that an interrupt warns that the server may already have applied it. */
-export async function whileChanging<T>(work: () => Promise<T>): Promise<T> {
-  isChanging = true;
+export async function withWriteInFlight<T>(work: () => Promise<T>): Promise<T> {
+  isWriteInFlight = true;
   try {
     return await work();
   } finally {
-    isChanging = false;
+    isWriteInFlight = false;
   }
 }
 
 /** The exit code that a shell would report for a child. */
-export const shellCode = (code: number | null, signal: NodeJS.Signals | null): number =>
+export const toShellExitCode = (code: number | null, signal: NodeJS.Signals | null): number =>
   code ?? 128 + (signal ? constants.signals[signal] : 0);

@@ -1,9 +1,9 @@
 import type { Change } from '@config-guardian/values';
 import type { Command } from 'commander';
-import { aCommand, asOfOption, running } from '../command-line/command';
-import { exitCodes, stop } from '../command-line/stopped';
+import { defineCommand, asOfOption, withContext } from '../command-line/command';
+import { exitCodes, stop } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
-import { describePlace, findBeside } from '../projects/find-project';
+import { qualifiedName, findRelative } from '../projects/find-project';
 import { describeChanges, describeSchemas } from './describe-changes';
 
 interface Side {
@@ -19,7 +19,7 @@ interface ComparedConfig {
 }
 
 export const compareCommand = (): Command =>
-  aCommand(
+  defineCommand(
     'compare',
     'Compare a project with another one or with an earlier point in time. Exits with 1 if they differ',
     [
@@ -35,18 +35,20 @@ export const compareCommand = (): Command =>
     )
     .addOption(asOfOption())
     .action(
-      running(async (context, given: string | undefined, { asOf }: { readonly asOf?: string }) => {
-        const { api, out, chosenProject } = context;
-        if (given === undefined && asOf === undefined)
+      withContext(async (context, otherName: string | undefined, { asOf }: { readonly asOf?: string }) => {
+        const { api, out, currentProject } = context;
+        if (otherName === undefined && asOf === undefined)
           stop('failed', 'Specify a project to compare with, or a point in time such as --as-of 2h');
-        const right = await chosenProject();
-        const other = given === undefined ? right : await findBeside(api, right, given);
+        const right = await currentProject();
+        const other = otherName === undefined ? right : await findRelative(api, right, otherName);
         const left = asOf === undefined ? other.id : `${other.id}@${asOf}`;
         const differing = await api.list<ComparedConfig>('/v1/compare', { left, right: right.id, differing: true });
         if (differing.length > 0) process.exitCode = exitCodes.differs;
         else {
-          const then = asOf === undefined ? '' : ` as of ${asOf}`;
-          out.tell(`${await describePlace(api, right)} is identical to ${await describePlace(api, other)}${then}.`);
+          const asOfSuffix = asOf === undefined ? '' : ` as of ${asOf}`;
+          out.message(
+            `${await qualifiedName(api, right)} is identical to ${await qualifiedName(api, other)}${asOfSuffix}.`,
+          );
         }
         if (differing.length > 0 || out.format === 'json')
           out.differences(differing, differing.flatMap(describeConfig));

@@ -1,20 +1,20 @@
 import type { Command } from 'commander';
-import { aCommand, running } from '../command-line/command';
-import { requireYes } from '../deletions/deletion-preview';
-import { describePlace } from '../projects/find-project';
-import type { Agreement } from '../requests/agreement-options';
-import { isForLater, takesAgreement } from '../requests/agreement-options';
-import { changeOneOrRequest } from '../requests/leave-request';
-import { requireKey } from './config-place';
-import { pathOf, requireConfig } from './stored-config';
+import { defineCommand, withContext } from '../command-line/command';
+import { confirmDeletion } from '../deletions/deletion-preview';
+import { qualifiedName } from '../projects/find-project';
+import type { ChangeOptions } from '../change-requests/change-options';
+import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
+import { changeOneOrRequest } from '../change-requests/open-request';
+import { requireKey } from './config-path';
+import { configUrlPath, requireConfig } from './stored-config';
 
-interface Options extends Agreement {
+interface Options extends ChangeOptions {
   readonly yes?: true;
 }
 
 export const deleteCommand = (): Command =>
-  takesAgreement(
-    aCommand('delete', 'Delete a config. Its history is kept, and cg rollback restores it', [
+  withChangeOptions(
+    defineCommand('delete', 'Delete a config. Its history is kept, and cg rollback restores it', [
       '# See which instances use the config',
       'cg delete legacy-banner',
       'cg delete legacy-banner --yes --note "No longer used"',
@@ -23,22 +23,27 @@ export const deleteCommand = (): Command =>
     .argument('<key>', 'Config key')
     .option('--yes', 'Confirm the deletion')
     .action(
-      running(async (context, key: string, options: Options) => {
-        const { api, out, chosenProject, target } = context;
+      withContext(async (context, key: string, options: Options) => {
+        const { api, out, currentProject, targetFlags } = context;
         const { note, emergency } = options;
-        const project = await chosenProject();
-        const place = await describePlace(api, project);
+        const project = await currentProject();
+        const projectLabel = await qualifiedName(api, project);
         const { version } = await requireConfig(api, project, requireKey(key));
-        const path = pathOf(project, key);
+        const path = configUrlPath(project, key);
         // A change request needs no --yes, because a reviewer confirms it.
-        const yes = options.yes ?? (isForLater(options) || undefined);
-        await requireYes(api, { path, what: `${key} (version ${version}) from ${place}`, kind: 'config', yes });
+        const yes = options.yes ?? (opensChangeRequest(options) || undefined);
+        await confirmDeletion(api, {
+          path,
+          description: `${key} (version ${version}) from ${projectLabel}`,
+          kind: 'config',
+          yes,
+        });
         const item = () => ({ projectId: project.id, key, operation: 'delete', expectedVersion: version }) as const;
         const isDone = await changeOneOrRequest(context, options, { title: `Delete ${key}`, note, item }, async () => {
           await api.change('DELETE', path, undefined, { expectedVersion: version, note, emergency });
           return true;
         });
         if (!isDone) return;
-        out.tell(`Deleted ${key} from ${place}. To restore it, run: cg rollback ${key}${target}`);
+        out.message(`Deleted ${key} from ${projectLabel}. To restore it, run: cg rollback ${key}${targetFlags}`);
       }),
     );

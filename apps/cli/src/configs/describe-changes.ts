@@ -10,11 +10,11 @@ export const describeChanges = (changes: readonly Change[], { isComplete = false
   changes.map((change) => describeChange(change, isComplete));
 
 function describeChange({ pointer, kind, before, after }: Change, isComplete: boolean): string {
-  const textOf = (value: JsonValue | undefined): string => (isComplete ? jsonText(value ?? null) : shortText(value));
-  const place = pointer === '' ? '' : `${pointer} `;
-  if (kind === 'added') return `${place}+ ${textOf(after)}`;
-  if (kind === 'removed') return `${place}- ${textOf(before)}`;
-  return place + shortTexts(before, after, isComplete).join(' → ');
+  const format = (value: JsonValue | undefined): string => (isComplete ? jsonText(value ?? null) : shortText(value));
+  const prefix = pointer === '' ? '' : `${pointer} `;
+  if (kind === 'added') return `${prefix}+ ${format(after)}`;
+  if (kind === 'removed') return `${prefix}- ${format(before)}`;
+  return prefix + shortTexts(before, after, isComplete).join(' → ');
 }
 
 export const changesBetween = (before: JsonValue, after: JsonValue): readonly Change[] =>
@@ -34,6 +34,6 @@ export interface SchemaChange {
 /** Returns a line if the schema or its version has changed. */
 export function describeSchemas({ previousSchema: before, schema: after }: SchemaChange): readonly string[] {
   if (!before || !after || (before.id === after.id && before.version === after.version)) return [];
-  const [old, now] = [before, after].map(({ name, version }) => `${name ?? 'deleted'} ${version}`);
-  return [`schema ${old} → ${now}`];
+  const [previous, current] = [before, after].map(({ name, version }) => `${name ?? 'deleted'} ${version}`);
+  return [`schema ${previous} → ${current}`];
 }

@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import { jsonText } from '@config-guardian/values';
-import { aCommand, asOfOption, running, wholeNumber } from '../command-line/command';
-import { placeFrom, valueIn } from './config-place';
+import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../command-line/command';
+import { parseConfigPath, requireValueAt } from './config-path';
 import type { StoredConfig } from './stored-config';
-import { pathOf, requireConfig } from './stored-config';
+import { configUrlPath, requireConfig } from './stored-config';
 
 interface Options {
   readonly raw?: true;
@@ -12,7 +12,7 @@ interface Options {
 }
 
 export const getCommand = (): Command =>
-  aCommand('get', 'Print a config or one of its values', [
+  defineCommand('get', 'Print a config or one of its values', [
     'cg get checkout',
     "cg get 'checkout#/host' --raw",
     'cg get checkout --version 3 -o yaml',
@@ -20,19 +20,19 @@ export const getCommand = (): Command =>
   ])
     .argument('<key>', "Config key, such as checkout, or a path inside it, such as 'checkout#/port'")
     .option('--raw', 'Print compact JSON, or a string without quotes')
-    .option('--version <n>', 'Print this version instead of the current one', wholeNumber)
+    .option('--version <n>', 'Print this version instead of the current one', parsePositiveInteger)
     .addOption(asOfOption().conflicts('version'))
     .action(
-      running(async ({ api, out, chosenProject }, target: string, { raw, version, asOf }: Options) => {
-        const place = placeFrom(target);
-        const project = await chosenProject();
-        const path = pathOf(project, place.key);
+      withContext(async ({ api, out, currentProject }, target: string, { raw, version, asOf }: Options) => {
+        const configPath = parseConfigPath(target);
+        const project = await currentProject();
+        const path = configUrlPath(project, configPath.key);
         const { content } = await (version !== undefined
           ? api.get<StoredConfig>(`${path}/revisions/${version}`)
           : asOf === undefined
-            ? requireConfig(api, project, place.key)
+            ? requireConfig(api, project, configPath.key)
             : api.get<StoredConfig>(path, { at: asOf }));
-        const value = valueIn(content, place);
+        const value = requireValueAt(content, configPath);
         if (raw) out.raw(typeof value === 'string' ? value : jsonText(value));
         else out.value(value);
       }),

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { Context } from '../command-line/command';
-import { aCommand, asOfOption, running } from '../command-line/command';
+import { defineCommand, asOfOption, withContext } from '../command-line/command';
 import type { Project } from '../projects/find-project';
 import type { ConfigItem } from './stored-config';
 
@@ -12,7 +12,7 @@ interface Options {
 }
 
 export const listCommand = (): Command =>
-  aCommand('list', 'List the configs in a project', [
+  defineCommand('list', 'List the configs in a project', [
     'cg list -p shop/production',
     '# Find the configs that mention a host',
     'cg list --search db.internal',
@@ -23,14 +23,14 @@ export const listCommand = (): Command =>
     .addOption(asOfOption().conflicts('search'))
     .addOption(new Option('--deleted', 'List deleted configs that can be restored').conflicts(['search', 'asOf']))
     .action(
-      running(async (context, prefix: string | undefined, options: Options) => {
-        const { api, out, chosenProject } = context;
+      withContext(async (context, prefix: string | undefined, options: Options) => {
+        const { api, out, currentProject } = context;
         const { search: q, asOf: at, deleted } = options;
-        const { id, name } = await chosenProject();
+        const { id, name } = await currentProject();
         if (deleted) return listDeleted(context, { id, name }, prefix);
         const items = await api.list<ConfigItem>(`/v1/projects/${id}/configs`, { prefix, q, at });
         if (items.length === 0)
-          out.tell(
+          out.message(
             `${name} ${at ? 'had' : 'has'} no ${prefix || q ? 'matching ' : ''}configs${at ? ' at that time' : ''}.`,
           );
         out.list(items, {
@@ -43,17 +43,17 @@ export const listCommand = (): Command =>
     );
 
 async function listDeleted(
-  { api, out, target }: Pick<Context, 'api' | 'out' | 'target'>,
+  { api, out, targetFlags }: Pick<Context, 'api' | 'out' | 'targetFlags'>,
   { id, name }: Pick<Project, 'id' | 'name'>,
   prefix: string | undefined,
 ): Promise<void> {
   const items = await api.list<ConfigItem>(`/v1/projects/${id}/configs`, { prefix, deleted: true });
-  if (items.length === 0) out.tell(`${name} has no ${prefix ? 'matching ' : ''}deleted configs.`);
+  if (items.length === 0) out.message(`${name} has no ${prefix ? 'matching ' : ''}deleted configs.`);
   out.list(items, {
     KEY: ({ key }) => key,
     VERSION: ({ version }) => version,
     DELETED: ({ deletedAt = null }) => deletedAt,
     BY: ({ deletedByName = null }) => deletedByName,
   });
-  if (items.length > 0) out.tell(`To restore a config, run: cg rollback KEY${target}`);
+  if (items.length > 0) out.message(`To restore a config, run: cg rollback KEY${targetFlags}`);
 }

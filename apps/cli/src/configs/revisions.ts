@@ -1,8 +1,8 @@
 import type { JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
-import { Refusal } from '../api/refusal';
+import { ApiError } from '../api/api-error';
 import type { Project } from '../projects/find-project';
-import { pathOf } from './stored-config';
+import { configUrlPath } from './stored-config';
 
 export interface Revision {
   readonly version: number;
@@ -18,26 +18,26 @@ export interface Revision {
   readonly content?: JsonValue;
 }
 
-interface Wanted {
+interface RevisionQuery {
   /** The page size. */
   readonly page?: number;
   readonly content: boolean;
 }
 
 /** Yields all versions of a config, newest first, even if it is deleted. Yields nothing if it never existed. */
-export async function* revisionsOf(
+export async function* listRevisions(
   api: Api,
   project: Pick<Project, 'id'>,
   key: string,
-  { page: limit = 200, content }: Wanted,
+  { page: limit = 200, content }: RevisionQuery,
 ): AsyncGenerator<Revision, void> {
   let cursor: string | undefined;
   do {
     const query = { content: content ? undefined : false, limit, cursor };
     const page = await api
-      .get<{ items: readonly Revision[]; nextCursor: string | null }>(`${pathOf(project, key)}/revisions`, query)
+      .get<{ items: readonly Revision[]; nextCursor: string | null }>(`${configUrlPath(project, key)}/revisions`, query)
       .catch((error: unknown) => {
-        if (error instanceof Refusal && error.code === 'config-not-found') return { items: [], nextCursor: null };
+        if (error instanceof ApiError && error.code === 'config-not-found') return { items: [], nextCursor: null };
         throw error;
       });
     yield* page.items;

@@ -1,31 +1,31 @@
 import type { Command } from 'commander';
 import { isSameJsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
-import type { MaySayYes, Proposal } from '../changes/proposal';
-import { makeProposed } from '../changes/proposal';
+import type { ConfirmableOptions, Proposal } from '../changes/proposal';
+import { applyProposal } from '../changes/proposal';
 import type { Context } from '../command-line/command';
-import { aCommand, asOfOption, running, wholeNumber } from '../command-line/command';
-import { stop } from '../command-line/stopped';
-import { tellUnpromoted } from '../environments/sibling-environments';
+import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../command-line/command';
+import { stop } from '../command-line/command-error';
+import { remindToPromote } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
-import { takesAgreement } from '../requests/agreement-options';
-import type { ChangesetItem } from '../requests/leave-request';
-import { changeOneOrRequest } from '../requests/leave-request';
-import { requireKey } from './config-place';
+import { withChangeOptions } from '../change-requests/change-options';
+import type { ChangesetItem } from '../change-requests/open-request';
+import { changeOneOrRequest } from '../change-requests/open-request';
+import { requireKey } from './config-path';
 import { changesBetween, describeChanges } from './describe-changes';
 import type { Revision } from './revisions';
-import { revisionsOf } from './revisions';
+import { listRevisions } from './revisions';
 import type { StoredConfig } from './stored-config';
-import { findConfig, pathOf } from './stored-config';
+import { findConfig, configUrlPath } from './stored-config';
 
-interface Options extends MaySayYes {
+interface Options extends ConfirmableOptions {
   readonly withSchema?: true;
   readonly asOf?: string;
 }
 
 export const rollbackCommand = (): Command =>
-  takesAgreement(
-    aCommand('rollback', 'Roll back to an earlier version or point in time, or restore a deleted config', [
+  withChangeOptions(
+    defineCommand('rollback', 'Roll back to an earlier version or point in time, or restore a deleted config', [
       '# Go back to the previous content, or restore a deleted config',
       'cg rollback checkout',
       '# Go back to version 3',
@@ -39,27 +39,27 @@ export const rollbackCommand = (): Command =>
     .argument(
       '[version]',
       'Version to roll back to; defaults to the latest one that differs from the current version',
-      wholeNumber,
+      parsePositiveInteger,
     )
     .option('--with-schema', 'Also roll back to the schema of that version')
     .addOption(asOfOption().conflicts('withSchema'))
     .option('--yes', 'Confirm an --as-of rollback that deletes configs or covers the whole project')
     .action(
-      running(async (context, key: string | undefined, given: number | undefined, options: Options) => {
-        if (options.asOf !== undefined && given !== undefined)
+      withContext(async (context, key: string | undefined, requestedVersion: number | undefined, options: Options) => {
+        if (options.asOf !== undefined && requestedVersion !== undefined)
           return stop('failed', 'Specify either a version or --as-of, not both.');
-        if (options.asOf !== undefined) return bringBackMoment(context, key, options.asOf, options);
+        if (options.asOf !== undefined) return rollBackToTime(context, key, options.asOf, options);
         if (key === undefined)
           return stop(
             'failed',
             'Specify a config (cg rollback KEY), or use --as-of TIME to roll back the whole project.',
           );
-        const { api, out, chosenProject } = context;
+        const { api, out, currentProject } = context;
         const { note, withSchema, emergency } = options;
-        const project = await chosenProject();
-        const held = await findConfig(api, project, requireKey(key));
-        if (!held) {
-          const { version, content, schemaId } = await lastBeforeDeletion(api, project, key, given);
+        const project = await currentProject();
+        const current = await findConfig(api, project, requireKey(key));
+        if (!current) {
+          const { version, content, schemaId } = await findVersionToRestore(api, project, key, requestedVersion);
           const path = `/v1/projects/${project.id}/configs`;
           const item = () => ({ projectId: project.id, key, operation: 'create', schemaId, content }) as const;
           const created = await changeOneOrRequest(context, options, { title: `Restore ${key}`, note, item }, () =>
@@ -67,51 +67,53 @@ export const rollbackCommand = (): Command =>
           );
           if (!created) return;
           out.object(created, `Restored ${key} from version ${version}. It is now at version ${created.version}.`);
-          return tellUnpromoted({ api, out }, project, [key]);
+          return remindToPromote({ api, out }, project, [key]);
         }
-        const targetVersion = given ?? (await lastOther(api, project, held, withSchema));
-        const { version: expectedVersion } = held;
+        const targetVersion = requestedVersion ?? (await findPreviousVersion(api, project, current, withSchema));
+        const { version: expectedVersion } = current;
         const item = async (): Promise<ChangesetItem> => {
-          const { content, schemaId } = await api.get<Revision>(`${pathOf(project, key)}/revisions/${targetVersion}`);
+          const { content, schemaId } = await api.get<Revision>(
+            `${configUrlPath(project, key)}/revisions/${targetVersion}`,
+          );
           const change = { projectId: project.id, key, operation: 'update', expectedVersion, content } as const;
           return withSchema ? { ...change, schemaId } : change;
         };
         const title = `Roll back ${key} to version ${targetVersion}`;
         const changed = await changeOneOrRequest(context, options, { title, note, item }, () => {
           const body = { targetVersion, expectedVersion, note, withSchema, emergency };
-          return api.change<StoredConfig>('POST', `${pathOf(project, key)}/rollback`, body);
+          return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body);
         });
         if (!changed) return;
-        const lines = describeChanges(changesBetween(held.content, changed.content)).map((line) => `  ${line}`);
+        const lines = describeChanges(changesBetween(current.content, changed.content)).map((line) => `  ${line}`);
         out.object(changed, [
           `Rolled back ${key} to version ${targetVersion}. It is now at version ${changed.version}.`,
           ...lines,
         ]);
-        await tellUnpromoted({ api, out }, project, [key]);
+        await remindToPromote({ api, out }, project, [key]);
       }),
     );
 
 /** Rolls back to a point in time: configs created since then are deleted, and deleted ones are restored. */
-async function bringBackMoment(context: Context, key: string | undefined, at: string, options: Options): Promise<void> {
-  const { id, name } = await context.chosenProject();
+async function rollBackToTime(context: Context, key: string | undefined, at: string, options: Options): Promise<void> {
+  const { id, name } = await context.currentProject();
   const keys = key === undefined ? undefined : [requireKey(key)];
   const proposal = await context.api.check<Proposal>(`/v1/projects/${id}/restorations`, { at, keys });
   const needsYes = key === undefined || proposal.items.some(({ operation }) => operation === 'delete');
   const title = `Roll back ${key ?? name} to ${at}`;
-  const nothing = `${key ?? name} has not changed since then.`;
-  await makeProposed(context, options, { title, proposal, needsYes, nothing });
+  const emptyMessage = `${key ?? name} has not changed since then.`;
+  await applyProposal(context, options, { title, proposal, needsYes, emptyMessage });
 }
 
 /**
  * Finds the latest version with different content. Some versions, such as most promotions, leave the content unchanged.
  */
-async function lastOther(
+async function findPreviousVersion(
   api: Api,
   project: Project,
   { key, version, content, schemaId }: StoredConfig,
   withSchema = false,
 ): Promise<number> {
-  for await (const revision of revisionsOf(api, project, key, { page: 20, content: true })) {
+  for await (const revision of listRevisions(api, project, key, { page: 20, content: true })) {
     if (revision.version >= version || revision.operation === 'delete') continue;
     const hasOtherSchema = withSchema && revision.schemaId !== schemaId;
     if (hasOtherSchema || !isSameJsonValue(revision.content ?? null, content)) return revision.version;
@@ -119,14 +121,15 @@ async function lastOther(
   return stop('failed', `Cannot roll back ${key}: it has never had a different value.`);
 }
 
-async function lastBeforeDeletion(
+async function findVersionToRestore(
   api: Api,
   project: Project,
   key: string,
-  wanted: number | undefined,
+  requestedVersion: number | undefined,
 ): Promise<Revision> {
-  for await (const revision of revisionsOf(api, project, key, { page: 20, content: true }))
-    if (revision.operation !== 'delete' && (wanted === undefined || revision.version === wanted)) return revision;
-  const what = wanted === undefined ? `a config "${key}"` : `a version ${wanted} of "${key}"`;
-  return stop('failed', `${project.name} has never had ${what}. Run \`cg list\` to see its configs.`);
+  for await (const revision of listRevisions(api, project, key, { page: 20, content: true }))
+    if (revision.operation !== 'delete' && (requestedVersion === undefined || revision.version === requestedVersion))
+      return revision;
+  const missing = requestedVersion === undefined ? `a config "${key}"` : `a version ${requestedVersion} of "${key}"`;
+  return stop('failed', `${project.name} has never had ${missing}. Run \`cg list\` to see its configs.`);
 }

@@ -1,24 +1,24 @@
 import type { Command } from 'commander';
 import { isSameJsonValue, valueAt } from '@config-guardian/values';
-import { aCommand, running } from '../command-line/command';
-import { stop } from '../command-line/stopped';
-import type { Agreement } from '../requests/agreement-options';
-import { takesAgreement } from '../requests/agreement-options';
-import { changeOneOrRequest } from '../requests/leave-request';
+import { defineCommand, withContext } from '../command-line/command';
+import { stop } from '../command-line/command-error';
+import type { ChangeOptions } from '../change-requests/change-options';
+import { withChangeOptions } from '../change-requests/change-options';
+import { changeOneOrRequest } from '../change-requests/open-request';
 import { requireSecret } from '../secrets/missing-secrets';
-import { isOnlyNaming, requireKeptSecrets, tellReplacedTexts } from '../secrets/replaced-texts';
-import type { ConfigPlace } from './config-place';
-import { placeFrom, withValue } from './config-place';
-import { tellUnpromoted } from '../environments/sibling-environments';
+import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
+import type { ConfigPath } from './config-path';
+import { parseConfigPath, withValue } from './config-path';
+import { remindToPromote } from '../environments/sibling-environments';
 import { findSchema, listSchemas } from './find-schema';
-import { readValue } from './given-value';
+import { readValue } from './read-value';
 import type { StoredConfig } from './stored-config';
-import { describeDeletion, findConfig, pathOf } from './stored-config';
+import { describeDeletion, findConfig, configUrlPath } from './stored-config';
 import { changesBetween, describeChanges } from './describe-changes';
-import type { Target } from './convert-texts';
-import { convertTexts, wholeContent } from './convert-texts';
+import type { Target } from './infer-types';
+import { inferTypes, wholeContent } from './infer-types';
 
-interface Options extends Agreement {
+interface Options extends ChangeOptions {
   readonly file?: string;
   readonly schema?: string;
   readonly secret?: string;
@@ -26,8 +26,8 @@ interface Options extends Agreement {
 }
 
 export const setCommand = (): Command =>
-  takesAgreement(
-    aCommand('set', 'Create or update a config, or set one of its values', [
+  withChangeOptions(
+    defineCommand('set', 'Create or update a config, or set one of its values', [
       '# Change one value',
       "cg set 'checkout#/port' 9090",
       '# Create a config from a file',
@@ -45,21 +45,24 @@ export const setCommand = (): Command =>
     .option('--plain', 'Allow replacing a secret reference with plain text that all project members can read')
     .option('--schema <name>', 'Schema of a new config, or a different schema for an existing one')
     .action(
-      running(async (context, target: string, text: string | undefined, options: Options) => {
-        const { api, out, chosenProject } = context;
-        const place = placeFrom(target);
-        const { key } = place;
-        const given = await readGiven(text, options);
-        const project = await chosenProject();
+      withContext(async (context, target: string, text: string | undefined, options: Options) => {
+        const { api, out, currentProject } = context;
+        const configPath = parseConfigPath(target);
+        const { key } = configPath;
+        const input = await readInput(text, options);
+        const project = await currentProject();
         if (options.secret !== undefined) await requireSecret(context, project, options.secret);
-        const held = await findConfig(api, project, key);
+        const current = await findConfig(api, project, key);
         const schemaId = options.schema === undefined ? undefined : await findSchema(api, options.schema);
-        const checkedBy = schemaId ?? held?.schemaId;
-        const into = held ? placeOf(held, place) : wholeContent(undefined);
-        const value = given.isText && checkedBy ? await convertTexts(api, checkedBy, given.value, into) : given.value;
+        const effectiveSchemaId = schemaId ?? current?.schemaId;
+        const destination = current ? targetAt(current, configPath) : wholeContent(undefined);
+        const value =
+          input.isUntyped && effectiveSchemaId
+            ? await inferTypes(api, effectiveSchemaId, input.value, destination)
+            : input.value;
         const { note, emergency } = options;
-        if (!held) {
-          const isNew = place.tokens.length === 0;
+        if (!current) {
+          const isNew = configPath.tokens.length === 0;
           const deletion = isNew && schemaId ? undefined : await describeDeletion(api, project, key);
           if (deletion !== undefined) stop('failed', `${project.name} has no config "${key}". ${deletion}`);
           if (!isNew) stop('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
@@ -76,39 +79,41 @@ export const setCommand = (): Command =>
           );
           if (!created) return;
           out.object(created, `Created ${key} at version ${created.version}.`);
-          return tellUnpromoted({ api, out }, project, [key]);
+          return remindToPromote({ api, out }, project, [key]);
         }
-        const content = withValue(held.content, place, value);
-        if (!options.plain) await requireKeptSecrets(context, project, held, content);
-        const changesSchema = schemaId !== undefined && schemaId !== held.schemaId;
-        const isThere =
-          !changesSchema && isSameJsonValue(held.content, content) && !(await isOnlyNaming(context, project, held));
-        if (isThere) {
-          out.tell(`${key} already has this value (version ${held.version}).`);
-          return out.object(held, '');
+        const content = withValue(current.content, configPath, value);
+        if (!options.plain) await requireReferencesKept(context, project, current, content);
+        const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
+        const isUnchanged =
+          !changesSchema &&
+          isSameJsonValue(current.content, content) &&
+          !(await hasUnresolvedReferences(context, project, current));
+        if (isUnchanged) {
+          out.message(`${key} already has this value (version ${current.version}).`);
+          return out.object(current, '');
         }
-        const changes = { content, expectedVersion: held.version, ...(changesSchema && { schemaId }) };
+        const changes = { content, expectedVersion: current.version, ...(changesSchema && { schemaId }) };
         const item = () => ({ projectId: project.id, key, operation: 'update', ...changes }) as const;
         const changed = await changeOneOrRequest(context, options, { title: `Change ${target}`, note, item }, () =>
-          api.change<StoredConfig>('PUT', pathOf(project, key), { ...changes, note, emergency }),
+          api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency }),
         );
         if (!changed) return;
-        const made = changesBetween(held.content, content);
-        const lines = describeChanges(made).map((line) => `  ${line}`);
+        const appliedChanges = changesBetween(current.content, content);
+        const lines = describeChanges(appliedChanges).map((line) => `  ${line}`);
         out.object(changed, [`Updated ${key} to version ${changed.version}.`, ...lines]);
-        tellReplacedTexts(context, key, made);
-        await tellUnpromoted({ api, out }, project, [key]);
+        warnAboutExposedValues(context, key, appliedChanges);
+        await remindToPromote({ api, out }, project, [key]);
       }),
     );
 
-function readGiven(text: string | undefined, { file, secret }: Options): ReturnType<typeof readValue> {
+function readInput(text: string | undefined, { file, secret }: Options): ReturnType<typeof readValue> {
   if (secret === undefined) return readValue(text, file);
   if (text !== undefined || file !== undefined) stop('failed', 'Specify either a value or --secret, not both.');
-  return Promise.resolve({ value: { $secret: secret }, isText: false });
+  return Promise.resolve({ value: { $secret: secret }, isUntyped: false });
 }
 
-const placeOf = ({ content }: StoredConfig, place: ConfigPlace): Target => ({
-  tokens: place.tokens,
-  held: valueAt(content, place.tokens),
-  contentWith: (value) => withValue(content, place, value),
+const targetAt = ({ content }: StoredConfig, configPath: ConfigPath): Target => ({
+  tokens: configPath.tokens,
+  current: valueAt(content, configPath.tokens),
+  contentWith: (value) => withValue(content, configPath, value),
 });

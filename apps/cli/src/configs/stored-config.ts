@@ -1,10 +1,10 @@
 import type { JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
-import { Refusal } from '../api/refusal';
+import { ApiError } from '../api/api-error';
 import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import type { Project } from '../projects/find-project';
-import { describePlace } from '../projects/find-project';
+import { qualifiedName } from '../projects/find-project';
 
 export interface ConfigItem {
   readonly key: string;
@@ -23,14 +23,14 @@ export interface StoredConfig extends ConfigItem {
   readonly content: JsonValue;
 }
 
-export const pathOf = (project: Pick<Project, 'id'>, key: string): string =>
+export const configUrlPath = (project: Pick<Project, 'id'>, key: string): string =>
   `/v1/projects/${project.id}/configs/${encodeURIComponent(key)}`;
 
 export async function findConfig(api: Api, project: Project, key: string): Promise<StoredConfig | undefined> {
   try {
-    return await api.get<StoredConfig>(pathOf(project, key));
+    return await api.get<StoredConfig>(configUrlPath(project, key));
   } catch (error) {
-    if (error instanceof Refusal && error.code === 'config-not-found') return undefined;
+    if (error instanceof ApiError && error.code === 'config-not-found') return undefined;
     throw error;
   }
 }
@@ -46,14 +46,14 @@ export async function requireConfig(api: Api, project: Project, key: string): Pr
 export async function describeDeletion(api: Api, project: Project, key: string): Promise<string | undefined> {
   const query = { content: false, limit: 1 };
   try {
-    const { items } = await api.get<{ items: readonly Deletion[] }>(`${pathOf(project, key)}/revisions`, query);
-    const place = shellWord(await describePlace(api, project));
+    const { items } = await api.get<{ items: readonly Deletion[] }>(`${configUrlPath(project, key)}/revisions`, query);
+    const projectLabel = shellWord(await qualifiedName(api, project));
     return (
       items[0] &&
-      `It was deleted by ${items[0].createdByName ?? 'an unknown user'}. To restore it, run: cg rollback ${key} -p ${place}`
+      `It was deleted by ${items[0].createdByName ?? 'an unknown user'}. To restore it, run: cg rollback ${key} -p ${projectLabel}`
     );
   } catch (error) {
-    if (error instanceof Refusal && error.code === 'config-not-found') return undefined;
+    if (error instanceof ApiError && error.code === 'config-not-found') return undefined;
     throw error;
   }
 }

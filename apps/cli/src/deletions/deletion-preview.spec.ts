@@ -1,21 +1,21 @@
-import { describeUse } from './deletion-preview';
+import { describeUsage } from './deletion-preview';
 
 it('lists what is deleted with a project, and how many instances use it', () => {
   const environments = [{ name: 'production', configs: 2, instances: 7 }];
   const preview = { name: 'shop', configs: 1, environments, instances: 8, restorableUntil: null };
-  expect(describeUse({ ...preview, unreachableNodes: ['node-2'] }, 'project')).toEqual([
+  expect(describeUsage({ ...preview, unreachableNodes: ['node-2'] }, 'project')).toEqual([
     'It has 1 config.',
     'production: 2 configs, 7 running instances.',
     'In use by 8 running instances.',
     'There may be more: node-2 is unreachable or has just started.',
   ]);
-  expect(describeUse(undefined, 'config')).toEqual(['This server cannot report usage.']);
+  expect(describeUsage(undefined, 'config')).toEqual(['This server cannot report usage.']);
 });
 
 it('reports that a config remains in the environments until the deletion is promoted', () => {
   const environments = [{ name: 'production', configs: 1, instances: 7 }];
   const preview = { name: 'web', configs: 1, environments, instances: 8, restorableUntil: null };
-  expect(describeUse(preview, 'config')).toEqual([
+  expect(describeUsage(preview, 'config')).toEqual([
     'In use by 1 running instance.',
     'It remains in production, in use by 7 running instances, until the deletion is promoted.',
   ]);
@@ -23,5 +23,5 @@ it('reports that a config remains in the environments until the deletion is prom
 
 it('reports no usage for a webhook, user or schema', () => {
   const preview = { name: 'hook', configs: 0, environments: [], instances: 0, restorableUntil: null };
-  expect(describeUse(preview, 'other')).toEqual([]);
+  expect(describeUsage(preview, 'other')).toEqual([]);
 });

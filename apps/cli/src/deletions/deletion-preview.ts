@@ -1,7 +1,7 @@
 import type { Api } from '../api/api';
-import { Refusal } from '../api/refusal';
+import { ApiError } from '../api/api-error';
 import { count } from '../command-line/output';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 
 /** The server's preview of what a deletion would remove. */
@@ -19,8 +19,8 @@ export async function previewDeletion(api: Api, path: string): Promise<DeletionP
   try {
     return await api.previewDeletion<DeletionPreview | undefined>(path);
   } catch (error) {
-    const isOlder = error instanceof Refusal && ['validation-failed', 'version-conflict'].includes(error.code);
-    if (isOlder) return undefined;
+    const isUnsupported = error instanceof ApiError && ['validation-failed', 'version-conflict'].includes(error.code);
+    if (isUnsupported) return undefined;
     throw error;
   }
 }
@@ -29,46 +29,49 @@ export async function previewDeletion(api: Api, path: string): Promise<DeletionP
 export type Kind = 'project' | 'config' | 'other';
 
 /** Describes what else is deleted with a resource, and how many instances use it. */
-export function describeUse(preview: DeletionPreview | undefined, kind: Kind): readonly string[] {
+export function describeUsage(preview: DeletionPreview | undefined, kind: Kind): readonly string[] {
   if (kind === 'other') return [];
   if (!preview) return ['This server cannot report usage.'];
   const { configs, environments, unreachableNodes = [] } = preview;
-  const unasked = unreachableNodes.map(describeUnasked);
+  const warnings = unreachableNodes.map(describeUnreachableNode);
   if (kind === 'config')
     return [
-      `In use by ${describeProcesses(ownProcesses(preview))}.`,
+      `In use by ${describeInstances(countBaseInstances(preview))}.`,
       ...environments.map(
         ({ name, instances }) =>
-          `It remains in ${name}, in use by ${describeProcesses(instances)}, until the deletion is promoted.`,
+          `It remains in ${name}, in use by ${describeInstances(instances)}, until the deletion is promoted.`,
       ),
-      ...unasked,
+      ...warnings,
     ];
   return [
     ...(configs > 0 ? [`It has ${count(configs, 'config')}.`] : []),
-    ...environments.map((one) => `${one.name}: ${count(one.configs, 'config')}, ${describeProcesses(one.instances)}.`),
-    `In use by ${describeProcesses(preview.instances)}.`,
-    ...unasked,
+    ...environments.map(
+      (environment) =>
+        `${environment.name}: ${count(environment.configs, 'config')}, ${describeInstances(environment.instances)}.`,
+    ),
+    `In use by ${describeInstances(preview.instances)}.`,
+    ...warnings,
   ];
 }
 
 /** Counts the instances that read the base project rather than one of its environments. */
-export const ownProcesses = ({
+export const countBaseInstances = ({
   instances,
   environments,
 }: Pick<DeletionPreview, 'instances' | 'environments'>): number =>
-  environments.reduce((left, environment) => left - environment.instances, instances);
+  environments.reduce((remaining, environment) => remaining - environment.instances, instances);
 
 /** A node that has just started does not know its clients yet. */
-export const describeUnasked = (node: string): string =>
+export const describeUnreachableNode = (node: string): string =>
   `There may be more: ${node} is unreachable or has just started.`;
 
-export const describeProcesses = (number: number): string =>
+export const describeInstances = (number: number): string =>
   number === 0 ? 'no running instances' : number === 1 ? '1 running instance' : `${number} running instances`;
 
 interface Deletion {
   readonly path: string;
   /** A description for messages, such as `the project shop`. */
-  readonly what: string;
+  readonly description: string;
   readonly kind: Kind;
   readonly yes: true | undefined;
 }
@@ -77,12 +80,15 @@ interface Deletion {
  * Returns the preview if `--yes` was passed. Otherwise fails with a description of what would be deleted and what uses
  * it.
  */
-export async function requireYes(api: Api, { path, what, kind, yes }: Deletion): Promise<DeletionPreview | undefined> {
+export async function confirmDeletion(
+  api: Api,
+  { path, description, kind, yes }: Deletion,
+): Promise<DeletionPreview | undefined> {
   const preview = await previewDeletion(api, path);
   if (!yes)
     stop(
       'failed',
-      hangingIndent([`This would delete ${what}.`, ...describeUse(preview, kind), 'Add --yes to confirm.']),
+      hangingIndent([`This would delete ${description}.`, ...describeUsage(preview, kind), 'Add --yes to confirm.']),
     );
   return preview;
 }

@@ -1,6 +1,6 @@
 import type { Api } from '../api/api';
-import { stop } from '../command-line/stopped';
-import { revisionsOf } from '../configs/revisions';
+import { stop } from '../command-line/command-error';
+import { listRevisions } from '../configs/revisions';
 import type { Project } from '../projects/find-project';
 import type { GitFolder } from './git-folder';
 
@@ -10,13 +10,13 @@ export interface AppliedCommit {
 }
 
 /** The server's limit. */
-export const longestNote = 500;
+export const maxNoteLength = 500;
 
 /** Builds a change note that records the commit. `commitIn` parses it. */
-export function noteOfCommit(commit: string, note: string | undefined): string {
+export function formatCommitNote(commit: string, note: string | undefined): string {
   if (note === undefined || note === '') return `Commit ${commit}`;
-  const whole = `${note} (commit ${commit})`;
-  return commitIn(note) === commit || whole.length > longestNote ? note : whole;
+  const combined = `${note} (commit ${commit})`;
+  return commitIn(note) === commit || combined.length > maxNoteLength ? note : combined;
 }
 
 export const commitIn = (note: string | null): string | undefined =>
@@ -32,28 +32,29 @@ export class AppliedCommits {
     private readonly project: Project,
     private readonly folder: GitFolder,
     /** Called when the server has something newer than this checkout. */
-    private readonly refuse: (why: string) => void = (why) => stop('differs', `Nothing was changed. ${why}`),
+    private readonly onStaleCheckout: (reason: string) => void = (reason) =>
+      stop('differs', `Nothing was changed. ${reason}`),
   ) {}
 
   /** Returns the latest ancestor of HEAD that this config was applied from, and the version that it created. */
-  async lastOf(key: string): Promise<AppliedCommit | undefined> {
+  async findLatest(key: string): Promise<AppliedCommit | undefined> {
     const { head, headTime } = this.folder;
-    const revisions = revisionsOf(this.api, this.project, key, { page: 50, content: false });
+    const revisions = listRevisions(this.api, this.project, key, { page: 50, content: false });
     for await (const { note, createdAt, version } of revisions) {
       const commit = commitIn(note);
       if (commit === undefined) continue;
-      const isPart = await this.folder.isPartOf(commit, head);
-      if (isPart) return { commit, version };
-      const [there, here] = [commit.slice(0, 10), head.slice(0, 10)];
-      if (isPart === false && (await this.folder.isPartOf(head, commit)))
-        this.refuse(
-          `${key} was already applied from commit ${there}, which is newer than the checked-out commit ${here}. ` +
+      const isAncestor = await this.folder.isAncestor(commit, head);
+      if (isAncestor) return { commit, version };
+      const [appliedHash, headHash] = [commit.slice(0, 10), head.slice(0, 10)];
+      if (isAncestor === false && (await this.folder.isAncestor(head, commit)))
+        this.onStaleCheckout(
+          `${key} was already applied from commit ${appliedHash}, which is newer than the checked-out commit ${headHash}. ` +
             'Apply the newest commit instead.',
         );
       // The commit is not available locally, so fall back to comparing timestamps.
-      else if (isPart === undefined && Date.parse(createdAt) > headTime)
-        this.refuse(
-          `${key} was applied from commit ${there} after the checked-out commit ${here} was created. Cannot tell ` +
+      else if (isAncestor === undefined && Date.parse(createdAt) > headTime)
+        this.onStaleCheckout(
+          `${key} was applied from commit ${appliedHash} after the checked-out commit ${headHash} was created. Cannot tell ` +
             'which is newer, because this checkout does not contain both. Fetch the full history (fetch-depth: 0).',
         );
     }

@@ -2,27 +2,27 @@ import { isJsonObject } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { Context } from '../command-line/command';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import { findSchema } from '../configs/find-schema';
 import type { StoredConfig } from '../configs/stored-config';
 import { changesBetween, describeChanges } from '../configs/describe-changes';
-import { convertTexts, wholeContent } from '../configs/convert-texts';
+import { inferTypes, wholeContent } from '../configs/infer-types';
 import { withTypesOf } from '../files/env-file';
 import type { Project } from '../projects/find-project';
 import { AppliedCommits } from './applied-commits';
-import { CommitOrigins } from './commit-origins';
+import { CommitMergeBase } from './commit-merge-base';
 import { GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
 import type { Merge } from './merged-commits';
 import { findUnpublished } from './merged-commits';
-import type { NamedSchemas } from './named-schemas';
-import type { Origins, Plan, Step } from './plan';
-import { planOf } from './plan';
-import { PulledOrigins } from './pulled-origins';
+import type { SchemasFile } from './schemas-file';
+import type { MergeBase, Plan, Step } from './plan';
+import { createPlan } from './plan';
+import { PulledMergeBase } from './pulled-merge-base';
 import { PulledVersions } from './pulled-versions';
 
-export interface Compared {
+export interface Comparison {
   readonly project: Project;
   /** The flags to append to suggested commands. */
   readonly target: string;
@@ -30,7 +30,7 @@ export interface Compared {
   readonly files: ReadonlyMap<string, LocalConfig>;
   readonly server: ReadonlyMap<string, StoredConfig>;
   /** Undefined when the base is a commit. */
-  readonly notes: PulledVersions | undefined;
+  readonly pulledVersions: PulledVersions | undefined;
   /** The git checkout that contains the files, or the reason why there is none. */
   readonly folder: GitFolder | string;
   /** Undefined when the base is the last pull. */
@@ -42,7 +42,7 @@ export interface ComparisonOptions {
   /** The commit that the files are based on. */
   readonly base?: string | undefined;
   /** In a dry run, a stale checkout is only a warning. */
-  readonly isTrial?: boolean;
+  readonly isDryRun?: boolean;
   /** The changes go into a change request, together with those of earlier unpublished ones. */
   readonly isRequest?: boolean;
   /** Compare with the server at this point in time. */
@@ -50,41 +50,43 @@ export interface ComparisonOptions {
 }
 
 /** Runs a three-way comparison of the files and the server, based on the last pull or the given commit. */
-export async function compare(
-  { api, chosenProject, out, target }: Pick<Context, 'api' | 'chosenProject' | 'out' | 'target'>,
+export async function compareDirectory(
+  { api, currentProject, out, targetFlags }: Pick<Context, 'api' | 'currentProject' | 'out' | 'targetFlags'>,
   directory: string,
   files: ReadonlyMap<string, LocalConfig>,
-  { keys = [], base, isTrial = false, isRequest = false, asOf }: ComparisonOptions,
-): Promise<Compared> {
-  const project = await chosenProject();
-  const notes = base === undefined ? new PulledVersions(directory, project.id) : undefined;
+  { keys = [], base, isDryRun = false, isRequest = false, asOf }: ComparisonOptions,
+): Promise<Comparison> {
+  const project = await currentProject();
+  const pulledVersions = base === undefined ? new PulledVersions(directory, project.id) : undefined;
   const folder = await GitFolder.open(directory);
-  let origins: Origins;
+  let mergeBase: MergeBase;
   let merge: Merge | undefined;
-  if (notes) origins = new PulledOrigins(api, project, folder, notes);
+  if (pulledVersions) mergeBase = new PulledMergeBase(api, project, folder, pulledVersions);
   else if (typeof folder === 'string') stop('failed', `--base requires a git checkout, but ${folder}`);
   else {
-    const refuse = isTrial ? (why: string): void => out.tell(why) : undefined;
-    const earlier = isRequest && keys.length === 0 ? await findUnpublished(api, project, folder, refuse) : undefined;
-    const commits = await CommitOrigins.read(
+    const onStaleCheckout = isDryRun ? (reason: string): void => out.message(reason) : undefined;
+    const earlier =
+      isRequest && keys.length === 0 ? await findUnpublished(api, project, folder, onStaleCheckout) : undefined;
+    const commits = await CommitMergeBase.read(
       folder,
       earlier?.base ?? base ?? '',
-      new AppliedCommits(api, project, folder, refuse),
+      new AppliedCommits(api, project, folder, onStaleCheckout),
     );
     merge = { folder, base: commits.commit, earlier };
-    origins = commits;
+    mergeBase = commits;
   }
   const all = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, { include: 'content', at: asOf });
-  const isWanted = (key: string): boolean => keys.length === 0 || keys.includes(key);
-  const server = new Map(all.filter(({ key }) => isWanted(key)).map((config) => [config.key, config]));
-  const wanted = new Map(
-    [...files].filter(([key]) => isWanted(key)).map(([key, local]) => [key, withStoredTypes(local, server.get(key))]),
+  const isSelected = (key: string): boolean => keys.length === 0 || keys.includes(key);
+  const server = new Map(all.filter(({ key }) => isSelected(key)).map((config) => [config.key, config]));
+  const selectedFiles = new Map(
+    [...files].filter(([key]) => isSelected(key)).map(([key, local]) => [key, withStoredTypes(local, server.get(key))]),
   );
-  const known = [...origins.keys].filter(isWanted);
-  const strange = keys.find((key) => !files.has(key) && !server.has(key) && !known.includes(key));
-  if (strange !== undefined) stop('failed', `Config "${strange}" was not found in ${project.name} or in ${directory}.`);
-  const plan = await planOf(wanted, server, known, origins);
-  return { project, target, plan, files: wanted, server, notes, folder, merge };
+  const known = [...mergeBase.keys].filter(isSelected);
+  const unknownKey = keys.find((key) => !files.has(key) && !server.has(key) && !known.includes(key));
+  if (unknownKey !== undefined)
+    stop('failed', `Config "${unknownKey}" was not found in ${project.name} or in ${directory}.`);
+  const plan = await createPlan(selectedFiles, server, known, mergeBase);
+  return { project, target: targetFlags, plan, files: selectedFiles, server, pulledVersions, folder, merge };
 }
 
 /** A .env file only holds strings. Where the stored config has a number with the same text, use the number. */
@@ -94,7 +96,7 @@ const withStoredTypes = (local: LocalConfig, stored: StoredConfig | undefined): 
     : local;
 
 /** Converts values from .env files to the types that the schema expects. */
-export async function convertSteps(api: Api, steps: readonly Step[], schemas: NamedSchemas): Promise<readonly Step[]> {
+export async function convertSteps(api: Api, steps: readonly Step[], schemas: SchemasFile): Promise<readonly Step[]> {
   const all: Step[] = [];
   for (const step of steps) {
     if (step.kind === 'delete' || step.local.extension !== 'env') {
@@ -103,13 +105,13 @@ export async function convertSteps(api: Api, steps: readonly Step[], schemas: Na
     }
     const { local } = step;
     const stored = step.kind === 'update' ? step.stored : undefined;
-    const schema = schemas.of(local.key);
+    const schema = schemas.get(local.key);
     // If a new config has no known schema, its values remain strings.
     const schemaId = stored?.schemaId ?? (schema === undefined ? undefined : await findSchema(api, schema));
     const value =
       schemaId === undefined
         ? local.value
-        : await convertTexts(api, schemaId, local.value, wholeContent(stored?.content));
+        : await inferTypes(api, schemaId, local.value, wholeContent(stored?.content));
     all.push({ ...step, local: { ...local, value } });
   }
   return all;
@@ -126,16 +128,18 @@ export interface Difference {
 }
 
 const marks = { new: '+', changed: '~', deleted: '-', newer: '<', conflict: '!' } as const;
-const remarks: Readonly<Record<Difference['state'], string>> = {
-  ...{ new: '', changed: '', deleted: '  (file removed)' },
+const stateLabels: Readonly<Record<Difference['state'], string>> = {
+  new: '',
+  changed: '',
+  deleted: '  (file removed)',
   newer: '  (changed on the server; run cg pull)',
   conflict: '  (changed on both sides, or never pulled)',
 };
 
-export function differencesIn({ plan, files, server }: Compared): readonly Difference[] {
-  const from = (key: string, state: Difference['state'], local = files.get(key)): Difference => {
-    const [there, here] = [server.get(key)?.content, local?.value];
-    const [before, after] = state === 'newer' ? [here, there] : [there, here];
+export function listDifferences({ plan, files, server }: Comparison): readonly Difference[] {
+  const toDifference = (key: string, state: Difference['state'], local = files.get(key)): Difference => {
+    const [serverValue, localValue] = [server.get(key)?.content, local?.value];
+    const [before, after] = state === 'newer' ? [localValue, serverValue] : [serverValue, localValue];
     if (before !== undefined && after !== undefined) return { key, state, changes: changesBetween(before, after) };
     const whole: { before?: JsonValue; after?: JsonValue } = before === undefined ? { after } : { before };
     return { key, state, changes: [{ pointer: '', kind: before === undefined ? 'added' : 'removed', ...whole }] };
@@ -143,14 +147,16 @@ export function differencesIn({ plan, files, server }: Compared): readonly Diffe
   const states = { create: 'new', update: 'changed' } as const;
   return [
     ...plan.steps.map((step) =>
-      step.kind === 'delete' ? from(step.stored.key, 'deleted') : from(step.local.key, states[step.kind], step.local),
+      step.kind === 'delete'
+        ? toDifference(step.stored.key, 'deleted')
+        : toDifference(step.local.key, states[step.kind], step.local),
     ),
-    ...plan.newer.map((key) => from(key, 'newer')),
-    ...plan.conflicts.map(({ key }) => from(key, 'conflict')),
-  ].sort((one, other) => (one.key < other.key ? -1 : 1));
+    ...plan.newer.map((key) => toDifference(key, 'newer')),
+    ...plan.conflicts.map(({ key }) => toDifference(key, 'conflict')),
+  ].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
 export const describeDifferences = (differences: readonly Difference[]): readonly string[] =>
   differences.flatMap(({ key, state, changes }) =>
-    hangingIndent([`${marks[state]} ${key}${remarks[state]}`, ...describeChanges(changes)], 4),
+    hangingIndent([`${marks[state]} ${key}${stateLabels[state]}`, ...describeChanges(changes)], 4),
   );

@@ -1,27 +1,31 @@
 import { jsonText } from '@config-guardian/values';
 import { shortText, shortTexts } from '../command-line/output';
 import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/stopped';
-import type { Compared } from './compare-directory';
+import { stop } from '../command-line/command-error';
+import type { Comparison } from './compare-directory';
 import type { Conflict } from './plan';
-import { replacedFilesOf } from './replaced-files';
+import { backupDirectory } from './replaced-files';
 
 /** Fails if there are conflicts, describing each one and how to resolve it. */
-export function requireNoConflict({ plan, notes, project, target }: Compared, directory: string, prune: boolean): void {
+export function requireNoConflict(
+  { plan, pulledVersions, project, target }: Comparison,
+  directory: string,
+  prune: boolean,
+): void {
   // Without --prune, configs without a file are left alone, so they cannot conflict.
   const conflicts = plan.conflicts.filter(({ local }) => prune || local);
   if (conflicts.length === 0) return;
   const keys = conflicts.map(({ key }) => key).join(' ');
-  const why = notes
+  const reason = pulledVersions
     ? `changed in ${project.name} since the last pull, or never pulled.`
     : `the content in ${project.name} matches neither the base nor the files.`;
-  const where = notes ? '' : 'in a local clone ';
+  const where = pulledVersions ? '' : 'in a local clone ';
   stop('differs', [
-    `Nothing was changed. Conflict in ${keys.replaceAll(' ', ', ')}: ${why} Run \`cg diff\` for details. To take ` +
-      `the server's version and keep a copy of yours in ${replacedFilesOf(directory)}, run${where}: cg pull ` +
+    `Nothing was changed. Conflict in ${keys.replaceAll(' ', ', ')}: ${reason} Run \`cg diff\` for details. To take ` +
+      `the server's version and keep a copy of yours in ${backupDirectory(directory)}, run${where}: cg pull ` +
       `${directory} ${keys} --force${target}`,
     ...conflicts.flatMap((conflict) => describeConflict(conflict, target)),
-    ...(notes ? [] : ['Then commit the resolution. The next run continues from that commit.']),
+    ...(pulledVersions ? [] : ['Then commit the resolution. The next run continues from that commit.']),
   ]);
 }
 
@@ -39,19 +43,19 @@ export function describeConflict({ key, local, stored, places }: Conflict, targe
   if (!places)
     return [`Cannot tell which version of ${key} is newer. To keep yours: cg set ${key} -f ${local.path}${target}`];
   return places.map(({ pointer, value, parentValue }) => {
-    const [here, there] =
+    const [localText, serverText] =
       value === undefined || parentValue === undefined
-        ? [value, parentValue].map((one) => (one === undefined ? 'nothing' : shortText(one)))
+        ? [value, parentValue].map((side) => (side === undefined ? 'nothing' : shortText(side)))
         : shortTexts(value, parentValue);
-    const place = pointer === '' ? key : `${key}#${pointer}`;
+    const path = pointer === '' ? key : `${key}#${pointer}`;
     const text = value === undefined ? undefined : jsonText(value);
-    const keep =
+    const keepHint =
       text === undefined
         ? ''
-        : ` To keep yours: cg set ${shellWord(place)} ${text.length > longest ? 'VALUE' : shellWord(text)}${target}`;
-    return `${place} is ${here} in the file, but ${there} on the server.${keep}`;
+        : ` To keep yours: cg set ${shellWord(path)} ${text.length > maxInlineValueLength ? 'VALUE' : shellWord(text)}${target}`;
+    return `${path} is ${localText} in the file, but ${serverText} on the server.${keepHint}`;
   });
 }
 
 /** Longer values are not included in a suggested command. */
-const longest = 120;
+const maxInlineValueLength = 120;

@@ -4,28 +4,28 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { GitFolder } from './git-folder';
 
-let top: string;
+let root: string;
 beforeEach(() => {
-  top = mkdtempSync(join(tmpdir(), 'cg-git-'));
+  root = mkdtempSync(join(tmpdir(), 'cg-git-'));
   git('init', '--quiet');
-  mkdirSync(join(top, 'configs'));
+  mkdirSync(join(root, 'configs'));
 });
-afterEach(() => rmSync(top, { recursive: true }));
+afterEach(() => rmSync(root, { recursive: true }));
 
 /** Runs git without inherited GIT_* variables, which point at this project's repository when a hook runs the tests. */
-const git = (...given: readonly string[]): string =>
-  execFileSync('git', ['-c', 'user.name=Ada', '-c', 'user.email=ada@example.com', ...given], {
-    cwd: top,
-    env: { PATH: process.env['PATH'], HOME: top },
+const git = (...args: readonly string[]): string =>
+  execFileSync('git', ['-c', 'user.name=Ada', '-c', 'user.email=ada@example.com', ...args], {
+    cwd: root,
+    env: { PATH: process.env['PATH'], HOME: root },
   }).toString();
-const write = (path: string, text: string): void => writeFileSync(join(top, path), text);
+const write = (path: string, text: string): void => writeFileSync(join(root, path), text);
 const commit = (): string => {
   git('add', '--all');
   git('commit', '--quiet', '-m', 'configs');
   return git('rev-parse', 'HEAD').trim();
 };
-const opened = async (folder = 'configs'): Promise<GitFolder> => {
-  const found = await GitFolder.open(join(top, folder));
+const openFolder = async (folder = 'configs'): Promise<GitFolder> => {
+  const found = await GitFolder.open(join(root, folder));
   if (typeof found === 'string') throw new Error(found);
   return found;
 };
@@ -38,13 +38,13 @@ it('reads the configs of a commit, skipping other and unreadable files', async (
   write('configs/mail.env', 'port=2\n');
   write('configs/broken.yaml', 'a: [\n');
   write('configs/web.json.orig', '{"port": 9}');
-  symlinkSync('../shared.json', join(top, 'configs/linked.json'));
-  symlinkSync('nowhere.json', join(top, 'configs/lost.json'));
-  mkdirSync(join(top, 'configs/folder.json'));
+  symlinkSync('../shared.json', join(root, 'configs/linked.json'));
+  symlinkSync('nowhere.json', join(root, 'configs/lost.json'));
+  mkdirSync(join(root, 'configs/folder.json'));
   write('configs/folder.json/web.json', '{}');
   const hash = commit();
-  const wanted = { linked: { port: 3 }, mail: { port: '2' }, web: { port: 1 } };
-  expect(await valuesAt(await opened(), hash)).toEqual(wanted);
+  const expected = { linked: { port: 3 }, mail: { port: '2' }, web: { port: 1 } };
+  expect(await valuesAt(await openFolder(), hash)).toEqual(expected);
 });
 
 it('finds the configs of a commit from before the directory was renamed', async () => {
@@ -54,7 +54,7 @@ it('finds the configs of a commit from before the directory was renamed', async 
   git('mv', 'configs', 'settings');
   write('settings/web.json', '{"port": 5, "host": "example.com"}');
   commit();
-  expect(await valuesAt(await opened('settings'), before)).toMatchObject({ web: { port: 1 }, mail: { port: 2 } });
+  expect(await valuesAt(await openFolder('settings'), before)).toMatchObject({ web: { port: 1 }, mail: { port: 2 } });
 });
 
 it('detects ancestors and unknown commits', async () => {
@@ -62,11 +62,11 @@ it('detects ancestors and unknown commits', async () => {
   const first = commit();
   write('configs/web.json', '2');
   const second = commit();
-  const folder = await opened();
+  const folder = await openFolder();
   expect(folder.head).toBe(second);
-  expect(await folder.isPartOf(first, second)).toBe(true);
-  expect(await folder.isPartOf(second, first)).toBe(false);
-  expect(await folder.isPartOf('0123456789012345678901234567890123456789', second)).toBeUndefined();
+  expect(await folder.isAncestor(first, second)).toBe(true);
+  expect(await folder.isAncestor(second, first)).toBe(false);
+  expect(await folder.isAncestor('0123456789012345678901234567890123456789', second)).toBeUndefined();
 });
 
 it('lists missing files that are ignored or excluded by a sparse checkout', async () => {
@@ -74,19 +74,19 @@ it('lists missing files that are ignored or excluded by a sparse checkout', asyn
   commit();
   git('rm', '--quiet', '--cached', 'configs/own.env', 'configs/gone.json');
   write('.gitignore', '*.env\n');
-  rmSync(join(top, 'configs/gone.json'));
+  rmSync(join(root, 'configs/gone.json'));
   commit();
   git('update-index', '--skip-worktree', 'configs/far.json');
   const names = ['gone.json', 'own.env', 'far.json', 'other.env'];
-  expect([...(await (await opened()).filesElsewhere(names))].sort()).toEqual(['far.json', 'own.env']);
+  expect([...(await (await openFolder()).findExcludedFiles(names))].sort()).toEqual(['far.json', 'own.env']);
 });
 
 it('works inside a git hook, where GIT_DIR is set', async () => {
   write('configs/web.json', '1');
   const hash = commit();
   const before = process.env['GIT_DIR'];
-  process.env['GIT_DIR'] = join(top, '.git');
-  const found = await opened().finally(() => {
+  process.env['GIT_DIR'] = join(root, '.git');
+  const found = await openFolder().finally(() => {
     if (before === undefined) delete process.env['GIT_DIR'];
     else process.env['GIT_DIR'] = before;
   });
@@ -94,18 +94,18 @@ it('works inside a git hook, where GIT_DIR is set', async () => {
 });
 
 it('returns the reason if there is no checkout', async () => {
-  expect(await GitFolder.open(join(top, 'configs'))).toMatch(/^git failed: /);
+  expect(await GitFolder.open(join(root, 'configs'))).toMatch(/^git failed: /);
 });
 
 it('identifies repository, branch and directory consistently across clones, without credentials', async () => {
   write('configs/web.json', '{"port": 1}');
   git('checkout', '--quiet', '-B', 'main');
   commit();
-  expect(await (await opened()).source()).toMatch(/^\/.* main configs$/);
+  expect(await (await openFolder()).source()).toMatch(/^\/.* main configs$/);
   git('remote', 'add', 'origin', 'x');
   for (const address of ['https://ci:secret@example.com/shop/configs.git', 'git@example.com:shop/configs.git']) {
     git('remote', 'set-url', 'origin', address);
-    expect(await (await opened()).source()).toBe('example.com/shop/configs main configs');
+    expect(await (await openFolder()).source()).toBe('example.com/shop/configs main configs');
   }
 });
 
@@ -118,6 +118,6 @@ it('lists the authors and co-authors who changed the directory since a commit', 
   write('configs/web.json', '{"port": 2}');
   git('add', '--all');
   git('commit', '--quiet', '-m', 'Port\n\nCo-authored-by: Bob <Bob@example.com>');
-  const folder = await opened();
+  const folder = await openFolder();
   expect(await folder.authorsSince(first)).toEqual(['ada@example.com', 'bob@example.com']);
 });

@@ -4,9 +4,9 @@ import { dirname } from 'node:path/posix';
 import type { JsonValue } from '@config-guardian/values';
 import type { Extension } from '../files/extensions';
 import { fileFormats } from '../files/extensions';
-import { Mistake } from '../files/file-format';
+import { FormatError } from '../files/file-format';
 import { decodeFile } from '../files/file-text';
-import { configIn } from './local-configs';
+import { parseConfigFileName } from './local-configs';
 
 /** A config as stored in a commit. */
 export interface CommittedConfig {
@@ -14,7 +14,7 @@ export interface CommittedConfig {
   readonly value: JsonValue;
 }
 
-interface Ended {
+interface GitResult {
   readonly code: number;
   readonly out: Buffer;
   readonly err: string;
@@ -24,18 +24,18 @@ interface Ended {
  * Removes the variables that git sets for hooks. With `GIT_DIR` set, git would treat the current directory as the root
  * of the work tree.
  */
-function variables(): NodeJS.ProcessEnv {
+function gitEnvironment(): NodeJS.ProcessEnv {
   const { GIT_DIR: _directory, GIT_INDEX_FILE: _index, GIT_PREFIX: _prefix, ...others } = process.env;
   return others['GIT_WORK_TREE'] ? process.env : others;
 }
 
 /** Runs git. Resolves with exit code 127 if git is not installed. */
-const run = (directory: string, given: readonly string[], input = ''): Promise<Ended> =>
+const runGit = (directory: string, args: readonly string[], input = ''): Promise<GitResult> =>
   new Promise((resolve) => {
-    const options = { cwd: directory, env: variables(), encoding: 'buffer', maxBuffer: 1024 ** 3 } as const;
+    const options = { cwd: directory, env: gitEnvironment(), encoding: 'buffer', maxBuffer: 1024 ** 3 } as const;
     // `execFile` throws synchronously for some invalid working directories.
     if (!existsSync(directory)) return resolve({ code: 128, out: Buffer.alloc(0), err: `${directory} does not exist` });
-    const child = execFile('git', given, options, (error, out, err) =>
+    const child = execFile('git', args, options, (error, out, err) =>
       resolve({ code: error ? (typeof error.code === 'number' ? error.code : 127) : 0, out, err: err.toString() }),
     );
     // git may exit before it has read all input.
@@ -45,7 +45,7 @@ const run = (directory: string, given: readonly string[], input = ''): Promise<E
 
 /** A directory inside a git checkout, with access to its contents at any commit. */
 export class GitFolder {
-  readonly #read = new Map<string, Promise<ReadonlyMap<string, CommittedConfig>>>();
+  readonly #cache = new Map<string, Promise<ReadonlyMap<string, CommittedConfig>>>();
 
   private constructor(
     private readonly directory: string,
@@ -60,8 +60,8 @@ export class GitFolder {
   /** Returns a reason instead if git is not installed, or there is no repository or commit. */
   static async open(directory: string): Promise<GitFolder | string> {
     const [prefix, head] = await Promise.all([
-      run(directory, ['rev-parse', '--show-prefix']),
-      run(directory, ['show', '--no-patch', '--format=%H %ct', 'HEAD']),
+      runGit(directory, ['rev-parse', '--show-prefix']),
+      runGit(directory, ['show', '--no-patch', '--format=%H %ct', 'HEAD']),
     ]);
     if (prefix.code === 127) return 'git is not installed';
     const [, hash, seconds] = /^(\w+) (\d+)\n$/.exec(head.out.toString()) ?? [];
@@ -71,29 +71,29 @@ export class GitFolder {
   }
 
   /** Resolves a revision to a commit hash, or to undefined if it is not in this clone. */
-  async hashOf(commit: string): Promise<string | undefined> {
-    const { code, out } = await run(this.directory, ['rev-parse', '--verify', '--quiet', `${commit}^{commit}`]);
+  async resolveCommit(commit: string): Promise<string | undefined> {
+    const { code, out } = await runGit(this.directory, ['rev-parse', '--verify', '--quiet', `${commit}^{commit}`]);
     return code === 0 ? out.toString().trim() : undefined;
   }
 
   /** Whether `commit` is an ancestor of `later`, or the same commit. Undefined if either is not in this clone. */
-  async isPartOf(commit: string, later: string): Promise<boolean | undefined> {
-    const { code } = await run(this.directory, ['merge-base', '--is-ancestor', commit, later]);
+  async isAncestor(commit: string, later: string): Promise<boolean | undefined> {
+    const { code } = await runGit(this.directory, ['merge-base', '--is-ancestor', commit, later]);
     return code === 0 ? true : code === 1 ? false : undefined;
   }
 
   async isShallow(): Promise<boolean> {
-    return (await run(this.directory, ['rev-parse', '--is-shallow-repository'])).out.toString().trim() === 'true';
+    return (await runGit(this.directory, ['rev-parse', '--is-shallow-repository'])).out.toString().trim() === 'true';
   }
 
   /** Identifies the repository, branch and directory in a way that is the same for every clone. */
   async source(): Promise<string> {
-    const [remote, top, head] = await Promise.all([
-      run(this.directory, ['remote', 'get-url', 'origin']),
-      run(this.directory, ['rev-parse', '--show-toplevel']),
-      run(this.directory, ['symbolic-ref', '--quiet', '--short', 'HEAD']),
+    const [remote, root, head] = await Promise.all([
+      runGit(this.directory, ['remote', 'get-url', 'origin']),
+      runGit(this.directory, ['rev-parse', '--show-toplevel']),
+      runGit(this.directory, ['symbolic-ref', '--quiet', '--short', 'HEAD']),
     ]);
-    const address = (remote.out.toString() || top.out.toString()).trim();
+    const address = (remote.out.toString() || root.out.toString()).trim();
     // Normalize, so that `https://name:token@example.com/shop/configs.git` equals `git@example.com:shop/configs`.
     const repository = address
       .replace(/^\w+:\/\/|\.git$/g, '')
@@ -109,7 +109,7 @@ export class GitFolder {
   async authorsSince(commit: string | undefined): Promise<readonly string[]> {
     const range = commit === undefined ? this.head : `${commit}..${this.head}`;
     const format = '--format=<%aE>%n%(trailers:key=Co-authored-by,valueonly)';
-    const { out } = await run(this.directory, ['log', format, range, '--', '.']);
+    const { out } = await runGit(this.directory, ['log', format, range, '--', '.']);
     return [
       ...new Set(Array.from(out.toString().matchAll(/<([^<>\s]+)>/g), ([, address = '']) => address.toLowerCase())),
     ];
@@ -117,25 +117,25 @@ export class GitFolder {
 
   /** Returns the directory's configs at a commit, by key. Skips unreadable files, which cannot have been applied. */
   configsAt(commit: string): Promise<ReadonlyMap<string, CommittedConfig>> {
-    const known = this.#read.get(commit) ?? this.#configsAt(commit);
-    this.#read.set(commit, known);
-    return known;
+    const cached = this.#cache.get(commit) ?? this.#configsAt(commit);
+    this.#cache.set(commit, cached);
+    return cached;
   }
 
   async #configsAt(commit: string): Promise<ReadonlyMap<string, CommittedConfig>> {
     const path = (await this.#namesAt(commit, this.path)) ? this.path : await this.#formerPath(commit);
-    const names = ((await this.#namesAt(commit, path)) ?? []).filter((name) => configIn(name));
-    const wanted = names.map((name) => `${commit}:${path === '' ? '' : `${path}/`}${name}\n`).join('');
-    const { out } = await run(this.directory, ['cat-file', '--batch', '--follow-symlinks'], wanted);
+    const names = ((await this.#namesAt(commit, path)) ?? []).filter((name) => parseConfigFileName(name));
+    const objectNames = names.map((name) => `${commit}:${path === '' ? '' : `${path}/`}${name}\n`).join('');
+    const { out } = await runGit(this.directory, ['cat-file', '--batch', '--follow-symlinks'], objectNames);
     const configs = new Map<string, CommittedConfig>();
-    for (const [place, blob] of [...blobsIn(out)].entries()) {
-      const found = configIn(names[place] ?? '');
+    for (const [index, blob] of [...parseBlobs(out)].entries()) {
+      const found = parseConfigFileName(names[index] ?? '');
       if (!found || !blob) continue;
       try {
         const value = fileFormats[found.extension].read(decodeFile(blob).text);
         configs.set(found.key, { extension: found.extension, value });
       } catch (error) {
-        if (!(error instanceof Mistake)) throw error;
+        if (!(error instanceof FormatError)) throw error;
       }
     }
     return configs;
@@ -143,58 +143,71 @@ export class GitFolder {
 
   /** Returns undefined if the directory does not exist in the commit. */
   async #namesAt(commit: string, path: string): Promise<readonly string[] | undefined> {
-    const { code, out } = await run(this.directory, [
+    const { code, out } = await runGit(this.directory, [
       'ls-tree',
       '--full-tree',
       '-z',
       '--name-only',
       `${commit}:${path}`,
     ]);
-    return code === 0 ? namesIn(out) : undefined;
+    return code === 0 ? splitOnNul(out) : undefined;
   }
 
   /** Finds the directory that held most of the configs before this one was renamed. */
   async #formerPath(commit: string): Promise<string> {
-    const { out } = await run(this.directory, ['diff', '--name-status', '-z', '-M', '--diff-filter=R', commit, 'HEAD']);
-    const [counts, words] = [new Map<string, number>(), out.toString().split('\0')];
-    for (let place = 0; place + 2 < words.length; place += 3) {
-      const [before = '', now = ''] = words.slice(place + 1);
-      if (folderOf(now) === this.path) counts.set(folderOf(before), (counts.get(folderOf(before)) ?? 0) + 1);
+    const { out } = await runGit(this.directory, [
+      'diff',
+      '--name-status',
+      '-z',
+      '-M',
+      '--diff-filter=R',
+      commit,
+      'HEAD',
+    ]);
+    const [counts, fields] = [new Map<string, number>(), out.toString().split('\0')];
+    for (let index = 0; index + 2 < fields.length; index += 3) {
+      const [before = '', after = ''] = fields.slice(index + 1);
+      if (folderOf(after) === this.path) counts.set(folderOf(before), (counts.get(folderOf(before)) ?? 0) + 1);
     }
-    return [...counts].sort(([, one], [, other]) => other - one)[0]?.[0] ?? this.path;
+    return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0] ?? this.path;
   }
 
   /**
    * Returns the files that are missing only because git ignores them or the checkout is sparse. They may still exist
    * elsewhere.
    */
-  async filesElsewhere(names: readonly string[]): Promise<ReadonlySet<string>> {
+  async findExcludedFiles(names: readonly string[]): Promise<ReadonlySet<string>> {
     const options = ['--no-renames', '--diff-filter=D', '--name-only', '--relative', '-z', '--format='];
-    const removed = await run(this.directory, ['log', ...options, '--', ...names.map((name) => `:(literal)${name}`)]);
-    const [ignored, tracked] = await Promise.all([
-      run(this.directory, ['check-ignore', '-z', '--stdin'], removed.out.toString()),
-      run(this.directory, ['ls-files', '-t', '-z', '.']),
+    const removed = await runGit(this.directory, [
+      'log',
+      ...options,
+      '--',
+      ...names.map((name) => `:(literal)${name}`),
     ]);
-    const sparse = namesIn(tracked.out).flatMap((line) => (line.startsWith('S ') ? [line.slice(2)] : []));
-    return new Set([...namesIn(ignored.out), ...sparse]);
+    const [ignored, tracked] = await Promise.all([
+      runGit(this.directory, ['check-ignore', '-z', '--stdin'], removed.out.toString()),
+      runGit(this.directory, ['ls-files', '-t', '-z', '.']),
+    ]);
+    const sparse = splitOnNul(tracked.out).flatMap((line) => (line.startsWith('S ') ? [line.slice(2)] : []));
+    return new Set([...splitOnNul(ignored.out), ...sparse]);
   }
 }
 
-const namesIn = (out: Buffer): readonly string[] =>
+const splitOnNul = (out: Buffer): readonly string[] =>
   out
     .toString()
     .split('\0')
     .filter((name) => name !== '');
 
 /** Parses the output of `git cat-file --batch`. Yields undefined for objects that are not files. */
-function* blobsIn(out: Buffer): Generator<Buffer | undefined> {
-  for (let at = 0; at < out.length;) {
-    const end = out.indexOf('\n', at);
-    const header = out.toString('utf8', at, end);
+function* parseBlobs(out: Buffer): Generator<Buffer | undefined> {
+  for (let offset = 0; offset < out.length;) {
+    const end = out.indexOf('\n', offset);
+    const header = out.toString('utf8', offset, end);
     // The header is `HASH blob SIZE`, or `dangling SIZE` for a broken symlink. A missing object has no size.
     const size = / (\d+)$/.exec(header)?.[1];
-    at = end + 1 + (size === undefined ? 0 : Number(size) + 1);
-    yield / blob \d+$/.test(header) ? out.subarray(end + 1, at - 1) : undefined;
+    offset = end + 1 + (size === undefined ? 0 : Number(size) + 1);
+    yield / blob \d+$/.test(header) ? out.subarray(end + 1, offset - 1) : undefined;
   }
 }
 

@@ -1,4 +1,4 @@
-import { configIn } from './local-configs';
+import { parseConfigFileName } from './local-configs';
 
 it.each([
   ['web.json', { key: 'web', extension: 'json' }],
@@ -7,5 +7,5 @@ it.each([
   ['README.md', undefined],
   ['web.json.orig', undefined],
 ])('maps the file name %s to %j', (name, config) => {
-  expect(configIn(name)).toEqual(config);
+  expect(parseConfigFileName(name)).toEqual(config);
 });

@@ -2,12 +2,12 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import type { JsonValue } from '@config-guardian/values';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import type { Extension } from '../files/extensions';
 import { fileFormats, isExtension } from '../files/extensions';
 import type { FileText } from '../files/file-text';
 import { decodeFile, encodeFile } from '../files/file-text';
-import { Mistake } from '../files/file-format';
+import { FormatError } from '../files/file-format';
 import { replaceFile } from '../files/replace-file';
 import { reasonOf } from '../files/system-error';
 
@@ -21,22 +21,22 @@ export interface LocalConfig {
 }
 
 /** Rejects an empty argument, which usually comes from an unset shell variable. */
-export function directoryName(given: string): string {
-  if (given === '') throw new InvalidArgumentError('Expected a directory, but the argument is empty.');
-  return given;
+export function parseDirectory(input: string): string {
+  if (input === '') throw new InvalidArgumentError('Expected a directory, but the argument is empty.');
+  return input;
 }
 
 const fileName = /^([A-Za-z0-9][A-Za-z0-9._-]*)\.([A-Za-z]+)$/;
 
 /** Parses a file name into a key and format. Returns undefined if it is not a config file. */
-export function configIn(name: string): { readonly key: string; readonly extension: Extension } | undefined {
-  const [, key = '', ending = ''] = fileName.exec(name) ?? [];
-  const extension = ending.toLowerCase();
+export function parseConfigFileName(name: string): { readonly key: string; readonly extension: Extension } | undefined {
+  const [, key = '', suffix = ''] = fileName.exec(name) ?? [];
+  const extension = suffix.toLowerCase();
   return isExtension(extension) ? { key, extension } : undefined;
 }
 
 /** A file that is named like a config but cannot be parsed. */
-export interface RefusedFile {
+export interface InvalidFile {
   readonly key: string;
   readonly path: string;
   readonly extension: Extension;
@@ -58,36 +58,36 @@ export function readDirectory(directory: string, keys: readonly string[]): Reado
 export function readFiles(
   directory: string,
   keys: readonly string[],
-): { readonly configs: ReadonlyMap<string, LocalConfig>; readonly refused: readonly RefusedFile[] } {
+): { readonly configs: ReadonlyMap<string, LocalConfig>; readonly refused: readonly InvalidFile[] } {
   const configs = new Map<string, LocalConfig>();
-  const refused: RefusedFile[] = [];
-  for (const name of namesIn(directory)) {
-    const found = configIn(name);
+  const refused: InvalidFile[] = [];
+  for (const name of listDirectory(directory)) {
+    const found = parseConfigFileName(name);
     const path = join(directory, name);
     if (!found || (keys.length > 0 && !keys.includes(found.key)) || !statSync(path).isFile()) continue;
-    const refuse = (message: string): void => void refused.push({ ...found, path, message });
-    const other = configs.get(found.key);
-    if (other) refuse(`${path}: ${other.path} defines the same config. Remove one of them.`);
+    const addError = (message: string): void => void refused.push({ ...found, path, message });
+    const duplicate = configs.get(found.key);
+    if (duplicate) addError(`${path}: ${duplicate.path} defines the same config. Remove one of them.`);
     try {
       const file = decodeFile(readFileSync(path));
       configs.set(found.key, { ...found, path, file, value: fileFormats[found.extension].read(file.text) });
     } catch (error) {
-      if (!(error instanceof Mistake)) throw error;
-      refuse(`${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
+      if (!(error instanceof FormatError)) throw error;
+      addError(`${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
     }
   }
   return { configs, refused };
 }
 
 /** Updates the file's content, preserving comments and unchanged parts. Throws if the format cannot represent it. */
-export function writeInto(
+export function updateFile(
   { path, extension, file }: Pick<LocalConfig, 'path' | 'extension' | 'file'>,
   content: JsonValue,
 ): void {
   replaceFile(path, encodeFile(fileFormats[extension].edit(file.text, content), file));
 }
 
-function namesIn(directory: string): readonly string[] {
+function listDirectory(directory: string): readonly string[] {
   try {
     return readdirSync(directory).sort();
   } catch (error) {

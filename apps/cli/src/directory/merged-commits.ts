@@ -4,28 +4,30 @@ import { resolve } from 'node:path';
 import { shorten } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { Context } from '../command-line/command';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import type { Project } from '../projects/find-project';
-import type { Agreement } from '../requests/agreement-options';
-import type { WholeRequest } from '../requests/request';
-import { shortId, showItems } from '../requests/request';
-import { commitIn, longestNote } from './applied-commits';
-import { isNoCommit } from './commit-origins';
+import type { ChangeOptions } from '../change-requests/change-options';
+import type { ChangeRequestDetails } from '../change-requests/request';
+import { shortId, showItems } from '../change-requests/request';
+import { commitIn, maxNoteLength } from './applied-commits';
+import { isNullCommit } from './commit-merge-base';
 import type { GitFolder } from './git-folder';
 
 /** The title prefix of changesets and change requests from `cg apply`. */
-export const titleOfApply = 'Apply ';
+export const applyTitlePrefix = 'Apply ';
 
-const shortHash = 12;
+const shortHashLength = 12;
 
 /**
  * Builds the note of a change request opened by CI. It records the base commit, so that the next merge can include the
- * same changes if this one is never published. `findUnpublished` parses it.
+ * same changes if this change request is never published. `findUnpublished` parses it.
  */
-export function noteOfMerge({ base, folder: { head } }: Merge, note: string | undefined): string {
-  const commits = `ince ${base.slice(0, shortHash)} (commit ${head})`;
-  const why = (note ?? '').replace(new RegExp(`(?:^C| \\(c)ommit ${head}\\)?$`), '');
-  return why === '' ? `S${commits}` : `${shorten(why, longestNote - commits.length - 3)}, s${commits}`;
+export function formatMergeNote({ base, folder: { head } }: Merge, note: string | undefined): string {
+  const rangeSuffix = `ince ${base.slice(0, shortHashLength)} (commit ${head})`;
+  const reason = (note ?? '').replace(new RegExp(`(?:^C| \\(c)ommit ${head}\\)?$`), '');
+  return reason === ''
+    ? `S${rangeSuffix}`
+    : `${shorten(reason, maxNoteLength - rangeSuffix.length - 3)}, s${rangeSuffix}`;
 }
 
 /** The commits that a CI run applies: everything after `base`. */
@@ -38,12 +40,12 @@ export interface Merge {
 
 /** A change request opened by an earlier run, with the commit range that it covers. */
 interface EarlierRequest {
-  readonly request: WholeRequest;
+  readonly request: ChangeRequestDetails;
   readonly base: string;
   readonly head: string;
 }
 
-const mostRequests = 200;
+const maxRequests = 200;
 
 /**
  * Finds the latest change request that CI opened for this directory, unless it was published. Whether it is pending,
@@ -53,22 +55,22 @@ export async function findUnpublished(
   api: Api,
   { id: projectId }: Project,
   folder: GitFolder,
-  refuse: (why: string) => void = (why) => stop('differs', `Nothing was changed. ${why}`),
+  onStaleCheckout: (reason: string) => void = (reason) => stop('differs', `Nothing was changed. ${reason}`),
 ): Promise<EarlierRequest | undefined> {
-  const query = { projectId, limit: mostRequests };
-  const { items } = await api.get<{ readonly items: readonly WholeRequest[] }>('/v1/requests', query);
+  const query = { projectId, limit: maxRequests };
+  const { items } = await api.get<{ readonly items: readonly ChangeRequestDetails[] }>('/v1/requests', query);
   for (const { id, title } of items) {
-    if (!title.startsWith(titleOfApply)) continue;
-    const request = await api.get<WholeRequest>(`/v1/requests/${id}`);
+    if (!title.startsWith(applyTitlePrefix)) continue;
+    const request = await api.get<ChangeRequestDetails>(`/v1/requests/${id}`);
     // The first event has the original note. Later ones have the notes of editors and reviewers.
     const note = request.events[0]?.note ?? null;
     const [head, since] = [commitIn(note), /(?:^S|, s)ince ([0-9a-f]{12}) \(commit \w+\)$/.exec(note ?? '')?.[1]];
     if (head === undefined || since === undefined) continue;
-    const base = /^0+$/.test(since) ? '0'.repeat(head.length) : await folder.hashOf(since);
-    if (base === undefined || !(await isOfFolder(request, folder, base))) continue;
-    if (!(await folder.isPartOf(head, folder.head))) {
-      if (await folder.isPartOf(folder.head, head))
-        refuse(
+    const base = /^0+$/.test(since) ? '0'.repeat(head.length) : await folder.resolveCommit(since);
+    if (base === undefined || !(await belongsToFolder(request, folder, base))) continue;
+    if (!(await folder.isAncestor(head, folder.head))) {
+      if (await folder.isAncestor(folder.head, head))
+        onStaleCheckout(
           `Change request ${shortId(request)} was already opened from commit ${head.slice(0, 10)}, which is ` +
             `newer than the checked-out commit ${folder.head.slice(0, 10)}. Apply the newest commit instead.`,
         );
@@ -79,19 +81,19 @@ export async function findUnpublished(
   return undefined;
 }
 
-type MergeContext = Pick<Context, 'api' | 'out' | 'target'>;
+type MergeContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 
 /** Reports whether the same commit already has a pending change request. Replacing it would discard its approvals. */
-export async function isAskedFor(
+export async function isAlreadyRequested(
   { out }: MergeContext,
   merge: Merge | undefined,
-  { at, until }: Agreement,
+  { at, until }: ChangeOptions,
 ): Promise<boolean> {
   const { request, head } = merge?.earlier ?? {};
   if (!request || head !== merge?.folder.head || at !== undefined || until !== undefined) return false;
   if (request.isBehind || !['open', 'approved'].includes(request.state)) return false;
   showItems(out, request);
-  out.tell(`Change request ${shortId(request)} already contains these changes.`);
+  out.message(`Change request ${shortId(request)} already contains these changes.`);
   return true;
 }
 
@@ -105,27 +107,27 @@ export async function withdrawEarlier({ api, out }: MergeContext, merge: Merge |
   await api.change('POST', `/v1/requests/${request.id}/withdraw`, {
     note: 'Superseded by a later merge that leaves nothing to change.',
   });
-  out.tell(`Withdrew change request ${shortId(request)}, which was opened for an earlier merge.`);
+  out.message(`Withdrew change request ${shortId(request)}, which was opened for an earlier merge.`);
 }
 
 /**
  * Checks that the change request is for this directory, because several directories may hold configs of one project.
  */
-async function isOfFolder({ items }: WholeRequest, folder: GitFolder, base: string): Promise<boolean> {
-  const now = await folder.configsAt(folder.head);
-  const before = isNoCommit(base) ? now : await folder.configsAt(base);
-  return items.some(({ key }) => now.has(key) || before.has(key));
+async function belongsToFolder({ items }: ChangeRequestDetails, folder: GitFolder, base: string): Promise<boolean> {
+  const current = await folder.configsAt(folder.head);
+  const before = isNullCommit(base) ? current : await folder.configsAt(base);
+  return items.some(({ key }) => current.has(key) || before.has(key));
 }
 
 /** As strict as the server, which rejects the whole change request for an author such as `root@laptop`. */
-const address = /^(?!\.|.*\.[.@])[^\s@"(),:;<>[\]\\]{1,64}@(?:[a-z\d](?:[a-z\d-]*[a-z\d])?\.)+[a-z]{2,}$/i;
-const mostAuthors = 100;
-const longestSource = 200;
+const emailPattern = /^(?!\.|.*\.[.@])[^\s@"(),:;<>[\]\\]{1,64}@(?:[a-z\d](?:[a-z\d-]*[a-z\d])?\.)+[a-z]{2,}$/i;
+const maxAuthors = 100;
+const maxSourceLength = 200;
 
 const hashOf = (parts: readonly string[]): string => createHash('sha256').update(parts.join('\n')).digest('hex');
 
 /** Returns the authors and the source of a change request. A later one with the same source replaces it. */
-export async function originOf(
+export async function describeOrigin(
   { folder, merge }: { readonly folder: GitFolder | string; readonly merge: Merge | undefined },
   directory: string,
   keys: readonly string[],
@@ -136,9 +138,9 @@ export async function originOf(
     return { source: hashOf([hostname(), resolve(directory), branch, ...keys]) };
   }
   const source = [await merge.folder.source(), ...keys].join(' ');
-  const authors = await merge.folder.authorsSince(isNoCommit(merge.base) ? undefined : merge.base);
+  const authors = await merge.folder.authorsSince(isNullCommit(merge.base) ? undefined : merge.base);
   return {
-    source: source.length > longestSource ? hashOf([source]) : source,
-    authors: authors.filter((author) => address.test(author)).slice(0, mostAuthors),
+    source: source.length > maxSourceLength ? hashOf([source]) : source,
+    authors: authors.filter((author) => emailPattern.test(author)).slice(0, maxAuthors),
   };
 }

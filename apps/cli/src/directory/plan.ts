@@ -4,14 +4,18 @@ import type { StoredConfig } from '../configs/stored-config';
 import type { LocalConfig } from './local-configs';
 
 /** Provides the common ancestor of a file and the server's config, from either the last pull or a commit. */
-export interface Origins {
+export interface MergeBase {
   /** The keys that the directory had at the base. */
   readonly keys: Iterable<string>;
   /**
    * Returns the base content, or undefined if there was none or it is unknown. At least one of `local` and `stored` is
    * defined.
    */
-  of(key: string, local: LocalConfig | undefined, stored: StoredConfig | undefined): Promise<JsonValue | undefined>;
+  contentOf(
+    key: string,
+    local: LocalConfig | undefined,
+    stored: StoredConfig | undefined,
+  ): Promise<JsonValue | undefined>;
   /** Whether a config that has no base may have been deleted on the server. */
   mayBeDeleted(key: string): Promise<boolean>;
 }
@@ -56,52 +60,54 @@ export interface Plan {
 }
 
 /** The maximum number of concurrent lookups on the server and in git. */
-const together = 8;
+const concurrency = 8;
 
 /** `baseKeys` are the keys that the directory had at the base. */
-export async function planOf(
+export async function createPlan(
   files: ReadonlyMap<string, LocalConfig>,
   server: ReadonlyMap<string, StoredConfig>,
-  known: readonly string[],
-  origins: Origins,
+  baseKeys: readonly string[],
+  mergeBase: MergeBase,
 ): Promise<Plan> {
-  const keys = [...new Set([...files.keys(), ...known])];
+  const keys = [...new Set([...files.keys(), ...baseKeys])];
   const outcomes: (Outcome | undefined)[] = [];
-  for (let at = 0; at < keys.length; at += together) {
-    const some = keys.slice(at, at + together);
-    outcomes.push(...(await Promise.all(some.map((key) => outcomeOf(key, files.get(key), server.get(key), origins)))));
+  for (let offset = 0; offset < keys.length; offset += concurrency) {
+    const batch = keys.slice(offset, offset + concurrency);
+    outcomes.push(
+      ...(await Promise.all(batch.map((key) => classify(key, files.get(key), server.get(key), mergeBase)))),
+    );
   }
   const all = outcomes.filter((outcome) => outcome !== undefined);
   return {
-    steps: all.filter((one) => one.kind === 'create' || one.kind === 'update' || one.kind === 'delete'),
-    conflicts: all.filter((one) => one.kind === 'conflict'),
-    newer: all.flatMap((one) => (one.kind === 'newer' ? [one.key] : [])),
-    same: all.flatMap((one) => (one.kind === 'same' ? [one.stored] : [])),
+    steps: all.filter((outcome) => outcome.kind === 'create' || outcome.kind === 'update' || outcome.kind === 'delete'),
+    conflicts: all.filter((outcome) => outcome.kind === 'conflict'),
+    newer: all.flatMap((outcome) => (outcome.kind === 'newer' ? [outcome.key] : [])),
+    same: all.flatMap((outcome) => (outcome.kind === 'same' ? [outcome.stored] : [])),
   };
 }
 
-async function outcomeOf(
+async function classify(
   key: string,
   local: LocalConfig | undefined,
   stored: StoredConfig | undefined,
-  origins: Origins,
+  mergeBase: MergeBase,
 ): Promise<Outcome | undefined> {
   if (local && stored && isSameJsonValue(local.value, stored.content)) return { kind: 'same', stored };
   if (!local && !stored) return undefined;
-  const before = await origins.of(key, local, stored);
+  const base = await mergeBase.contentOf(key, local, stored);
   const conflict: Conflict = { kind: 'conflict', key, local, stored };
   if (!local) {
-    if (!stored || before === undefined) return undefined;
-    return isSameJsonValue(before, stored.content) ? { kind: 'delete', stored } : { ...conflict, places: [] };
+    if (!stored || base === undefined) return undefined;
+    return isSameJsonValue(base, stored.content) ? { kind: 'delete', stored } : { ...conflict, places: [] };
   }
   if (!stored) {
-    if (before !== undefined) return isSameJsonValue(before, local.value) ? { kind: 'newer', key } : conflict;
-    return (await origins.mayBeDeleted(key)) ? conflict : { kind: 'create', local };
+    if (base !== undefined) return isSameJsonValue(base, local.value) ? { kind: 'newer', key } : conflict;
+    return (await mergeBase.mayBeDeleted(key)) ? conflict : { kind: 'create', local };
   }
-  if (before === undefined) return conflict;
+  if (base === undefined) return conflict;
   // If the server is unchanged, skip the merge to keep the file's field order.
-  if (isSameJsonValue(before, stored.content)) return { kind: 'update', local, stored, isMerged: false };
-  const { content = null, kept } = mergeDocuments(before, stored.content, local.value);
+  if (isSameJsonValue(base, stored.content)) return { kind: 'update', local, stored, isMerged: false };
+  const { content = null, kept } = mergeDocuments(base, stored.content, local.value);
   if (kept.length > 0) return { ...conflict, places: kept };
   if (isSameJsonValue(content, stored.content)) return { kind: 'newer', key };
   return {

@@ -2,24 +2,24 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { aCommand, asOfOption, running } from '../command-line/command';
+import { defineCommand, asOfOption, withContext } from '../command-line/command';
 import { count } from '../command-line/output';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import type { Lines } from '../command-line/terminal-text';
 import { hangingIndent, toLines } from '../command-line/terminal-text';
-import { namesOfSchemas } from '../configs/find-schema';
+import { fetchSchemaNames } from '../configs/find-schema';
 import type { StoredConfig } from '../configs/stored-config';
 import { fileFormats } from '../files/extensions';
-import { Mistake } from '../files/file-format';
+import { FormatError } from '../files/file-format';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
-import type { Compared } from './compare-directory';
-import { compare } from './compare-directory';
+import type { Comparison } from './compare-directory';
+import { compareDirectory } from './compare-directory';
 import { describeConflict } from './conflicts';
-import { keepReplaced, replacedFilesOf } from './replaced-files';
-import type { LocalConfig, RefusedFile } from './local-configs';
-import { directoryName, readFiles, writeInto } from './local-configs';
-import { NamedSchemas } from './named-schemas';
+import { backUpFile, backupDirectory } from './replaced-files';
+import type { LocalConfig, InvalidFile } from './local-configs';
+import { parseDirectory, readFiles, updateFile } from './local-configs';
+import { SchemasFile } from './schemas-file';
 import type { Step } from './plan';
 
 type Format = 'json' | 'yaml';
@@ -31,12 +31,12 @@ interface Options {
 }
 
 export const pullCommand = (): Command =>
-  aCommand('pull', "Write a project's configs to files, preserving comments and local changes", [
+  defineCommand('pull', "Write a project's configs to files, preserving comments and local changes", [
     'cg pull configs --format yaml',
     "# Resolve a conflict by taking the server's version",
     'cg pull configs checkout --force',
   ])
-    .argument('<dir>', 'Directory with one file per config; created if it does not exist', directoryName)
+    .argument('<dir>', 'Directory with one file per config; created if it does not exist', parseDirectory)
     .argument('[keys...]', 'Config keys to pull; defaults to all')
     .addOption(new Option('--format <format>', 'Format of new files').choices(['json', 'yaml']).default('json'))
     .option(
@@ -45,23 +45,23 @@ export const pullCommand = (): Command =>
     )
     .addOption(asOfOption())
     .action(
-      running(async (context, directory: string, keys: readonly string[], options: Options) => {
+      withContext(async (context, directory: string, keys: readonly string[], options: Options) => {
         const { format, force = false, asOf } = options;
         const { configs: files, refused } = existsSync(directory)
           ? readFiles(directory, keys)
           : { configs: new Map<string, LocalConfig>(), refused: [] };
-        const damaged = requireReplaceable(refused, files, force);
-        const compared = await compare(context, directory, files, { keys, asOf });
-        const { project, server, notes, plan } = compared;
-        const schemas = new NamedSchemas(directory);
-        const names = await namesOfSchemas(
+        const invalid = requireReplaceable(refused, files, force);
+        const comparison = await compareDirectory(context, directory, files, { keys, asOf });
+        const { project, server, pulledVersions, plan } = comparison;
+        const schemas = new SchemasFile(directory);
+        const names = await fetchSchemaNames(
           context.api,
           [...server.values()].map(({ schemaId }) => schemaId),
         );
         for (const { key, schemaId } of server.values()) schemas.set(key, names.get(schemaId) ?? '');
         makeFolder(directory);
-        const left = new Map<string, Lines>();
-        const isInConflict = new Set(plan.conflicts.map(({ key }) => key));
+        const skipped = new Map<string, Lines>();
+        const conflictKeys = new Set(plan.conflicts.map(({ key }) => key));
         /** Counts successful writes. A file that cannot be written is skipped without affecting the others. */
         let written = 0;
         const write = (key: string, work: () => void): void => {
@@ -69,64 +69,64 @@ export const pullCommand = (): Command =>
             work();
             written += 1;
           } catch (error) {
-            left.set(key, reasonFor(error) ?? endEarly(error, written, compared, directory));
+            skipped.set(key, describeFileError(error) ?? abortPull(error, written, comparison, directory));
           }
         };
-        for (const key of keysToWrite(compared, force)) {
+        for (const key of keysToWrite(comparison, force)) {
           const stored = server.get(key);
-          const local = compared.files.get(key);
-          const replaced = damaged.get(key) ?? (isInConflict.has(key) ? local : undefined);
+          const local = comparison.files.get(key);
+          const replaced = invalid.get(key) ?? (conflictKeys.has(key) ? local : undefined);
           write(key, () => {
             if (replaced)
-              context.out.tell(`Saved a copy of ${replaced.path} as ${keepReplaced(directory, replaced.path)}`);
-            takeOver(directory, local ?? damaged.get(key), stored, format);
+              context.out.message(`Saved a copy of ${replaced.path} as ${backUpFile(directory, replaced.path)}`);
+            writeServerVersion(directory, local ?? invalid.get(key), stored, format);
             if (local && !stored)
-              context.out.tell(
+              context.out.message(
                 `Removed ${local.path}: ` +
                   `${asOf === undefined ? `${key} was deleted on the server` : `${key} did not exist at that time`}.`,
               );
-            if (stored) notes?.note(stored);
-            else notes?.forget(key);
+            if (stored) pulledVersions?.record(stored);
+            else pulledVersions?.forget(key);
           });
         }
         for (const step of plan.steps) {
           if (step.kind !== 'update') continue;
           const { local, stored, isMerged } = step;
-          if (isMerged) write(stored.key, () => writeInto(local, local.value));
-          if (!left.has(stored.key)) notes?.note(stored);
+          if (isMerged) write(stored.key, () => updateFile(local, local.value));
+          if (!skipped.has(stored.key)) pulledVersions?.record(stored);
         }
-        for (const stored of plan.same) notes?.note(stored);
+        for (const stored of plan.same) pulledVersions?.record(stored);
         try {
-          notes?.save();
+          pulledVersions?.save();
           schemas.save();
         } catch (error) {
-          endEarly(error, written, compared, directory);
+          abortPull(error, written, comparison, directory);
         }
-        context.out.tell(
+        context.out.message(
           `Wrote ${count(written, 'file')}. ${project.name} ${asOf === undefined ? 'has' : 'had'} ${count(server.size, 'config')}.`,
         );
         if (!force)
           for (const conflict of plan.conflicts)
-            left.set(conflict.key, [
+            skipped.set(conflict.key, [
               'It changed both locally and on the server.',
-              ...describeConflict(conflict, context.target),
+              ...describeConflict(conflict, context.targetFlags),
             ]);
-        for (const { key, message } of damaged.values()) if (!server.has(key)) left.set(key, message);
-        const gone = force ? [] : keysOfDeleted(compared);
-        for (const key of gone)
-          context.out.tell(
-            `The file for ${key} was removed. To restore it, run: cg pull ${directory} ${key} --force${context.target}`,
+        for (const { key, message } of invalid.values()) if (!server.has(key)) skipped.set(key, message);
+        const removedKeys = force ? [] : deletedKeys(comparison);
+        for (const key of removedKeys)
+          context.out.message(
+            `The file for ${key} was removed. To restore it, run: cg pull ${directory} ${key} --force${context.targetFlags}`,
           );
-        const keeps = `keep a copy of yours in ${replacedFilesOf(directory)}`;
+        const backupHint = `keep a copy of yours in ${backupDirectory(directory)}`;
         const hint =
-          `Run \`cg diff ${directory}${context.target}\` to see the differences, or add --force to take the server's ` +
-          `version and ${keeps}.`;
-        if (left.size > 0) stop('differs', [...[...left].flatMap(describeSkipped), hint]);
+          `Run \`cg diff ${directory}${context.targetFlags}\` to see the differences, or add --force to take the server's ` +
+          `version and ${backupHint}.`;
+        if (skipped.size > 0) stop('differs', [...[...skipped].flatMap(describeSkipped), hint]);
       }),
     );
 
-function describeSkipped([key, why]: readonly [string, Lines]): readonly string[] {
-  const [reason, ...details] = toLines(why);
+function describeSkipped([key, lines]: readonly [string, Lines]): readonly string[] {
+  const [reason, ...details] = toLines(lines);
   return hangingIndent([`Skipped ${key}. ${reason}`, ...details]);
 }
 
@@ -135,19 +135,21 @@ function describeSkipped([key, why]: readonly [string, Lines]): readonly string[
  * only the user knows which is right.
  */
 function requireReplaceable(
-  refused: readonly RefusedFile[],
+  refused: readonly InvalidFile[],
   files: ReadonlyMap<string, LocalConfig>,
   force: boolean,
-): ReadonlyMap<string, RefusedFile> {
-  const damaged = new Map(refused.map((file) => [file.key, file]));
-  const areSingle = damaged.size === refused.length && [...damaged.keys()].every((key) => !files.has(key));
-  if (refused.length === 0 || (force && areSingle)) return damaged;
-  const hint = areSingle ? ["Use --force to replace them with the server's version. A copy of each is kept."] : [];
+): ReadonlyMap<string, InvalidFile> {
+  const invalid = new Map(refused.map((file) => [file.key, file]));
+  const hasNoDuplicates = invalid.size === refused.length && [...invalid.keys()].every((key) => !files.has(key));
+  if (refused.length === 0 || (force && hasNoDuplicates)) return invalid;
+  const hint = hasNoDuplicates
+    ? ["Use --force to replace them with the server's version. A copy of each is kept."]
+    : [];
   return stop('differs', [...refused.map(({ message }) => message), ...hint]);
 }
 
 /** Errors that only affect one file, so the pull can continue. */
-const ofName: Readonly<Record<string, string>> = {
+const perFileErrors: Readonly<Record<string, string>> = {
   ENAMETOOLONG: 'Its file name is too long for this file system. Use cg get, set or edit instead.',
   EISDIR: 'A directory with its file name exists.',
   EACCES: 'Its file is not writable.',
@@ -155,16 +157,16 @@ const ofName: Readonly<Record<string, string>> = {
 };
 
 /** Returns why one file could not be written, or undefined for errors that affect all files, such as a full disk. */
-const reasonFor = (error: unknown): string | undefined =>
-  error instanceof Mistake ? error.message : ofName[(error as NodeJS.ErrnoException).code ?? ''];
+const describeFileError = (error: unknown): string | undefined =>
+  error instanceof FormatError ? error.message : perFileErrors[(error as NodeJS.ErrnoException).code ?? ''];
 
 /**
  * Fails when no more files can be written. Those already written are complete, and the next pull continues from there.
  */
-function endEarly(error: unknown, written: number, { notes, target }: Compared, directory: string): never {
+function abortPull(error: unknown, written: number, { pulledVersions, target }: Comparison, directory: string): never {
   if ((error as NodeJS.ErrnoException).code === undefined) throw error;
   try {
-    notes?.save();
+    pulledVersions?.save();
   } catch {
     // The disk may be too full even for this. The next pull will find that the files match the server.
   }
@@ -176,29 +178,29 @@ function endEarly(error: unknown, written: number, { notes, target }: Compared, 
 }
 
 /** The keys of configs whose files were removed. */
-const keysOfDeleted = ({ plan }: Compared): readonly string[] =>
+const deletedKeys = ({ plan }: Comparison): readonly string[] =>
   plan.steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : []));
 
 /**
  * Returns the keys whose files to write or delete: those that changed only on the server, and with --force also
  * conflicts and removed files.
  */
-function keysToWrite(compared: Compared, force: boolean): readonly string[] {
-  const { plan, files, server } = compared;
-  const ours = new Set([...plan.steps.map(keyOf), ...plan.conflicts.map(({ key }) => key)]);
-  const fresh = [...server.keys()].filter((key) => !files.has(key) && !ours.has(key));
+function keysToWrite(comparison: Comparison, force: boolean): readonly string[] {
+  const { plan, files, server } = comparison;
+  const locallyChanged = new Set([...plan.steps.map(keyOf), ...plan.conflicts.map(({ key }) => key)]);
+  const newKeys = [...server.keys()].filter((key) => !files.has(key) && !locallyChanged.has(key));
   return [
     ...plan.newer,
-    ...fresh,
-    ...(force ? [...plan.conflicts.map(({ key }) => key), ...keysOfDeleted(compared)] : []),
+    ...newKeys,
+    ...(force ? [...plan.conflicts.map(({ key }) => key), ...deletedKeys(comparison)] : []),
   ];
 }
 
 const keyOf = (step: Step): string => (step.kind === 'delete' ? step.stored : step.local).key;
 
-function takeOver(
+function writeServerVersion(
   directory: string,
-  local: LocalConfig | RefusedFile | undefined,
+  local: LocalConfig | InvalidFile | undefined,
   stored: StoredConfig | undefined,
   format: Format,
 ): void {
@@ -206,9 +208,9 @@ function takeOver(
   if (!stored) return;
   const { key, content } = stored;
   if (local && !('file' in local)) return replaceFile(local.path, fileFormats[local.extension].write(content));
-  if (local) return writeInto(local, content);
+  if (local) return updateFile(local, content);
   const path = join(directory, `${key}.${format}`);
   if (existsSync(path))
-    throw new Mistake(`${key}.${format} collides with another config's file name on this file system.`);
+    throw new FormatError(`${key}.${format} collides with another config's file name on this file system.`);
   replaceFile(path, fileFormats[format].write(content));
 }

@@ -1,19 +1,19 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isJsonArray, isJsonObject, jsonText, member, parseStored } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, jsonText, getOwnField, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import type { StoredConfig } from '../configs/stored-config';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
 
-interface Note {
+interface VersionRecord {
   readonly version: number;
   readonly hash: string;
 }
 
-type Notes = Readonly<Record<string, Note>>;
+type VersionRecords = Readonly<Record<string, VersionRecord>>;
 
 /** Content that was sent, but that the server has not confirmed yet. */
 interface Sent {
@@ -22,8 +22,8 @@ interface Sent {
   readonly file?: string;
 }
 
-interface Stored {
-  readonly projects: Readonly<Record<string, Notes>>;
+interface StateFile {
+  readonly projects: Readonly<Record<string, VersionRecords>>;
   readonly sent?: Readonly<Record<string, Readonly<Record<string, Sent>>>>;
 }
 
@@ -35,8 +35,8 @@ const folder = '.cg';
  */
 export class PulledVersions {
   readonly #file: string;
-  readonly #stored: Stored;
-  readonly #notes: Map<string, Note>;
+  readonly #stored: StateFile;
+  readonly #records: Map<string, VersionRecord>;
   readonly #sent: Map<string, Sent>;
 
   constructor(
@@ -45,34 +45,34 @@ export class PulledVersions {
   ) {
     this.#file = join(directory, folder, 'versions.json');
     this.#stored = readStored(this.#file);
-    this.#notes = new Map(Object.entries(this.#stored.projects[projectId] ?? {}));
+    this.#records = new Map(Object.entries(this.#stored.projects[projectId] ?? {}));
     this.#sent = new Map(Object.entries(this.#stored.sent?.[projectId] ?? {}));
   }
 
   get keys(): Iterable<string> {
-    return this.#notes.keys();
+    return this.#records.keys();
   }
 
   /** The version that the file is based on. */
   versionOf(key: string): number | undefined {
-    return this.#notes.get(key)?.version;
+    return this.#records.get(key)?.version;
   }
 
-  isAsBefore(key: string, value: JsonValue): boolean {
-    return this.#notes.get(key)?.hash === hashOf(value);
+  isUnchanged(key: string, value: JsonValue): boolean {
+    return this.#records.get(key)?.hash === hashOf(value);
   }
 
-  isStill({ key, version }: StoredConfig): boolean {
-    return this.#notes.get(key)?.version === version;
+  isCurrent({ key, version }: StoredConfig): boolean {
+    return this.#records.get(key)?.version === version;
   }
 
-  note({ key, version, content }: Pick<StoredConfig, 'key' | 'version' | 'content'>): void {
-    this.#notes.set(key, { version, hash: hashOf(content) });
+  record({ key, version, content }: Pick<StoredConfig, 'key' | 'version' | 'content'>): void {
+    this.#records.set(key, { version, hash: hashOf(content) });
     this.#sent.delete(key);
   }
 
   forget(key: string): void {
-    this.#notes.delete(key);
+    this.#records.delete(key);
     this.#sent.delete(key);
   }
 
@@ -80,24 +80,24 @@ export class PulledVersions {
    * Call this before sending, because the command may be interrupted before the response. `file` is the file's own
    * content.
    */
-  noteSent(key: string, content: JsonValue, file: JsonValue): void {
+  recordSent(key: string, content: JsonValue, file: JsonValue): void {
     const isSame = hashOf(file) === hashOf(content);
     this.#sent.set(key, { hash: hashOf(content), ...(!isSame && { file: jsonText(file) }) });
   }
 
   /** If the server's content was sent from here, returns the file's content at that time. */
-  sentAs({ key, content }: StoredConfig): JsonValue | undefined {
+  findSentValue({ key, content }: StoredConfig): JsonValue | undefined {
     const sent = this.#sent.get(key);
     if (sent?.hash !== hashOf(content)) return undefined;
     return sent.file === undefined ? content : parseStored(sent.file);
   }
 
   save(): void {
-    const ignored = join(this.directory, folder, '.gitignore');
+    const gitignore = join(this.directory, folder, '.gitignore');
     makeFolder(join(this.directory, folder));
-    if (!existsSync(ignored)) replaceFile(ignored, '*\n');
+    if (!existsSync(gitignore)) replaceFile(gitignore, '*\n');
     const { projectId } = this;
-    const projects = { ...this.#stored.projects, [projectId]: Object.fromEntries(this.#notes) };
+    const projects = { ...this.#stored.projects, [projectId]: Object.fromEntries(this.#records) };
     const { [projectId]: _before, ...others } = this.#stored.sent ?? {};
     const sent = this.#sent.size === 0 ? others : { ...others, [projectId]: Object.fromEntries(this.#sent) };
     const stored = { format: 1, projects, ...(Object.keys(sent).length > 0 && { sent }) };
@@ -105,10 +105,10 @@ export class PulledVersions {
   }
 }
 
-function readStored(file: string): Stored {
+function readStored(file: string): StateFile {
   if (!existsSync(file)) return { projects: {} };
   try {
-    return JSON.parse(readFileSync(file, 'utf8')) as Stored;
+    return JSON.parse(readFileSync(file, 'utf8')) as StateFile;
   } catch {
     return stop('failed', `${file} is corrupt. Delete it and run cg pull to recreate it.`);
   }
@@ -116,12 +116,12 @@ function readStored(file: string): Stored {
 
 /** The hash does not depend on field order. */
 function hashOf(value: JsonValue): string {
-  return createHash('sha256').update(sortedText(value)).digest('base64url');
+  return createHash('sha256').update(canonicalJson(value)).digest('base64url');
 }
 
-function sortedText(value: JsonValue): string {
-  if (isJsonArray(value)) return `[${value.map(sortedText).join()}]`;
+function canonicalJson(value: JsonValue): string {
+  if (isJsonArray(value)) return `[${value.map(canonicalJson).join()}]`;
   if (!isJsonObject(value)) return jsonText(value);
   const names = Object.keys(value).sort();
-  return `{${names.map((name) => `${JSON.stringify(name)}:${sortedText(member(value, name) ?? null)}`).join()}}`;
+  return `{${names.map((name) => `${JSON.stringify(name)}:${canonicalJson(getOwnField(value, name) ?? null)}`).join()}}`;
 }

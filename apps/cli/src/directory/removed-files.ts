@@ -1,49 +1,49 @@
 import { join } from 'node:path';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import { fileFormats } from '../files/extensions';
-import type { Compared } from './compare-directory';
-import { keyMeantBy, whatIsRead } from './unread-files';
+import type { Comparison } from './compare-directory';
+import { guessKey, configFileRule } from './skipped-files';
 
-interface Searched {
+interface DirectoryScan {
   readonly directory: string;
   readonly unread: readonly string[];
   /** Whether the user passed explicit keys. */
-  readonly isNamed: boolean;
+  readonly hasExplicitKeys: boolean;
 }
 
 /**
  * Fails unless the missing files were clearly removed on purpose. A file may also be missing because it was renamed,
  * moved, ignored or excluded from the checkout, and then its config must not be deleted.
  */
-export async function requireRemoved(
-  { plan, files, server, folder, project, target }: Compared,
-  { directory, unread, isNamed }: Searched,
+export async function requireSafePrune(
+  { plan, files, server, folder, project, target }: Comparison,
+  { directory, unread, hasExplicitKeys }: DirectoryScan,
 ): Promise<void> {
   const keys = [
     ...plan.steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : [])),
     ...plan.conflicts.flatMap(({ key, local }) => (local ? [] : [key])),
   ];
   if (keys.length === 0) return;
-  const doubts: string[] = [];
-  if (files.size === 0 && keys.length > 1 && !isNamed)
-    doubts.push(`${directory} contains no config files, but ${project.name} has ${server.size}.`);
+  const warnings: string[] = [];
+  if (files.size === 0 && keys.length > 1 && !hasExplicitKeys)
+    warnings.push(`${directory} contains no config files, but ${project.name} has ${server.size}.`);
   const known = new Set([...files.keys(), ...server.keys()]);
   for (const path of unread) {
-    const key = keyMeantBy(path, known);
+    const key = guessKey(path, known);
     if (key !== undefined && keys.includes(key))
-      doubts.push(`${join(directory, path)} looks like the file for ${key}, but is not read.`);
+      warnings.push(`${join(directory, path)} looks like the file for ${key}, but is not read.`);
   }
   if (typeof folder !== 'string') {
     const names = keys.flatMap((key) => Object.keys(fileFormats).map((extension) => `${key}.${extension}`));
-    const elsewhere = await folder.filesElsewhere(names);
+    const excluded = await folder.findExcludedFiles(names);
     for (const name of names)
-      if (elsewhere.has(name)) doubts.push(`${join(directory, name)} is excluded by git and may exist elsewhere.`);
+      if (excluded.has(name)) warnings.push(`${join(directory, name)} is excluded by git and may exist elsewhere.`);
   }
-  if (doubts.length > 0)
+  if (warnings.length > 0)
     stop('differs', [
       `Nothing was changed: --prune would delete ${keys.join(', ')}, which may be unintended.`,
-      ...doubts,
-      whatIsRead,
+      ...warnings,
+      configFileRule,
       `To delete a config anyway, run: cg delete KEY --yes${target}`,
     ]);
 }

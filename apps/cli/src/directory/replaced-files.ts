@@ -4,11 +4,11 @@ import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
 
 /** The git-ignored directory where `pull --force` keeps copies of the files that it replaces. */
-export const replacedFilesOf = (directory: string): string => join(directory, '.cg', 'replaced');
+export const backupDirectory = (directory: string): string => join(directory, '.cg', 'replaced');
 
 /** Backs up a file without overwriting earlier backups, and returns the path of the copy. */
-export function keepReplaced(directory: string, path: string): string {
-  const folder = replacedFilesOf(directory);
+export function backUpFile(directory: string, path: string): string {
+  const folder = backupDirectory(directory);
   makeFolder(folder);
   for (let number = 1; ; number += 1) {
     const copy = join(folder, number === 1 ? basename(path) : `${basename(path).slice(0, 240)}.${number}`);

@@ -1,16 +1,16 @@
 import { jsonText, tokensOf } from '@config-guardian/values';
-import type { InputError } from '../api/refusal';
+import type { InputError } from '../api/api-error';
 import type { Api } from '../api/api';
-import { Refusal } from '../api/refusal';
+import { ApiError } from '../api/api-error';
 import { count } from '../command-line/output';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import { findSchema } from '../configs/find-schema';
-import type { ChangesetItem } from '../requests/leave-request';
-import { isOfApproval } from '../requests/leave-request';
+import type { ChangesetItem } from '../change-requests/open-request';
+import { isApprovalError } from '../change-requests/open-request';
 import { fileFormats } from '../files/extensions';
 import { yamlFile } from '../files/yaml-file';
-import { waysToPut } from '../secrets/missing-secrets';
-import type { NamedSchemas } from './named-schemas';
+import { missingSecretHints } from '../secrets/missing-secrets';
+import type { SchemasFile } from './schemas-file';
 import type { Step } from './plan';
 
 export interface Changeset {
@@ -23,13 +23,13 @@ export interface Changeset {
 }
 
 /** The server's limits for one changeset (docs/guides/changesets.md). */
-const most = { items: 200, bytes: 4_500_000 };
+const limits = { items: 200, bytes: 4_500_000 };
 
-export async function itemsOf(
+export async function toChangesetItems(
   api: Api,
   projectId: string,
   steps: readonly Step[],
-  schemas: NamedSchemas,
+  schemas: SchemasFile,
 ): Promise<readonly ChangesetItem[]> {
   requireSchemas(steps, schemas);
   const items: ChangesetItem[] = [];
@@ -42,7 +42,7 @@ export async function itemsOf(
     }
     const { key, value: content } = step.local;
     const stored = step.kind === 'update' ? step.stored : undefined;
-    const schema = stored ? '' : (schemas.of(key) ?? '');
+    const schema = stored ? '' : (schemas.get(key) ?? '');
     const schemaId = stored?.schemaId ?? schemaIds.get(schema) ?? (await findSchema(api, schema));
     if (!stored) schemaIds.set(schema, schemaId);
     const change = { projectId, key, content };
@@ -50,29 +50,29 @@ export async function itemsOf(
     else items.push({ ...change, operation: 'create', schemaId });
   }
   const bytes = items.reduce((sum, item) => sum + Buffer.byteLength(jsonText(item)), 0);
-  if (items.length > most.items || bytes > most.bytes)
+  if (items.length > limits.items || bytes > limits.bytes)
     stop(
       'failed',
-      `Cannot apply ${items.length} configs (${bytes} bytes) at once: the limit is ${most.items} configs and ` +
-        `${most.bytes} bytes. Nothing was sent. Apply them in batches: cg apply DIR KEY...`,
+      `Cannot apply ${items.length} configs (${bytes} bytes) at once: the limit is ${limits.items} configs and ` +
+        `${limits.bytes} bytes. Nothing was sent. Apply them in batches: cg apply DIR KEY...`,
     );
   return items;
 }
 
 /** Fails if a new config has no schema, and prints the lines to add to the schemas file. */
-function requireSchemas(steps: readonly Step[], schemas: NamedSchemas): void {
+function requireSchemas(steps: readonly Step[], schemas: SchemasFile): void {
   const created = steps.flatMap((step) => (step.kind === 'create' ? [step.local] : []));
-  const nameless = created.filter(({ key }) => schemas.of(key) === undefined);
-  const [first] = nameless;
+  const withoutSchema = created.filter(({ key }) => schemas.get(key) === undefined);
+  const [first] = withoutSchema;
   if (!first) return;
-  const [are, them] =
-    nameless.length === 1
+  const [subject, pronoun] =
+    withoutSchema.length === 1
       ? [`${first.path} is a new config`, 'it']
-      : [`${first.path} and ${count(nameless.length - 1, 'other file')} are new configs`, 'them'];
+      : [`${first.path} and ${count(withoutSchema.length - 1, 'other file')} are new configs`, 'them'];
   stop('differs', [
-    `${are}. Specify the schema for ${them} in ${schemas.path}:`,
+    `${subject}. Specify the schema for ${pronoun} in ${schemas.path}:`,
     ...yamlFile
-      .write(Object.fromEntries(nameless.map(({ key }) => [key, 'NAME'])))
+      .write(Object.fromEntries(withoutSchema.map(({ key }) => [key, 'NAME'])))
       .trimEnd()
       .split('\n'),
     'Run `cg schema list` to see the schemas. To skip files, list only the keys to apply: cg apply DIR KEY...',
@@ -86,29 +86,29 @@ export const sendChangeset = (api: Api, request: object): Promise<Changeset> =>
  * Sends the steps as a changeset or change request. If the server rejects them, nothing was changed, and this fails
  * with the file and line of every error.
  */
-export async function withPlaces<Made extends Changeset | undefined>(
+export async function withFileLocations<Result extends Changeset | undefined>(
   steps: readonly Step[],
   target: string,
-  send: () => Promise<Made>,
-): Promise<Made> {
-  const made = await send().catch((error: unknown) => {
-    if (!(error instanceof Refusal) || error.errors.length === 0) throw error;
-    return stop(error.isOfContent ? 'differs' : 'failed', describeErrors(error.errors, steps, target));
+  send: () => Promise<Result>,
+): Promise<Result> {
+  const result = await send().catch((error: unknown) => {
+    if (!(error instanceof ApiError) || error.errors.length === 0) throw error;
+    return stop(error.isContentError ? 'differs' : 'failed', describeErrors(error.errors, steps, target));
   });
   // Only a dry run returns errors in its items.
-  const errors = made?.items.flatMap((item) => item.errors ?? []).filter((error) => !isOfApproval(error)) ?? [];
-  return errors.length === 0 ? made : stop('differs', describeErrors(errors, steps, target));
+  const errors = result?.items.flatMap((item) => item.errors ?? []).filter((error) => !isApprovalError(error)) ?? [];
+  return errors.length === 0 ? result : stop('differs', describeErrors(errors, steps, target));
 }
 
 function describeErrors(errors: readonly InputError[], steps: readonly Step[], target: string): readonly string[] {
   const lines = errors.map(({ pointer = '', message }) => {
-    const [, place = '', member, ...tokens] = tokensOf(pointer) ?? [];
-    const step = steps[Number(place)];
+    const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
+    const step = steps[Number(index)];
     if (step === undefined || step.kind === 'delete') return `${step?.stored.key ?? pointer} ${message}`;
     const { path, extension, file } = step.local;
-    if (member !== 'content') return `${path}: ${message}`;
-    const where = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
-    return `${path}:${fileFormats[extension].lineOf(file.text, tokens)}: ${where} ${message}`;
+    if (field !== 'content') return `${path}: ${message}`;
+    const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
+    return `${path}:${fileFormats[extension].lineOf(file.text, tokens)}: ${location} ${message}`;
   });
-  return [...lines, ...waysToPut(errors, target), 'Nothing was changed.'];
+  return [...lines, ...missingSecretHints(errors, target), 'Nothing was changed.'];
 }

@@ -1,4 +1,4 @@
-import { describeEnded, describeKept } from './describe-overrides';
+import { describeRemovedOverride, describeKeptOverride } from './describe-overrides';
 
 it.each([
   [
@@ -23,5 +23,5 @@ it.each([
   ],
 ])('describes the override %j', (fields, kept, ended) => {
   const override = { key: 'app', ...fields };
-  expect([describeKept('production', override), describeEnded(override)]).toEqual([kept, ended]);
+  expect([describeKeptOverride('production', override), describeRemovedOverride(override)]).toEqual([kept, ended]);
 });

@@ -12,21 +12,21 @@ export interface Override {
   readonly isCut?: boolean;
 }
 
-const tooMany = (count: number): string =>
+const describeCount = (count: number): string =>
   count === 1 ? '1 override, not listed' : `${count} overrides, too many to list`;
 
 /** Describes an override that survives a promotion. */
-export function describeKept(
+export function describeKeptOverride(
   environment: string,
   { key, pointer, value, parentValue, combines, isCut }: Override,
 ): string {
-  if (combines !== undefined) return `${environment} keeps its overrides in ${key}: ${tooMany(combines)}.`;
+  if (combines !== undefined) return `${environment} keeps its overrides in ${key}: ${describeCount(combines)}.`;
   const values = isCut ? '(values omitted)' : shortTexts(value, parentValue).join(', not ');
   return `${environment} keeps its override of ${key}${pointer}${isCut ? '' : ':'} ${values}.`;
 }
 
 /** Describes an override that a promotion removes because the base project now has the same value. */
-export function describeEnded({ key, pointer, value, combines, isCut }: Override): string {
-  if (combines !== undefined) return `Overrides in ${key} now match the base project: ${tooMany(combines)}.`;
+export function describeRemovedOverride({ key, pointer, value, combines, isCut }: Override): string {
+  if (combines !== undefined) return `Overrides in ${key} now match the base project: ${describeCount(combines)}.`;
   return `Removed the override of ${key}${pointer}: the base project now has the same value${isCut ? '' : `, ${shortText(value)}`}.`;
 }

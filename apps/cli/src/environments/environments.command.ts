@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Context } from '../command-line/command';
-import { aCommand, aGroup, running } from '../command-line/command';
+import { defineCommand, defineGroup, withContext } from '../command-line/command';
 import { shellWord } from '../command-line/shell-word';
 import type { Project } from '../projects/find-project';
 import type { WithKey } from '../projects/show-key';
@@ -12,14 +12,14 @@ interface Environment extends Project {
 }
 
 export const environmentsCommand = (): Command =>
-  aGroup('env', "Manage a project's environments, such as staging", [listCommand(), createCommand()]);
+  defineGroup('env', "Manage a project's environments, such as staging", [listCommand(), createCommand()]);
 
 const listCommand = (): Command =>
-  aCommand('list', 'List the environments of a project', ['cg env list -p shop']).action(
-    running(async (context) => {
-      const { id, name } = await parentOf(context);
+  defineCommand('list', 'List the environments of a project', ['cg env list -p shop']).action(
+    withContext(async (context) => {
+      const { id, name } = await findBaseProject(context);
       const items = await context.api.list<Environment>(`/v1/projects/${id}/environments`);
-      if (items.length === 0) context.out.tell(`${name} has no environments.`);
+      if (items.length === 0) context.out.message(`${name} has no environments.`);
       context.out.list(items, {
         NAME: (environment) => environment.name,
         'MY ROLE': ({ myRole }) => myRole,
@@ -29,24 +29,24 @@ const listCommand = (): Command =>
   );
 
 const createCommand = (): Command =>
-  aCommand('create', 'Create an environment and print its API key, which is shown only once', [
+  defineCommand('create', 'Create an environment and print its API key, which is shown only once', [
     'cg env create staging -p shop',
   ])
     .argument('<name>', 'Environment name')
     .action(
-      running(async (context, given: string) => {
-        const { id, name } = await parentOf(context);
+      withContext(async (context, environmentName: string) => {
+        const { id, name } = await findBaseProject(context);
         const path = `/v1/projects/${id}/environments`;
-        const created = await context.api.change<Project & WithKey>('POST', path, { name: given });
-        await showKey(context.out, created, { id: created.id, place: `${name}/${given}` });
-        context.out.tell(
-          `Created ${name}/${given}. It is empty. To copy the configs of ${name} into it, run: cg promote ${shellWord(given)}`,
+        const created = await context.api.change<Project & WithKey>('POST', path, { name: environmentName });
+        await showKey(context.out, created, { id: created.id, projectLabel: `${name}/${environmentName}` });
+        context.out.message(
+          `Created ${name}/${environmentName}. It is empty. To copy the configs of ${name} into it, run: cg promote ${shellWord(environmentName)}`,
         );
       }),
     );
 
 /** Resolves the base project, even if the current project is one of its environments. */
-export async function parentOf({ api, chosenProject }: Context): Promise<Project> {
-  const found = await chosenProject();
-  return found.parentId === null ? found : api.get<Project>(`/v1/projects/${found.parentId}`);
+export async function findBaseProject({ api, currentProject }: Context): Promise<Project> {
+  const project = await currentProject();
+  return project.parentId === null ? project : api.get<Project>(`/v1/projects/${project.parentId}`);
 }

@@ -2,8 +2,8 @@ import { parseEnv } from 'node:util';
 import fc from 'fast-check';
 import { cases } from '../../../../test/support/cases';
 import type { JsonValue } from '@config-guardian/values';
-import { environmentOf, envFile, withTypesOf } from './env-file';
-import { Mistake } from './file-format';
+import { toEnvVariables, envFile, withTypesOf } from './env-file';
+import { FormatError } from './file-format';
 
 const text = `# of the shop
 export PORT=8080 # not 80
@@ -14,15 +14,15 @@ EMPTY=
 
 describe('envFile', () => {
   it('reads quoted and unquoted values as strings', () => {
-    const read = { PORT: '8080', NAME: 'the "shop"', GREETING: 'one\ntwo', EMPTY: '' };
-    expect(envFile.read(text)).toEqual(read);
-    expect(parseEnv(text)).toEqual(read);
+    const expected = { PORT: '8080', NAME: 'the "shop"', GREETING: 'one\ntwo', EMPTY: '' };
+    expect(envFile.read(text)).toEqual(expected);
+    expect(parseEnv(text)).toEqual(expected);
   });
 
   it('preserves comments and unchanged lines', () => {
     const value = { PORT: 9090, GREETING: 'one\ntwo', EMPTY: '', FRESH: "it's" };
-    const wanted = text.replace('8080', '9090').replace(/NAME=.*\n/, '');
-    expect(envFile.edit(text, value)).toBe(`${wanted}FRESH="it's"\n`);
+    const expected = text.replace('8080', '9090').replace(/NAME=.*\n/, '');
+    expect(envFile.edit(text, value)).toBe(`${expected}FRESH="it's"\n`);
   });
 
   it('fills in an empty value directly after the equals sign, as shells require', () => {
@@ -33,16 +33,16 @@ describe('envFile', () => {
   it('writes files that Node parses to the same values', () => {
     const names = fc.stringMatching(/^[A-Z_][A-Z0-9_]{0,5}$/);
     const values = fc.string({ unit: fc.constantFrom(...'ab 1#=\'"\\$\n.:') });
-    const property = fc.property(fc.dictionary(names, values, { minKeys: 1 }), (given) => {
+    const property = fc.property(fc.dictionary(names, values, { minKeys: 1 }), (input) => {
       let written: string;
       try {
-        written = envFile.write(given);
+        written = envFile.write(input);
       } catch (error) {
-        expect(error).toBeInstanceOf(Mistake);
+        expect(error).toBeInstanceOf(FormatError);
         return;
       }
-      expect(envFile.read(written)).toEqual({ ...given });
-      expect(parseEnv(written)).toEqual({ ...given });
+      expect(envFile.read(written)).toEqual({ ...input });
+      expect(parseEnv(written)).toEqual({ ...input });
     });
     fc.assert(property, { numRuns: cases(300) });
   });
@@ -62,20 +62,20 @@ describe('envFile', () => {
     ['A=1\nA=2', 2, 'appears twice'],
     ['A=red#ff0000', 1, 'single quotes'],
     ["A=1\nDIR='C:\\'\nB='x'", 2, 'a backslash before its closing quote'],
-  ])('reports the error and line for %j', (wrong, line, message) => {
-    expect(() => envFile.read(wrong)).toThrow(
+  ])('reports the error and line for %j', (invalid, line, message) => {
+    expect(() => envFile.read(invalid)).toThrow(
       expect.objectContaining({ line, message: expect.stringContaining(message) as string }) as Error,
     );
   });
 
   it.each(['\u00a0A=1', 'A\u00a0=1', 'A=\u00a01', 'A=1\u3000', 'A=1\u200b', 'A=1\u00a0# one', "A='1'\u00a0"])(
     'rejects the special space in %j, which would become part of the name or value',
-    (wrong) => {
+    (invalid) => {
       const error: unknown = expect.objectContaining({
         line: 2,
         message: expect.stringContaining('a special space') as string,
       });
-      expect(() => envFile.read(`B=2\n${wrong}\nC=3`)).toThrow(error as Error);
+      expect(() => envFile.read(`B=2\n${invalid}\nC=3`)).toThrow(error as Error);
     },
   );
 
@@ -88,10 +88,10 @@ describe('envFile', () => {
   });
 
   it('separates nested values and invalid names from usable variables', () => {
-    expect(environmentOf({ PORT: 1, db: { host: 'a' }, 'x=y': 1, 'a b': 'c', '': 1 })).toEqual({
+    expect(toEnvVariables({ PORT: 1, db: { host: 'a' }, 'x=y': 1, 'a b': 'c', '': 1 })).toEqual({
       texts: { PORT: '1' },
       nested: ['db'],
-      misnamed: ['x=y', 'a b', ''],
+      invalidNames: ['x=y', 'a b', ''],
     });
   });
 });

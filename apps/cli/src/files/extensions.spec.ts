@@ -1,4 +1,4 @@
-import { extensionOf } from './extensions';
+import { detectFormat } from './extensions';
 
 it.each([
   ['checkout.json', '', 'json'],
@@ -12,5 +12,5 @@ it.each([
   ['checkout.toml', 'a = 1', 'env'],
   ['checkout.txt', '[80]', 'json'],
 ])('detects the file %j with content %j as %s', (name, text, extension) => {
-  expect(extensionOf(name, text)).toBe(extension);
+  expect(detectFormat(name, text)).toBe(extension);
 });

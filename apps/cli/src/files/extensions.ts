@@ -17,24 +17,24 @@ export type Extension = keyof typeof fileFormats;
 export const isExtension = (name: string): name is Extension => Object.hasOwn(fileFormats, name);
 
 /** Detects a file's format from its name, such as `.env.local` or `WEB.JSON`, or else from its content. */
-export function extensionOf(name: string, text: string): Extension {
+export function detectFormat(name: string, text: string): Extension {
   const extension = /[^.]*$/.exec(name.toLowerCase())?.[0] ?? '';
   if (isExtension(extension)) return extension;
-  if (/(?:^|[\\/])\.env[.]/i.test(name) || hasEntriesOnly(text, entryFormats.has(extension))) return 'env';
+  if (/(?:^|[\\/])\.env[.]/i.test(name) || looksLikeEnvFile(text, keyValueFormats.has(extension))) return 'env';
   return /^\s*[{["]/.test(text) ? 'json' : 'yaml';
 }
 
 /** Formats whose files may consist only of NAME=value lines. */
-const entryFormats: ReadonlySet<string> = new Set(['toml', 'ini', 'properties', 'cfg', 'conf']);
+const keyValueFormats: ReadonlySet<string> = new Set(['toml', 'ini', 'properties', 'cfg', 'conf']);
 
 /**
  * Whether every line is NAME=value. A single such line could be a plain string, unless the extension suggests
  * otherwise. YAML would fold several into one string, which is never intended.
  */
-function hasEntriesOnly(text: string, isMadeOfEntries: boolean): boolean {
+function looksLikeEnvFile(text: string, isKeyValueFormat: boolean): boolean {
   const lines = text.split('\n').filter((line) => !/^\s*(?:#|$)/.test(line));
   return (
-    lines.length > (isMadeOfEntries ? 0 : 1) &&
+    lines.length > (isKeyValueFormat ? 0 : 1) &&
     lines.every((line) => /^\s*(?:export\s+)?[A-Za-z_][\w.-]*\s*=/.test(line))
   );
 }

@@ -19,7 +19,7 @@ export interface FileFormat {
 }
 
 /** An error in a file's content. The message says what is wrong and what is expected. */
-export class Mistake extends Error {
+export class FormatError extends Error {
   constructor(
     readonly lines: Lines,
     /** One-based. Undefined if the error concerns the whole file. */
@@ -31,15 +31,15 @@ export class Mistake extends Error {
 
 export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
 
-export const notBetweenLines =
+export const cannotEditInPlace =
   'Cannot apply the change while preserving the rest of the file. Edit the file manually, or delete it first.';
 
 /** Whether the text parses to this value. Used to verify an edit before it is written. */
-export function isReadAs(format: Pick<FileFormat, 'read'>, text: string, value: JsonValue): boolean {
+export function parsesTo(format: Pick<FileFormat, 'read'>, text: string, value: JsonValue): boolean {
   try {
     return isSameJsonValue(format.read(text), value);
   } catch (error) {
-    if (error instanceof Mistake) return false;
+    if (error instanceof FormatError) return false;
     throw error;
   }
 }

@@ -12,7 +12,7 @@ describe('decodeFile and encodeFile', () => {
     ['UTF-16LE, as written by PowerShell', utf16],
     ['UTF-16BE', Buffer.from(utf16).swap16()],
     ['UTF-16 without a byte-order mark', Buffer.from(text, 'utf16le')],
-  ])('round-trips %s', (_what, bytes) => {
+  ])('round-trips %s', (_description, bytes) => {
     const file = decodeFile(bytes);
     expect(file.text).toBe(text);
     expect(encodeFile(file.text, file)).toEqual(bytes);

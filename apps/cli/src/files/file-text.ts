@@ -1,44 +1,44 @@
 import { describeNotUtf8 } from '@config-guardian/values';
-import { Mistake } from './file-format';
+import { FormatError } from './file-format';
 
 /** A file's text with its encoding, byte-order mark and line endings, so that it can be written back the same way. */
 export interface FileText {
   /** Normalized to `\n` line endings, without a byte-order mark. */
   readonly text: string;
   readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be';
-  readonly hasMark: boolean;
+  readonly hasBom: boolean;
   readonly lineBreak: '\n' | '\r\n' | '\r';
 }
 
-const mark = '\ufeff';
+const bom = '\ufeff';
 
 export function decodeFile(bytes: Buffer): FileText {
-  const encoding = encodingOf(bytes);
+  const encoding = detectEncoding(bytes);
   let decoded: string;
   try {
     decoded = new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
-    throw new Mistake(
+    throw new FormatError(
       encoding === 'utf-8'
         ? describeNotUtf8(bytes).replace(/^The body/, 'The file')
         : `The file looks like ${encoding.toUpperCase()} but is not valid in that encoding. Save it as UTF-8.`,
     );
   }
-  const hasMark = decoded.startsWith(mark);
-  const text = (hasMark ? decoded.slice(1) : decoded).replace(/\r\n?/g, '\n');
+  const hasBom = decoded.startsWith(bom);
+  const text = (hasBom ? decoded.slice(1) : decoded).replace(/\r\n?/g, '\n');
   const [lineBreak = '\n'] = /\r\n|\n|\r/.exec(decoded) ?? [];
-  return { text, encoding, hasMark, lineBreak: lineBreak as FileText['lineBreak'] };
+  return { text, encoding, hasBom, lineBreak: lineBreak as FileText['lineBreak'] };
 }
 
-export function encodeFile(text: string, { encoding, hasMark, lineBreak }: Omit<FileText, 'text'>): Buffer {
-  const whole = (hasMark ? mark : '') + (lineBreak === '\n' ? text : text.replaceAll('\n', lineBreak));
-  if (encoding === 'utf-8') return Buffer.from(whole);
-  const bytes = Buffer.from(whole, 'utf16le');
+export function encodeFile(text: string, { encoding, hasBom, lineBreak }: Omit<FileText, 'text'>): Buffer {
+  const content = (hasBom ? bom : '') + (lineBreak === '\n' ? text : text.replaceAll('\n', lineBreak));
+  if (encoding === 'utf-8') return Buffer.from(content);
+  const bytes = Buffer.from(content, 'utf16le');
   return encoding === 'utf-16le' ? bytes : bytes.swap16();
 }
 
 /** Detects UTF-16 by its byte-order mark, or by a zero byte in the first character. */
-function encodingOf([first, second]: Uint8Array): FileText['encoding'] {
+function detectEncoding([first, second]: Uint8Array): FileText['encoding'] {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   return (first === 0xfe && second === 0xff) || (first === 0 && second !== undefined) ? 'utf-16be' : 'utf-8';
 }

@@ -10,7 +10,7 @@ import { createScanner } from 'jsonc-parser';
 const endOf = ({ offset, length }: Node): number => offset + length;
 
 /** Returns the offset of the next comma, skipping comments, or -1 if the next token is not a comma. */
-function commaBehind(text: string, offset: number): number {
+function findCommaAfter(text: string, offset: number): number {
   const scanner = createScanner(text, true);
   scanner.setPosition(offset);
   scanner.scan();
@@ -18,62 +18,64 @@ function commaBehind(text: string, offset: number): number {
 }
 
 /** Returns the offset after a trailing comment, if the rest of the line is one. */
-function endOfRemark(text: string, offset: number): number {
-  const remark = /^[ \t]*(?:\/\/[^\n]*|(?:\/\*(?:(?!\*\/).)*\*\/[ \t]*)+(?=\n|$))/.exec(text.slice(offset));
-  return offset + (remark?.[0].length ?? 0);
+function skipTrailingComment(text: string, offset: number): number {
+  const comment = /^[ \t]*(?:\/\/[^\n]*|(?:\/\*(?:(?!\*\/).)*\*\/[ \t]*)+(?=\n|$))/.exec(text.slice(offset));
+  return offset + (comment?.[0].length ?? 0);
 }
 
 /** Removes one field or array item. Comments above it are kept. */
-export function removePart(text: string, parent: Node, place: number): string {
-  const parts = parent.children ?? [];
-  const [part, previous] = [parts[place], parts[place - 1]];
-  if (!part) return text;
-  const comma = commaBehind(text, endOf(part));
-  let end = endOfRemark(text, comma < 0 ? endOf(part) : comma + 1);
-  let start = part.offset;
+export function removeChild(text: string, parent: Node, index: number): string {
+  const children = parent.children ?? [];
+  const [child, previous] = [children[index], children[index - 1]];
+  if (!child) return text;
+  const comma = findCommaAfter(text, endOf(child));
+  let end = skipTrailingComment(text, comma < 0 ? endOf(child) : comma + 1);
+  let start = child.offset;
   const lineStart = text.lastIndexOf('\n', start - 1) + 1;
   const isAloneOnLine = text.slice(lineStart, start).trim() === '' && (text[end] === '\n' || end === text.length);
   if (isAloneOnLine) [start, end] = [lineStart, end + 1];
   else end += /^[ \t]*/.exec(text.slice(end))?.[0].length ?? 0;
   const rest = text.slice(0, start) + text.slice(end);
   // When the last child is removed, remove the comma before it too.
-  const left = comma < 0 && previous ? commaBehind(text, endOf(previous)) : -1;
-  return left < 0 ? rest : rest.slice(0, left) + rest.slice(left + 1).replace(/^ +(?=[}\]])/, ' ');
+  const danglingComma = comma < 0 && previous ? findCommaAfter(text, endOf(previous)) : -1;
+  return danglingComma < 0
+    ? rest
+    : rest.slice(0, danglingComma) + rest.slice(danglingComma + 1).replace(/^ +(?=[}\]])/, ' ');
 }
 
 /** Inserts fields or items after the first `count` children. `write` receives the offset to use for indentation. */
-export function addBehind(
+export function insertChildren(
   text: string,
   parent: Node,
   count: number,
   write: (offset: number) => readonly string[],
 ): string {
-  const parts = parent.children ?? [];
-  const [previous, next] = [parts[count - 1], parts[count]];
-  const [first] = parts;
-  const hasLines = first === undefined || text.slice(parent.offset, first.offset).includes('\n');
+  const children = parent.children ?? [];
+  const [previous, next] = [children[count - 1], children[count]];
+  const [first] = children;
+  const isMultiline = first === undefined || text.slice(parent.offset, first.offset).includes('\n');
   const lineStart = text.lastIndexOf('\n', (first ?? parent).offset - 1) + 1;
-  const outer = /^[ \t]*/.exec(text.slice(lineStart))?.[0] ?? '';
-  const margin = first ? outer : outer + (/^[ \t]+(?=\S)/m.exec(text)?.[0] ?? '  ');
+  const parentIndent = /^[ \t]*/.exec(text.slice(lineStart))?.[0] ?? '';
+  const indent = first ? parentIndent : parentIndent + (/^[ \t]+(?=\S)/m.exec(text)?.[0] ?? '  ');
   // In a single-line list, the new child takes the indentation of that line.
-  const written = write((first ?? parent).offset).map((part) => part.replaceAll(`\n${outer}`, `\n${margin}`));
-  const comma = previous ? commaBehind(text, endOf(previous)) : -1;
+  const rendered = write((first ?? parent).offset).map((child) => child.replaceAll(`\n${parentIndent}`, `\n${indent}`));
+  const comma = previous ? findCommaAfter(text, endOf(previous)) : -1;
   if (!previous) {
-    const at = endOfRemark(text, parent.offset + 1);
+    const at = skipTrailingComment(text, parent.offset + 1);
     const rest = text.slice(at);
-    const gap = next ? `,${hasLines ? '' : ' '}` : /^[ \t]*\n/.test(rest) ? '' : `\n${outer}`;
+    const gap = next ? `,${isMultiline ? '' : ' '}` : /^[ \t]*\n/.test(rest) ? '' : `\n${parentIndent}`;
     return (
       text.slice(0, at) +
-      (hasLines ? `\n${margin}` : '') +
-      written.join(hasLines ? `,\n${margin}` : ', ') +
+      (isMultiline ? `\n${indent}` : '') +
+      rendered.join(isMultiline ? `,\n${indent}` : ', ') +
       gap +
       (next ? rest : rest.replace(/^[ \t]+(?=[}\]])/, ''))
     );
   }
-  const at = endOfRemark(text, comma < 0 ? endOf(previous) : comma + 1);
-  const remark = text.slice(comma < 0 ? endOf(previous) : comma + 1, at);
+  const at = skipTrailingComment(text, comma < 0 ? endOf(previous) : comma + 1);
+  const comment = text.slice(comma < 0 ? endOf(previous) : comma + 1, at);
   // Anything after `//` on the same line would become part of the comment.
-  const lead = hasLines || remark.trimStart().startsWith('//') ? `\n${margin}` : ' ';
-  const before = comma < 0 ? `${text.slice(0, endOf(previous))},${remark}` : text.slice(0, at);
-  return before + lead + written.join(`,${lead}`) + (next ? ',' : '') + text.slice(at);
+  const separator = isMultiline || comment.trimStart().startsWith('//') ? `\n${indent}` : ' ';
+  const before = comma < 0 ? `${text.slice(0, endOf(previous))},${comment}` : text.slice(0, at);
+  return before + separator + rendered.join(`,${separator}`) + (next ? ',' : '') + text.slice(at);
 }

@@ -3,7 +3,7 @@ import { cases } from '../../../../test/support/cases';
 import { isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { jsonFile } from './json-file';
-import { Mistake } from './file-format';
+import { FormatError } from './file-format';
 
 const text = `{
   // of the balancer
@@ -15,7 +15,7 @@ const text = `{
   "last": 1.0 // stays last
 }
 `;
-const changed = (change: (value: Record<string, JsonValue>) => void): string => {
+const editWith = (change: (value: Record<string, JsonValue>) => void): string => {
   const value = jsonFile.read(text) as Record<string, JsonValue>;
   change(value);
   return jsonFile.edit(text, value);
@@ -29,12 +29,12 @@ describe('jsonFile', () => {
 
   it('edits only the changed values, and keeps each comment on its line', () => {
     expect(jsonFile.edit(text, jsonFile.read(text))).toBe(text);
-    expect(changed((value) => (value['port'] = 9090))).toBe(text.replace('8080', '9090'));
-    expect(changed((value) => delete value['old'])).toBe(text.replace(/ {2}"old".*\n/, ''));
-    expect(changed((value) => delete value['last'])).toBe(
+    expect(editWith((value) => (value['port'] = 9090))).toBe(text.replace('8080', '9090'));
+    expect(editWith((value) => delete value['old'])).toBe(text.replace(/ {2}"old".*\n/, ''));
+    expect(editWith((value) => delete value['last'])).toBe(
       text.replace('1.50 }, //', '1.50 } //').replace(/ {2}"last".*\n/, ''),
     );
-    const added = changed((value) => Object.assign(value, { hosts: ['a', 'c', 'b'], fresh: { x: [1] } }));
+    const added = editWith((value) => Object.assign(value, { hosts: ['a', 'c', 'b'], fresh: { x: [1] } }));
     const fresh = '// stays last\n  "fresh": {\n    "x": [\n      1\n    ]\n  }\n';
     expect(added).toBe(text.replace('"a",', '"a", "c",').replace('1.0 // stays last\n', `1.0, ${fresh}`));
   });
@@ -74,9 +74,9 @@ describe('jsonFile', () => {
     ['{"a": 1,\n "b": {"c": 1,\n "c": 2}}', 2, '/b/c is a duplicate field name'],
     ['{"a": 1,\n,}', 2, 'found ","'],
     ['# a\n{}', 1, 'Comments'],
-  ])('reports the error and line for %j', (wrong, line, message) => {
-    const refused = expect(() => jsonFile.read(wrong));
-    refused.toThrow(Mistake);
-    refused.toThrow(expect.objectContaining({ line, message: expect.stringContaining(message) as string }) as Error);
+  ])('reports the error and line for %j', (invalid, line, message) => {
+    const assertion = expect(() => jsonFile.read(invalid));
+    assertion.toThrow(FormatError);
+    assertion.toThrow(expect.objectContaining({ line, message: expect.stringContaining(message) as string }) as Error);
   });
 });

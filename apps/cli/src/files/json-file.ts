@@ -11,8 +11,8 @@ import {
 } from '@config-guardian/values';
 import type { JsonValue, PatchOperation } from '@config-guardian/values';
 import type { FileFormat } from './file-format';
-import { addBehind, removePart } from './json-edits';
-import { lineAt, Mistake, notBetweenLines, isReadAs } from './file-format';
+import { insertChildren, removeChild } from './json-edits';
+import { lineAt, FormatError, cannotEditInPlace, parsesTo } from './file-format';
 
 /** Deeper than the server accepts. */
 const limits = { maxDepth: 1_000 };
@@ -21,14 +21,14 @@ const limits = { maxDepth: 1_000 };
 export const jsonFile: FileFormat = {
   read(text) {
     try {
-      return parseJson(withoutExtras(text), limits);
+      return parseJson(blankOutExtensions(text), limits);
     } catch (error) {
       const [first] = error instanceof UnrepresentableJson ? error.problems : [];
       if (!first) {
         if (!(error instanceof MalformedJson)) throw error;
-        throw new Mistake(`${error.reason}.`, error.place?.line);
+        throw new FormatError(`${error.reason}.`, error.position?.line);
       }
-      throw new Mistake(`${first.pointer} ${first.message}.`, jsonFile.lineOf(text, tokensOf(first.pointer) ?? []));
+      throw new FormatError(`${first.pointer} ${first.message}.`, jsonFile.lineOf(text, tokensOf(first.pointer) ?? []));
     }
   },
   write: (value) => `${indentJson(jsonText(value))}\n`,
@@ -37,18 +37,18 @@ export const jsonFile: FileFormat = {
     let edited = text;
     // Batch operations that do not shift each other's offsets, so that the text is parsed once per batch.
     for (let at = 0; at < patch.length;) {
-      const end = patch.findIndex((operation, index) => index > at && !isTogether(patch[at], operation));
-      const some = patch.slice(at, end < 0 ? patch.length : end);
-      edited = some[0]?.op === 'replace' ? replaceValues(edited, some) : changeParts(edited, some);
-      at += some.length;
+      const end = patch.findIndex((operation, index) => index > at && !canBatch(patch[at], operation));
+      const batch = patch.slice(at, end < 0 ? patch.length : end);
+      edited = batch[0]?.op === 'replace' ? replaceValues(edited, batch) : addOrRemove(edited, batch);
+      at += batch.length;
     }
-    if (!isReadAs(jsonFile, edited, value)) throw new Mistake(notBetweenLines);
+    if (!parsesTo(jsonFile, edited, value)) throw new FormatError(cannotEditInPlace);
     return edited;
   },
   lineOf(text, tokens) {
     const tree = parseTree(text, [], { allowTrailingComma: true });
     for (let length = tokens.length; tree && length > 0; length--) {
-      const node = findNodeAtLocation(tree, pathIn(tree, tokens.slice(0, length)));
+      const node = findNodeAtLocation(tree, toNodePath(tree, tokens.slice(0, length)));
       if (node) return lineAt(text, (node.parent?.type === 'property' ? node.parent : node).offset);
     }
     return lineAt(text, tree?.offset ?? 0);
@@ -56,7 +56,7 @@ export const jsonFile: FileFormat = {
 };
 
 /** Replaces comments and trailing commas with spaces, which preserves all offsets. */
-function withoutExtras(text: string): string {
+function blankOutExtensions(text: string): string {
   const scanner = createScanner(text, false);
   const extras: { readonly at: number; readonly end: number }[] = [];
   let [comma, before] = [-1, ''];
@@ -76,7 +76,7 @@ function withoutExtras(text: string): string {
     }
   }
   let [result, from] = ['', 0];
-  for (const { at, end } of extras.sort((one, other) => one.at - other.at)) {
+  for (const { at, end } of extras.sort((a, other) => a.at - other.at)) {
     result += text.slice(from, at) + text.slice(at, end).replace(/[^\n]/g, ' ');
     from = end;
   }
@@ -90,8 +90,8 @@ function replaceValues(text: string, operations: readonly PatchOperation[]): str
     value: 'value' in operation ? operation.value : null,
   }));
   let [edited, copied] = ['', 0];
-  for (const { node, value } of edits.sort((one, other) => one.node.offset - other.node.offset)) {
-    edited += text.slice(copied, node.offset) + textWithin(text, node.offset, value);
+  for (const { node, value } of edits.sort((a, other) => a.node.offset - other.node.offset)) {
+    edited += text.slice(copied, node.offset) + serializeAt(text, node.offset, value);
     copied = node.offset + node.length;
   }
   return edited + text.slice(copied);
@@ -102,60 +102,60 @@ const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
 /**
  * Replacements can be batched, and so can fields of one object. Array operations cannot, because they shift indexes.
  */
-function isTogether(first: PatchOperation | undefined, other: PatchOperation): boolean {
+function canBatch(first: PatchOperation | undefined, other: PatchOperation): boolean {
   if (first?.op !== other.op) return false;
   if (other.op === 'replace') return true;
   return parentOf(first.path) === parentOf(other.path) && ![first, other].some(({ path }) => /[/]\d+$/.test(path));
 }
 
 /** Adds or removes one array item, or several fields of one object. */
-function changeParts(text: string, operations: readonly PatchOperation[]): string {
+function addOrRemove(text: string, operations: readonly PatchOperation[]): string {
   const [{ op, path } = { op: 'remove', path: '' }] = operations;
   const parent = nodeAt(treeOf(text), (tokensOf(path) ?? []).slice(0, -1));
   const names = operations.map((operation) => tokensOf(operation.path)?.at(-1) ?? '');
   if (op === 'remove')
     return names
-      .map((name) => placeOf(parent, name))
-      .sort((one, other) => other - one)
-      .reduce((edited, place) => removePart(edited, parent, place), text);
+      .map((name) => childIndex(parent, name))
+      .sort((a, other) => other - a)
+      .reduce((edited, index) => removeChild(edited, parent, index), text);
   const isList = parent.type === 'array';
   const before = isList ? Number(names[0]) : (parent.children?.length ?? 0);
-  return addBehind(text, parent, before, (offset) =>
+  return insertChildren(text, parent, before, (offset) =>
     operations.map((operation, at) => {
       const name = isList ? '' : `${JSON.stringify(names[at])}: `;
-      return name + textWithin(text, offset, 'value' in operation ? operation.value : null);
+      return name + serializeAt(text, offset, 'value' in operation ? operation.value : null);
     }),
   );
 }
 
 function treeOf(text: string): Node {
   const tree = parseTree(text, [], { allowTrailingComma: true });
-  if (!tree) throw new Mistake('The file is empty. Expected a JSON value.');
+  if (!tree) throw new FormatError('The file is empty. Expected a JSON value.');
   return tree;
 }
 
 function nodeAt(tree: Node, tokens: readonly string[]): Node {
-  const node = findNodeAtLocation(tree, pathIn(tree, tokens));
+  const node = findNodeAtLocation(tree, toNodePath(tree, tokens));
   if (!node) throw new Error(`No value at /${tokens.join('/')}`);
   return node;
 }
 
 /** Converts pointer tokens to a jsonc-parser path, where array indexes are numbers. */
-function pathIn(tree: Node, tokens: readonly string[]): (string | number)[] {
+function toNodePath(tree: Node, tokens: readonly string[]): (string | number)[] {
   const path: (string | number)[] = [];
   for (const token of tokens) path.push(findNodeAtLocation(tree, path)?.type === 'array' ? Number(token) : token);
   return path;
 }
 
-const placeOf = (parent: Node, token: string): number =>
+const childIndex = (parent: Node, token: string): number =>
   parent.type === 'array'
     ? Number(token)
     : (parent.children ?? []).findIndex(({ children }) => children?.[0]?.value === token);
 
 /** Serializes a value with the indentation that the file uses at this offset. */
-function textWithin(text: string, offset: number, value: JsonValue): string {
+function serializeAt(text: string, offset: number, value: JsonValue): string {
   const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
-  const margin = /^[ \t]*/.exec(line)?.[0] ?? '';
+  const indent = /^[ \t]*/.exec(line)?.[0] ?? '';
   const step = /^[ \t]+(?=\S)/m.exec(text)?.[0] ?? '  ';
-  return indentJson(jsonText(value)).replace(/\n( *)/g, (_, { length }) => `\n${margin}${step.repeat(length / 2)}`);
+  return indentJson(jsonText(value)).replace(/\n( *)/g, (_, { length }) => `\n${indent}${step.repeat(length / 2)}`);
 }

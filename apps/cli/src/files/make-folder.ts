@@ -13,8 +13,8 @@ export function makeFolder(path: string, mode = 0o777): void {
     // Another process created it first.
     if (isFolder(path)) return;
     const { code } = error as NodeJS.ErrnoException;
-    const why = code === 'EEXIST' ? 'a file with that name exists' : reasonOf(error as Error);
-    throw Object.assign(new Error(`Cannot create the directory ${path}: ${why}.`), { code });
+    const reason = code === 'EEXIST' ? 'a file with that name exists' : reasonOf(error as Error);
+    throw Object.assign(new Error(`Cannot create the directory ${path}: ${reason}.`), { code });
   }
 }
 

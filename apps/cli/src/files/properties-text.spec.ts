@@ -3,8 +3,8 @@ import { parseStored } from '@config-guardian/values';
 import { propertiesText } from './properties-text';
 
 /** Parses properties as documented by `java.util.Properties`, assuming one per line and no comments. */
-function propertiesIn(text: string): Readonly<Record<string, string>> {
-  const plain = (part: string): string =>
+function parseProperties(text: string): Readonly<Record<string, string>> {
+  const unescapeText = (part: string): string =>
     part.replace(/\\(?:u([0-9A-F]{4})|(.))/g, (_, code: string | undefined, char: string) =>
       code === undefined
         ? (({ n: '\n', r: '\r', t: '\t', f: '\f' } as Record<string, string>)[char] ?? char)
@@ -16,7 +16,7 @@ function propertiesIn(text: string): Readonly<Record<string, string>> {
       .slice(0, -1)
       .map((line) => {
         const [, name = '', value = ''] = /^((?:[^\\ =:]|\\.)*)[ =:][ \t\f]*(.*)$/.exec(line) ?? [];
-        return [plain(name), plain(value)];
+        return [unescapeText(name), unescapeText(value)];
       }),
   );
 }
@@ -33,8 +33,8 @@ describe('propertiesText', () => {
   it('round-trips any string', () => {
     const texts = fc.string({ unit: fc.constantFrom(...'ab =:#!\\\n\r\tüé🎈') });
     fc.assert(
-      fc.property(fc.dictionary(texts, texts), (given) => {
-        expect({ ...propertiesIn(propertiesText(given)) }).toEqual({ ...given });
+      fc.property(fc.dictionary(texts, texts), (input) => {
+        expect({ ...parseProperties(propertiesText(input)) }).toEqual({ ...input });
       }),
     );
   });

@@ -8,20 +8,20 @@ import { reasonOf } from './system-error';
  */
 export function replaceFile(path: string, text: string | Buffer, mode?: number): void {
   const target = linkTarget(path);
-  const held = statSync(target, { throwIfNoEntry: false })?.mode;
-  const own = join(dirname(target), `.${basename(target).slice(0, 200)}.${process.pid}.new`);
+  const existingMode = statSync(target, { throwIfNoEntry: false })?.mode;
+  const tempPath = join(dirname(target), `.${basename(target).slice(0, 200)}.${process.pid}.new`);
   try {
-    writeFileSync(own, text, { mode: mode ?? (held === undefined ? 0o666 : held & 0o777) });
+    writeFileSync(tempPath, text, { mode: mode ?? (existingMode === undefined ? 0o666 : existingMode & 0o777) });
     // The umask restricts the mode at creation, so it is set again.
-    if (mode === undefined && held !== undefined) chmodSync(own, held & 0o777);
-    renameSync(own, target);
+    if (mode === undefined && existingMode !== undefined) chmodSync(tempPath, existingMode & 0o777);
+    renameSync(tempPath, target);
   } catch (error) {
-    rmSync(own, { force: true });
-    throw unwritten(path, error as NodeJS.ErrnoException);
+    rmSync(tempPath, { force: true });
+    throw toWriteError(path, error as NodeJS.ErrnoException);
   }
 }
 
 /** Node's message names the temporary file or no file at all, so name the user's file instead. */
-function unwritten(path: string, error: NodeJS.ErrnoException): Error {
+function toWriteError(path: string, error: NodeJS.ErrnoException): Error {
   return Object.assign(new Error(`Cannot write ${path}: ${reasonOf(error)}.`), { code: error.code });
 }

@@ -4,7 +4,7 @@ import { cases } from '../../../../test/support/cases';
 import type { JsonValue } from '@config-guardian/values';
 import { yamlFile } from './yaml-file';
 
-type Members = Record<string, JsonValue>;
+type Fields = Record<string, JsonValue>;
 
 const chart = `# Default values.
 image:
@@ -36,8 +36,8 @@ queue: *common
 `;
 
 /** Applies a change and returns the removed (-) and added (+) lines. */
-function changed(change: (value: Members) => void, text = chart): readonly string[] {
-  const value = yamlFile.read(text) as Members;
+function diffOf(change: (value: Fields) => void, text = chart): readonly string[] {
+  const value = yamlFile.read(text) as Fields;
   change(value);
   const edited = yamlFile.edit(text, value);
   expect(yamlFile.read(edited)).toEqual(value);
@@ -52,24 +52,24 @@ function changed(change: (value: Members) => void, text = chart): readonly strin
   ];
 }
 
-const inside = (value: JsonValue | undefined): Members => value as Members;
-const items = (value: JsonValue | undefined): JsonValue[] => value as JsonValue[];
+const asObject = (value: JsonValue | undefined): Fields => value as Fields;
+const asArray = (value: JsonValue | undefined): JsonValue[] => value as JsonValue[];
 
 describe('yamlFile.edit', () => {
-  it.each<[string, (value: Members) => void, readonly string[]]>([
-    ['replaces one value', (value) => (inside(value['image'])['tag'] = 'v2'), ['-    tag: v1.2.3', '+    tag: v2']],
+  it.each<[string, (value: Fields) => void, readonly string[]]>([
+    ['replaces one value', (value) => (asObject(value['image'])['tag'] = 'v2'), ['-    tag: v1.2.3', '+    tag: v2']],
     [
       'keeps quotes and the trailing comment',
-      (value) => (inside(value['image'])['repository'] = 'shop'),
+      (value) => (asObject(value['image'])['repository'] = 'shop'),
       ['-    repository: "registry.example.com/shop"   # mirrored', '+    repository: "shop"   # mirrored'],
     ],
-    ['adds a field', (value) => (inside(value['image'])['pull'] = 'Always'), ['+    pull: Always']],
+    ['adds a field', (value) => (asObject(value['image'])['pull'] = 'Always'), ['+    pull: Always']],
     [
       "adds nested fields with the file's indentation",
-      (value) => (inside(value['image'])['auth'] = { user: 'shop', groups: ['a', { b: 1 }] }),
+      (value) => (asObject(value['image'])['auth'] = { user: 'shop', groups: ['a', { b: 1 }] }),
       ['+    auth:', '+        user: shop', '+        groups:', '+          - a', '+          - b: 1'],
     ],
-    ['removes a field', (value) => delete inside(value['image'])['tag'], ['-    tag: v1.2.3']],
+    ['removes a field', (value) => delete asObject(value['image'])['tag'], ['-    tag: v1.2.3']],
     [
       'fills an empty mapping',
       (value) => (value['resources'] = { cpu: 1 }),
@@ -77,12 +77,12 @@ describe('yamlFile.edit', () => {
     ],
     [
       'adds an item',
-      (value) => items(value['env']).splice(1, 0, { name: 'no', value: null }),
+      (value) => asArray(value['env']).splice(1, 0, { name: 'no', value: null }),
       ['+- name: "no"', '+  value: null'],
     ],
     [
       'removes the first item without touching the others',
-      (value) => items(value['env']).shift(),
+      (value) => asArray(value['env']).shift(),
       ['--   name: LOG   # of the server', '-    value: info'],
     ],
     [
@@ -110,22 +110,22 @@ describe('yamlFile.edit', () => {
       (value) => (value['queue'] = { retries: 3, wait: '9s' }),
       ['-queue: *common', '+queue:', '+    retries: 3', '+    wait: 9s'],
     ],
-    ['overrides a merged field', (value) => (inside(value['mail'])['retries'] = 1), ['+    retries: 1']],
+    ['overrides a merged field', (value) => (asObject(value['mail'])['retries'] = 1), ['+    retries: 1']],
     [
       'expands a merge when one of its fields is removed',
-      (value) => delete inside(value['mail'])['wait'],
+      (value) => delete asObject(value['mail'])['wait'],
       ['-    <<: *common', '-    port: 25', '+    port: 25', '+    retries: 3'],
     ],
   ])('%s', (_, change, lines) => {
-    expect(changed(change)).toEqual(lines);
+    expect(diffOf(change)).toEqual(lines);
   });
 
   it('handles names and strings that have a special meaning in YAML', () => {
-    const odd = { '<<': 1, ' x\ny': 2, '- a': 3, 'a: b': 4, '80': 5, '? x': 6, '': 7 };
-    for (const [name, value] of Object.entries(odd)) {
-      expect(changed((all) => (all[name] = value)).length).toBe(1);
-      expect(changed((all) => (inside(all['common'])[name] = value)).length).toBeGreaterThan(0);
-      expect(changed((all) => (inside(all['image'])['tag'] = name)).length).toBeGreaterThan(0);
+    const special = { '<<': 1, ' x\ny': 2, '- a': 3, 'a: b': 4, '80': 5, '? x': 6, '': 7 };
+    for (const [name, value] of Object.entries(special)) {
+      expect(diffOf((all) => (all[name] = value)).length).toBe(1);
+      expect(diffOf((all) => (asObject(all['common'])[name] = value)).length).toBeGreaterThan(0);
+      expect(diffOf((all) => (asObject(all['image'])['tag'] = name)).length).toBeGreaterThan(0);
     }
   });
 
@@ -156,15 +156,15 @@ describe('yamlFile.edit', () => {
     );
     const property = fc.property(value, value, style, (before, after, styled) => {
       const text = styled(yamlFile.write(before));
-      let held: JsonValue;
+      let parsed: JsonValue;
       try {
-        held = yamlFile.read(text);
+        parsed = yamlFile.read(text);
       } catch {
         return;
       }
       expect(isSameJsonValue(yamlFile.read(yamlFile.edit(text, after)), after)).toBe(true);
-      const both = yamlFile.edit(yamlFile.write({ first: held, second: 1 }), { first: held, second: after });
-      expect(both.startsWith(yamlFile.write({ first: held }))).toBe(true);
+      const both = yamlFile.edit(yamlFile.write({ first: parsed, second: 1 }), { first: parsed, second: after });
+      expect(both.startsWith(yamlFile.write({ first: parsed }))).toBe(true);
     });
     fc.assert(property, { numRuns: cases(300) });
   });

@@ -22,7 +22,7 @@ interface ItemToken {
   readonly sep?: readonly Token[];
 }
 
-const silent: ReadonlySet<string> = new Set(['space', 'newline', 'comment', 'comma']);
+const triviaTokens: ReadonlySet<string> = new Set(['space', 'newline', 'comment', 'comma']);
 
 /**
  * The text must have been parsed with `keepSourceTokens`. Throws `UnsupportedSyntaxError` for rare forms such as
@@ -30,21 +30,21 @@ const silent: ReadonlySet<string> = new Set(['space', 'newline', 'comment', 'com
  */
 export function entriesOf(collection: YAMLMap | YAMLSeq): readonly Entry[] {
   const { items: tokens = [] } = (collection.srcToken ?? {}) as { readonly items?: readonly ItemToken[] };
-  if (isMap(collection)) return collection.items.map((pair) => memberAt(pair as Pair<Node, Node | null>));
-  return (collection.items as Node[]).map((node, place) => {
-    const dash = tokens[place]?.start?.find(({ type }) => type === 'seq-item-ind');
-    const from = dash?.offset ?? startOf(node, tokens[place]?.start);
+  if (isMap(collection)) return collection.items.map((pair) => toMapEntry(pair as Pair<Node, Node | null>));
+  return (collection.items as Node[]).map((node, index) => {
+    const dash = tokens[index]?.start?.find(({ type }) => type === 'seq-item-ind');
+    const from = dash?.offset ?? startOf(node, tokens[index]?.start);
     const valueFrom = dash ? dash.offset + 1 : from;
     return { name: undefined, start: from, valueFrom, lacksColon: false, end: endOf(node, valueFrom), node };
   });
 }
 
 /** Thrown when an entry's offsets cannot be determined. */
-export class NoPlaces extends Error {}
+export class UnsupportedSyntaxError extends Error {}
 
-function memberAt({ key, value, srcToken }: Pair<Node, Node | null>): Entry {
+function toMapEntry({ key, value, srcToken }: Pair<Node, Node | null>): Entry {
   const { start: before, sep = [] } = (srcToken ?? {}) as ItemToken;
-  if (!isScalar(key) && !isAlias(key)) throw new NoPlaces();
+  if (!isScalar(key) && !isAlias(key)) throw new UnsupportedSyntaxError();
   const colon = sep.find(({ type }) => type === 'map-value-ind');
   const valueFrom = colon ? colon.offset + 1 : (key.range?.[1] ?? 0);
   const properties = endOfProperties(sep, valueFrom);
@@ -61,7 +61,7 @@ function memberAt({ key, value, srcToken }: Pair<Node, Node | null>): Entry {
 
 /** An anchor or tag precedes the node's range. */
 const startOf = (node: Node, before: readonly Token[] = []): number =>
-  before.find(({ type }) => !silent.has(type))?.offset ?? node.range?.[0] ?? 0;
+  before.find(({ type }) => !triviaTokens.has(type))?.offset ?? node.range?.[0] ?? 0;
 
 function endOfProperties(tokens: readonly Token[], from: number): number {
   const last = tokens.findLast(({ type }) => type === 'anchor' || type === 'tag');

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { cases } from '../../../../test/support/cases';
 import { isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { Mistake } from './file-format';
+import { FormatError } from './file-format';
 import { yamlFile } from './yaml-file';
 
 const text = `# of the shop
@@ -19,7 +19,7 @@ payment:
   <<: *base
   when: 2026-01-31
 `;
-const changed = (change: (value: Record<string, JsonValue>) => void): string => {
+const editWith = (change: (value: Record<string, JsonValue>) => void): string => {
   const value = yamlFile.read(text) as Record<string, JsonValue>;
   change(value);
   return yamlFile.edit(text, value);
@@ -34,7 +34,7 @@ describe('yamlFile', () => {
   });
 
   it('changes nothing else when scalars are edited', () => {
-    const edited = changed((value) => Object.assign(value, { port: 9090, hosts: ['a', 'no'] }));
+    const edited = editWith((value) => Object.assign(value, { port: 9090, hosts: ['a', 'no'] }));
     expect(edited).toBe(text.replace('8080', '9090').replace('"b"', '"no"'));
   });
 
@@ -77,9 +77,9 @@ describe('yamlFile', () => {
     ['a: 1\n“b”: 2', 2, 'Typographic quotes'],
     ['a: 1\n<<<<<<< HEAD\nb: 2\n=======\nb: 3\n>>>>>>> ours', 2, 'merge conflict marker'],
     ['# nothing', 1, 'The document is empty: write null'],
-  ])('reports the error and line for %j', (wrong, line, message) => {
-    const refused = expect(() => yamlFile.read(wrong));
-    refused.toThrow(Mistake);
-    refused.toThrow(expect.objectContaining({ line, message: expect.stringContaining(message) as string }) as Error);
+  ])('reports the error and line for %j', (invalid, line, message) => {
+    const assertion = expect(() => yamlFile.read(invalid));
+    assertion.toThrow(FormatError);
+    assertion.toThrow(expect.objectContaining({ line, message: expect.stringContaining(message) as string }) as Error);
   });
 });

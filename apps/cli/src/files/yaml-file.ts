@@ -1,13 +1,13 @@
 import type { Document, Node } from 'yaml';
 import { isMap, isPair, isScalar, isSeq, parseDocument } from 'yaml';
-import { readYaml, YamlMistake, yamlText } from '@config-guardian/values/yaml';
+import { readYaml, YamlSyntaxError, yamlText } from '@config-guardian/values/yaml';
 import { isSameJsonValue } from '@config-guardian/values';
 import type { FileFormat } from './file-format';
-import { lineAt, Mistake, notBetweenLines, isReadAs } from './file-format';
-import { editedYaml } from './yaml-edits';
+import { lineAt, FormatError, cannotEditInPlace, parsesTo } from './file-format';
+import { editYaml } from './yaml-edits';
 
 /** The failsafe schema leaves all scalars as strings. */
-const asWritten = { schema: 'failsafe', merge: true, uniqueKeys: true, prettyErrors: false } as const;
+const parseOptions = { schema: 'failsafe', merge: true, uniqueKeys: true, prettyErrors: false } as const;
 
 /**
  * YAML with comments, anchors and merge keys. Syntax that other parsers interpret differently is rejected with its line
@@ -18,7 +18,7 @@ export const yamlFile: FileFormat = {
     try {
       return readYaml(text).value;
     } catch (error) {
-      if (error instanceof YamlMistake) throw new Mistake(`${error.message}.`, error.line);
+      if (error instanceof YamlSyntaxError) throw new FormatError(`${error.message}.`, error.line);
       throw error;
     }
   },
@@ -26,17 +26,17 @@ export const yamlFile: FileFormat = {
   edit(text, value) {
     const before = yamlFile.read(text);
     if (isSameJsonValue(before, value)) return text;
-    for (const edited of editedYaml(text, before, value)) {
+    for (const edited of editYaml(text, before, value)) {
       // A string at the end of the file may need a final line break that the file did not have.
-      const found = [edited, `${edited}\n`].find((each) => isReadAs(yamlFile, each, value));
+      const found = [edited, `${edited}\n`].find((candidate) => parsesTo(yamlFile, candidate, value));
       if (found !== undefined) return endsInBlock(found) ? `${found}\n` : found;
     }
-    throw new Mistake(notBetweenLines);
+    throw new FormatError(cannotEditInPlace);
   },
   lineOf(text, tokens) {
     const document = parse(text);
     for (let length = tokens.length; length > 0; length--) {
-      const { key, node } = placeIn(document, tokens.slice(0, length));
+      const { key, node } = locate(document, tokens.slice(0, length));
       const offset = (key ?? node)?.range?.[0];
       if (offset !== undefined) return lineAt(text, offset);
     }
@@ -45,9 +45,9 @@ export const yamlFile: FileFormat = {
 };
 
 function parse(text: string): Document.Parsed {
-  const document = parseDocument(text, asWritten);
+  const document = parseDocument(text, parseOptions);
   const [error] = document.errors;
-  if (error) throw new Mistake(`${error.message.replace(/[.]$/, '')}.`, lineAt(text, error.pos[0]));
+  if (error) throw new FormatError(`${error.message.replace(/[.]$/, '')}.`, lineAt(text, error.pos[0]));
   return document;
 }
 
@@ -57,7 +57,7 @@ function parse(text: string): Document.Parsed {
  */
 function endsInBlock(text: string): boolean {
   if (text.endsWith('\n') || !/[|>]/.test(text)) return false;
-  let node: unknown = parseDocument(text, asWritten).contents;
+  let node: unknown = parseDocument(text, parseOptions).contents;
   while (isMap(node) || isSeq(node)) {
     const last: unknown = node.items.at(-1);
     node = isPair(last) ? last.value : last;
@@ -66,18 +66,18 @@ function endsInBlock(text: string): boolean {
   return node.type?.startsWith('BLOCK') === true && String(node.value).endsWith('\n');
 }
 
-interface Place {
+interface NodeLocation {
   readonly key?: Node;
   readonly node?: Node;
 }
 
-function placeIn(document: Document.Parsed, tokens: readonly string[]): Place {
-  let place: Place = document.contents === null ? {} : { node: document.contents };
-  for (const token of tokens) place = within(place.node, token);
-  return place;
+function locate(document: Document.Parsed, tokens: readonly string[]): NodeLocation {
+  let location: NodeLocation = document.contents === null ? {} : { node: document.contents };
+  for (const token of tokens) location = findChild(location.node, token);
+  return location;
 }
 
-function within(parent: Node | undefined, token: string): Place {
+function findChild(parent: Node | undefined, token: string): NodeLocation {
   if (isSeq(parent)) return { node: parent.items[Number(token)] as Node };
   if (!isMap(parent)) return {};
   const pair = parent.items.find(({ key }) => isScalar(key) && String(key.value) === token);

@@ -1,8 +1,8 @@
 import type { ChildProcess } from 'node:child_process';
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
-import { shellCode } from '../command-line/signals';
-import { stop } from '../command-line/stopped';
+import { toShellExitCode } from '../command-line/signals';
+import { stop } from '../command-line/command-error';
 import { printMessage } from '../command-line/terminal-text';
 import { ProcessTree } from './process-tree';
 
@@ -11,12 +11,12 @@ export const tooManyVariables = 'The environment variables are too large for thi
 /** Starts a program that inherits stdio. `advice` is appended to the error if the environment is too large. */
 export function startProgram(
   name: string,
-  given: readonly string[],
+  args: readonly string[],
   variables: NodeJS.ProcessEnv,
   advice: string,
 ): ProcessTree {
   try {
-    return new ProcessTree(name, given, { env: variables, stdio: 'inherit', sharesTerminal: hasTerminal() });
+    return new ProcessTree(name, args, { env: variables, stdio: 'inherit', sharesTerminal: hasTerminal() });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'E2BIG') throw error;
     return stop('failed', `${tooManyVariables} ${advice}`);
@@ -42,11 +42,11 @@ export function fitsInEnvironment(command: readonly string[], variables: NodeJS.
 }
 
 /** Resolves with the exit code that a shell would report. */
-export async function endOfProgram(child: ChildProcess, name: string): Promise<number> {
+export async function waitForExitCode(child: ChildProcess, name: string): Promise<number> {
   try {
     return await new Promise<number>((resolve, reject) => {
       child.once('error', reject);
-      child.once('close', (code, signal) => resolve(shellCode(code, signal)));
+      child.once('close', (code, signal) => resolve(toShellExitCode(code, signal)));
     });
   } catch (error) {
     const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';

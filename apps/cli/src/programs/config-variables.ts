@@ -1,6 +1,6 @@
-import { isJsonObject, setMember } from '@config-guardian/values';
+import { isJsonObject, setOwnField } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { environmentOf } from '../files/env-file';
+import { toEnvVariables } from '../files/env-file';
 import { isUnsafeVariable } from './unsafe-variables';
 
 /**
@@ -10,7 +10,7 @@ import { isUnsafeVariable } from './unsafe-variables';
 export interface ConfigVariables {
   readonly variables: Readonly<Record<string, string>>;
   readonly nested: readonly string[];
-  readonly misnamed: readonly string[];
+  readonly invalidNames: readonly string[];
   readonly long: readonly string[];
   readonly withNul: readonly string[];
   /** Fields that control how programs start. They are in `variables` unless `safeEnv` is set. */
@@ -20,10 +20,11 @@ export interface ConfigVariables {
 }
 
 /** Linux refuses to start a program with a longer variable. The limit includes the name and two extra bytes. */
-const longestBytes = process.platform === 'linux' ? 128 * 1024 : Infinity;
+const maxVariableBytes = process.platform === 'linux' ? 128 * 1024 : Infinity;
 
 const isTooLong = (name: string, text: string): boolean =>
-  text.length * 3 > longestBytes - 1_000 && Buffer.byteLength(name) + Buffer.byteLength(text) + 2 > longestBytes;
+  text.length * 3 > maxVariableBytes - 1_000 &&
+  Buffer.byteLength(name) + Buffer.byteLength(text) + 2 > maxVariableBytes;
 
 /** Turns each top-level field into a variable of the same name. A scalar config uses its key as the name. */
 export function configVariables(
@@ -39,10 +40,10 @@ export function configVariables(
   const unsafe: string[] = [];
   const clashes: { name: string; first: string; other: string }[] = [];
   for (const { key, content } of configs) {
-    const given = environmentOf(isJsonObject(content) ? content : { [key]: content });
-    nested.push(...given.nested.map((name) => `${key}#/${name}`));
-    misnamed.push(...given.misnamed.map((name) => `${key}#/${name}`));
-    for (const [name, text] of Object.entries(given.texts)) {
+    const converted = toEnvVariables(isJsonObject(content) ? content : { [key]: content });
+    nested.push(...converted.nested.map((name) => `${key}#/${name}`));
+    misnamed.push(...converted.invalidNames.map((name) => `${key}#/${name}`));
+    for (const [name, text] of Object.entries(converted.texts)) {
       const first = origins.get(name);
       if (isUnsafeVariable(name)) {
         unsafe.push(`${key}#/${name}`);
@@ -51,10 +52,10 @@ export function configVariables(
       if (isTooLong(name, text)) long.push(`${key}#/${name}`);
       else if (text.includes('\0')) withNul.push(`${key}#/${name}`);
       else if (first === undefined) {
-        setMember(variables, name, text);
+        setOwnField(variables, name, text);
         origins.set(name, key);
       } else if (variables[name] !== text) clashes.push({ name, first, other: key });
     }
   }
-  return { variables, nested, misnamed, long, withNul, unsafe, clashes };
+  return { variables, nested, invalidNames: misnamed, long, withNul, unsafe, clashes };
 }

@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Command } from 'commander';
 import type { Api } from '../api/api';
-import { aCommand, running } from '../command-line/command';
-import { stop } from '../command-line/stopped';
+import { defineCommand, withContext } from '../command-line/command';
+import { stop } from '../command-line/command-error';
 import type { ConfigItem } from '../configs/stored-config';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
@@ -16,7 +16,7 @@ interface Options {
 }
 
 export const typesCommand = (): Command =>
-  aCommand('types', "Generate TypeScript types for a project's configs from their schemas", [
+  defineCommand('types', "Generate TypeScript types for a project's configs from their schemas", [
     'cg types --out src/configs.ts',
     '# In CI: fail if the file is out of date',
     'cg types --out src/configs.ts --check',
@@ -24,23 +24,23 @@ export const typesCommand = (): Command =>
     .option('--out <file>', 'Output file', 'configs.ts')
     .option('--check', 'Do not write the file; exit with 1 if it is out of date')
     .action(
-      running(async ({ api, out, chosenProject }, { out: file, check }: Options) => {
-        const { id, name } = await chosenProject();
+      withContext(async ({ api, out, currentProject }, { out: file, check }: Options) => {
+        const { id, name } = await currentProject();
         const configs = await api.list<ConfigItem>(`/v1/projects/${id}/configs`);
-        const schemas = await schemasOf(api, new Set(configs.map(({ schemaId }) => schemaId)));
+        const schemas = await fetchSchemas(api, new Set(configs.map(({ schemaId }) => schemaId)));
         const text = await writeTypes(configs, schemas);
         if (existsSync(file) && readFileSync(file, 'utf8').replaceAll('\r\n', '\n') === text)
-          return out.tell(`${file} is up to date with ${name}.`);
+          return out.message(`${file} is up to date with ${name}.`);
         if (check)
           stop('differs', `${file} is out of date with ${name}. To regenerate it, run: cg types --out ${file}`);
         makeFolder(dirname(file));
         replaceFile(file, text);
-        out.tell(`Wrote the types for ${name} to ${file}.`);
+        out.message(`Wrote the types for ${name} to ${file}.`);
       }),
     );
 
 /** Fetches the given schemas and all schemas that they reference. */
-async function schemasOf(api: Api, ids: Set<string>): Promise<readonly StoredSchema[]> {
+async function fetchSchemas(api: Api, ids: Set<string>): Promise<readonly StoredSchema[]> {
   const schemas: StoredSchema[] = [];
   // The loop also visits the IDs that it adds.
   for (const id of ids) {

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { itUnless } from '../../../../test/support/lacking';
+import { itUnless } from '../../../../test/support/skip-reasons';
 import { listProcesses, listWithPs } from './process-table';
 
 describe.each([
@@ -13,11 +13,11 @@ describe.each([
     () => {
       const child = spawn('sleep', ['300'], { detached: true });
       try {
-        const [own, found] = [process.pid, child.pid].map((pid) => list()?.find((entry) => entry.pid === pid));
+        const [self, found] = [process.pid, child.pid].map((pid) => list()?.find((entry) => entry.pid === pid));
         expect(found).toMatchObject({ parent: process.pid, group: child.pid, session: child.pid });
         expect(found?.name).toMatch(/sleep$/);
-        expect(own?.startedAt).toBeGreaterThan(0);
-        expect(found?.startedAt).toBeGreaterThanOrEqual(own?.startedAt ?? NaN);
+        expect(self?.startedAt).toBeGreaterThan(0);
+        expect(found?.startedAt).toBeGreaterThanOrEqual(self?.startedAt ?? NaN);
       } finally {
         child.kill();
       }

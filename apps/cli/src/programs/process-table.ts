@@ -21,7 +21,7 @@ export function listProcesses(): readonly ProcessEntry[] | undefined {
     if (process.platform !== 'linux') return listWithPs();
     // If /proc belongs to another PID namespace, its PIDs refer to different processes.
     if (readlinkSync('/proc/self') !== String(process.pid)) return undefined;
-    return readdirSync('/proc').flatMap((pid) => (/^\d+$/.test(pid) ? (entryOf(Number(pid)) ?? []) : []));
+    return readdirSync('/proc').flatMap((pid) => (/^\d+$/.test(pid) ? (readEntry(Number(pid)) ?? []) : []));
   } catch {
     return undefined;
   }
@@ -41,7 +41,7 @@ export function listWithPs(): readonly ProcessEntry[] {
   });
 }
 
-function entryOf(pid: number): ProcessEntry | undefined {
+function readEntry(pid: number): ProcessEntry | undefined {
   const stat = readProc(pid, 'stat');
   // The name is in parentheses and may contain any character. See proc_pid_stat(5) for the fields after it.
   const nameEnd = stat.lastIndexOf(')');

@@ -1,24 +1,24 @@
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { Command } from 'commander';
-import { setMember } from '@config-guardian/values';
+import { setOwnField } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { Output } from '../command-line/output';
-import { aCommand, running } from '../command-line/command';
-import { dieBySignal, handlingSignals, isStopSignal, shellCode } from '../command-line/signals';
-import { stop } from '../command-line/stopped';
-import { requireKey } from '../configs/config-place';
+import { defineCommand, withContext } from '../command-line/command';
+import { dieBySignal, withSignalHandler, isStopSignal, toShellExitCode } from '../command-line/signals';
+import { stop } from '../command-line/command-error';
+import { requireKey } from '../configs/config-path';
 import type { StoredConfig } from '../configs/stored-config';
 import { readConfigs } from '../configs/stored-config';
 import { fileFormats, isExtension } from '../files/extensions';
 import { reasonOf } from '../files/system-error';
-import type { UsedSecret } from '../secrets/secrets';
-import { describePlaceOf, usedSecrets } from '../secrets/secrets';
-import { endOfProgram, startProgram } from './child-program';
+import type { SecretReference } from '../secrets/secrets';
+import { formatReferencePath, usedSecrets } from '../secrets/secrets';
+import { waitForExitCode, startProgram } from './child-program';
 import { configVariables } from './config-variables';
 import { initWarning } from './init-process';
 import type { ProcessTree } from './process-tree';
-import { requireValues } from './required-values';
+import { requireSecretValues } from './require-secret-values';
 import { describeUnsafeVariables, withoutUnsafeVariables } from './unsafe-variables';
 
 interface Options {
@@ -31,7 +31,7 @@ const stopTimeoutMs = 30_000;
 const advice = 'Select only the configs that it needs: cg run KEY --safe-env -- ...';
 
 export const runCommand = (): Command =>
-  aCommand('run', 'Run a command with configs as environment variables, and exit with its exit code', [
+  defineCommand('run', 'Run a command with configs as environment variables, and exit with its exit code', [
     'cg run checkout --safe-env -- npm start',
     '# Pass nested values in a file',
     'cg run checkout --safe-env --mount checkout.json -- node server.js',
@@ -46,43 +46,46 @@ export const runCommand = (): Command =>
     .addHelpText('after', '\nEach top-level field becomes a variable of the same name. Use --mount for nested values.')
 
     .action(
-      running(async ({ api, out, chosenProject }, words: readonly string[], options: Options) => {
+      withContext(async ({ api, out, currentProject }, words: readonly string[], options: Options) => {
         const { mount, safeEnv } = options;
-        const given = process.argv.slice(2);
-        const behind = given.includes('--') ? given.slice(given.indexOf('--') + 1) : [];
-        const [name, ...rest] = behind;
+        const argv = process.argv.slice(2);
+        const commandLine = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
+        const [name, ...rest] = commandLine;
         if (name === undefined)
           stop('failed', 'Specify the command after --, for example: cg run checkout --safe-env -- node server.js');
-        const keys = words.slice(0, words.length - behind.length).map(requireKey);
-        const project = await chosenProject();
+        const keys = words.slice(0, words.length - commandLine.length).map(requireKey);
+        const project = await currentProject();
         const configs = await readConfigs(api, project, keys);
         const secrets = await usedSecrets(api, project, configs);
-        requireValues(secrets, project, mount !== undefined);
-        const variables = { ...process.env, ...variablesOf(configs, secrets, out, options) };
+        requireSecretValues(secrets, project, mount !== undefined);
+        const variables = { ...process.env, ...buildVariables(configs, secrets, out, options) };
         if (mount !== undefined) writeMount(mount, configs, keys.length === 1, safeEnv === true);
         const warning = initWarning();
-        if (warning !== undefined) out.tell(warning);
-        let end: ProgramEnd;
+        if (warning !== undefined) out.message(warning);
+        let result: ProgramResult;
         try {
-          end = await supervise(startProgram(name, rest, variables, advice), name, out);
+          result = await supervise(startProgram(name, rest, variables, advice), name, out);
         } finally {
           if (mount !== undefined) rmSync(mount, { force: true });
         }
-        process.exitCode = end.code;
+        process.exitCode = result.code;
         // A shell reports the same exit code either way, but dying from the signal lets systemd count it as a clean
         // stop, and stops a calling script too.
-        if (end.signal === 'SIGTERM' || end.signal === 'SIGINT') dieBySignal(end.signal);
+        if (result.signal === 'SIGTERM' || result.signal === 'SIGINT') dieBySignal(result.signal);
       }),
     );
 
-function variablesOf(
+function buildVariables(
   configs: readonly StoredConfig[],
-  secrets: readonly UsedSecret[],
+  secrets: readonly SecretReference[],
   out: Output,
   { mount, safeEnv }: Options,
 ): Readonly<Record<string, string>> {
   const isMounted = mount !== undefined;
-  const { variables, nested, misnamed, long, withNul, unsafe, clashes } = configVariables(configs, safeEnv === true);
+  const { variables, nested, invalidNames, long, withNul, unsafe, clashes } = configVariables(
+    configs,
+    safeEnv === true,
+  );
   const [clash] = clashes;
   if (clash)
     stop(
@@ -96,57 +99,57 @@ function variablesOf(
       `Too long for an environment variable: ${long.join(', ')}. Use --mount FILE to pass them in a file.`,
     );
   if (long.length > 0)
-    out.tell(`Written only to the file because they are too long for variables: ${long.join(', ')}.`);
+    out.message(`Written only to the file because they are too long for variables: ${long.join(', ')}.`);
   if (withNul.length > 0 && !isMounted)
     stop(
       'failed',
       `A variable cannot contain a NUL character: ${withNul.join(', ')}. Correct the value, or use --mount FILE.`,
     );
   if (withNul.length > 0)
-    out.tell(`Written only to the file because they contain a NUL character: ${withNul.join(', ')}.`);
-  if (unsafe.length > 0) out.tell(describeUnsafeVariables(unsafe, safeEnv === true));
+    out.message(`Written only to the file because they contain a NUL character: ${withNul.join(', ')}.`);
+  if (unsafe.length > 0) out.message(describeUnsafeVariables(unsafe, safeEnv === true));
   if (isMounted) return variables;
-  const reportLeftOut = (why: string, places: readonly string[]): void => {
-    if (places.length > 0)
-      out.tell(
-        `Skipped environment variables because ${why}: ${places.join(', ')}. Use --mount FILE to pass them in a file.`,
+  const reportSkipped = (reason: string, paths: readonly string[]): void => {
+    if (paths.length > 0)
+      out.message(
+        `Skipped environment variables because ${reason}: ${paths.join(', ')}. Use --mount FILE to pass them in a file.`,
       );
   };
   // Do not report secret references: the user has already set those variables.
-  const known = new Set(secrets.map(describePlaceOf));
-  reportLeftOut(
+  const secretPaths = new Set(secrets.map(formatReferencePath));
+  reportSkipped(
     'they are nested',
-    nested.filter((place) => !known.has(place)),
+    nested.filter((path) => !secretPaths.has(path)),
   );
-  reportLeftOut('their names are invalid', misnamed);
+  reportSkipped('their names are invalid', invalidNames);
   return variables;
 }
 
 /** Writes the configs to a file that only this user can read. Never replaces an existing file. */
-function writeMount(file: string, configs: readonly StoredConfig[], isOne: boolean, safeEnv: boolean): void {
+function writeMount(file: string, configs: readonly StoredConfig[], isSingleConfig: boolean, safeEnv: boolean): void {
   const extension = extname(file).slice(1);
   if (!isExtension(extension)) stop('failed', `${file} must end in .json, .yaml or .env.`);
   const all: Record<string, JsonValue> = {};
-  for (const { key, content } of configs) setMember(all, key, content);
-  const value = isOne ? (configs[0]?.content ?? null) : all;
-  let made: number | undefined;
+  for (const { key, content } of configs) setOwnField(all, key, content);
+  const value = isSingleConfig ? (configs[0]?.content ?? null) : all;
+  let descriptor: number | undefined;
   try {
     const text = fileFormats[extension].write(safeEnv && extension === 'env' ? withoutUnsafeVariables(value) : value);
-    made = openSync(file, 'wx', 0o600);
-    writeFileSync(made, text);
+    descriptor = openSync(file, 'wx', 0o600);
+    writeFileSync(descriptor, text);
   } catch (error) {
     // A full disk may leave a partial file.
-    if (made !== undefined) rmSync(file);
+    if (descriptor !== undefined) rmSync(file);
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST') stop('failed', `${file} already exists and will not be overwritten.`);
     const reason = reasonOf(error as Error);
     stop('failed', code === undefined ? `${file}: ${reason}` : `Cannot write ${file}: ${reason}.`);
   } finally {
-    if (made !== undefined) closeSync(made);
+    if (descriptor !== undefined) closeSync(descriptor);
   }
 }
 
-interface ProgramEnd {
+interface ProgramResult {
   /** The exit code that a shell would report. */
   readonly code: number;
   /** The forwarded signal that killed the command, if any. */
@@ -157,20 +160,20 @@ interface ProgramEnd {
  * Forwards signals until the command exits. If a signal terminated it, its other processes are stopped too. If it exits
  * by itself, they are left running, as a shell would do: `cg run -- pg_ctl start` depends on that.
  */
-function supervise(tree: ProcessTree, name: string, out: Output): Promise<ProgramEnd> {
+function supervise(tree: ProcessTree, name: string, out: Output): Promise<ProgramResult> {
   const received = new Set<NodeJS.Signals>();
-  return handlingSignals(
+  return withSignalHandler(
     (signal) => {
       received.add(signal);
       tree.forward(signal);
     },
     async () => {
-      const code = await endOfProgram(tree.child, name);
-      const signal = [...received].find((one) => shellCode(null, one) === code);
+      const code = await waitForExitCode(tree.child, name);
+      const signal = [...received].find((candidate) => toShellExitCode(null, candidate) === code);
       if (signal !== undefined || [...received].some(isStopSignal)) {
         // Ctrl-C must not close a browser or a build daemon that the command has launched.
         const survivors = await tree.stop({ timeoutMs: stopTimeoutMs, sparesDaemons: !received.has('SIGTERM') });
-        if (survivors.length > 0) out.tell(`Cannot kill these processes of ${name}: ${survivors.join(', ')}.`);
+        if (survivors.length > 0) out.message(`Cannot kill these processes of ${name}: ${survivors.join(', ')}.`);
       }
       await tree.release();
       return { code, signal };

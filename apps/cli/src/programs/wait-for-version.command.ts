@@ -1,12 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { aCommand, durationMs, running, wholeNumber } from '../command-line/command';
+import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../command-line/command';
 import { count } from '../command-line/output';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
-import { requireKey } from '../configs/config-place';
-import { pathOf, requireConfig } from '../configs/stored-config';
+import { requireKey } from '../configs/config-path';
+import { configUrlPath, requireConfig } from '../configs/stored-config';
 
 export interface Instances {
   readonly items: readonly {
@@ -27,60 +27,68 @@ interface Options {
   readonly timeout: number;
 }
 
-const pauseMs = 500;
+const pollIntervalMs = 500;
 
 export const waitCommand = (): Command =>
-  aCommand('wait', 'Wait until every running instance has applied a version of a config', [
+  defineCommand('wait', 'Wait until every running instance has applied a version of a config', [
     'cg wait checkout -p shop/production',
     'cg wait checkout --version 12 --timeout 5m',
   ])
     .argument('<key>', 'Config key')
-    .option('--version <n>', 'Version to wait for; defaults to the current one', wholeNumber)
+    .option('--version <n>', 'Version to wait for; defaults to the current one', parsePositiveInteger)
     .addOption(
-      new Option('--timeout <duration>', 'Exit with 1 after this time').argParser(durationMs).default(60_000, '60s'),
+      new Option('--timeout <duration>', 'Exit with 1 after this time')
+        .argParser(parseDurationMs)
+        .default(60_000, '60s'),
     )
     .action(
-      running(async ({ api, out, chosenProject, progress }, key: string, { version, timeout }: Options) => {
-        const project = await chosenProject();
-        const wanted = version ?? (await requireConfig(api, project, requireKey(key))).version;
+      withContext(async ({ api, out, currentProject, progress }, key: string, { version, timeout }: Options) => {
+        const project = await currentProject();
+        const targetVersion = version ?? (await requireConfig(api, project, requireKey(key))).version;
         const { modIndex } = await api.get<{ readonly modIndex: number }>(
-          `${pathOf(project, key)}/revisions/${wanted}`,
+          `${configUrlPath(project, key)}/revisions/${targetVersion}`,
         );
         const deadline = Date.now() + timeout;
-        await progress.during(`Waiting for all instances to apply version ${wanted} of ${key}`, async () => {
+        await progress.during(`Waiting for all instances to apply version ${targetVersion} of ${key}`, async () => {
           for (;;) {
             const instances = await api.get<Instances>(`/v1/projects/${project.id}/instances`);
-            const missing = missingIn(instances, modIndex);
-            if (missing.length === 0)
-              return out.tell(
+            const blockers = listBlockers(instances, modIndex);
+            if (blockers.length === 0)
+              return out.message(
                 hangingIndent([
-                  `All instances have version ${wanted} of ${key} (${count(instances.items.length, 'instance')}).`,
+                  `All instances have version ${targetVersion} of ${key} (${count(instances.items.length, 'instance')}).`,
                   ...instances.items.flatMap(({ app, instance, refused }) =>
                     refused ? [`${app} ${instance} will not receive further updates: its API key was rotated`] : [],
                   ),
                 ]),
               );
             if (Date.now() > deadline)
-              stop('differs', hangingIndent([`Timed out waiting for version ${wanted} of ${key}:`, ...missing]));
-            await wait(pauseMs);
+              stop(
+                'differs',
+                hangingIndent([`Timed out waiting for version ${targetVersion} of ${key}:`, ...blockers]),
+              );
+            await wait(pollIntervalMs);
           }
         });
       }),
     );
 
 /** Lists the reasons why some instances may not have the version yet. Only versions that they have reported count. */
-export function missingIn({ items, unreachableNodes, startingNodes }: Instances, modIndex: number): readonly string[] {
+export function listBlockers(
+  { items, unreachableNodes, startingNodes }: Instances,
+  modIndex: number,
+): readonly string[] {
   return [
     ...(items.length === 0 ? ['no running instance has reported yet'] : []),
     ...unreachableNodes.map((node) => `${node} is unreachable, so its instances are unknown`),
     ...startingNodes.map((node) => `${node} has just started, and instances may still reconnect to it`),
     ...items
       .filter(({ appliedIndex, lost }) => lost || appliedIndex < modIndex)
-      .map((one) => `${one.app} ${one.instance} ${whyMissing(one)}`),
+      .map((item) => `${item.app} ${item.instance} ${describeBlocker(item)}`),
   ];
 }
 
-function whyMissing({ lost, refused }: Instances['items'][number]): string {
+function describeBlocker({ lost, refused }: Instances['items'][number]): string {
   if (refused) return 'is stuck on an older version: its API key was rotated, and it needs the new one';
   return lost ? 'is lost' : 'has an older version';
 }

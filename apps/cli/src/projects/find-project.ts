@@ -1,7 +1,7 @@
 import type { Api } from '../api/api';
 import { isId } from '../api/api';
-import { Refusal } from '../api/refusal';
-import { stop } from '../command-line/stopped';
+import { ApiError } from '../api/api-error';
+import { stop } from '../command-line/command-error';
 
 export interface Project {
   readonly id: string;
@@ -15,26 +15,29 @@ export interface Project {
  * Finds a project by name or ID, or an environment by `shop/production`. Without a name, returns the only project that
  * the user can see.
  */
-export async function findProject(api: Api, given: string | undefined): Promise<Project> {
-  if (given === undefined) return onlyProject(api);
-  if (isId(given)) return api.get(`/v1/projects/${given}`);
-  const found = await findByName(api, given);
+export async function findProject(api: Api, nameOrId: string | undefined): Promise<Project> {
+  if (nameOrId === undefined) return findOnlyProject(api);
+  if (isId(nameOrId)) return api.get(`/v1/projects/${nameOrId}`);
+  const found = await findByName(api, nameOrId);
   if (found) return found;
   // Try every slash, because project names may contain slashes too.
-  for (let slash = given.lastIndexOf('/'); slash > 0; slash = given.lastIndexOf('/', slash - 1)) {
-    const parent = await findByName(api, given.slice(0, slash));
-    if (parent) return findEnvironment(api, parent, given.slice(slash + 1));
+  for (let slash = nameOrId.lastIndexOf('/'); slash > 0; slash = nameOrId.lastIndexOf('/', slash - 1)) {
+    const parent = await findByName(api, nameOrId.slice(0, slash));
+    if (parent) return findEnvironment(api, parent, nameOrId.slice(slash + 1));
   }
-  return stop('failed', `Project "${given}" was not found, or you have no role in it. ${await describeProjects(api)}`);
+  return stop(
+    'failed',
+    `Project "${nameOrId}" was not found, or you have no role in it. ${await describeProjects(api)}`,
+  );
 }
 
 export async function findEnvironment(api: Api, parent: Project, name: string): Promise<Project> {
   // Only administrators may list a project's environments, so use the list of those in which the user has a role.
   const all = await api.list<Project>('/v1/projects', { include: 'environments' });
   const environments = all.filter(({ parentId }) => parentId === parent.id);
-  const found = environments.find((one) => one.name === name || one.id === name);
+  const found = environments.find((environment) => environment.name === name || environment.id === name);
   if (found) return found;
-  const names = environments.map((one) => one.name).join(', ');
+  const names = environments.map((environment) => environment.name).join(', ');
   return stop(
     'failed',
     `${parent.name} has no environment "${name}". ` +
@@ -46,42 +49,46 @@ export async function findEnvironment(api: Api, parent: Project, name: string): 
  * Like `findProject`, but also accepts the bare name of an environment of `current`. A project with that name takes
  * precedence.
  */
-export async function findBeside(api: Api, here: Project, given: string): Promise<Project> {
-  const project = isId(given) ? undefined : await findByName(api, given);
+export async function findRelative(api: Api, current: Project, nameOrId: string): Promise<Project> {
+  const project = isId(nameOrId) ? undefined : await findByName(api, nameOrId);
   if (project) return project;
   const all = await api.list<Project>('/v1/projects', { include: 'environments' });
-  const familyId = here.parentId ?? here.id;
-  return all.find(({ name, parentId }) => name === given && parentId === familyId) ?? findProject(api, given);
+  const baseProjectId = current.parentId ?? current.id;
+  return (
+    all.find(({ name, parentId }) => name === nameOrId && parentId === baseProjectId) ?? findProject(api, nameOrId)
+  );
 }
 
 const findByName = async (api: Api, name: string): Promise<Project | undefined> =>
   (await api.list<Project>('/v1/projects', { q: name })).find((project) => project.name === name);
 
-async function onlyProject(api: Api): Promise<Project> {
+async function findOnlyProject(api: Api): Promise<Project> {
   const { items } = await api.get<{ items: readonly Project[] }>('/v1/projects', { limit: 2 });
   const [only, other] = items;
   if (only && !other) return only;
   return stop(
     'failed',
-    only ? `Specify a project with --project or CG_PROJECT. ${await describeProjects(api)}` : noProject(api),
+    only ? `Specify a project with --project or CG_PROJECT. ${await describeProjects(api)}` : describeNoProjects(api),
   );
 }
 
 async function describeProjects(api: Api): Promise<string> {
   const { items } = await api.get<{ items: readonly Project[] }>('/v1/projects', { limit: 20 });
-  return items.length === 0 ? noProject(api) : `Available projects: ${items.map(({ name }) => name).join(', ')}.`;
+  return items.length === 0
+    ? describeNoProjects(api)
+    : `Available projects: ${items.map(({ name }) => name).join(', ')}.`;
 }
 
-const noProject = ({ url }: Api): string =>
+const describeNoProjects = ({ url }: Api): string =>
   'You are not a member of any project. A system administrator can create one or grant you a role with cg ' +
   `project create, cg role give, or at ${url}`;
 
 /** Returns `shop`, or `shop/production` for an environment. */
-export async function describePlace(api: Api, { name, parentId }: Project): Promise<string> {
+export async function qualifiedName(api: Api, { name, parentId }: Project): Promise<string> {
   if (parentId === null) return name;
   // The user may have a role only in the environment, and not see its base project.
   const parent = await api.get<Project>(`/v1/projects/${parentId}`).catch((error: unknown) => {
-    if (error instanceof Refusal) return undefined;
+    if (error instanceof ApiError) return undefined;
     throw error;
   });
   return parent ? `${parent.name}/${name}` : name;

@@ -7,10 +7,10 @@ export interface WithKey {
   readonly apiKey?: string;
 }
 
-interface KeyOf {
+interface KeyContext {
   readonly id: Project['id'];
   /** `shop`, or `shop/production`. */
-  readonly place: string;
+  readonly projectLabel: string;
   /** How long the previous key stays valid. */
   readonly graceSeconds?: number | undefined;
   /** Whether the previous key was revoked even though it was in use. */
@@ -18,12 +18,16 @@ interface KeyOf {
 }
 
 /** Prints a new API key, or explains how to get another one if it was lost. */
-export function showKey(out: Output, made: WithKey, { id, place, graceSeconds, yes }: KeyOf): Promise<void> {
+export function showKey(
+  out: Output,
+  response: WithKey,
+  { id, projectLabel, graceSeconds, yes }: KeyContext,
+): Promise<void> {
   // Repeat the grace period in the hint: without it, rotating again would also revoke the key that services still use.
   const grace = graceSeconds === undefined ? (yes ? ' --yes' : '') : ` --grace ${graceSeconds}s`;
-  return showOnce(out, made, {
-    secret: made.apiKey,
-    name: `the API key of ${place}`,
-    otherwise: `To generate another one, run: cg project new-key ${id}${grace}`,
+  return showOnce(out, response, {
+    secret: response.apiKey,
+    name: `the API key of ${projectLabel}`,
+    recoveryHint: `To generate another one, run: cg project new-key ${id}${grace}`,
   });
 }

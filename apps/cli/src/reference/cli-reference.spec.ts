@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { Option } from 'commander';
-import { aCommand, anEmptyProgram } from '../command-line/a-command';
+import { defineCommand, createRootCommand } from '../command-line/define-command';
 import { renderReference } from './cli-reference';
 
 describe('the CLI reference', () => {
   const committed = readFileSync('docs/reference/cli.md', 'utf8');
 
-  it('matches the commands (if not, run npm run docs:cli)', () => {
+  it('matches the commands (if not, run npm run generate -- cli)', () => {
     // Generated in a child process, because Jest cannot load the ES module that adds `cg completion`.
     const generated = execFileSync(process.execPath, ['scripts/write-cli-document.mjs', '--stdout']);
 
@@ -20,13 +20,15 @@ describe('the CLI reference', () => {
   });
 
   it("shows a command's usage, arguments, options, notes and examples", () => {
-    const command = aCommand('get', 'Print a config', ['# As YAML', 'cg get app --format yaml'])
+    const command = defineCommand('get', 'Print a config', ['# As YAML', 'cg get app --format yaml'])
       .alias('show')
       .argument('<key>', 'Config key')
       .addOption(new Option('--format <name>', 'Format').choices(['json', 'yaml']).default('json'))
       .addHelpText('after', '\nSet CG_PROJECT or use --project.');
 
-    const [, section] = renderReference(anEmptyProgram().commandsGroup('Read:').addCommand(command)).split('## Read\n');
+    const [, section] = renderReference(createRootCommand().commandsGroup('Read:').addCommand(command)).split(
+      '## Read\n',
+    );
 
     expect(section?.split('\n').filter((line) => line !== '')).toEqual([
       '### cg get',

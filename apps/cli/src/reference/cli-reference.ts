@@ -12,7 +12,7 @@ export function renderReference(root: Command): string {
   const index = groups.map(({ title, commands }) => `- ${title}: ${commands.map(formatLink).join(', ')}`);
   const blocks = [
     '# CLI reference',
-    '<!-- Generated from the commands in apps/cli by `npm run docs:cli`. Do not edit. -->',
+    '<!-- Generated from the commands in apps/cli by `npm run generate -- cli`. Do not edit. -->',
     'This page lists every `cg` command, as shown by `cg COMMAND --help`. For an introduction, see the [command line guide](../guides/command-line.md).',
     index.join('\n'),
     '## Global options',

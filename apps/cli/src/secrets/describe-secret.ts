@@ -1,23 +1,23 @@
-import { secretPlaces } from '@config-guardian/values';
+import { findSecretReferences } from '@config-guardian/values';
 import type { Context } from '../command-line/command';
 import { shellWord } from '../command-line/shell-word';
 import { requireConfig } from '../configs/stored-config';
-import { describeProcesses } from '../deletions/deletion-preview';
+import { describeInstances } from '../deletions/deletion-preview';
 import type { Instances } from '../programs/wait-for-version.command';
 import type { Project } from '../projects/find-project';
 import type { Secret } from './secrets';
-import { describePlaceOf } from './secrets';
+import { formatReferencePath } from './secrets';
 
-const mostNamed = 10;
+const maxListed = 10;
 
-const listed = (keys: readonly string[]): string =>
-  keys.slice(0, mostNamed).join(', ') + (keys.length > mostNamed ? ` and ${keys.length - mostNamed} more` : '');
+const formatKeys = (keys: readonly string[]): string =>
+  keys.slice(0, maxListed).join(', ') + (keys.length > maxListed ? ` and ${keys.length - maxListed} more` : '');
 
-type SecretContext = Pick<Context, 'api' | 'out' | 'target'>;
+type SecretContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 
 /** Reports which configs and instances get the new value, or how to reference the secret if none does. */
-export async function tellWhoGetsIt(
-  { api, out, target }: SecretContext,
+export async function reportSecretUsage(
+  { api, out, targetFlags }: SecretContext,
   project: Project,
   secret: Secret,
 ): Promise<void> {
@@ -25,33 +25,39 @@ export async function tellWhoGetsIt(
   const [first] = usedBy;
   if (first === undefined) {
     if (secret.namedBy.length === 0)
-      out.tell(`No config references it yet. To use it, run: cg set 'KEY#/PATH' --secret ${shellWord(name)}${target}`);
+      out.message(
+        `No config references it yet. To use it, run: cg set 'KEY#/PATH' --secret ${shellWord(name)}${targetFlags}`,
+      );
     return;
   }
-  out.tell(
+  out.message(
     'Published a new version of ' +
-      `${usedBy.length === 1 ? 'the config that references' : 'the configs that reference'} it: ${listed(usedBy)}.`,
+      `${usedBy.length === 1 ? 'the config that references' : 'the configs that reference'} it: ${formatKeys(usedBy)}.`,
   );
   const { items } = await api.get<Pick<Instances, 'items'>>(`/v1/projects/${project.id}/instances`);
   const running = items.filter(({ lost }) => !lost).length;
   if (running > 0)
-    out.tell(
-      `In use by ${describeProcesses(running)}. To wait until all have the new value, run: cg wait ${first}${target}`,
+    out.message(
+      `In use by ${describeInstances(running)}. To wait until all have the new value, run: cg wait ${first}${targetFlags}`,
     );
 }
 
 /** Warns about configs whose reference to the secret is not resolved, and shows how to republish them. */
-export async function tellNamed({ api, out, target }: SecretContext, project: Project, secret: Secret): Promise<void> {
+export async function warnAboutUnresolvedReferences(
+  { api, out, targetFlags }: SecretContext,
+  project: Project,
+  secret: Secret,
+): Promise<void> {
   const { name, namedBy } = secret;
-  for (const key of namedBy.slice(0, mostNamed)) {
+  for (const key of namedBy.slice(0, maxListed)) {
     const { content } = await requireConfig(api, project, key);
-    const place = [...secretPlaces(content)].find((each) => each.name === name);
-    if (!place) continue;
-    const where = shellWord(describePlaceOf({ key, ...place }));
-    out.tell(
+    const reference = [...findSecretReferences(content)].find((candidate) => candidate.name === name);
+    if (!reference) continue;
+    const path = shellWord(formatReferencePath({ key, ...reference }));
+    out.message(
       `${key} references ${name} but predates this project's first secret, so services get the unresolved ` +
-        `reference. To republish it, run: cg set ${where} --secret ${shellWord(name)}${target}`,
+        `reference. To republish it, run: cg set ${path} --secret ${shellWord(name)}${targetFlags}`,
     );
   }
-  if (namedBy.length > mostNamed) out.tell(`The same applies to ${namedBy.length - mostNamed} more configs.`);
+  if (namedBy.length > maxListed) out.message(`The same applies to ${namedBy.length - maxListed} more configs.`);
 }

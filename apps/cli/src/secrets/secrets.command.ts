@@ -1,35 +1,35 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { Api } from '../api/api';
-import { Refusal } from '../api/refusal';
+import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
-import { aCommand, aGroup, running, wholeNumber } from '../command-line/command';
+import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../command-line/command';
 import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { Project } from '../projects/find-project';
-import { tellNamed, tellWhoGetsIt } from './describe-secret';
-import { readSecret } from './given-secret';
+import { warnAboutUnresolvedReferences, reportSecretUsage } from './describe-secret';
+import { readSecret } from './read-secret';
 import type { Secret } from './secrets';
-import { pathOfSecrets, secretsOf } from './secrets';
+import { secretsPath, listSecrets } from './secrets';
 
 export const secretCommand = (): Command =>
-  aGroup('secret', 'Manage secrets, whose values only services can read', [
+  defineGroup('secret', 'Manage secrets, whose values only services can read', [
     listCommand(),
     setCommand(),
     deleteCommand(),
   ]);
 
 const listCommand = (): Command =>
-  aCommand('list', "List a project's secrets and the configs that reference them. Values are never shown", [
+  defineCommand('list', "List a project's secrets and the configs that reference them. Values are never shown", [
     'cg secret list -p shop/production',
   ]).action(
-    running(async (context) => {
+    withContext(async (context) => {
       const { api, out } = context;
-      const project = await context.chosenProject();
-      const items = await api.list<Secret>(pathOfSecrets(project));
+      const project = await context.currentProject();
+      const items = await api.list<Secret>(secretsPath(project));
       if (items.length === 0)
-        out.tell(`${project.name} has no secrets. To create one, run: cg secret set NAME${context.target}`);
+        out.message(`${project.name} has no secrets. To create one, run: cg secret set NAME${context.targetFlags}`);
       out.list(items, {
         NAME: ({ name }) => name,
         VERSION: ({ version }) => version,
@@ -37,28 +37,32 @@ const listCommand = (): Command =>
         BY: ({ updatedByName }) => updatedByName,
         'USED BY': ({ usedBy }) => usedBy.join(' '),
       });
-      for (const secret of items) await tellNamed(context, project, secret);
-      await tellLacking(context, project, items);
+      for (const secret of items) await warnAboutUnresolvedReferences(context, project, secret);
+      await reportMissingSecrets(context, project, items);
     }),
   );
 
 /** Reports the base project's secrets that this environment lacks, because promoted configs may reference them. */
-async function tellLacking({ api, out, target }: Context, project: Project, items: readonly Secret[]): Promise<void> {
+async function reportMissingSecrets(
+  { api, out, targetFlags }: Context,
+  project: Project,
+  items: readonly Secret[],
+): Promise<void> {
   if (project.parentId === null) return;
-  const lacking = (await ofParent(api, project.parentId))
+  const missing = (await listBaseSecrets(api, project.parentId))
     .map(({ name }) => name)
-    .filter((name) => items.every((own) => own.name !== name));
-  if (lacking.length > 0)
-    out.tell(
-      `${project.name} is missing these secrets of its base project: ${lacking.join(', ')}. To create one, run: ` +
-        `cg secret set NAME${target}`,
+    .filter((name) => items.every((secret) => secret.name !== name));
+  if (missing.length > 0)
+    out.message(
+      `${project.name} is missing these secrets of its base project: ${missing.join(', ')}. To create one, run: ` +
+        `cg secret set NAME${targetFlags}`,
     );
 }
 
 /** Returns an empty list if the user only has a role in the environment. */
-const ofParent = (api: Api, id: string): Promise<readonly Secret[]> =>
-  secretsOf(api, { id }).catch((error: unknown) => {
-    if (error instanceof Refusal && error.status === 403) return [];
+const listBaseSecrets = (api: Api, id: string): Promise<readonly Secret[]> =>
+  listSecrets(api, { id }).catch((error: unknown) => {
+    if (error instanceof ApiError && error.status === 403) return [];
     throw error;
   });
 
@@ -68,7 +72,7 @@ interface SetOptions {
   readonly expectedVersion?: number;
 }
 
-const noArgument =
+const valueAsArgumentError =
   'Do not pass the value as an argument: it would be saved in your shell history and be visible to other users ' +
   'of this machine. Enter it at the prompt, or use standard input or --file.';
 
@@ -77,7 +81,7 @@ Configs that reference the secret get a new version immediately, without approva
 A piped single line loses its final line break; a multi-line value is stored unchanged.`;
 
 const setCommand = (): Command =>
-  aCommand('set', 'Create or rotate a secret, reading its value from a prompt, standard input or a file', [
+  defineCommand('set', 'Create or rotate a secret, reading its value from a prompt, standard input or a file', [
     '# Enter the value at a hidden prompt',
     'cg secret set db-password',
     'openssl rand -hex 32 | cg secret set session-key',
@@ -88,38 +92,38 @@ const setCommand = (): Command =>
     .option('--create', 'Fail if the secret already exists')
     .addOption(
       new Option('--expected-version <n>', 'Fail unless the secret is at this version')
-        .argParser(wholeNumber)
+        .argParser(parsePositiveInteger)
         .conflicts('create'),
     )
     .addHelpText('after', setHelp)
     // Reject extra arguments here, because commander's error would echo the secret.
     .allowExcessArguments()
-    .hook('preAction', (_, { args }) => void (args.length > 1 && stop('failed', noArgument)))
+    .hook('preAction', (_, { args }) => void (args.length > 1 && stop('failed', valueAsArgumentError)))
     .action(
-      running(async (context, name: string, { file, create, expectedVersion }: SetOptions) => {
-        const { api, out, target } = context;
-        const project = await context.chosenProject();
+      withContext(async (context, name: string, { file, create, expectedVersion }: SetOptions) => {
+        const { api, out, targetFlags } = context;
+        const project = await context.currentProject();
         const value = await readSecret(name, file, out);
-        const path = `${pathOfSecrets(project)}/${encodeURIComponent(name)}`;
+        const path = `${secretsPath(project)}/${encodeURIComponent(name)}`;
         const body = { value, expectedVersion: create ? 0 : expectedVersion };
         const secret = await api.change<Secret>('PUT', path, body).catch((error: unknown) => {
-          if (!create || !(error instanceof Refusal) || error.code !== 'version-conflict') throw error;
+          if (!create || !(error instanceof ApiError) || error.code !== 'version-conflict') throw error;
           return stop('differs', `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`);
         });
         out.object(secret, `Set secret ${name} in ${project.name} (version ${secret.version}).`);
-        await tellWhoGetsIt(context, project, secret);
-        await tellNamed({ api, out, target }, project, secret);
+        await reportSecretUsage(context, project, secret);
+        await warnAboutUnresolvedReferences({ api, out, targetFlags }, project, secret);
       }),
     );
 
 const deleteCommand = (): Command =>
-  aCommand('delete', 'Delete a secret that no config references', ['cg secret delete old-password --yes'])
+  defineCommand('delete', 'Delete a secret that no config references', ['cg secret delete old-password --yes'])
     .argument('<name>', 'Secret name')
     .option('--yes', 'Confirm the deletion')
     .action(
-      running(async ({ api, out, chosenProject }, name: string, { yes }: { readonly yes?: true }) => {
-        const project = await chosenProject();
-        const found = (await api.list<Secret>(pathOfSecrets(project))).find((each) => each.name === name);
+      withContext(async ({ api, out, currentProject }, name: string, { yes }: { readonly yes?: true }) => {
+        const project = await currentProject();
+        const found = (await api.list<Secret>(secretsPath(project))).find((secret) => secret.name === name);
         if (!found)
           return stop('failed', `${project.name} has no secret ${name}. Run \`cg secret list\` to see its secrets.`);
         const { usedBy, version: expectedVersion } = found;
@@ -137,9 +141,9 @@ const deleteCommand = (): Command =>
               'Add --yes to confirm.',
             ]),
           );
-        await api.change('DELETE', `${pathOfSecrets(project)}/${encodeURIComponent(name)}`, undefined, {
+        await api.change('DELETE', `${secretsPath(project)}/${encodeURIComponent(name)}`, undefined, {
           expectedVersion,
         });
-        out.tell(`Deleted secret ${name} from ${project.name}.`);
+        out.message(`Deleted secret ${name} from ${project.name}.`);
       }),
     );

@@ -1,7 +1,7 @@
-import { secretPlaces } from '@config-guardian/values';
-import type { SecretPlace } from '@config-guardian/values';
+import { findSecretReferences } from '@config-guardian/values';
+import type { SecretReferenceSite } from '@config-guardian/values';
 import type { Api } from '../api/api';
-import { Refusal } from '../api/refusal';
+import { ApiError } from '../api/api-error';
 import type { StoredConfig } from '../configs/stored-config';
 import type { Project } from '../projects/find-project';
 
@@ -19,19 +19,19 @@ export interface Secret {
   readonly namedBy: readonly string[];
 }
 
-export const pathOfSecrets = ({ id }: Pick<Project, 'id'>): string => `/v1/projects/${id}/secrets`;
+export const secretsPath = ({ id }: Pick<Project, 'id'>): string => `/v1/projects/${id}/secrets`;
 
 /** Returns an empty list on nodes that do not support secrets yet. */
-export async function secretsOf(api: Api, project: Pick<Project, 'id'>): Promise<readonly Secret[]> {
+export async function listSecrets(api: Api, project: Pick<Project, 'id'>): Promise<readonly Secret[]> {
   try {
-    return await api.list<Secret>(pathOfSecrets(project));
+    return await api.list<Secret>(secretsPath(project));
   } catch (error) {
-    if (error instanceof Refusal && error.status === 404) return [];
+    if (error instanceof ApiError && error.status === 404) return [];
     throw error;
   }
 }
 
-export interface UsedSecret extends SecretPlace {
+export interface SecretReference extends SecretReferenceSite {
   readonly key: string;
 }
 
@@ -40,12 +40,15 @@ export async function usedSecrets(
   api: Api,
   project: Pick<Project, 'id'>,
   configs: readonly Pick<StoredConfig, 'key' | 'content'>[],
-): Promise<readonly UsedSecret[]> {
-  const named = configs.flatMap(({ key, content }) => [...secretPlaces(content)].map((place) => ({ key, ...place })));
-  if (named.length === 0) return [];
-  const users = new Map((await secretsOf(api, project)).map(({ name, usedBy }) => [name, new Set(usedBy)]));
-  return named.filter(({ key, name }) => users.get(name)?.has(key) === true);
+): Promise<readonly SecretReference[]> {
+  const candidates = configs.flatMap(({ key, content }) =>
+    [...findSecretReferences(content)].map((reference) => ({ key, ...reference })),
+  );
+  if (candidates.length === 0) return [];
+  const keysBySecret = new Map((await listSecrets(api, project)).map(({ name, usedBy }) => [name, new Set(usedBy)]));
+  return candidates.filter(({ key, name }) => keysBySecret.get(name)?.has(key) === true);
 }
 
 /** Formats a reference's path, such as `checkout#/password`. */
-export const describePlaceOf = ({ key, pointer }: UsedSecret): string => (pointer === '' ? key : `${key}#${pointer}`);
+export const formatReferencePath = ({ key, pointer }: SecretReference): string =>
+  pointer === '' ? key : `${key}#${pointer}`;

@@ -33,8 +33,8 @@ export function localZone({ TZ, TZDIR }: NodeJS.ProcessEnv = process.env): TimeZ
   return offsetAt ? { offsetAt } : zoneInFile(resolve(TZDIR || '/usr/share/zoneinfo', setting));
 }
 
-function canonicalZone(given: string | undefined): TimeZone | undefined {
-  const timeZone = given?.replace(/^(?:posix|right)\//, '');
+function canonicalZone(name: string | undefined): TimeZone | undefined {
+  const timeZone = name?.replace(/^(?:posix|right)\//, '');
   if (timeZone === undefined || !offsetsOfZone(timeZone)) return undefined;
   return namedZone(new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone);
 }

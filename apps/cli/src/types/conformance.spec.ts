@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suiteFiles, withoutSuite } from '../../../../test/support/json-schema-suite';
-import { describeUnless, installedByGate } from '../../../../test/support/lacking';
-import { expressionOf, typeErrors } from '../../../../test/support/type-check';
+import { describeUnless, requiredInCi } from '../../../../test/support/skip-reasons';
+import { toExpression, typeErrors } from '../../../../test/support/type-check';
 import type { StoredSchema } from './write-types';
 import { writeTypes } from './write-types';
 
 interface Value {
-  readonly what: string;
+  readonly label: string;
   readonly data: unknown;
   readonly valid: boolean;
 }
@@ -16,17 +16,17 @@ interface Value {
 class Program {
   readonly #lines: string[] = ['export {};'];
   readonly values = new Map<string, Value>();
-  #spaces = 0;
+  #namespaceCount = 0;
 
   constructor(readonly file: string) {}
 
-  async add(schema: StoredSchema, others: readonly StoredSchema[], values: readonly Value[]): Promise<void> {
-    const types = await writeTypes([{ key: 'value', schemaId: schema.id }], [...others, schema]);
-    const space = `Space${++this.#spaces}`;
-    this.#lines.push(...`namespace ${space} {\n${types}}`.split('\n'));
+  async add(schema: StoredSchema, pattern: readonly StoredSchema[], values: readonly Value[]): Promise<void> {
+    const types = await writeTypes([{ key: 'value', schemaId: schema.id }], [...pattern, schema]);
+    const namespaceName = `Space${++this.#namespaceCount}`;
+    this.#lines.push(...`namespace ${namespaceName} {\n${types}}`.split('\n'));
     for (const value of values) {
       const name = `value${this.#lines.length}`;
-      this.#lines.push(`const ${name}: ${space}.Configs['value'] = ${expressionOf(value.data)};`);
+      this.#lines.push(`const ${name}: ${namespaceName}.Configs['value'] = ${toExpression(value.data)};`);
       this.values.set(`${this.file}:${this.#lines.length}`, value);
     }
   }
@@ -40,15 +40,15 @@ class Program {
  * Compiles the programs. Returns the valid values that their type rejects, with the error, and the invalid ones that it
  * accepts.
  */
-async function judge(...programs: readonly Program[]) {
+async function compile(...programs: readonly Program[]) {
   const errors = await typeErrors(Object.fromEntries(programs.map(({ file, text }) => [file, text])));
   const values = new Map(programs.flatMap((program) => [...program.values]));
   expect([...errors].filter(([line]) => !values.has(line))).toEqual([]);
   return {
-    refused: [...values].flatMap(([line, { what, valid }]) =>
-      valid && errors.has(line) ? [`${what}: ${errors.get(line)}`] : [],
+    refused: [...values].flatMap(([line, { label, valid }]) =>
+      valid && errors.has(line) ? [`${label}: ${errors.get(line)}`] : [],
     ),
-    taken: [...values].flatMap(([line, { what, valid }]) => (valid || errors.has(line) ? [] : [what])),
+    taken: [...values].flatMap(([line, { label, valid }]) => (valid || errors.has(line) ? [] : [label])),
   };
 }
 
@@ -71,8 +71,11 @@ function remotesOf(folder: keyof typeof drafts): readonly StoredSchema[] {
   return [...suiteFiles('remotes')]
     .filter(([path]) => !path.startsWith('draft') || path.startsWith(`${folder}/`))
     .map(([path, text]) => ({
-      ...{ id: path, name: path, schemaUri: `http://localhost:1234/${path}` },
-      ...{ draft: drafts[folder], content: JSON.parse(text) as unknown },
+      id: path,
+      name: path,
+      schemaUri: `http://localhost:1234/${path}`,
+      draft: drafts[folder],
+      content: JSON.parse(text) as unknown,
     }));
 }
 
@@ -88,7 +91,9 @@ async function programOf(folder: keyof typeof drafts): Promise<Program> {
     for (const { description, schema: content, tests } of JSON.parse(text) as readonly TestGroup[]) {
       const schema = { id: 'own', name: 'own', schemaUri: uriOf(content), draft: drafts[folder], content };
       const values = tests.map(({ description: test, data, valid }) => ({
-        ...{ what: `${folder} ${file} | ${description} | ${test}`, data, valid },
+        label: `${folder} ${file} | ${description} | ${test}`,
+        data,
+        valid,
       }));
       await program.add(schema, remotes, values);
     }
@@ -97,43 +102,46 @@ async function programOf(folder: keyof typeof drafts): Promise<Program> {
 }
 
 /** Suite files whose rules a type can express. TypeScript cannot express most of the others. */
-const sayable = / (?:type|enum|const|properties|required|boolean_schema)\.json \| /;
-const unsayable: readonly (readonly [RegExp, string])[] = [
+const expressible = / (?:type|enum|const|properties|required|boolean_schema)\.json \| /;
+const inexpressible: readonly (readonly [RegExp, string])[] = [
   [/ float is /, 'TypeScript has no integer type'],
   [/ additionalProperties interaction /, 'an index signature also covers named properties'],
 ];
 /** TypeScript's `{}` has these properties, unlike a JSON object. */
 const inherited = /Javascript object property names/;
 
-describeUnless(installedByGate(withoutSuite), 'types generated for the official JSON Schema test suite', () => {
+describeUnless(requiredInCi(withoutSuite), 'types generated for the official JSON Schema test suite', () => {
   it('accept every valid value, and reject invalid values where a type can express the rule', async () => {
     const programs = await Promise.all((Object.keys(drafts) as (keyof typeof drafts)[]).map(programOf));
-    const { refused, taken } = await judge(...programs);
-    expect(refused.filter((what) => !inherited.test(what))).toEqual([]);
-    const isSayable = (what: string) => sayable.test(what) && !unsayable.some(([others]) => others.test(what));
-    expect(taken.filter((what) => isSayable(what) && !inherited.test(what))).toEqual([]);
+    const { refused, taken } = await compile(...programs);
+    expect(refused.filter((label) => !inherited.test(label))).toEqual([]);
+    const isExpressible = (label: string) =>
+      expressible.test(label) && !inexpressible.some(([pattern]) => pattern.test(label));
+    expect(taken.filter((label) => isExpressible(label) && !inherited.test(label))).toEqual([]);
   });
 });
 
 const store = join(process.cwd(), 'test', 'schemastore');
-const namesIn = (...path: readonly string[]): readonly string[] =>
+const listDirectory = (...path: readonly string[]): readonly string[] =>
   existsSync(join(store, ...path)) ? readdirSync(join(store, ...path)) : [];
-const valueOf = (...path: readonly string[]): unknown => JSON.parse(readFileSync(join(store, ...path), 'utf8'));
+const readJson = (...path: readonly string[]): unknown => JSON.parse(readFileSync(join(store, ...path), 'utf8'));
 
 it('types generated for schemastore.org schemas accept their valid documents and reject most invalid ones', async () => {
   const program = new Program('schemastore.ts');
-  const folders = namesIn().filter((name) => name !== 'ATTRIBUTION.md');
+  const folders = listDirectory().filter((name) => name !== 'ATTRIBUTION.md');
   for (const folder of folders) {
-    const content = valueOf(folder, 'schema.json') as { readonly $schema?: string };
+    const content = readJson(folder, 'schema.json') as { readonly $schema?: string };
     const draft = /draft-0[467]|20(?:19-09|20-12)/.exec(content.$schema ?? '')?.[0] ?? '2020-12';
     const values = ['valid', 'invalid'].flatMap((kind) =>
-      namesIn(folder, kind).map((name) => ({
-        ...{ what: `${folder}/${kind}/${name}`, data: valueOf(folder, kind, name), valid: kind === 'valid' },
+      listDirectory(folder, kind).map((name) => ({
+        label: `${folder}/${kind}/${name}`,
+        data: readJson(folder, kind, name),
+        valid: kind === 'valid',
       })),
     );
     await program.add({ id: folder, name: folder, schemaUri: uriOf(content), draft, content }, [], values);
   }
-  const { refused, taken } = await judge(program);
+  const { refused, taken } = await compile(program);
   expect(refused).toEqual([]);
   // Guard against types that accept everything: the compiler should catch most real mistakes.
   const invalid = [...program.values.values()].filter(({ valid }) => !valid);

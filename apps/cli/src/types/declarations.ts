@@ -1,7 +1,7 @@
 import type { Comment, Member, Type, TypeName } from './type';
 import { quote, text, union, unknown } from './type';
 
-const longestLine = 110;
+const maxLineLength = 110;
 
 /**
  * Renders types as TypeScript. User-supplied names, literals and comments are escaped, so that they cannot inject code.
@@ -9,114 +9,114 @@ const longestLine = 110;
 export class Declarations {
   readonly #names = new Map<TypeName, string>();
   readonly #taken = new Set<string>();
-  readonly #waiting: TypeName[] = [];
+  readonly #queue: TypeName[] = [];
 
   /** Declares this type and every type that it references, in order of first use. */
   write(first: TypeName): string {
     this.#nameOf(first);
     const texts: string[] = [];
-    for (let next = this.#waiting.shift(); next; next = this.#waiting.shift()) texts.push(this.#declare(next));
+    for (let next = this.#queue.shift(); next; next = this.#queue.shift()) texts.push(this.#declare(next));
     return texts.join('\n');
   }
 
   #declare(declared: TypeName): string {
     const [name, type] = [this.#nameOf(declared), typeOf(declared)];
-    const comment = commentText(declared.comment, '');
-    if (type.is === 'object') return `${comment}export interface ${name} ${this.#textOf(type, '')}\n`;
+    const comment = renderComment(declared.comment, '');
+    if (type.is === 'object') return `${comment}export interface ${name} ${this.#render(type, '')}\n`;
     return `${comment}${this.#withType(`export type ${name} =`, type, '')}`;
   }
 
   #nameOf(declared: TypeName): string {
     const known = this.#names.get(declared);
     if (known !== undefined) return known;
-    const wanted = typeNameOf(declared.wanted);
-    let name = wanted;
-    for (let n = 2; this.#taken.has(name); n++) name = `${wanted}${/\d$/.test(wanted) ? '_' : ''}${n}`;
+    const preferredName = typeNameOf(declared.preferredName);
+    let name = preferredName;
+    for (let n = 2; this.#taken.has(name); n++) name = `${preferredName}${/\d$/.test(preferredName) ? '_' : ''}${n}`;
     this.#taken.add(name);
     this.#names.set(declared, name);
-    this.#waiting.push(declared);
+    this.#queue.push(declared);
     return name;
   }
 
   /** Renders `head`, the type and a semicolon. A long union is split into one member per line. */
   #withType(head: string, type: Type, indent: string): string {
-    const line = `${indent}${head} ${this.#textOf(type, indent)};\n`;
-    if (type.is !== 'union' || line.length <= longestLine || /[{\n]/.test(line.slice(0, -1))) return line;
-    const parts = type.types.map((one) => `\n${indent}  | ${this.#textOf(one, indent, true)}`);
+    const line = `${indent}${head} ${this.#render(type, indent)};\n`;
+    if (type.is !== 'union' || line.length <= maxLineLength || /[{\n]/.test(line.slice(0, -1))) return line;
+    const parts = type.types.map((part) => `\n${indent}  | ${this.#render(part, indent, true)}`);
     return `${indent}${head}${parts.join('')};\n`;
   }
 
   /** `isOperand` means that the context binds more tightly than a union, so a union needs parentheses. */
-  #textOf(type: Type, indent: string, isPart = false): string {
+  #render(type: Type, indent: string, isOperand = false): string {
     switch (type.is) {
       case 'text':
         return type.text;
       case 'named': {
-        const shown = typeToWrite(type.name);
-        return shown.is === 'named' ? this.#nameOf(shown.name) : this.#textOf(shown, indent, isPart);
+        const resolved = simplify(type.name);
+        return resolved.is === 'named' ? this.#nameOf(resolved.name) : this.#render(resolved, indent, isOperand);
       }
       case 'list':
-        return `${this.#textOf(type.items, indent, true)}[]`;
+        return `${this.#render(type.items, indent, true)}[]`;
       case 'tuple': {
-        const items = type.items.map((item, n) => this.#textOf(item, indent, true) + (n < type.required ? '' : '?'));
-        const rest = type.rest ? [`...${this.#textOf(type.rest, indent, true)}[]`] : [];
+        const items = type.items.map((item, n) => this.#render(item, indent, true) + (n < type.required ? '' : '?'));
+        const rest = type.rest ? [`...${this.#render(type.rest, indent, true)}[]`] : [];
         return `[${[...items, ...rest].join(', ')}]`;
       }
       case 'union':
       case 'intersection': {
-        const parts = [...new Set(type.types.map((one) => this.#textOf(one, indent, true)))];
+        const parts = [...new Set(type.types.map((part) => this.#render(part, indent, true)))];
         if (parts.length === 1) return parts.join('');
         const text = parts.join(type.is === 'union' ? ' | ' : ' & ');
-        return isPart ? `(${text})` : text;
+        return isOperand ? `(${text})` : text;
       }
       case 'object':
-        return this.#objectText(type, indent);
+        return this.#renderObject(type, indent);
       default:
         return type satisfies never;
     }
   }
 
-  #objectText({ members, others }: Type & { readonly is: 'object' }, outer: string): string {
+  #renderObject({ members, others }: Type & { readonly is: 'object' }, outer: string): string {
     const indent = `${outer}  `;
     const lines = members.map(({ name, type, isRequired, comment }) => {
       const head = `${memberName(name)}${isRequired ? '' : '?'}:`;
-      return `${commentText(comment, indent)}${this.#withType(head, type, indent)}`;
+      return `${renderComment(comment, indent)}${this.#withType(head, type, indent)}`;
     });
-    if (others) lines.push(this.#withType('[k: string]:', othersOf(members, others), indent));
+    if (others) lines.push(this.#withType('[k: string]:', indexSignatureType(members, others), indent));
     return lines.length === 0 ? '{}' : `{\n${lines.join('')}${outer}}`;
   }
 }
 
 /** TypeScript requires an index signature to cover the named properties too. */
-function othersOf(members: readonly Member[], others: Type): Type {
-  const isAnyMissing = members.some(({ isRequired }) => !isRequired);
-  return union([others, ...members.map(({ type }) => type), ...(isAnyMissing ? [text('undefined')] : [])]);
+function indexSignatureType(members: readonly Member[], others: Type): Type {
+  const hasOptional = members.some(({ isRequired }) => !isRequired);
+  return union([others, ...members.map(({ type }) => type), ...(hasOptional ? [text('undefined')] : [])]);
 }
 
-function typeOf({ wanted, type }: TypeName): Type {
-  if (!type) throw new Error(`type ${wanted} was rendered before its schema was read`);
+function typeOf({ preferredName, type }: TypeName): Type {
+  if (!type) throw new Error(`type ${preferredName} was rendered before its schema was read`);
   return type;
 }
 
 /** Inlines trivial aliases, such as one for `number`, and replaces a purely circular type with `unknown`. */
-function typeToWrite(name: TypeName): Type {
+function simplify(name: TypeName): Type {
   const type = typeOf(name);
-  if (consistsOf(type, name)) return unknown;
-  if (type.is === 'named') return typeToWrite(type.name);
+  if (isCircular(type, name)) return unknown;
+  if (type.is === 'named') return simplify(type.name);
   return type.is === 'text' ? type : { is: 'named', name };
 }
 
 /** TypeScript allows a type to reference itself in its properties and items, but not directly in its own union. */
-function consistsOf(type: Type, name: TypeName, seen = new Set<TypeName>()): boolean {
-  if (type.is === 'union' || type.is === 'intersection') return type.types.some((one) => consistsOf(one, name, seen));
+function isCircular(type: Type, name: TypeName, seen = new Set<TypeName>()): boolean {
+  if (type.is === 'union' || type.is === 'intersection') return type.types.some((part) => isCircular(part, name, seen));
   if (type.is !== 'named') return false;
   if (type.name === name) return true;
   if (seen.has(type.name)) return false;
-  return consistsOf(typeOf(type.name), name, seen.add(type.name));
+  return isCircular(typeOf(type.name), name, seen.add(type.name));
 }
 
-function typeNameOf(wanted: string): string {
-  const words = wanted
+function typeNameOf(preferredName: string): string {
+  const words = preferredName
     .normalize('NFKD')
     .replaceAll(/\p{M}/gu, '')
     .split(/[^A-Za-z0-9]+/)
@@ -127,7 +127,7 @@ function typeNameOf(wanted: string): string {
 
 const memberName = (name: string): string => (/^[A-Za-z_$][\w$]*$/.test(name) ? name : quote(name));
 
-function commentText({ text: words, isDeprecated }: Comment, indent: string): string {
+function renderComment({ text: words, isDeprecated }: Comment, indent: string): string {
   const lines = (words ?? '')
     .trim()
     .replaceAll('*/', '*\\/')

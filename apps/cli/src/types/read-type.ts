@@ -1,4 +1,4 @@
-import type { Place, StoredDocuments } from './stored-documents';
+import type { SchemaLocation, StoredDocuments } from './stored-documents';
 import { isObject, memberOf, refStandsAlone } from './stored-documents';
 import type { Comment, Member, Type, TypeName } from './type';
 import { intersection, isUnknown, never, noComment, quote, text, union, unknown } from './type';
@@ -10,14 +10,18 @@ const kinds = { null: 1, boolean: 2, number: 4, string: 8, array: 16, object: 32
 type Kind = keyof typeof kinds;
 const allKinds = 63;
 /** The order of kinds in a union, most informative first. */
-const eachKind: readonly Kind[] = ['object', 'array', 'string', 'number', 'boolean', 'null'];
-const kindsIn = (set: number): readonly Kind[] => eachKind.filter((kind) => (set & kinds[kind]) !== 0);
+const kindOrder: readonly Kind[] = ['object', 'array', 'string', 'number', 'boolean', 'null'];
+const kindsIn = (set: number): readonly Kind[] => kindOrder.filter((kind) => (set & kinds[kind]) !== 0);
 
 const openObject: Type = { is: 'object', members: [], others: unknown };
 /** The widest type of each kind. */
 const anyOfKind: Readonly<Record<Kind, Type>> = {
-  ...{ null: text('null'), boolean: text('boolean'), number: text('number'), string: text('string') },
-  ...{ array: { is: 'list', items: unknown }, object: openObject },
+  null: text('null'),
+  boolean: text('boolean'),
+  number: text('number'),
+  string: text('string'),
+  array: { is: 'list', items: unknown },
+  object: openObject,
 };
 const anyOf = (set: number): Type => (set === allKinds ? unknown : union(kindsIn(set).map((kind) => anyOfKind[kind])));
 
@@ -35,41 +39,46 @@ export class TypeReader {
   constructor(private readonly documents: StoredDocuments) {}
 
   /** Returns a named type for the schema, shared by all references to it. */
-  declare(place: Place, allowed = allKinds): Type {
-    const { schema, name: wanted } = place;
-    if (!isObject(schema)) return this.read(place, allowed);
-    const set = allowed & this.#kindsOf(place);
-    const ofSchema = this.#named.get(schema) ?? new Map<number, TypeName>();
-    this.#named.set(schema, ofSchema);
-    const known = ofSchema.get(set);
+  declare(location: SchemaLocation, allowed = allKinds): Type {
+    const { schema, name: preferredName } = location;
+    if (!isObject(schema)) return this.read(location, allowed);
+    const set = allowed & this.#kindsOf(location);
+    const typesByKinds = this.#named.get(schema) ?? new Map<number, TypeName>();
+    this.#named.set(schema, typesByKinds);
+    const known = typesByKinds.get(set);
     if (known) return { is: 'named', name: known };
-    const name: TypeName = { wanted, comment: commentOf(schema, set === allKinds && speaksOf(schema, 'object')) };
-    ofSchema.set(set, name);
-    name.type = this.read(place, set);
+    const name: TypeName = {
+      preferredName,
+      comment: commentOf(schema, set === allKinds && hasKeywordsFor(schema, 'object')),
+    };
+    typesByKinds.set(set, name);
+    name.type = this.read(location, set);
     return { is: 'named', name };
   }
 
   /** Returns the type of the values that the schema accepts, restricted to the allowed kinds. */
-  read(place: Place, allowed = allKinds): Type {
-    const { schema, draft } = place;
+  read(location: SchemaLocation, allowed = allKinds): Type {
+    const { schema, draft } = location;
     if (schema === false) return never;
     if (!isObject(schema)) return anyOf(allowed);
-    const set = allowed & this.#kindsOf(place);
+    const set = allowed & this.#kindsOf(location);
     if (set === 0) return never;
     const reference = this.#reference(schema, draft, set);
     if (reference && refStandsAlone(draft)) return reference;
     const literals = literalsOf(schema, draft);
     if (literals) return union(literals.filter((value) => (kinds[kindOf(value)] & set) !== 0).map(typeOfLiteral));
     const conditions = [...(reference ? [reference] : []), ...this.#readApplied(schema, draft, set)];
-    if (conditions.every(isUnknown)) return this.#own(schema, set, draft);
+    if (conditions.every(isUnknown)) return this.#readOwnKeywords(schema, set, draft);
     const [kind, ...others] = kindsIn(set);
     // A single condition does not need to be split by kind.
-    if (conditions.length === 1 && conditions[0] && !speaksOfAny(schema)) return conditions[0];
+    if (conditions.length === 1 && conditions[0] && !hasStructureKeywords(schema)) return conditions[0];
     // Convert each kind separately. An intersection of unions would include impossible combinations such as `A &
     // string`.
-    if (!kind || others.length > 0) return union(kindsIn(set).map((one) => this.read(place, kinds[one])));
-    const saying = [this.#own(schema, set, draft), ...conditions].filter((type) => type !== anyOfKind[kind]);
-    return saying.length === 0 ? anyOfKind[kind] : intersection(saying);
+    if (!kind || others.length > 0) return union(kindsIn(set).map((item) => this.read(location, kinds[item])));
+    const constraints = [this.#readOwnKeywords(schema, set, draft), ...conditions].filter(
+      (type) => type !== anyOfKind[kind],
+    );
+    return constraints.length === 0 ? anyOfKind[kind] : intersection(constraints);
   }
 
   #reference(schema: JsonObject, draft: string, set: number): Type | undefined {
@@ -93,11 +102,11 @@ export class TypeReader {
   }
 
   /** Returns the type from the schema's own object and array keywords. */
-  #own(schema: JsonObject, set: number, draft: string): Type {
-    if (!speaksOfAny(schema)) return anyOf(set);
+  #readOwnKeywords(schema: JsonObject, set: number, draft: string): Type {
+    if (!hasStructureKeywords(schema)) return anyOf(set);
     return union(
       kindsIn(set).map((kind) => {
-        if (!speaksOf(schema, kind)) return anyOfKind[kind];
+        if (!hasKeywordsFor(schema, kind)) return anyOfKind[kind];
         return kind === 'object' ? this.#object(schema, draft) : this.#array(schema, draft);
       }),
     );
@@ -107,18 +116,20 @@ export class TypeReader {
     const read = (part: unknown): Type => this.read({ schema: part, draft, name: '' });
     const properties = memberOf(schema, 'properties');
     const patterns = memberOf(schema, 'patternProperties');
-    const ofPatterns = isObject(patterns) ? Object.values(patterns).map(read) : [];
-    const additional = othersOf(schema, draft, 'additionalProperties', 'unevaluatedProperties');
-    const others = additional === false ? ofPatterns : [...ofPatterns, read(additional)];
+    const patternTypes = isObject(patterns) ? Object.values(patterns).map(read) : [];
+    const additional = remainderSchema(schema, draft, 'additionalProperties', 'unevaluatedProperties');
+    const others = additional === false ? patternTypes : [...patternTypes, read(additional)];
     const required = memberOf(schema, 'required');
-    const needed = new Set<unknown>(Array.isArray(required) ? required : []);
+    const requiredNames = new Set<unknown>(Array.isArray(required) ? required : []);
     const known = isObject(properties) ? Object.entries(properties) : [];
     const members: Member[] = known.map(([name, part]) => ({
-      ...{ name, type: read(part), isRequired: needed.has(name) },
+      name,
+      type: read(part),
+      isRequired: requiredNames.has(name),
       comment: isObject(part) ? commentOf(part) : noComment,
     }));
-    for (const name of needed) {
-      if (typeof name !== 'string' || known.some(([one]) => one === name)) continue;
+    for (const name of requiredNames) {
+      if (typeof name !== 'string' || known.some(([item]) => item === name)) continue;
       members.push({ name, type: union(others), isRequired: true, comment: noComment });
     }
     return { is: 'object', members, others: others.length === 0 ? null : union(others) };
@@ -127,28 +138,30 @@ export class TypeReader {
   #array(schema: JsonObject, draft: string): Type {
     const read = (part: unknown): Type => this.read({ schema: part, draft, name: 'item' });
     const items = memberOf(schema, 'items');
-    const places = draft === '2020-12' ? memberOf(schema, 'prefixItems') : items;
+    const prefixItems = draft === '2020-12' ? memberOf(schema, 'prefixItems') : items;
     const others = Array.isArray(items) ? 'additionalItems' : 'items';
-    if (!Array.isArray(places))
-      return { is: 'list', items: read(othersOf(schema, draft, 'items', 'unevaluatedItems')) };
-    const rest = othersOf(schema, draft, others, 'unevaluatedItems');
-    const [least, most] = [memberOf(schema, 'minItems'), memberOf(schema, 'maxItems')];
-    const isFull = rest === false || (typeof most === 'number' && most <= places.length);
+    if (!Array.isArray(prefixItems))
+      return { is: 'list', items: read(remainderSchema(schema, draft, 'items', 'unevaluatedItems')) };
+    const rest = remainderSchema(schema, draft, others, 'unevaluatedItems');
+    const [minItems, maxItems] = [memberOf(schema, 'minItems'), memberOf(schema, 'maxItems')];
+    const isClosed = rest === false || (typeof maxItems === 'number' && maxItems <= prefixItems.length);
     return {
-      ...{ is: 'tuple', items: places.map(read), required: typeof least === 'number' ? least : 0 },
-      rest: isFull ? null : read(rest),
+      is: 'tuple',
+      items: prefixItems.map(read),
+      required: typeof minItems === 'number' ? minItems : 0,
+      rest: isClosed ? null : read(rest),
     };
   }
 
   /** Returns the kinds of values that the schema may accept. May overestimate for a recursive schema. */
-  #kindsOf(place: Place): number {
-    const { schema } = place;
+  #kindsOf(location: SchemaLocation): number {
+    const { schema } = location;
     if (schema === false) return 0;
     if (!isObject(schema)) return allKinds;
     const known = this.#kinds.get(schema);
     if (known !== undefined) return known;
     this.#kinds.set(schema, allKinds);
-    const found = this.#findKinds(schema, place.draft);
+    const found = this.#findKinds(schema, location.draft);
     this.#kinds.set(schema, found);
     return found;
   }
@@ -172,48 +185,49 @@ function typesOf(schema: JsonObject): number {
   const type = memberOf(schema, 'type');
   if (type === undefined) return allKinds;
   const names = [type].flat().map((name) => (name === 'integer' ? 'number' : name));
-  return eachKind.filter((kind) => names.includes(kind)).reduce((set, kind) => set | kinds[kind], 0);
+  return kindOrder.filter((kind) => names.includes(kind)).reduce((set, kind) => set | kinds[kind], 0);
 }
 
-const since: Readonly<Record<string, readonly string[]>> = {
+const unsupportedIn: Readonly<Record<string, readonly string[]>> = {
   const: ['draft-04'],
   if: ['draft-04', 'draft-06'],
   unevaluated: ['draft-04', 'draft-06', 'draft-07'],
 };
-const knows = (draft: string, keyword: string): boolean => since[keyword]?.includes(draft) !== true;
+const supports = (draft: string, keyword: string): boolean => unsupportedIn[keyword]?.includes(draft) !== true;
 
 /** With `if`, either `then` or `else` applies. */
 function branchesOf(schema: JsonObject, draft: string): readonly unknown[] {
-  const isWhole = ['if', 'then', 'else'].every((keyword) => Object.hasOwn(schema, keyword));
-  return isWhole && knows(draft, 'if') ? [schema['then'], schema['else']] : [];
+  const isComplete = ['if', 'then', 'else'].every((keyword) => Object.hasOwn(schema, keyword));
+  return isComplete && supports(draft, 'if') ? [schema['then'], schema['else']] : [];
 }
 
-const inPlace = ['allOf', 'anyOf', 'oneOf', 'if', 'dependentSchemas', 'dependencies', ...references];
+const inPlaceApplicators = ['allOf', 'anyOf', 'oneOf', 'if', 'dependentSchemas', 'dependencies', ...references];
 
 /**
  * Returns the schema for properties or items that no other keyword covers. `unevaluated*` depends on sibling
  * applicators, so it is ignored if there are any.
  */
-function othersOf(schema: JsonObject, draft: string, keyword: string, unevaluated: string): unknown {
+function remainderSchema(schema: JsonObject, draft: string, keyword: string, unevaluated: string): unknown {
   const others = memberOf(schema, keyword);
   if (others !== undefined && !Array.isArray(others)) return others;
-  const isAlone = knows(draft, 'unevaluated') && !inPlace.some((name) => Object.hasOwn(schema, name));
-  const isOfItems = unevaluated === 'unevaluatedItems' && Object.hasOwn(schema, 'contains');
-  return (isAlone && !isOfItems ? memberOf(schema, unevaluated) : undefined) ?? true;
+  const isAlone = supports(draft, 'unevaluated') && !inPlaceApplicators.some((name) => Object.hasOwn(schema, name));
+  const dependsOnContains = unevaluated === 'unevaluatedItems' && Object.hasOwn(schema, 'contains');
+  return (isAlone && !dependsOnContains ? memberOf(schema, unevaluated) : undefined) ?? true;
 }
 
-const ofObjects = ['properties', 'patternProperties', 'additionalProperties', 'required', 'unevaluatedProperties'];
-const ofArrays = ['items', 'prefixItems', 'unevaluatedItems'];
+const objectKeywords = ['properties', 'patternProperties', 'additionalProperties', 'required', 'unevaluatedProperties'];
+const arrayKeywords = ['items', 'prefixItems', 'unevaluatedItems'];
 
-function speaksOf(schema: JsonObject, kind: Kind): boolean {
-  const keywords = kind === 'object' ? ofObjects : kind === 'array' ? ofArrays : [];
+function hasKeywordsFor(schema: JsonObject, kind: Kind): boolean {
+  const keywords = kind === 'object' ? objectKeywords : kind === 'array' ? arrayKeywords : [];
   return keywords.some((keyword) => Object.hasOwn(schema, keyword));
 }
-const speaksOfAny = (schema: JsonObject): boolean => speaksOf(schema, 'object') || speaksOf(schema, 'array');
+const hasStructureKeywords = (schema: JsonObject): boolean =>
+  hasKeywordsFor(schema, 'object') || hasKeywordsFor(schema, 'array');
 
 function literalsOf(schema: JsonObject, draft: string): readonly unknown[] | undefined {
   const listed = memberOf(schema, 'enum');
-  if (Object.hasOwn(schema, 'const') && knows(draft, 'const')) return [schema['const']];
+  if (Object.hasOwn(schema, 'const') && supports(draft, 'const')) return [schema['const']];
   return Array.isArray(listed) ? listed : undefined;
 }
 
@@ -225,17 +239,17 @@ function kindOf(value: unknown): Kind {
 
 /** A literal's type is its JSON, except for numbers that JavaScript cannot represent. */
 const typeOfLiteral = (value: unknown): Type => {
-  const written = quote(value);
-  return written === 'null' && value !== null ? text('number') : text(written);
+  const json = quote(value);
+  return json === 'null' && value !== null ? text('number') : text(json);
 };
 
 /** Part of the generated file: rewording it would make `cg types --check` fail for existing files. */
-const forgotten = 'The schema also takes what is no object, because it has no "type": "object".';
+const missingTypeNote = 'The schema also takes what is no object, because it has no "type": "object".';
 
-function commentOf(schema: JsonObject, hasForgottenType = false): Comment {
+function commentOf(schema: JsonObject, isTypeMissing = false): Comment {
   const [description, title] = [memberOf(schema, 'description'), memberOf(schema, 'title')];
-  const found = [description, title].find((words) => typeof words === 'string' && words.trim() !== '');
-  const texts = [...(typeof found === 'string' ? [found.trim()] : []), ...(hasForgottenType ? [forgotten] : [])];
+  const found = [description, title].find((candidate) => typeof candidate === 'string' && candidate.trim() !== '');
+  const texts = [...(typeof found === 'string' ? [found.trim()] : []), ...(isTypeMissing ? [missingTypeNote] : [])];
   return {
     text: texts.length === 0 ? null : texts.join('\n\n'),
     isDeprecated: memberOf(schema, 'deprecated') === true,

@@ -20,19 +20,43 @@ interface Resource {
 }
 
 /** A schema with the context needed to interpret it. */
-export interface Place {
+export interface SchemaLocation {
   readonly schema: unknown;
   readonly draft: string;
   /** The suggested type name: the stored schema's name, or the last segment of the reference. */
   readonly name: string;
 }
 
-const one = ['additionalItems', 'additionalProperties', 'contains', 'else', 'if', 'items', 'not', 'propertyNames'];
-const more = ['then', 'unevaluatedItems', 'unevaluatedProperties', 'allOf', 'anyOf', 'oneOf', 'prefixItems'];
-const byName = ['$defs', 'definitions', 'dependencies', 'dependentSchemas', 'patternProperties', 'properties'];
+const schemaKeywords = [
+  'additionalItems',
+  'additionalProperties',
+  'contains',
+  'else',
+  'if',
+  'items',
+  'not',
+  'propertyNames',
+];
+const moreSchemaKeywords = [
+  'then',
+  'unevaluatedItems',
+  'unevaluatedProperties',
+  'allOf',
+  'anyOf',
+  'oneOf',
+  'prefixItems',
+];
+const schemaMapKeywords = [
+  '$defs',
+  'definitions',
+  'dependencies',
+  'dependentSchemas',
+  'patternProperties',
+  'properties',
+];
 /** Keywords that contain subschemas. Under any other keyword, `$id` and `$ref` are plain data. */
-const holdingSchemas: ReadonlySet<string> = new Set([...one, ...more]);
-const holdingNamedSchemas: ReadonlySet<string> = new Set(byName);
+const subschemaKeywords: ReadonlySet<string> = new Set([...schemaKeywords, ...moreSchemaKeywords]);
+const namedSubschemaKeywords: ReadonlySet<string> = new Set(schemaMapKeywords);
 
 export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -58,32 +82,36 @@ export class StoredDocuments {
   readonly #resourceOf = new Map<object, Resource>();
   readonly #dynamicAnchors = new Map<string, unknown[]>();
   readonly #names = new Map<object, string>();
-  readonly #places = new Map<string, Place>();
+  readonly #locations = new Map<string, SchemaLocation>();
 
   constructor(schemas: readonly StoredSchema[]) {
     for (const { id, name, schemaUri, draft, content } of schemas) {
-      const own = `stored:/${encodeURIComponent(id)}`;
-      const uri = withoutFragment(absolute(schemaUri ?? own, own));
+      const defaultUri = `stored:/${encodeURIComponent(id)}`;
+      const uri = withoutFragment(absolute(schemaUri ?? defaultUri, defaultUri));
       const resource = this.#open(uri, draft, content);
       this.#read(content, resource);
       if (isObject(content)) this.#names.set(content, name);
-      this.#places.set(id, { schema: content, draft, name });
+      this.#locations.set(id, { schema: content, draft, name });
     }
   }
 
-  find(schemaId: string): Place | undefined {
-    return this.#places.get(schemaId);
+  find(schemaId: string): SchemaLocation | undefined {
+    return this.#locations.get(schemaId);
   }
 
   /** Resolves a reference keyword of `from`. Returns undefined if the target depends on the value being validated. */
-  target(from: JsonObject, keyword: '$ref' | '$dynamicRef' | '$recursiveRef', draft: string): Place | undefined {
+  target(
+    from: JsonObject,
+    keyword: '$ref' | '$dynamicRef' | '$recursiveRef',
+    draft: string,
+  ): SchemaLocation | undefined {
     const reference = memberOf(from, keyword);
     const resource = this.#resourceOf.get(from);
     if (typeof reference !== 'string' || !resource) return undefined;
     const found = this.#resolve(reference, resource);
     if (found === undefined || this.#isDynamic(found, keyword, reference)) return undefined;
-    const itsDraft = isObject(found) ? (this.#resourceOf.get(found)?.draft ?? draft) : draft;
-    return { schema: found, draft: itsDraft, name: this.#nameOf(found, reference) };
+    const targetDraft = isObject(found) ? (this.#resourceOf.get(found)?.draft ?? draft) : draft;
+    return { schema: found, draft: targetDraft, name: this.#nameOf(found, reference) };
   }
 
   /** Whether the target depends on the dynamic scope, because there are several candidates. */
@@ -101,8 +129,8 @@ export class StoredDocuments {
 
   #nameOf(schema: unknown, reference: string): string {
     const known = isObject(schema) ? this.#names.get(schema) : undefined;
-    const words = decode(reference).split(/[/#]/).filter(Boolean);
-    return known ?? words.at(-1)?.replace(/\.json$/, '') ?? 'schema';
+    const segments = decode(reference).split(/[/#]/).filter(Boolean);
+    return known ?? segments.at(-1)?.replace(/\.json$/, '') ?? 'schema';
   }
 
   #resolve(reference: string, from: Resource): unknown {
@@ -116,18 +144,18 @@ export class StoredDocuments {
   }
 
   #walk(resource: Resource, pointer: string): unknown {
-    let [at, within] = [resource.root, resource];
+    let [current, currentResource] = [resource.root, resource];
     for (const token of pointer.slice(1).split('/')) {
       const name = unescapeToken(token);
-      if (isObject(at)) {
-        within = this.#resourceOf.get(at) ?? within;
-        at = memberOf(at, name);
-      } else if (Array.isArray(at)) at = at[Number(name)] as unknown;
+      if (isObject(current)) {
+        currentResource = this.#resourceOf.get(current) ?? currentResource;
+        current = memberOf(current, name);
+      } else if (Array.isArray(current)) current = current[Number(name)] as unknown;
       else return undefined;
     }
     // A reference may point to a location that no keyword marks as a schema.
-    if (isObject(at) && !this.#resourceOf.has(at)) this.#read(at, within);
-    return at;
+    if (isObject(current) && !this.#resourceOf.has(current)) this.#read(current, currentResource);
+    return current;
   }
 
   #open(uri: string, draft: string, root: unknown): Resource {
@@ -139,34 +167,36 @@ export class StoredDocuments {
   #read(schema: unknown, outer: Resource): void {
     if (Array.isArray(schema)) return schema.forEach((item) => this.#read(item, outer));
     if (!isObject(schema) || this.#resourceOf.has(schema)) return;
-    const resource = this.#within(schema, outer);
+    const resource = this.#resourceFor(schema, outer);
     this.#resourceOf.set(schema, resource);
-    this.#noteAnchors(schema, resource);
+    this.#registerAnchors(schema, resource);
     for (const [keyword, value] of Object.entries(schema)) {
-      if (holdingSchemas.has(keyword)) this.#read(value, resource);
-      if (!holdingNamedSchemas.has(keyword) || !isObject(value)) continue;
+      if (subschemaKeywords.has(keyword)) this.#read(value, resource);
+      if (!namedSubschemaKeywords.has(keyword) || !isObject(value)) continue;
       for (const part of Object.values(value)) this.#read(part, resource);
     }
   }
 
-  #within(schema: JsonObject, outer: Resource): Resource {
+  #resourceFor(schema: JsonObject, outer: Resource): Resource {
     const id = memberOf(schema, outer.draft === 'draft-04' ? 'id' : '$id');
-    const isOwn = schema === outer.root;
-    if (typeof id !== 'string' || id.startsWith('#') || isOwn) return outer;
+    const isRoot = schema === outer.root;
+    if (typeof id !== 'string' || id.startsWith('#') || isRoot) return outer;
     if (refStandsAlone(outer.draft) && Object.hasOwn(schema, '$ref')) return outer;
-    const named = memberOf(schema, '$schema');
-    const draft = draftBySchema.find(([uri]) => typeof named === 'string' && uri.test(named))?.[1] ?? outer.draft;
+    const metaSchema = memberOf(schema, '$schema');
+    const draft =
+      draftBySchema.find(([uri]) => typeof metaSchema === 'string' && uri.test(metaSchema))?.[1] ?? outer.draft;
     return this.#open(withoutFragment(absolute(id, outer.uri)), draft, schema);
   }
 
-  #noteAnchors(schema: JsonObject, { anchors, draft }: Resource): void {
+  #registerAnchors(schema: JsonObject, { anchors, draft }: Resource): void {
     const id = memberOf(schema, draft === 'draft-04' ? 'id' : '$id');
-    const old = refStandsAlone(draft) && typeof id === 'string' ? /#(.+)$/.exec(id)?.[1] : undefined;
+    const legacyAnchor = refStandsAlone(draft) && typeof id === 'string' ? /#(.+)$/.exec(id)?.[1] : undefined;
     const dynamic = memberOf(schema, '$dynamicAnchor');
-    for (const anchor of [old, memberOf(schema, '$anchor'), dynamic])
+    for (const anchor of [legacyAnchor, memberOf(schema, '$anchor'), dynamic])
       if (typeof anchor === 'string' && !anchors.has(anchor)) anchors.set(anchor, schema);
-    const shared = memberOf(schema, '$recursiveAnchor') === true ? '$recursiveAnchor' : dynamic;
-    if (typeof shared === 'string') this.#dynamicAnchors.set(shared, [...this.#candidates(shared), schema]);
+    const dynamicAnchor = memberOf(schema, '$recursiveAnchor') === true ? '$recursiveAnchor' : dynamic;
+    if (typeof dynamicAnchor === 'string')
+      this.#dynamicAnchors.set(dynamicAnchor, [...this.#candidates(dynamicAnchor), schema]);
   }
 }
 

@@ -10,7 +10,7 @@ export type Type =
 
 /** A type with its own declaration. Needed for recursive schemas, and lets users recognize a schema by its name. */
 export interface TypeName {
-  readonly wanted: string;
+  readonly preferredName: string;
   readonly comment: Comment;
   /** Undefined while the schema is being read. */
   type?: Type;
@@ -34,7 +34,7 @@ export interface Member {
  * Renders a literal that is valid in both JSON and TypeScript. Escapes the two line separators that only JSON allows.
  */
 export const quote = (value: unknown): string =>
-  JSON.stringify(value).replaceAll(/[\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16)}`);
+  JSON.stringify(value).replaceAll(/[\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16)}`);
 
 export const text = (word: string): Type => ({ is: 'text', text: word });
 export const [unknown, never] = [text('unknown'), text('never')];
@@ -60,13 +60,13 @@ export function intersection(types: readonly Type[]): Type {
 /** `neutral` is the identity element: it is dropped from the combination, and is the result of an empty one. */
 function join(is: 'union' | 'intersection', types: readonly Type[], neutral: string): Type {
   const seen = new Set<string>([neutral]);
-  const different = types.filter((type) => {
+  const distinct = types.filter((type) => {
     const key = keyOf(type);
     if (key !== '' && seen.has(key)) return false;
     seen.add(key);
     return true;
   });
-  const [only, ...others] = different;
+  const [only, ...others] = distinct;
   if (!only) return text(neutral);
-  return others.length === 0 ? only : { is, types: different };
+  return others.length === 0 ? only : { is, types: distinct };
 }

@@ -4,13 +4,17 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expressionOf, typeErrors } from '../../../../test/support/type-check';
+import { toExpression, typeErrors } from '../../../../test/support/type-check';
 import type { StoredSchema } from './write-types';
 import { writeTypes } from './write-types';
 
-const stored = (name: string, content: unknown, more: Partial<StoredSchema> = {}): StoredSchema => ({
-  ...{ id: `id of ${name}`, name, schemaUri: null, draft: '2020-12', content },
-  ...more,
+const stored = (name: string, content: unknown, overrides: Partial<StoredSchema> = {}): StoredSchema => ({
+  id: `id of ${name}`,
+  name,
+  schemaUri: null,
+  draft: '2020-12',
+  content,
+  ...overrides,
 });
 
 /** Returns the generated type for one config with this schema, without the boilerplate. */
@@ -25,16 +29,18 @@ async function typeOf(content: unknown, others: readonly StoredSchema[] = [], dr
     .trim();
 }
 
-const anObject = (properties: object, more: object = {}) => ({
-  ...{ type: 'object', properties, additionalProperties: false },
-  ...more,
+const objectSchema = (properties: object, overrides: object = {}) => ({
+  type: 'object',
+  properties,
+  additionalProperties: false,
+  ...overrides,
 });
 const [a, b] = [{ type: 'string' }, { type: 'integer' }];
 
 describe('writeTypes', () => {
   it('emits one sorted property per config, and one type per shared schema', async () => {
     const schemas = [
-      stored('web service', anObject({ port: { type: 'integer', description: 'Where it listens' } })),
+      stored('web service', objectSchema({ port: { type: 'integer', description: 'Where it listens' } })),
       stored('list', { type: 'array', items: { enum: ['one', 'two'] } }),
     ];
     const configs = [
@@ -69,7 +75,7 @@ export type List = ("one" | "two")[];
   });
 
   it('types the values that the SDK returns', async () => {
-    const service = anObject({ port: b, tls: anObject({ cert: a }) }, { required: ['port'] });
+    const service = objectSchema({ port: b, tls: objectSchema({ cert: a }) }, { required: ['port'] });
     const types = await writeTypes([{ key: 'checkout', schemaId: 'id of service' }], [stored('service', service)]);
     const client = JSON.stringify(join(process.cwd(), 'libs', 'client', 'src', 'index'));
     const errors = await typeErrors({
@@ -103,18 +109,22 @@ describe('schema conversion', () => {
   });
 
   it('combines $ref with its sibling keywords, and ignores them up to draft-07', async () => {
-    const schema = { $ref: '#/definitions/base', properties: { more: b }, definitions: { base: anObject({ one: a }) } };
+    const schema = {
+      $ref: '#/definitions/base',
+      properties: { more: b },
+      definitions: { base: objectSchema({ one: a }) },
+    };
     expect(await typeOf(schema)).toMatch(/^App\n\nexport type App = \{\n {2}more\?: number;[^]*\} & Base;/);
     expect(await typeOf(schema, [], 'draft-07')).toMatch(/^Base\n\nexport interface Base \{\n {2}one\?: string;\n\}$/);
   });
 
   it('resolves references by $id, $anchor and pointer, including to other stored schemas', async () => {
     const schemaUri = 'https://schemas.example.com/base';
-    const content = { $id: schemaUri, $defs: { port: anObject({ n: b }, { $anchor: 'port' }) }, type: 'boolean' };
+    const content = { $id: schemaUri, $defs: { port: objectSchema({ n: b }, { $anchor: 'port' }) }, type: 'boolean' };
     const base = stored('base', content, { schemaUri });
     const references = { whole: schemaUri, anchor: `${schemaUri}#port`, pointer: `${schemaUri}#/$defs/port` };
     const properties = Object.fromEntries(Object.entries(references).map(([name, $ref]) => [name, { $ref }]));
-    const text = await typeOf(anObject(properties), [base]);
+    const text = await typeOf(objectSchema(properties), [base]);
     expect(text).toContain('whole?: boolean;\n  anchor?: Port;\n  pointer?: Port;');
     expect(text.match(/interface Port/g)).toHaveLength(1);
   });
@@ -127,23 +137,23 @@ describe('schema conversion', () => {
   });
 
   it('names a type after the schema, not its title', async () => {
-    const text = await typeOf(anObject({ port: { title: 'The Port', type: 'integer' } }, { title: 'Something' }));
+    const text = await typeOf(objectSchema({ port: { title: 'The Port', type: 'integer' } }, { title: 'Something' }));
     expect(text).toMatch(/^App\n\n\/\*\*\n \* Something\n \*\/\nexport interface App \{/);
     expect(text).toContain('   * The Port\n   */\n  port?: number;');
   });
 
   it('never reads a file or makes a request', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'types-'));
-    const asked = jest.fn();
-    const server = createServer((_request, response) => (asked(), response.end('{"type":"string"}')));
+    const onRequest = jest.fn();
+    const server = createServer((_request, response) => (onRequest(), response.end('{"type":"string"}')));
     try {
       const file = join(directory, 'schema.json');
       writeFileSync(file, '{"type":"string"}');
       await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
       const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/schema.json`;
       const properties = { file: { $ref: pathToFileURL(file).href }, path: { $ref: file }, url: { $ref: url } };
-      expect(await typeOf(anObject(properties))).toContain('file?: unknown;\n  path?: unknown;\n  url?: unknown;');
-      expect(asked).not.toHaveBeenCalled();
+      expect(await typeOf(objectSchema(properties))).toContain('file?: unknown;\n  path?: unknown;\n  url?: unknown;');
+      expect(onRequest).not.toHaveBeenCalled();
     } finally {
       server.close();
       rmSync(directory, { recursive: true });
@@ -151,11 +161,11 @@ describe('schema conversion', () => {
   });
 
   it('supports recursive schemas, and turns a purely circular one into unknown', async () => {
-    const tree = anObject({ children: { type: 'array', items: { $ref: '#' } } });
+    const tree = objectSchema({ children: { type: 'array', items: { $ref: '#' } } });
     expect(await typeOf(tree)).toContain('children?: App[];');
     expect(await typeOf({ $ref: '#' })).toBe('unknown');
     expect(
-      await typeOf(anObject({ a: { $ref: '#/$defs/a' } }, { $defs: { a: { anyOf: [{ $ref: '#/$defs/a' }, a] } } })),
+      await typeOf(objectSchema({ a: { $ref: '#/$defs/a' } }, { $defs: { a: { anyOf: [{ $ref: '#/$defs/a' }, a] } } })),
     ).toContain('a?: unknown;');
   });
 
@@ -183,13 +193,13 @@ describe('user-supplied strings', () => {
   it('cannot inject code through names, literals or comments', async () => {
     const types = await writeTypes([{ key: '$2$', schemaId: 'id of "); *//' }], [stored('"); *//', content)]);
     expect(types).toContain(' * Ends here *\\/ export const injected = 1; /* $1$\n * @ts-ignore\n */');
-    const uses = names.map((name) => `one = content[${expressionOf(name)}];`);
+    const uses = names.map((name) => `one = content[${toExpression(name)}];`);
     const errors = await typeErrors({
       'configs.ts': types,
       'use.ts': [
         "import type { Configs } from './configs.js';",
         "declare const content: Configs['$2$'];",
-        `let one: ${[...names, '*/'].map(expressionOf).join(' | ')};`,
+        `let one: ${[...names, '*/'].map(toExpression).join(' | ')};`,
         ...uses,
         'export { one };',
         "import { injected } from './configs.js';",

@@ -31,5 +31,5 @@ export async function writeTypes(configs: readonly TypedConfig[], schemas: reado
       return { name: key, type: schema ? reader.declare(schema) : unknown, isRequired: true, comment: noComment };
     });
   const type = { is: 'object', members, others: null } as const;
-  return `${heading}\n${new Declarations().write({ wanted: 'Configs', comment: noComment, type })}`;
+  return `${heading}\n${new Declarations().write({ preferredName: 'Configs', comment: noComment, type })}`;
 }

@@ -1,6 +1,6 @@
 import type { Api } from '../api/api';
 import { isId } from '../api/api';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 
 export interface User {
   readonly id: string;
@@ -10,9 +10,9 @@ export interface User {
 }
 
 /** Finds a user by email address or ID. Only system administrators can see all users. */
-export async function findUser(api: Api, given: string): Promise<User> {
-  if (isId(given)) return api.get<User>(`/v1/users/${given}`);
-  const alike = await api.list<User>('/v1/users', { q: given });
-  const found = alike.find(({ email }) => email.toLowerCase() === given.toLowerCase());
-  return found ?? stop('failed', `User ${given} was not found. Run \`cg user list\` to see all users.`);
+export async function findUser(api: Api, emailOrId: string): Promise<User> {
+  if (isId(emailOrId)) return api.get<User>(`/v1/users/${emailOrId}`);
+  const candidates = await api.list<User>('/v1/users', { q: emailOrId });
+  const found = candidates.find(({ email }) => email.toLowerCase() === emailOrId.toLowerCase());
+  return found ?? stop('failed', `User ${emailOrId} was not found. Run \`cg user list\` to see all users.`);
 }

@@ -1,11 +1,11 @@
 import { Argument } from 'commander';
 import type { Command } from 'commander';
 import type { Api } from '../api/api';
-import { Refusal } from '../api/refusal';
+import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
-import { aCommand, aGroup, running } from '../command-line/command';
+import { defineCommand, defineGroup, withContext } from '../command-line/command';
 import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import type { Project } from '../projects/find-project';
 
 export const roleNames = ['viewer', 'editor', 'admin'] as const;
@@ -17,62 +17,62 @@ interface Role {
 }
 
 export const roleCommand = (): Command =>
-  aGroup('role', 'Manage project members and their roles', [listCommand(), giveCommand(), takeCommand()]);
+  defineGroup('role', 'Manage project members and their roles', [listCommand(), giveCommand(), takeCommand()]);
 
-const pathOf = ({ id }: Project): string => `/v1/projects/${id}/roles`;
+const rolesPath = ({ id }: Project): string => `/v1/projects/${id}/roles`;
 
 const listCommand = (): Command =>
-  aCommand('list', "List a project's members and their roles", ['cg role list -p shop']).action(
-    running(async ({ api, out, chosenProject }) => {
-      const project = await chosenProject();
-      const items = await api.list<Role>(pathOf(project));
-      if (items.length === 0) out.tell(`${project.name} has no members. Only system administrators can access it.`);
+  defineCommand('list', "List a project's members and their roles", ['cg role list -p shop']).action(
+    withContext(async ({ api, out, currentProject }) => {
+      const project = await currentProject();
+      const items = await api.list<Role>(rolesPath(project));
+      if (items.length === 0) out.message(`${project.name} has no members. Only system administrators can access it.`);
       out.list(items, { EMAIL: ({ email }) => email, ROLE: ({ role }) => role });
     }),
   );
 
 const giveCommand = (): Command =>
-  aCommand('give', 'Grant a user a role in a project, or change their role', [
+  defineCommand('give', 'Grant a user a role in a project, or change their role', [
     'cg role give ada@example.com editor -p shop',
     'cg role give ada@example.com viewer -p shop/production',
   ])
     .argument('<email>', "User's email address")
     .addArgument(new Argument('<role>', 'Role to grant').choices(roleNames))
     .action(
-      running(async ({ api, out, chosenProject }: Context, email: string, role: string) => {
-        const project = await chosenProject();
-        const held = await findRole(api, project, email);
-        const given = held
-          ? await api.change<Role>('PATCH', `${pathOf(project)}/${held.userId}`, { role })
-          : await api.change<Role>('POST', pathOf(project), { email, role });
-        out.object(given, '');
-        out.tell(`${email} is now ${role} of ${project.name}${held ? ` (was ${held.role})` : ''}.`);
+      withContext(async ({ api, out, currentProject }: Context, email: string, role: string) => {
+        const project = await currentProject();
+        const current = await findRole(api, project, email);
+        const granted = current
+          ? await api.change<Role>('PATCH', `${rolesPath(project)}/${current.userId}`, { role })
+          : await api.change<Role>('POST', rolesPath(project), { email, role });
+        out.object(granted, '');
+        out.message(`${email} is now ${role} of ${project.name}${current ? ` (was ${current.role})` : ''}.`);
       }),
     );
 
 const takeCommand = (): Command =>
-  aCommand('take', 'Remove a user from a project', ['cg role take ada@example.com -p shop'])
+  defineCommand('take', 'Remove a user from a project', ['cg role take ada@example.com -p shop'])
     .argument('<email>', "User's email address")
     .action(
-      running(async ({ api, out, chosenProject }, email: string) => {
-        const project = await chosenProject();
-        const held = await findRole(api, project, email);
-        if (!held)
+      withContext(async ({ api, out, currentProject }, email: string) => {
+        const project = await currentProject();
+        const current = await findRole(api, project, email);
+        if (!current)
           return stop('failed', `${email} has no role in ${project.name}. Run \`cg role list\` to see its members.`);
-        const along = await rolesInEnvironments(api, project, email);
-        await api.change('DELETE', `${pathOf(project)}/${held.userId}`);
-        const roles = along.flatMap(({ name, role }) =>
+        const environmentRoles = await rolesInEnvironments(api, project, email);
+        await api.change('DELETE', `${rolesPath(project)}/${current.userId}`);
+        const roles = environmentRoles.flatMap(({ name, role }) =>
           role === undefined ? [] : { place: `${project.name}/${name}`, role },
         );
-        const lost = [{ place: project.name, role: held.role }, ...roles];
-        const unseen = along.flatMap(({ name, role }) => (role === undefined ? name : []));
-        const undo = lost
+        const removed = [{ place: project.name, role: current.role }, ...roles];
+        const hiddenEnvironments = environmentRoles.flatMap(({ name, role }) => (role === undefined ? name : []));
+        const undo = removed
           .map(({ place, role }) => `cg role give ${shellWord(email)} ${role} -p ${shellWord(place)}`)
           .join('; ');
-        out.tell(
-          `${email} is no longer ${lost.map(({ place, role }) => `${role} of ${place}`).join(', ')}.` +
-            (unseen.length > 0
-              ? ` Any roles in ${unseen.join(', ')} were removed too, but only administrators there can see them.`
+        out.message(
+          `${email} is no longer ${removed.map(({ place, role }) => `${role} of ${place}`).join(', ')}.` +
+            (hiddenEnvironments.length > 0
+              ? ` Any roles in ${hiddenEnvironments.join(', ')} were removed too, but only administrators there can see them.`
               : '') +
             ` To undo this, run: ${undo}`,
         );
@@ -94,26 +94,26 @@ async function rolesInEnvironments(
     .map(async (environment) => {
       const { name } = environment;
       try {
-        const held = await heldBy(api, environment, email);
-        return held ? [{ name, role: held.role }] : [];
+        const current = await fetchRole(api, environment, email);
+        return current ? [{ name, role: current.role }] : [];
       } catch (error) {
-        if (error instanceof Refusal && error.status === 403) return [{ name, role: undefined }];
+        if (error instanceof ApiError && error.status === 403) return [{ name, role: undefined }];
         throw error;
       }
     });
   return (await Promise.all(found)).flat();
 }
 
-async function heldBy(api: Api, project: Project, email: string): Promise<Role | undefined> {
-  const all = await api.list<Role>(pathOf(project));
-  return all.find((one) => one.email.toLowerCase() === email.toLowerCase());
+async function fetchRole(api: Api, project: Project, email: string): Promise<Role | undefined> {
+  const all = await api.list<Role>(rolesPath(project));
+  return all.find((member) => member.email.toLowerCase() === email.toLowerCase());
 }
 
 async function findRole(api: Api, project: Project, email: string): Promise<Role | undefined> {
   try {
-    return await heldBy(api, project, email);
+    return await fetchRole(api, project, email);
   } catch (error) {
-    if (error instanceof Refusal && error.status === 403)
+    if (error instanceof ApiError && error.status === 403)
       stop('failed', `Only administrators of ${project.name} can manage its roles.`);
     throw error;
   }

@@ -1,8 +1,8 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
-import { aCommand, aGroup, running, wholeNumber } from '../command-line/command';
+import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../command-line/command';
 import { showOnce } from '../command-line/new-secret';
-import { stop } from '../command-line/stopped';
+import { stop } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import { findUser } from './find-user';
 import { roleNames } from './roles.command';
@@ -25,26 +25,27 @@ interface Options {
 }
 
 export const tokenCommand = (): Command =>
-  aGroup('token', 'Manage API tokens, which let automation act on your behalf', [
+  defineGroup('token', 'Manage API tokens, which let automation act on your behalf', [
     listCommand(),
     createCommand(),
     revokeCommand(),
   ]);
 
-const ofUser = (): Option => new Option('--user <email>', "Act on another user's tokens (system administrators only)");
+const userOption = (): Option =>
+  new Option('--user <email>', "Act on another user's tokens (system administrators only)");
 
-const pathOf = async (api: Parameters<typeof findUser>[0], user: string | undefined): Promise<string> => {
+const tokensPath = async (api: Parameters<typeof findUser>[0], user: string | undefined): Promise<string> => {
   const { id } = user === undefined ? await api.get<{ readonly id: string }>('/v1/auth/me') : await findUser(api, user);
   return `/v1/users/${id}/tokens`;
 };
 
 const listCommand = (): Command =>
-  aCommand('list', 'List your API tokens', ['cg token list', 'cg token list --user ada@example.com'])
-    .addOption(ofUser())
+  defineCommand('list', 'List your API tokens', ['cg token list', 'cg token list --user ada@example.com'])
+    .addOption(userOption())
     .action(
-      running(async ({ api, out }, { user }: Options) => {
-        const items = await api.list<Token>(await pathOf(api, user));
-        if (items.length === 0) out.tell('No API tokens found.');
+      withContext(async ({ api, out }, { user }: Options) => {
+        const items = await api.list<Token>(await tokensPath(api, user));
+        if (items.length === 0) out.message('No API tokens found.');
         out.list(items, {
           NAME: ({ name }) => name,
           ROLE: ({ role }) => role,
@@ -56,57 +57,57 @@ const listCommand = (): Command =>
     );
 
 const createCommand = (): Command =>
-  aCommand('create', 'Create an API token for a project and print it. It is shown only once', [
+  defineCommand('create', 'Create an API token for a project and print it. It is shown only once', [
     'cg token create ci -p shop --role editor --days 30',
   ])
     .argument('<name>', 'Name of the token, shown in the audit log')
-    .option('--days <n>', 'Days until the token expires, up to 365', wholeNumber, 90)
+    .option('--days <n>', 'Days until the token expires, up to 365', parsePositiveInteger, 90)
     .addOption(new Option('--role <role>', 'Limit the token to this role').choices(roleNames))
     .option('--everywhere', 'Make the token valid for all projects in which you have a role')
     .action(
-      running(async ({ api, out, chosenProject }, name: string, { days, role, everywhere }: Options) => {
-        const project = everywhere ? undefined : await chosenProject();
+      withContext(async ({ api, out, currentProject }, name: string, { days, role, everywhere }: Options) => {
+        const project = everywhere ? undefined : await currentProject();
         const body = { name, expiresInDays: days, projectId: project?.id, role };
         const created = await api.change<Token & { readonly token?: string }>(
           'POST',
-          await pathOf(api, undefined),
+          await tokensPath(api, undefined),
           body,
         );
         await showOnce(out, created, {
           secret: created.token,
           name: `the API token ${name}`,
-          otherwise: `Revoke it and create another one: cg token revoke ${created.id} --yes`,
+          recoveryHint: `Revoke it and create another one: cg token revoke ${created.id} --yes`,
         });
-        out.tell(
+        out.message(
           `Created an API token for ${project?.name ?? 'all your projects'}. It expires at ${created.expiresAt}.`,
         );
       }),
     );
 
 const revokeCommand = (): Command =>
-  aCommand('revoke', 'Revoke an API token permanently', ['cg token revoke ci --yes'])
+  defineCommand('revoke', 'Revoke an API token permanently', ['cg token revoke ci --yes'])
     .argument('<token>', 'Token name or ID')
     .option('--yes', 'Confirm the revocation')
-    .addOption(ofUser())
+    .addOption(userOption())
     .action(
-      running(async ({ api, out }, given: string, { user, yes }: Options) => {
-        const path = await pathOf(api, user);
-        const found = (await api.list<Token>(path)).filter(({ id, name }) => id === given || name === given);
+      withContext(async ({ api, out }, nameOrId: string, { user, yes }: Options) => {
+        const path = await tokensPath(api, user);
+        const found = (await api.list<Token>(path)).filter(({ id, name }) => id === nameOrId || name === nameOrId);
         const [only, other] = found;
         if (!only)
-          return stop('failed', `API token "${given}" was not found. Run \`cg token list\` to see the tokens.`);
-        if (other) stop('failed', `Several API tokens are named ${given}. Specify one by ID: cg token list`);
+          return stop('failed', `API token "${nameOrId}" was not found. Run \`cg token list\` to see the tokens.`);
+        if (other) stop('failed', `Several API tokens are named ${nameOrId}. Specify one by ID: cg token list`);
         if (!yes) {
           const { name, lastUsedOn } = only;
-          const use = lastUsedOn === null ? 'It has never been used.' : `It was last used on ${lastUsedOn}.`;
+          const usage = lastUsedOn === null ? 'It has never been used.' : `It was last used on ${lastUsedOn}.`;
           const lines = [
             `This would revoke API token ${name}.`,
-            use,
+            usage,
             'This cannot be undone. Anything that uses it will need a new token.',
           ];
           stop('failed', hangingIndent([...lines, 'Add --yes to confirm.']));
         }
         await api.change('DELETE', `${path}/${only.id}`);
-        out.tell(`Revoked API token ${only.name}.`);
+        out.message(`Revoked API token ${only.name}.`);
       }),
     );

@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
-import { ask, readLine } from '../account/ask';
-import { aCommand, aGroup, running } from '../command-line/command';
+import { promptFor, readLine } from '../account/prompt';
+import { defineCommand, defineGroup, withContext } from '../command-line/command';
 import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/stopped';
-import type { Deleted, DeletedKind } from '../deletions/deleted-things';
-import { describeReturn, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-things';
-import { requireYes } from '../deletions/deletion-preview';
+import { stop } from '../command-line/command-error';
+import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
+import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
+import { confirmDeletion } from '../deletions/deletion-preview';
 import type { User } from './find-user';
 import { findUser } from './find-user';
 
@@ -16,7 +16,7 @@ interface Options {
 }
 
 export const userCommand = (): Command =>
-  aGroup('user', 'Manage user accounts', [
+  defineGroup('user', 'Manage user accounts', [
     listCommand(),
     createCommand(),
     passwordCommand(),
@@ -24,13 +24,17 @@ export const userCommand = (): Command =>
     restoreCommand(),
   ]);
 
-const deletedUsers: DeletedKind<User & Deleted> = { noun: 'user', path: '/v1/users', nameOf: ({ email }) => email };
+const deletedUsers: DeletedResourceType<User & DeletedResource> = {
+  noun: 'user',
+  path: '/v1/users',
+  nameOf: ({ email }) => email,
+};
 
 const listCommand = (): Command =>
-  aCommand('list', 'List all users', ['cg user list', 'cg user list --deleted'])
+  defineCommand('list', 'List all users', ['cg user list', 'cg user list --deleted'])
     .option('--deleted', 'List deleted users who can be restored')
     .action(
-      running(async ({ api, out }, { deleted }: { readonly deleted?: true }) => {
+      withContext(async ({ api, out }, { deleted }: { readonly deleted?: true }) => {
         if (deleted) return listDeleted(api, out, deletedUsers);
         out.list(await api.list<User>('/v1/users'), {
           EMAIL: ({ email }) => email,
@@ -41,7 +45,7 @@ const listCommand = (): Command =>
     );
 
 const createCommand = (): Command =>
-  aCommand('create', 'Create a user', [
+  defineCommand('create', 'Create a user', [
     'cg user create ada@example.com --name "Ada Lovelace"',
     'cg user create ops@example.com --admin --password-stdin < password.txt',
   ])
@@ -50,67 +54,71 @@ const createCommand = (): Command =>
     .option('--admin', 'Make the user a system administrator, with full access')
     .option('--password-stdin', 'Read the password from standard input instead of prompting')
     .action(
-      running(async ({ api, out }, email: string, { name, admin, passwordStdin }: Options) => {
-        const password = await newPassword(passwordStdin);
+      withContext(async ({ api, out }, email: string, { name, admin, passwordStdin }: Options) => {
+        const password = await readNewPassword(passwordStdin);
         const created = await api.change<User>('POST', '/v1/users', { email, password, name, isAdmin: admin });
         out.object(created, '');
-        out.tell(
+        out.message(
           `Created ${email}${admin ? ' as a system administrator.' : `. To grant them access to a project, run: cg role give ${shellWord(email)} viewer`}`,
         );
       }),
     );
 
 const passwordCommand = (): Command =>
-  aCommand('password', "Reset another user's password and revoke their sessions", ['cg user password ada@example.com'])
+  defineCommand('password', "Reset another user's password and revoke their sessions", [
+    'cg user password ada@example.com',
+  ])
     .argument('<email>', "User's email address")
     .option('--password-stdin', 'Read the password from standard input instead of prompting')
     .addHelpText('after', '\nA suspended SSO user is also unlinked from SSO, and their API tokens are deleted.')
     .action(
-      running(async ({ api, out }, email: string, { passwordStdin }: Options) => {
+      withContext(async ({ api, out }, email: string, { passwordStdin }: Options) => {
         const { id } = await findUser(api, email);
-        await api.change('PATCH', `/v1/users/${id}`, { password: await newPassword(passwordStdin) });
-        out.tell(
+        await api.change('PATCH', `/v1/users/${id}`, { password: await readNewPassword(passwordStdin) });
+        out.message(
           `Reset the password of ${email}, who must log in again. Existing access tokens stay valid until they expire.`,
         );
       }),
     );
 
 const deleteCommand = (): Command =>
-  aCommand('delete', 'Delete a user, including their roles and API tokens', ['cg user delete ada@example.com --yes'])
+  defineCommand('delete', 'Delete a user, including their roles and API tokens', [
+    'cg user delete ada@example.com --yes',
+  ])
     .argument('<email>', "User's email address")
     .option('--yes', 'Confirm the deletion')
     .action(
-      running(async ({ api, out, target }, email: string, { yes }: { readonly yes?: true }) => {
+      withContext(async ({ api, out, targetFlags }, email: string, { yes }: { readonly yes?: true }) => {
         const { id } = await findUser(api, email);
         const tokens = yes ? [] : await api.list<{ readonly name: string }>(`/v1/users/${id}/tokens`);
         const names = tokens.map(({ name }) => name).join(', ');
         const what = `user ${email}${names && ` and permanently revoke their API tokens: ${names}`}`;
-        const preview = await requireYes(api, { path: `/v1/users/${id}`, what, kind: 'other', yes });
+        const preview = await confirmDeletion(api, { path: `/v1/users/${id}`, description: what, kind: 'other', yes });
         await api.change('DELETE', `/v1/users/${id}`);
-        out.tell(`Deleted user ${email}.${describeReturn(preview, `user restore ${id}${target}`)}`);
+        out.message(`Deleted user ${email}.${describeRestore(preview, `user restore ${id}${targetFlags}`)}`);
       }),
     );
 
 const restoreCommand = (): Command =>
-  aCommand('restore', 'Restore a user who was deleted in the last 24 hours, with their password and roles', [
+  defineCommand('restore', 'Restore a user who was deleted in the last 24 hours, with their password and roles', [
     'cg user restore ada@example.com',
   ])
     .argument('<user>', 'Email address or ID, as shown by cg user list --deleted')
     .option('--email <email>', 'New email address, if the old one is now in use')
     .addHelpText('after', "\nThe user's sessions and API tokens are not restored.")
     .action(
-      running(async ({ api, out }, given: string, { email }: { readonly email?: string }) => {
-        const { id } = await findDeleted(api, given, deletedUsers);
+      withContext(async ({ api, out }, emailOrId: string, { email }: { readonly email?: string }) => {
+        const { id } = await findDeleted(api, emailOrId, deletedUsers);
         const restored = await restoreAs<User>(api, `/v1/users/${id}`, 'email', email);
         out.object(restored, '');
-        out.tell(`Restored ${restored.email}. They can log in again, but need new API tokens.`);
+        out.message(`Restored ${restored.email}. They can log in again, but need new API tokens.`);
       }),
     );
 
-async function newPassword(isPiped: true | undefined): Promise<string> {
+async function readNewPassword(isPiped: true | undefined): Promise<string> {
   const option = '--password-stdin';
   if (isPiped) return readLine();
-  const password = await ask('New password', { option, isSecret: true });
-  const again = await ask('Confirm password', { option, isSecret: true });
-  return again === password ? password : stop('failed', 'The passwords do not match. Nothing was changed.');
+  const password = await promptFor('New password', { option, isSecret: true });
+  const confirmation = await promptFor('Confirm password', { option, isSecret: true });
+  return confirmation === password ? password : stop('failed', 'The passwords do not match. Nothing was changed.');
 }

@@ -2,13 +2,13 @@ import { webhookLabel } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { Api } from '../api/api';
-import { aCommand, aGroup, running } from '../command-line/command';
+import { defineCommand, defineGroup, withContext } from '../command-line/command';
 import { showOnce } from '../command-line/new-secret';
 import type { Output } from '../command-line/output';
-import { stop } from '../command-line/stopped';
-import type { Deleted, DeletedKind } from '../deletions/deleted-things';
-import { describeReturn, findDeleted, listDeleted } from '../deletions/deleted-things';
-import { requireYes } from '../deletions/deletion-preview';
+import { stop } from '../command-line/command-error';
+import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
+import { describeRestore, findDeleted, listDeleted } from '../deletions/deleted-resources';
+import { confirmDeletion } from '../deletions/deletion-preview';
 import type { Project } from '../projects/find-project';
 
 interface Webhook {
@@ -21,7 +21,7 @@ interface Webhook {
 }
 
 export const webhookCommand = (): Command =>
-  aGroup('webhook', "Manage a project's webhooks", [
+  defineGroup('webhook', "Manage a project's webhooks", [
     listCommand(),
     createCommand(),
     secretCommand(),
@@ -30,15 +30,18 @@ export const webhookCommand = (): Command =>
   ]);
 
 const listCommand = (): Command =>
-  aCommand('list', "List a project's webhooks", ['cg webhook list -p shop'])
+  defineCommand('list', "List a project's webhooks", ['cg webhook list -p shop'])
     .option('--deleted', 'List deleted webhooks that can be restored')
     .action(
-      running(async ({ api, out, chosenProject }, { deleted }: { readonly deleted?: true }) => {
-        const project = await chosenProject();
+      withContext(async ({ api, out, currentProject }, { deleted }: { readonly deleted?: true }) => {
+        const project = await currentProject();
         if (deleted)
-          return listDeleted<Webhook & Deleted>(api, out, { ...deletedWebhooks(project), nameOf: webhookLabel });
-        const items = await api.list<Webhook>(pathOf(project));
-        if (items.length === 0) out.tell(`${project.name} has no webhooks.`);
+          return listDeleted<Webhook & DeletedResource>(api, out, {
+            ...deletedWebhooks(project),
+            nameOf: webhookLabel,
+          });
+        const items = await api.list<Webhook>(webhooksPath(project));
+        if (items.length === 0) out.message(`${project.name} has no webhooks.`);
         out.list(items, {
           URL: webhookLabel,
           EVENTS: ({ events }) => events.join(' '),
@@ -57,7 +60,7 @@ interface NewWebhook {
 }
 
 const createCommand = (): Command =>
-  aCommand('create', 'Create a webhook and print its signing secret, which is shown only once', [
+  defineCommand('create', 'Create a webhook and print its signing secret, which is shown only once', [
     'cg webhook create https://ci.example.com/hooks/configs',
     '# Post changes in all environments to a chat channel',
     'cg webhook create "$SLACK_WEBHOOK_URL" --format slack --environments',
@@ -70,95 +73,97 @@ const createCommand = (): Command =>
     .option('--environments', "Also send events from the project's environments")
     .option('--description <text>', 'Description of the webhook')
     .action(
-      running(
+      withContext(
         async (
-          { api, out, chosenProject, target },
+          { api, out, currentProject, targetFlags },
           url: string,
           { events, format, environments: includeEnvironments, description }: NewWebhook,
         ) => {
-          const project = await chosenProject();
+          const project = await currentProject();
           const body = { url, events, format, includeEnvironments, description };
-          const created = await api.change<WithSecret>('POST', pathOf(project), body);
-          await showSecret(out, created, target);
-          out.tell(`${webhookLabel(created)} will be notified of changes in ${project.name}.`);
+          const created = await api.change<WithSecret>('POST', webhooksPath(project), body);
+          await showSecret(out, created, targetFlags);
+          out.message(`${webhookLabel(created)} will be notified of changes in ${project.name}.`);
         },
       ),
     );
 
 const secretCommand = (): Command =>
-  aCommand('new-secret', "Rotate a webhook's signing secret and print the new one", [
+  defineCommand('new-secret', "Rotate a webhook's signing secret and print the new one", [
     'cg webhook new-secret https://ci.example.com/hooks/configs',
   ])
     .argument('<webhook>', 'Webhook URL or ID')
     .addHelpText('after', '\nFor the next 24 hours, deliveries are signed with both secrets.')
     .action(
-      running(async ({ api, out, chosenProject, target }, given: string) => {
-        const project = await chosenProject();
-        const { id } = await findWebhook(api, project, given);
-        const path = `${pathOf(project)}/${id}/rotate-secret`;
-        const made = await api.change<WithSecret & { readonly previousSecretUntil: string | null }>('POST', path);
-        await showSecret(out, made, target);
-        const until = made.previousSecretUntil;
-        out.tell(
-          `Deliveries to ${webhookLabel(made)} are now signed with the new secret${until === null ? '' : `, and also with the old one until ${until}`}.`,
+      withContext(async ({ api, out, currentProject, targetFlags }, urlOrId: string) => {
+        const project = await currentProject();
+        const { id } = await findWebhook(api, project, urlOrId);
+        const path = `${webhooksPath(project)}/${id}/rotate-secret`;
+        const webhook = await api.change<WithSecret & { readonly previousSecretUntil: string | null }>('POST', path);
+        await showSecret(out, webhook, targetFlags);
+        const until = webhook.previousSecretUntil;
+        out.message(
+          `Deliveries to ${webhookLabel(webhook)} are now signed with the new secret${until === null ? '' : `, and also with the old one until ${until}`}.`,
         );
       }),
     );
 
 const deleteCommand = (): Command =>
-  aCommand('delete', 'Delete a webhook', ['cg webhook delete https://ci.example.com/hooks/configs --yes'])
+  defineCommand('delete', 'Delete a webhook', ['cg webhook delete https://ci.example.com/hooks/configs --yes'])
     .argument('<webhook>', 'Webhook URL or ID')
     .option('--yes', 'Confirm the deletion')
     .action(
-      running(async ({ api, out, chosenProject, target }, given: string, { yes }: { readonly yes?: true }) => {
-        const project = await chosenProject();
-        const webhook = await findWebhook(api, project, given);
-        const [id, url] = [webhook.id, webhookLabel(webhook)];
-        const path = `${pathOf(project)}/${id}`;
-        const preview = await requireYes(api, {
-          path,
-          what: `webhook ${url} from ${project.name}`,
-          kind: 'other',
-          yes,
-        });
-        await api.change('DELETE', path);
-        out.tell(
-          `Deleted webhook ${url} from ${project.name}.${describeReturn(preview, `webhook restore ${id}${target}`)}`,
-        );
-      }),
+      withContext(
+        async ({ api, out, currentProject, targetFlags }, urlOrId: string, { yes }: { readonly yes?: true }) => {
+          const project = await currentProject();
+          const webhook = await findWebhook(api, project, urlOrId);
+          const [id, url] = [webhook.id, webhookLabel(webhook)];
+          const path = `${webhooksPath(project)}/${id}`;
+          const preview = await confirmDeletion(api, {
+            path,
+            description: `webhook ${url} from ${project.name}`,
+            kind: 'other',
+            yes,
+          });
+          await api.change('DELETE', path);
+          out.message(
+            `Deleted webhook ${url} from ${project.name}.${describeRestore(preview, `webhook restore ${id}${targetFlags}`)}`,
+          );
+        },
+      ),
     );
 
 const restoreCommand = (): Command =>
-  aCommand('restore', 'Restore a webhook that was deleted in the last 24 hours, with its signing secret', [
+  defineCommand('restore', 'Restore a webhook that was deleted in the last 24 hours, with its signing secret', [
     'cg webhook restore https://ci.example.com/hooks/configs',
   ])
     .argument('<webhook>', 'URL or ID, as shown by cg webhook list --deleted')
     .addHelpText('after', '\nEvents that occurred while the webhook was deleted are not delivered.')
     .action(
-      running(async ({ api, out, chosenProject }, given: string) => {
-        const project = await chosenProject();
-        const { id } = await findDeleted(api, given, deletedWebhooks(project));
-        const restored = await api.change<Webhook>('POST', `${pathOf(project)}/${id}/restore`);
+      withContext(async ({ api, out, currentProject }, urlOrId: string) => {
+        const project = await currentProject();
+        const { id } = await findDeleted(api, urlOrId, deletedWebhooks(project));
+        const restored = await api.change<Webhook>('POST', `${webhooksPath(project)}/${id}/restore`);
         out.object(restored, '');
-        out.tell(`${webhookLabel(restored)} will be notified of changes in ${project.name} again.`);
+        out.message(`${webhookLabel(restored)} will be notified of changes in ${project.name} again.`);
       }),
     );
 
-const pathOf = ({ id }: Project): string => `/v1/projects/${id}/webhooks`;
+const webhooksPath = ({ id }: Project): string => `/v1/projects/${id}/webhooks`;
 
-const deletedWebhooks = (project: Project): DeletedKind<Webhook & Deleted> => ({
+const deletedWebhooks = (project: Project): DeletedResourceType<Webhook & DeletedResource> => ({
   noun: 'webhook',
-  path: pathOf(project),
+  path: webhooksPath(project),
   nameOf: ({ url }) => url,
 });
 
-async function findWebhook(api: Api, project: Project, given: string): Promise<Webhook> {
-  const [only, other] = (await api.list<Webhook>(pathOf(project))).filter(
-    ({ id, url }) => id === given || url === given,
+async function findWebhook(api: Api, project: Project, urlOrId: string): Promise<Webhook> {
+  const [only, other] = (await api.list<Webhook>(webhooksPath(project))).filter(
+    ({ id, url }) => id === urlOrId || url === urlOrId,
   );
   if (!only)
-    return stop('failed', `${project.name} has no webhook ${given}. Run \`cg webhook list\` to see its webhooks.`);
-  if (other) stop('failed', `Several webhooks have the URL ${given}. Specify one by ID: cg webhook list`);
+    return stop('failed', `${project.name} has no webhook ${urlOrId}. Run \`cg webhook list\` to see its webhooks.`);
+  if (other) stop('failed', `Several webhooks have the URL ${urlOrId}. Specify one by ID: cg webhook list`);
   return only;
 }
 
@@ -167,9 +172,9 @@ interface WithSecret extends Webhook {
   readonly secret?: string;
 }
 
-const showSecret = (out: Output, made: WithSecret, target: string): Promise<void> =>
-  showOnce(out, made, {
-    secret: made.secret,
-    name: `the signing secret of webhook ${webhookLabel(made)}`,
-    otherwise: `To generate another one, run: cg webhook new-secret ${made.id}${target}`,
+const showSecret = (out: Output, webhook: WithSecret, targetFlags: string): Promise<void> =>
+  showOnce(out, webhook, {
+    secret: webhook.secret,
+    name: `the signing secret of webhook ${webhookLabel(webhook)}`,
+    recoveryHint: `To generate another one, run: cg webhook new-secret ${webhook.id}${targetFlags}`,
   });

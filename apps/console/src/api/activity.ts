@@ -1,10 +1,10 @@
 import type { Span } from '../screens/activity/activity-search';
-import { beginOf } from '../screens/activity/activity-search';
-import type { Shapes } from './client';
+import { startOfSpan } from '../screens/activity/activity-search';
+import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { filteredPages } from './queries';
+import { filteredPagedQuery } from './queries';
 
-export type Activity = Shapes['ActivityDto'];
+export type Activity = ApiSchemas['ActivityDto'];
 
 export interface ActivityFilter {
   /** A project (including its environments) or a single environment. Defaults to everything the user can see. */
@@ -15,12 +15,13 @@ export interface ActivityFilter {
 
 /** The activity feed, newest first. */
 export const activity = ({ projectId, actorId, last }: ActivityFilter) =>
-  filteredPages(['activity', { projectId, actorId, last }], (cursor, signal) => {
+  filteredPagedQuery(['activity', { projectId, actorId, last }], (cursor, signal) => {
     const query = {
-      ...{ limit: 30, cursor },
+      limit: 30,
+      cursor,
       ...(projectId && { projectId }),
       ...(actorId && { actorId }),
-      ...(last && { since: beginOf(last) }),
+      ...(last && { since: startOfSpan(last) }),
     };
     return dataOf(api.GET('/v1/activity', { params: { query }, signal }));
   });

@@ -15,7 +15,8 @@ it('extracts the keys regardless of content and chunk boundaries', async () => {
     const found: unknown[] = [];
     const body = new ReadableStream<Uint8Array>({
       start(controller) {
-        for (let at = 0; at < bytes.length; at += size) controller.enqueue(bytes.subarray(at, at + size));
+        for (let offset = 0; offset < bytes.length; offset += size)
+          controller.enqueue(bytes.subarray(offset, offset + size));
         controller.close();
       },
     });

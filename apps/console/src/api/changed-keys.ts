@@ -16,9 +16,9 @@ export async function* changedKeys(body: ReadableStream<Uint8Array>): AsyncGener
 
 /** Ignores the contents, which may have a `key` field of their own. */
 function keysOf(data: string): readonly string[] {
-  const told = JSON.parse(data) as
+  const event = JSON.parse(data) as
     | { readonly key?: string; readonly items?: readonly { key: string }[] }
     | { key: string }[];
-  const changes = Array.isArray(told) ? told : (told.items ?? [told]);
+  const changes = Array.isArray(event) ? event : (event.items ?? [event]);
   return changes.flatMap(({ key }) => key ?? []);
 }

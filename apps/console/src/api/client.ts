@@ -1,12 +1,12 @@
 import createClient from 'openapi-fetch';
-import { nodeUrl } from '../address';
+import { nodeUrl } from '../urls';
 import { readJson, writeJson } from '../json/json-text';
 import type { components, paths } from './api-types';
 import { login } from './login';
 import { health } from './node-health';
 import { hasCode, problemOf, unreachable } from './problem';
 
-export type Shapes = components['schemas'];
+export type ApiSchemas = components['schemas'];
 
 /** A response whose `json()` preserves the exact source text of stored values. */
 class ExactResponse extends Response {
@@ -16,7 +16,7 @@ class ExactResponse extends Response {
 }
 
 /** Treats a truncated response like no response: the outcome is unknown in both cases. */
-const lost =
+const rejectAsUnreachable =
   (signal: AbortSignal) =>
   (error: unknown): Promise<never> =>
     Promise.reject(signal.aborted ? error : unreachable());
@@ -28,9 +28,11 @@ async function send(request: Request): Promise<Response> {
   for (let attempt = 1; ; attempt++) {
     const accessToken = await login.accessToken();
     headers.set('Authorization', `Bearer ${accessToken}`);
-    const answer = await fetch(withFreshness(request), { method, headers, signal, body }).catch(lost(signal));
-    if (answer.status !== 401 || attempt > 2 || (await isAboutPassword(answer))) return answer;
-    await login.refuse(accessToken);
+    const reply = await fetch(urlWithConsistency(request), { method, headers, signal, body }).catch(
+      rejectAsUnreachable(signal),
+    );
+    if (reply.status !== 401 || attempt > 2 || (await isPasswordError(reply))) return reply;
+    await login.renewRejectedToken(accessToken);
   }
 }
 
@@ -38,28 +40,28 @@ async function send(request: Request): Promise<Response> {
  * Whether the 401 is for a password in the body rather than for the access token. Such a request must not be retried,
  * because every attempt counts as a failed login.
  */
-async function isAboutPassword(answer: Response): Promise<boolean> {
-  const body: unknown = await answer
+async function isPasswordError(reply: Response): Promise<boolean> {
+  const body: unknown = await reply
     .clone()
     .json()
     .catch(() => undefined);
-  return hasCode(problemOf(answer, body), 'invalid-credentials');
+  return hasCode(problemOf(reply, body), 'invalid-credentials');
 }
 
 /** Requests a local read while the node has no quorum, since it can still serve those. */
-function withFreshness({ method, url }: Request): string {
-  if (method !== 'GET' || health.get().is !== 'noQuorum') return url;
+function urlWithConsistency({ method, url }: Request): string {
+  if (method !== 'GET' || health.get().status !== 'noQuorum') return url;
   return `${url}${url.includes('?') ? '&' : '?'}consistency=local`;
 }
 
-async function exactly(request: Request): Promise<Response> {
-  const answer = await send(request);
-  if (!answer.ok || !answer.headers.get('Content-Type')?.startsWith('application/json')) return answer;
-  const text = await answer.text().catch(lost(request.signal));
-  const headers = new Headers(answer.headers);
+async function fetchExact(request: Request): Promise<Response> {
+  const reply = await send(request);
+  if (!reply.ok || !reply.headers.get('Content-Type')?.startsWith('application/json')) return reply;
+  const text = await reply.text().catch(rejectAsUnreachable(request.signal));
+  const headers = new Headers(reply.headers);
   // Without a length, openapi-fetch would parse the body itself.
   headers.set('Content-Length', String(text.length));
-  return new ExactResponse(text, { status: answer.status, headers });
+  return new ExactResponse(text, { status: reply.status, headers });
 }
 
 /** The public API client, typed from the OpenAPI document. */
@@ -67,31 +69,31 @@ export const api = createClient<paths>({
   baseUrl: nodeUrl,
   // Wrapped because openapi-fetch passes the headers as a second argument.
   bodySerializer: (body: unknown) => writeJson(body),
-  fetch: exactly,
+  fetch: fetchExact,
 });
 
 /** Opens a streaming response: a watch stream or a file download. */
-export const openStream = (path: string, signal: AbortSignal): Promise<Response> => ask(path, { signal });
+export const openStream = (path: string, signal: AbortSignal): Promise<Response> => requestOrThrow(path, { signal });
 
 /** Untyped request, for responses that have the same shape on several routes. */
-export const askFor = async <Answer>(path: string, init: RequestInit): Promise<Answer> =>
-  (await (await ask(path, init)).json()) as Answer;
+export const requestJson = async <Result>(path: string, init: RequestInit): Promise<Result> =>
+  (await (await requestOrThrow(path, init)).json()) as Result;
 
-async function ask(path: string, init: RequestInit): Promise<Response> {
-  const answer = await send(new Request(nodeUrl + path, init));
-  if (!answer.ok) throw problemOf(answer, await answer.json().catch(() => undefined));
-  return answer;
+async function requestOrThrow(path: string, init: RequestInit): Promise<Response> {
+  const reply = await send(new Request(nodeUrl + path, init));
+  if (!reply.ok) throw problemOf(reply, await reply.json().catch(() => undefined));
+  return reply;
 }
 
-interface Answer<Data> {
+interface Result<Data> {
   readonly data?: Data;
   readonly error?: unknown;
   readonly response: Response;
 }
 
 /** Returns the body of a successful response, or throws a `Problem`. */
-export async function dataOf<Data>(answer: Promise<Answer<Data>>): Promise<Data> {
-  const { data, error, response } = await answer;
+export async function dataOf<Data>(reply: Promise<Result<Data>>): Promise<Data> {
+  const { data, error, response } = await reply;
   if (!response.ok) throw problemOf(response, error);
   return data as Data;
 }

@@ -1,13 +1,13 @@
-import type { Shapes } from './client';
+import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { pages } from './queries';
+import { pagedQuery } from './queries';
 
-export type Compared = Shapes['ComparedConfigDto'];
+export type Compared = ApiSchemas['ComparedConfigDto'];
 
 /** The differences between two projects, or between a point in time and now. `left` may be `ID@TIME`. */
 export const comparison = (left: string, right: string) =>
   // Keyed under the right-hand project, so that a change there invalidates it.
-  pages(['project', right, 'configs', 'comparison', left], (cursor, signal) => {
+  pagedQuery(['project', right, 'configs', 'comparison', left], (cursor, signal) => {
     const query = { left, right, differing: true, limit: 50, cursor };
     return dataOf(api.GET('/v1/compare', { params: { query }, signal }));
   });

@@ -1,19 +1,19 @@
-import { nodeUrl } from '../address';
+import { nodeUrl } from '../urls';
 import { Subject, useSubject } from './subject';
 
 export type NodeHealth =
-  | { readonly is: 'healthy' }
+  | { readonly status: 'healthy' }
   /** The node has no quorum: it serves local reads and rejects writes. */
-  | { readonly is: 'noQuorum' }
-  | { readonly is: 'unready'; readonly reason: string }
-  | { readonly is: 'unreachable' };
+  | { readonly status: 'noQuorum' }
+  | { readonly status: 'unready'; readonly reason: string }
+  | { readonly status: 'unreachable' };
 
 interface Readiness {
   readonly checks?: Readonly<Record<string, { readonly status: string; readonly detail: string }>>;
 }
 
-const everyMs = 5_000;
-export const health = new Subject<NodeHealth>({ is: 'healthy' });
+const pollIntervalMs = 5_000;
+export const health = new Subject<NodeHealth>({ status: 'healthy' });
 
 /**
  * Polls the node's health while the page is visible. The first poll is immediate, because without a quorum all other
@@ -22,7 +22,7 @@ export const health = new Subject<NodeHealth>({ is: 'healthy' });
 export function watchHealth(): () => void {
   const refreshIfVisible = (): void => void (document.visibilityState === 'visible' && refreshHealth());
   refreshIfVisible();
-  const timer = setInterval(refreshIfVisible, everyMs);
+  const timer = setInterval(refreshIfVisible, pollIntervalMs);
   document.addEventListener('visibilitychange', refreshIfVisible);
   return () => {
     clearInterval(timer);
@@ -31,18 +31,18 @@ export function watchHealth(): () => void {
 }
 
 export async function refreshHealth(): Promise<void> {
-  const next = await fetch(`${nodeUrl}/ready`).then(readHealth, (): NodeHealth => ({ is: 'unreachable' }));
+  const next = await fetch(`${nodeUrl}/ready`).then(readHealth, (): NodeHealth => ({ status: 'unreachable' }));
   if (JSON.stringify(next) !== JSON.stringify(health.get())) health.set(next);
 }
 
-async function readHealth(answer: Response): Promise<NodeHealth> {
-  if (answer.ok) return { is: 'healthy' };
-  const { checks = {} } = (await answer.json().catch(() => ({}))) as Readiness;
-  if (checks['raft']?.status === 'unavailable') return { is: 'noQuorum' };
-  const wrong = Object.values(checks).find(({ status }) => status === 'unavailable');
-  return { is: 'unready', reason: wrong?.detail ?? `it returned HTTP ${answer.status}` };
+async function readHealth(response: Response): Promise<NodeHealth> {
+  if (response.ok) return { status: 'healthy' };
+  const { checks = {} } = (await response.json().catch(() => ({}))) as Readiness;
+  if (checks['raft']?.status === 'unavailable') return { status: 'noQuorum' };
+  const failing = Object.values(checks).find(({ status }) => status === 'unavailable');
+  return { status: 'unready', reason: failing?.detail ?? `it returned HTTP ${response.status}` };
 }
 
 /** The reason why writes are currently disabled, or undefined. */
 export const useOutage = (): string | undefined =>
-  useSubject(health).is === 'healthy' ? undefined : 'The node is not accepting changes right now';
+  useSubject(health).status === 'healthy' ? undefined : 'The node is not accepting changes right now';

@@ -1,15 +1,15 @@
 import type { Query } from '@tanstack/react-query';
 import { changedKeys } from './changed-keys';
 import { openStream } from './client';
-import { queries } from './queries';
+import { queryClient } from './queries';
 
-const pauseMs = 3_000;
+const reconnectDelayMs = 3_000;
 
 /**
  * Watches a project's configs while the page is visible, and refetches the ones that change. Browsers allow only six
  * connections per host across all tabs, so a hidden tab closes its stream.
  */
-export function followProject(projectId: string): () => void {
+export function watchProject(projectId: string): () => void {
   let stream: AbortController | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -18,43 +18,43 @@ export function followProject(projectId: string): () => void {
     stream?.abort();
     stream = undefined;
   };
-  const follow = async (): Promise<void> => {
-    const own = (stream = new AbortController());
+  const watch = async (): Promise<void> => {
+    const controller = (stream = new AbortController());
     try {
-      const { body } = await openStream(`/v1/projects/${projectId}/watch`, own.signal);
+      const { body } = await openStream(`/v1/projects/${projectId}/watch`, controller.signal);
       // Cached data may predate the start of the stream.
-      drop(projectId);
-      if (body) for await (const changed of changedKeys(body)) drop(projectId, changed);
+      invalidate(projectId);
+      if (body) for await (const changed of changedKeys(body)) invalidate(projectId, changed);
     } catch {
       // The page header already reports node problems, so just retry.
     }
-    if (!own.signal.aborted) timer = setTimeout(() => void follow(), pauseMs);
+    if (!controller.signal.aborted) timer = setTimeout(() => void watch(), reconnectDelayMs);
   };
-  const followIfVisible = (): void => {
+  const watchIfVisible = (): void => {
     stop();
-    if (document.visibilityState === 'visible') void follow();
+    if (document.visibilityState === 'visible') void watch();
   };
-  followIfVisible();
-  document.addEventListener('visibilitychange', followIfVisible);
+  watchIfVisible();
+  document.addEventListener('visibilitychange', watchIfVisible);
   return () => {
-    document.removeEventListener('visibilitychange', followIfVisible);
+    document.removeEventListener('visibilitychange', watchIfVisible);
     stop();
   };
 }
 
-function drop(projectId: string, keys?: readonly string[]): void {
-  const isAbout = ({ queryKey: [, , kind, key] }: Query): boolean => {
+function invalidate(projectId: string, keys?: readonly string[]): void {
+  const isAffected = ({ queryKey: [, , kind, key] }: Query): boolean => {
     if (kind === 'config') return keys?.includes(String(key)) ?? true;
     return kind === 'configs' || kind === 'revisions' || kind === 'changesets' || kind === 'secrets';
   };
   const queryKey = ['project', projectId];
   // Also cancel initial fetches in flight: their responses may predate the change.
-  const isFirst = (query: Query): boolean => query.state.data === undefined && isAbout(query);
-  void queries
-    .cancelQueries({ queryKey, fetchStatus: 'fetching', predicate: isFirst })
-    .then(() => queries.invalidateQueries({ queryKey, predicate: isAbout }));
-  void queries.invalidateQueries({ queryKey: ['activity'] });
-  void queries.invalidateQueries({ queryKey: ['found'] });
+  const isInitialFetch = (query: Query): boolean => query.state.data === undefined && isAffected(query);
+  void queryClient
+    .cancelQueries({ queryKey, fetchStatus: 'fetching', predicate: isInitialFetch })
+    .then(() => queryClient.invalidateQueries({ queryKey, predicate: isAffected }));
+  void queryClient.invalidateQueries({ queryKey: ['activity'] });
+  void queryClient.invalidateQueries({ queryKey: ['found'] });
   // A change request may have been published or become outdated.
-  void queries.invalidateQueries({ queryKey: ['requests'] });
+  void queryClient.invalidateQueries({ queryKey: ['requests'] });
 }

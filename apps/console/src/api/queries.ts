@@ -1,15 +1,15 @@
 import type { InfiniteData, QueryKey } from '@tanstack/react-query';
 import { hashKey, infiniteQueryOptions, queryOptions, QueryClient } from '@tanstack/react-query';
-import type { Shapes } from './client';
+import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { withNewer } from './older-nodes';
+import { withParamFallback } from './older-nodes';
 import { Problem } from './problem';
 
 /**
  * The response cache. Query keys for a project's data start with `['project', id]`, so that a change to the project can
  * invalidate them all.
  */
-export const queries = new QueryClient({
+export const queryClient = new QueryClient({
   defaultOptions: {
     queries: {
       staleTime: 10_000,
@@ -30,7 +30,7 @@ const itemsOf = <Item>({ pages: read }: InfiniteData<Page<Item>>): readonly Item
   read.flatMap(({ items }) => items);
 
 /** A paginated list. Its data is the items of all pages loaded so far. */
-export const pages = <Item>(
+export const pagedQuery = <Item>(
   queryKey: QueryKey,
   read: (cursor: string | undefined, signal: AbortSignal) => Promise<Page<Item>>,
 ) =>
@@ -43,14 +43,18 @@ export const pages = <Item>(
   });
 
 /** A paginated list whose key ends with a filter. The previous items stay visible while a new filter loads. */
-export const filteredPages = <Item>(...[queryKey, read]: Parameters<typeof pages<Item>>) => ({
-  ...pages(queryKey, read),
-  placeholderData: (before: InfiniteData<Page<Item>, string | undefined> | undefined, query?: { queryKey: QueryKey }) =>
-    query && hashKey(query.queryKey.slice(0, -1)) === hashKey(queryKey.slice(0, -1)) ? before : undefined,
+export const filteredPagedQuery = <Item>(...[queryKey, read]: Parameters<typeof pagedQuery<Item>>) => ({
+  ...pagedQuery(queryKey, read),
+  placeholderData: (
+    previous: InfiniteData<Page<Item>, string | undefined> | undefined,
+    query?: { queryKey: QueryKey },
+  ) => (query && hashKey(query.queryKey.slice(0, -1)) === hashKey(queryKey.slice(0, -1)) ? previous : undefined),
 });
 
 /** Fetches all pages of a list that is known to be short. */
-export async function every<Item>(read: (cursor: string | undefined) => Promise<Page<Item>>): Promise<readonly Item[]> {
+export async function fetchAllPages<Item>(
+  read: (cursor: string | undefined) => Promise<Page<Item>>,
+): Promise<readonly Item[]> {
   const items: Item[] = [];
   let cursor: string | null | undefined;
   do {
@@ -62,11 +66,11 @@ export async function every<Item>(read: (cursor: string | undefined) => Promise<
 }
 
 const byName = { sort: 'name' } as const;
-const names = new Intl.Collator('en', { numeric: true, sensitivity: 'base' });
+const collator = new Intl.Collator('en', { numeric: true, sensitivity: 'base' });
 
-type OfProject = Shapes['ProjectDto'];
-export const byEnvironment = (one: OfProject, other: OfProject): number =>
-  names.compare(one.environment ?? '', other.environment ?? '');
+type Project = ApiSchemas['ProjectDto'];
+export const byEnvironment = (a: Project, b: Project): number =>
+  collator.compare(a.environment ?? '', b.environment ?? '');
 
 export const me = () =>
   queryOptions({ queryKey: ['me'], queryFn: ({ signal }) => dataOf(api.GET('/v1/auth/me', { signal })) });
@@ -75,7 +79,7 @@ export const cluster = () =>
   queryOptions({ queryKey: ['cluster'], queryFn: ({ signal }) => dataOf(api.GET('/v1/cluster', { signal })) });
 
 export const projects = (q = '') =>
-  filteredPages(['projects', q], (cursor, signal) =>
+  filteredPagedQuery(['projects', q], (cursor, signal) =>
     dataOf(api.GET('/v1/projects', { params: { query: { ...byName, limit: 100, cursor, ...(q && { q }) } }, signal })),
   );
 
@@ -96,7 +100,7 @@ export const environments = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'environments'],
     queryFn: async ({ signal }) => {
-      const all = await every((cursor) => {
+      const all = await fetchAllPages((cursor) => {
         const params = { path: { projectId }, query: { limit: 200, cursor } };
         return dataOf(api.GET('/v1/projects/{projectId}/environments', { params, signal }));
       });
@@ -105,12 +109,12 @@ export const environments = (projectId: string) =>
   });
 
 /** All members of a project. */
-export const everyMember = (projectId: string) =>
+export const allMembers = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'roles', 'every'],
     staleTime: 5 * 60_000,
     queryFn: ({ signal }) =>
-      every((cursor) => {
+      fetchAllPages((cursor) => {
         const params = { path: { projectId }, query: { limit: 200, cursor } };
         return dataOf(api.GET('/v1/projects/{projectId}/roles', { params, signal }));
       }),
@@ -129,7 +133,7 @@ export interface ConfigFilter {
 }
 
 export const configs = (projectId: string, { prefix, q }: ConfigFilter = {}) =>
-  filteredPages(['project', projectId, 'configs', { prefix, q }], (cursor, signal) => {
+  filteredPagedQuery(['project', projectId, 'configs', { prefix, q }], (cursor, signal) => {
     const query = { limit: 100, cursor, ...(prefix && { prefix }), ...(q && { q }) };
     return dataOf(api.GET('/v1/projects/{projectId}/configs', { params: { path: { projectId }, query }, signal }));
   });
@@ -155,9 +159,12 @@ export const revision = (projectId: string, key: string, version: number) =>
   });
 
 export const revisions = (projectId: string, key: string) =>
-  pages(['project', projectId, 'revisions', key], (cursor, signal) =>
-    withNewer({ changes: 'true' as const }, (newer) => {
-      const params = { path: { projectId, key }, query: { limit: 50, cursor, content: 'false', ...newer } } as const;
+  pagedQuery(['project', projectId, 'revisions', key], (cursor, signal) =>
+    withParamFallback({ changes: 'true' as const }, (newParams) => {
+      const params = {
+        path: { projectId, key },
+        query: { limit: 50, cursor, content: 'false', ...newParams },
+      } as const;
       return dataOf(api.GET('/v1/projects/{projectId}/configs/{key}/revisions', { params, signal }));
     }),
   );
@@ -177,18 +184,18 @@ export const schemaVersion = (schemaId: string, version: number) =>
   });
 
 export const schemaVersions = (schemaId: string) =>
-  pages(['schema', schemaId, 'versions'], (cursor, signal) => {
+  pagedQuery(['schema', schemaId, 'versions'], (cursor, signal) => {
     const params = { path: { schemaId }, query: { limit: 20, cursor, content: 'false' as const } };
     return dataOf(api.GET('/v1/schemas/{schemaId}/versions', { params, signal }));
   });
 
 export const schemas = (q = '') =>
-  filteredPages(['schemas', q], (cursor, signal) =>
+  filteredPagedQuery(['schemas', q], (cursor, signal) =>
     dataOf(api.GET('/v1/schemas', { params: { query: { ...byName, limit: 100, cursor, ...(q && { q }) } }, signal })),
   );
 
 export const changesets = (projectId: string) =>
-  pages(['project', projectId, 'changesets'], (cursor, signal) =>
+  pagedQuery(['project', projectId, 'changesets'], (cursor, signal) =>
     dataOf(api.GET('/v1/changesets', { params: { query: { limit: 20, cursor, projectId } }, signal })),
   );
 
@@ -204,7 +211,7 @@ export const webhooks = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'webhooks'],
     queryFn: ({ signal }) =>
-      every((cursor) => {
+      fetchAllPages((cursor) => {
         const params = { path: { projectId }, query: { limit: 200, cursor } };
         return dataOf(api.GET('/v1/projects/{projectId}/webhooks', { params, signal }));
       }),
@@ -230,7 +237,7 @@ export const delivery = (projectId: string, webhookId: string, deliveryId: strin
   });
 
 export const deliveries = (projectId: string, webhookId: string) =>
-  pages(['project', projectId, 'deliveries', webhookId], (cursor, signal) => {
+  pagedQuery(['project', projectId, 'deliveries', webhookId], (cursor, signal) => {
     const params = { path: { projectId, webhookId }, query: { limit: 20, cursor } };
     return dataOf(api.GET('/v1/projects/{projectId}/webhooks/{webhookId}/deliveries', { params, signal }));
   });
@@ -247,23 +254,23 @@ export interface AuditFilter {
 }
 
 export const audit = (filter: AuditFilter) =>
-  filteredPages(['audit', filter], (cursor, signal) =>
+  filteredPagedQuery(['audit', filter], (cursor, signal) =>
     dataOf(api.GET('/v1/audit', { params: { query: { limit: 50, cursor, ...filter } }, signal })),
   );
 
-export const logins = () =>
-  pages(['logins'], (cursor, signal) =>
+export const sessions = () =>
+  pagedQuery(['logins'], (cursor, signal) =>
     dataOf(api.GET('/v1/auth/sessions', { params: { query: { limit: 100, cursor } }, signal })),
   );
 
 export const tokens = (userId: string) =>
-  pages(['tokens', userId], (cursor, signal) => {
+  pagedQuery(['tokens', userId], (cursor, signal) => {
     const params = { path: { userId }, query: { limit: 100, cursor } };
     return dataOf(api.GET('/v1/users/{userId}/tokens', { params, signal }));
   });
 
 export const users = (q = '') =>
-  filteredPages(['users', q], (cursor, signal) =>
+  filteredPagedQuery(['users', q], (cursor, signal) =>
     dataOf(api.GET('/v1/users', { params: { query: { ...byName, limit: 100, cursor, ...(q && { q }) } }, signal })),
   );
 
@@ -272,8 +279,8 @@ export const lastChanges = (projectIds: readonly string[]) =>
   queryOptions({
     queryKey: ['last changes', projectIds],
     queryFn: ({ signal }) =>
-      withNewer({ environments: 'true' as const }, (newer) => {
-        const query = { projectIds: projectIds.join(), ...newer };
+      withParamFallback({ environments: 'true' as const }, (newParams) => {
+        const query = { projectIds: projectIds.join(), ...newParams };
         return dataOf(api.GET('/v1/configs/last-changes', { params: { query }, signal }));
       }),
   });

@@ -1,17 +1,17 @@
 import { queryOptions } from '@tanstack/react-query';
-import type { Shapes } from './client';
+import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { every, queries } from './queries';
+import { fetchAllPages, queryClient } from './queries';
 import { useChange } from './use-change';
 
 /** A secret's metadata. The console never receives its value. */
-export type Secret = Shapes['SecretDto'];
+export type Secret = ApiSchemas['SecretDto'];
 
 export const secrets = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'secrets'],
     queryFn: ({ signal }) =>
-      every((cursor) => {
+      fetchAllPages((cursor) => {
         const params = { path: { projectId }, query: { limit: 200, cursor } };
         return dataOf(api.GET('/v1/projects/{projectId}/secrets', { params, signal }));
       }),
@@ -25,15 +25,13 @@ interface NewValue {
 }
 
 /** Updates the cache immediately. Otherwise a form that references the secret would report it as missing. */
-function spread(changed: Secret): void {
-  queries.setQueryData(secrets(changed.projectId).queryKey, (held = []) =>
-    [...held.filter(({ name }) => name !== changed.name), changed].toSorted((one, other) =>
-      one.name < other.name ? -1 : 1,
-    ),
+function cacheSecret(changed: Secret): void {
+  queryClient.setQueryData(secrets(changed.projectId).queryKey, (cached = []) =>
+    [...cached.filter(({ name }) => name !== changed.name), changed].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
   );
 }
 
-export const usePutSecret = (projectId: string, onPut: (secret: Secret) => void) =>
+export const usePutSecret = (projectId: string, onSaved: (secret: Secret) => void) =>
   useChange(
     ({ name, ...body }: NewValue, header) => {
       const params = { path: { projectId, name }, header };
@@ -43,8 +41,8 @@ export const usePutSecret = (projectId: string, onPut: (secret: Secret) => void)
       changes: [['project', projectId, 'secrets']],
       isQuiet: true,
       onDone: (secret) => {
-        spread(secret);
-        onPut(secret);
+        cacheSecret(secret);
+        onSaved(secret);
       },
     },
   );

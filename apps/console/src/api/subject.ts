@@ -20,13 +20,13 @@ export class Subject<T> {
   };
 
   /** Resolves with the first value that matches the predicate, starting with the current one. */
-  until<Wanted extends T>(holds: (value: T) => value is Wanted): Promise<Wanted> {
+  until<Match extends T>(predicate: (value: T) => value is Match): Promise<Match> {
     const { current } = this;
-    if (holds(current)) return Promise.resolve(current);
+    if (predicate(current)) return Promise.resolve(current);
     return new Promise((resolve) => {
       const stop = this.subscribe(() => {
         const value = this.current;
-        if (!holds(value)) return;
+        if (!predicate(value)) return;
         stop();
         resolve(value);
       });

@@ -1,8 +1,8 @@
 import type { QueryKey } from '@tanstack/react-query';
 import { useMutation } from '@tanstack/react-query';
-import { tellDone, tellTrouble } from '../ui/notices';
-import { persistently } from './persistent-write';
-import { queries } from './queries';
+import { notifySuccess, notifyError } from '../ui/notices';
+import { retryWrite } from './retry-write';
+import { queryClient } from './queries';
 
 export interface ChangeOptions<Input, Result> {
   /** The query keys to invalidate afterwards. */
@@ -14,7 +14,7 @@ export interface ChangeOptions<Input, Result> {
   readonly isQuiet?: boolean;
 }
 
-type Header = Parameters<Parameters<typeof persistently>[0]>[0];
+type Header = Parameters<Parameters<typeof retryWrite>[0]>[0];
 
 /** A mutation that is retried until its outcome is known. */
 export const useChange = <Input, Result>(
@@ -22,11 +22,11 @@ export const useChange = <Input, Result>(
   { changes, done, onDone, isQuiet = false }: ChangeOptions<Input, Result>,
 ) =>
   useMutation({
-    mutationFn: (input: Input) => persistently((header) => send(input, header)),
+    mutationFn: (input: Input) => retryWrite((header) => send(input, header)),
     onSuccess: (result, input) => {
-      for (const queryKey of changes) void queries.invalidateQueries({ queryKey });
-      if (done) tellDone(done(result, input));
+      for (const queryKey of changes) void queryClient.invalidateQueries({ queryKey });
+      if (done) notifySuccess(done(result, input));
       onDone?.(result, input);
     },
-    onError: (error) => void (!isQuiet && tellTrouble(error)),
+    onError: (error) => void (!isQuiet && notifyError(error)),
   });

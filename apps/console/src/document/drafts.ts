@@ -13,40 +13,40 @@ export interface Draft {
  * Identifies a draft. Schemas and new configs use a placeholder as the project ID, so they are not listed among any
  * project's drafts.
  */
-export type Place = Pick<Draft, 'projectId' | 'key'>;
+export type DraftKey = Pick<Draft, 'projectId' | 'key'>;
 
 const prefix = 'draft ';
-const nameOf = ({ projectId, key }: Place): string => `${prefix}${projectId} ${key}`;
+const storageKeyOf = ({ projectId, key }: DraftKey): string => `${prefix}${projectId} ${key}`;
 const listeners = new Set<() => void>();
-let kept: readonly Draft[] | undefined;
+let cached: readonly Draft[] | undefined;
 
 /**
  * Saves a draft for this tab. It survives a reload and session expiry, but not signing out or closing the tab. Returns
  * false if the draft is too large.
  */
-export function keepDraft(draft: Draft): boolean {
+export function saveDraft(draft: Draft): boolean {
   const state = login.state.get();
   // The editor saves once more as it unmounts after a sign-out. That must not recreate the draft.
-  if (state.is === 'signedOut' && !state.lastUser) return true;
+  if (state.status === 'signedOut' && !state.lastUser) return true;
   try {
-    sessionStorage.setItem(nameOf(draft), JSON.stringify(draft));
+    sessionStorage.setItem(storageKeyOf(draft), JSON.stringify(draft));
     return true;
   } catch {
-    sessionStorage.removeItem(nameOf(draft));
+    sessionStorage.removeItem(storageKeyOf(draft));
     return false;
   } finally {
-    announceChange();
+    notifyListeners();
   }
 }
 
-export function dropDraft(place: Place): void {
-  if (sessionStorage.getItem(nameOf(place)) === null) return;
-  sessionStorage.removeItem(nameOf(place));
-  announceChange();
+export function deleteDraft(draftKey: DraftKey): void {
+  if (sessionStorage.getItem(storageKeyOf(draftKey)) === null) return;
+  sessionStorage.removeItem(storageKeyOf(draftKey));
+  notifyListeners();
 }
 
-export function draftOf(place: Place): Draft | undefined {
-  return read(nameOf(place));
+export function draftOf(draftKey: DraftKey): Draft | undefined {
+  return read(storageKeyOf(draftKey));
 }
 
 export function useDrafts(projectId: string): readonly Draft[] {
@@ -55,15 +55,15 @@ export function useDrafts(projectId: string): readonly Draft[] {
 }
 
 /** Whether this tab has any unpublished edits. */
-export const isAnythingEdited = (): boolean => allDrafts().length > 0;
+export const hasDrafts = (): boolean => allDrafts().length > 0;
 
 /** State for a text field of a create form, saved as a draft. */
-export function useKeptText(place: Place): readonly [text: string, change: (next: string) => void] {
-  const [text, setText] = useState(() => draftOf(place)?.text ?? '');
+export function useDraftText(draftKey: DraftKey): readonly [text: string, change: (next: string) => void] {
+  const [text, setText] = useState(() => draftOf(draftKey)?.text ?? '');
   const change = (next: string): void => {
     setText(next);
-    if (next === '') dropDraft(place);
-    else keepDraft({ ...place, baseVersion: 0, text: next });
+    if (next === '') deleteDraft(draftKey);
+    else saveDraft({ ...draftKey, baseVersion: 0, text: next });
   };
   return [text, change];
 }
@@ -75,7 +75,7 @@ function read(name: string): Draft | undefined {
 
 function allDrafts(): readonly Draft[] {
   const names = Object.keys(sessionStorage).filter((name) => name.startsWith(prefix));
-  return (kept ??= names.sort().flatMap((name) => read(name) ?? []));
+  return (cached ??= names.sort().flatMap((name) => read(name) ?? []));
 }
 
 function subscribe(listener: () => void): () => void {
@@ -83,7 +83,7 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-function announceChange(): void {
-  kept = undefined;
+function notifyListeners(): void {
+  cached = undefined;
   for (const listener of listeners) listener();
 }

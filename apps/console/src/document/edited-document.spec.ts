@@ -24,7 +24,9 @@ describe('EditedDocument', () => {
   it('notifies subscribers of every change, including invalid JSON', () => {
     const document = new EditedDocument(text);
     const seen: string[] = [];
-    const stop = document.view.subscribe(() => seen.push(document.view.get().parsed.mistakes[0]?.message ?? 'JSON'));
+    const stop = document.view.subscribe(() =>
+      seen.push(document.view.get().parsed.syntaxErrors[0]?.message ?? 'JSON'),
+    );
     document.edit(removeValue(document.text, ['rate']));
     document.replace('{"port": }');
     stop();
@@ -50,7 +52,7 @@ describe('EditedDocument', () => {
       state: document.stateFor(width.of(tabSize.of(2))),
       dispatch(spec: TransactionSpec): void {
         this.state = this.state.update(spec).state;
-        document.follow(this.state);
+        document.syncState(this.state);
       },
     };
     document.attach(view as unknown as EditorView);

@@ -26,7 +26,7 @@ export class EditedDocument {
   readonly #history = new Compartment();
   #state: EditorState;
   #attached: EditorView | undefined;
-  #wanted: number | undefined;
+  #pendingCursor: number | undefined;
 
   constructor(text: string) {
     this.#state = EditorState.create({ doc: text, extensions: [this.#history.of(history()), this.#editor.of([])] });
@@ -59,12 +59,12 @@ export class EditedDocument {
   readonly redo = (): void => void redo(this.#target());
 
   /** Moves the cursor to an offset, now or when the text editor is mounted. */
-  show(place: number): void {
-    this.#wanted = place;
+  moveCursor(offset: number): void {
+    this.#pendingCursor = offset;
     const view = this.#attached;
     if (!view) return;
-    this.#wanted = undefined;
-    view.dispatch({ selection: { anchor: Math.min(place, view.state.doc.length) }, scrollIntoView: true });
+    this.#pendingCursor = undefined;
+    view.dispatch({ selection: { anchor: Math.min(offset, view.state.doc.length) }, scrollIntoView: true });
     view.focus();
   }
 
@@ -75,7 +75,7 @@ export class EditedDocument {
 
   attach(view: EditorView): () => void {
     this.#attached = view;
-    if (this.#wanted !== undefined) this.show(this.#wanted);
+    if (this.#pendingCursor !== undefined) this.moveCursor(this.#pendingCursor);
     return () => {
       this.#attached = undefined;
       this.#state = view.state.update({ effects: this.#editor.reconfigure([]) }).state;
@@ -83,31 +83,31 @@ export class EditedDocument {
   }
 
   /** Called by the editor after each change. */
-  readonly follow = (state: EditorState): void => {
+  readonly syncState = (state: EditorState): void => {
     this.#state = state;
-    const before = this.view.get();
-    const next = viewOf(state, before);
-    if (next.text !== before.text || next.canUndo !== before.canUndo || next.canRedo !== before.canRedo)
+    const previous = this.view.get();
+    const next = viewOf(state, previous);
+    if (next.text !== previous.text || next.canUndo !== previous.canUndo || next.canRedo !== previous.canRedo)
       this.view.set(next);
   };
 
   #dispatch(spec: TransactionSpec): void {
     if (this.#attached) this.#attached.dispatch(spec);
-    else this.follow(this.#state.update(spec).state);
+    else this.syncState(this.#state.update(spec).state);
   }
 
   #target() {
     const attached = this.#attached;
     if (attached) return attached;
-    return { state: this.#state, dispatch: ({ state }: { state: EditorState }) => this.follow(state) };
+    return { state: this.#state, dispatch: ({ state }: { state: EditorState }) => this.syncState(state) };
   }
 }
 
-function viewOf(state: EditorState, before?: DocumentView): DocumentView {
+function viewOf(state: EditorState, previous?: DocumentView): DocumentView {
   const text = state.doc.toString();
   return {
     text,
-    parsed: before?.text === text ? before.parsed : parseJson(text),
+    parsed: previous?.text === text ? previous.parsed : parseJson(text),
     canUndo: undoDepth(state) > 0,
     canRedo: redoDepth(state) > 0,
   };

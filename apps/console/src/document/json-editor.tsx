@@ -9,39 +9,54 @@ import { Compartment, EditorState } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { useEffect, useRef, useState } from 'react';
 import type { EditedDocument } from './edited-document';
-import { editorLook } from './editor-look';
+import { editorTheme } from './editor-theme';
 import type { SchemaBundle } from './schema-bundle';
 
 export interface JsonEditorProps {
   readonly document: EditedDocument;
   readonly label: string;
-  readonly mistakes: readonly Diagnostic[];
+  readonly diagnostics: readonly Diagnostic[];
   readonly schema?: SchemaBundle | undefined;
   readonly isReadOnly?: boolean;
 }
 
 /** Tab is not bound, so it moves focus out of the editor and keyboard users are not trapped. */
 const keys = keymap.of([
-  ...[...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap],
-  ...[...foldKeymap, ...completionKeymap, ...lintKeymap],
+  ...closeBracketsKeymap,
+  ...defaultKeymap,
+  ...searchKeymap,
+  ...historyKeymap,
+  ...foldKeymap,
+  ...completionKeymap,
+  ...lintKeymap,
 ]);
 
-export function JsonEditor({ document, label, mistakes, schema, isReadOnly = false }: JsonEditorProps) {
-  const place = useRef<HTMLDivElement>(null);
+export function JsonEditor({ document, label, diagnostics, schema, isReadOnly = false }: JsonEditorProps) {
+  const container = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView>(undefined);
-  const [knowledge] = useState(() => new Compartment());
+  const [schemaSupport] = useState(() => new Compartment());
   const [access] = useState(() => new Compartment());
   useEffect(() => {
     const view = new EditorView({
-      parent: place.current ?? undefined,
+      parent: container.current ?? undefined,
       state: document.stateFor([
-        ...[lineNumbers(), foldGutter(), lintGutter(), drawSelection(), indentOnInput(), bracketMatching()],
-        ...[closeBrackets(), autocompletion({ icons: false }), highlightSelectionMatches(), json(), keys, editorLook],
+        lineNumbers(),
+        foldGutter(),
+        lintGutter(),
+        drawSelection(),
+        indentOnInput(),
+        bracketMatching(),
+        closeBrackets(),
+        autocompletion({ icons: false }),
+        highlightSelectionMatches(),
+        json(),
+        keys,
+        editorTheme,
         access.of(EditorState.readOnly.of(isReadOnly)),
         EditorView.lineWrapping,
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
-        EditorView.updateListener.of(({ state }) => document.follow(state)),
-        knowledge.of([]),
+        EditorView.updateListener.of(({ state }) => document.syncState(state)),
+        schemaSupport.of([]),
       ]),
     });
     editor.current = view;
@@ -50,32 +65,33 @@ export function JsonEditor({ document, label, mistakes, schema, isReadOnly = fal
       detach();
       view.destroy();
     };
+    // oxlint-disable-next-line react/exhaustive-deps -- The next effect applies `isReadOnly` without recreating the editor.
   }, [document, label]);
   // Reconfigure the editor instead of recreating it, because permissions often load after the user has started typing.
   useEffect(
     () => editor.current?.dispatch({ effects: access.reconfigure(EditorState.readOnly.of(isReadOnly)) }),
-    [isReadOnly],
+    [isReadOnly, access],
   );
   useEffect(() => {
     const view = editor.current;
     if (!view) return;
-    const most = view.state.doc.length;
-    const shown = mistakes.map((mistake) => ({ ...mistake, to: Math.min(mistake.to, most) }));
+    const docLength = view.state.doc.length;
+    const clamped = diagnostics.map((diagnostic) => ({ ...diagnostic, to: Math.min(diagnostic.to, docLength) }));
     view.dispatch(
       setDiagnostics(
         view.state,
-        shown.filter(({ from, to }) => from <= to),
+        clamped.filter(({ from, to }) => from <= to),
       ),
     );
-  }, [mistakes, document, label]);
+  }, [diagnostics, document, label]);
   useEffect(() => {
     if (!schema) return undefined;
-    let isWanted = true;
+    let isActive = true;
     // Loaded lazily: the code for completions and tooltips is large, and the editor works without it.
-    void import('./schema-knowledge').then(({ schemaKnowledge }) => {
-      if (isWanted) editor.current?.dispatch({ effects: knowledge.reconfigure(schemaKnowledge(schema)) });
+    void import('./schema-extension').then(({ schemaExtension }) => {
+      if (isActive) editor.current?.dispatch({ effects: schemaSupport.reconfigure(schemaExtension(schema)) });
     });
-    return () => void (isWanted = false);
-  }, [schema, document, label]);
-  return <div ref={place} className="json-editor" />;
+    return () => void (isActive = false);
+  }, [schema, document, label, schemaSupport]);
+  return <div ref={container} className="json-editor" />;
 }

@@ -1,7 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { JsonSchema } from 'json-schema-library';
 import { api, dataOf } from '../api/client';
-import { queries, schema } from '../api/queries';
+import { queryClient, schema } from '../api/queries';
 import { findRounded } from '../json/json-text';
 
 /**
@@ -19,27 +19,27 @@ export interface SchemaBundle {
 const annotations = new Set(['$schema', '$id', '$comment', 'title', 'description', 'default', 'examples']);
 
 /** Whether the schema accepts every value. */
-export const hasNoRules = ({ root }: Pick<SchemaBundle, 'root'>): boolean =>
+export const acceptsAnything = ({ root }: Pick<SchemaBundle, 'root'>): boolean =>
   root === true || (root !== false && Object.keys(root).every((keyword) => annotations.has(keyword)));
 
 export const schemaBundle = (schemaId: string) =>
   queryOptions({
     queryKey: ['schema', schemaId, 'bundle'],
     queryFn: async (): Promise<SchemaBundle> => {
-      const read = new Map<string, SchemaBundle['others'][number]>();
+      const loaded = new Map<string, SchemaBundle['others'][number]>();
       const rounded = new Map<number, string>();
       const visit = async (id: string): Promise<void> => {
-        if (read.has(id)) return;
+        if (loaded.has(id)) return;
         // No abort signal, because other callers may be waiting for the same schema.
         const found = await dataOf(api.GET('/v1/schemas/{schemaId}', { params: { path: { schemaId: id } } }));
-        queries.setQueryData(schema(id).queryKey, found);
+        queryClient.setQueryData(schema(id).queryKey, found);
         const { schemaUri, content, references } = found;
-        read.set(id, { uri: schemaUri ?? '', schema: JSON.parse(content.text) as JsonSchema });
+        loaded.set(id, { uri: schemaUri ?? '', schema: JSON.parse(content.text) as JsonSchema });
         for (const [value, token] of findRounded(content.text)) rounded.set(value, token);
         await Promise.all(references.map((reference) => visit(reference.schemaId)));
       };
       await visit(schemaId);
-      const [root, ...others] = read.values();
+      const [root, ...others] = loaded.values();
       return { root: root?.schema ?? true, others: others.filter(({ uri }) => uri !== ''), rounded };
     },
   });

@@ -1,9 +1,9 @@
-import type { Rules } from './field-rules';
-import { followReference, schemaIn, rulesForValue } from './field-rules';
+import type { Subschema } from './subschema';
+import { followReference, keywordsOf, subschemaForValue } from './subschema';
 
 /** Whether the schema marks the value as sensitive. */
-export const isConfidential = (rules: Rules): boolean =>
-  [rules, followReference(rules), rulesForValue(rules, '')].some((each) => {
-    const { writeOnly, format } = schemaIn(each);
+export const isConfidential = (subschema: Subschema): boolean =>
+  [subschema, followReference(subschema), subschemaForValue(subschema, '')].some((each) => {
+    const { writeOnly, format } = keywordsOf(each);
     return writeOnly === true || format === 'password';
   });

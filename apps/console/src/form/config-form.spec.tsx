@@ -1,12 +1,12 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { act, screen } from '@testing-library/react';
-import { draw } from '../../test/draw';
+import { renderPage } from '../../test/render-page';
 import { Subject, useSubject } from '../api/subject';
 import { EditedDocument } from '../document/edited-document';
-import type { Placed } from '../json/json-tree';
+import type { JsonNode } from '../json/json-tree';
 import { ConfigForm } from './config-form';
-import type { ErrorsByPlace } from './form-context';
-import { placeErrors } from './place-errors';
+import type { ErrorsByPointer } from './form-context';
+import { locateErrors } from './locate-errors';
 
 const schema = {
   type: 'object',
@@ -22,16 +22,16 @@ const schema = {
 };
 
 describe('ConfigForm', () => {
-  const open = (text: string, rules: object = schema, isNew = false) => {
+  const open = (text: string, jsonSchema: object = schema, isNew = false) => {
     const document = new EditedDocument(text);
-    const errors = new Subject<ErrorsByPlace>(new Map());
+    const errors = new Subject<ErrorsByPointer>(new Map());
     const Form = () => {
       const { root } = useSubject(document.view).parsed;
-      const bundle = { root: rules, others: [] };
+      const bundle = { root: jsonSchema, others: [] };
       return (
         <ConfigForm
           document={document}
-          root={root as Placed}
+          root={root as JsonNode}
           schema={bundle}
           errors={errors}
           isReadOnly={false}
@@ -39,7 +39,7 @@ describe('ConfigForm', () => {
         />
       );
     };
-    return { ...draw(<Form />), document, errors };
+    return { ...renderPage(<Form />), document, errors };
   };
 
   it('renders a field for each schema type, and each field edits only its own value', async () => {
@@ -127,12 +127,12 @@ describe('ConfigForm', () => {
 
   it('reports a missing required field once, on that field', async () => {
     const { document, errors, user } = open('{"host": "a"}');
-    const told = [
+    const contentErrors = [
       { pointer: '', keyword: 'required', message: 'must have the field "port"', missing: 'port' },
       { pointer: '', keyword: 'minProperties', message: 'must have at least 2 fields, has 1' },
       { pointer: '/host', keyword: 'minLength', message: 'must have at least 3 characters, has 1' },
     ];
-    act(() => errors.set(placeErrors(document.view.get().parsed.root as Placed, told).byPlace));
+    act(() => errors.set(locateErrors(document.view.get().parsed.root as JsonNode, contentErrors).byPointer));
     expect(screen.queryByText(/must have the field/)).toBeNull();
     expect(screen.getByText('must have at least 2 fields, has 1')).toBeTruthy();
     expect(screen.getByLabelText('Host').getAttribute('aria-invalid')).toBe('true');

@@ -2,18 +2,18 @@ import { useMemo } from 'react';
 import type { Subject } from '../api/subject';
 import type { EditedDocument } from '../document/edited-document';
 import type { SchemaBundle } from '../document/schema-bundle';
-import type { Placed } from '../json/json-tree';
+import type { JsonNode } from '../json/json-tree';
 import { Field } from './field';
-import { rulesOf } from './field-rules';
-import type { ErrorsByPlace } from './form-context';
+import { compileBundle } from './subschema';
+import type { ErrorsByPointer } from './form-context';
 import { FormProvider } from './form-context';
 import { useFormTools } from './use-form-tools';
 
 interface ConfigFormProps {
   readonly document: EditedDocument;
-  readonly root: Placed;
+  readonly root: JsonNode;
   readonly schema: SchemaBundle | undefined;
-  readonly errors: Subject<ErrorsByPlace>;
+  readonly errors: Subject<ErrorsByPointer>;
   readonly isReadOnly: boolean;
   /** Whether the config is being created. */
   readonly isNew?: boolean;
@@ -21,12 +21,12 @@ interface ConfigFormProps {
 
 /** Renders JSON text as a form. The form edits the text in place, so opening and closing it changes nothing. */
 export function ConfigForm({ document, root, schema, errors, isReadOnly, isNew }: ConfigFormProps) {
-  const rules = useMemo(() => schema && rulesOf(schema), [schema]);
+  const subschema = useMemo(() => schema && compileBundle(schema), [schema]);
   const tools = useFormTools(document, errors, isReadOnly, isNew);
   return (
     <FormProvider value={tools}>
       <div className="form">
-        <Field path={[]} label="Value" placed={root} rules={rules} />
+        <Field path={[]} label="Value" json={root} subschema={subschema} />
       </div>
     </FormProvider>
   );

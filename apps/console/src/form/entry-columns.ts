@@ -1,61 +1,61 @@
 import { shorten } from '@config-guardian/values';
-import type { Placed } from '../json/json-tree';
-import { itemsOf, kindOf, membersOf, textOf } from '../json/json-tree';
-import { secretIn } from '../json/secret-references';
+import type { JsonNode } from '../json/json-tree';
+import { itemsOf, kindOf, fieldsOf, textOf } from '../json/json-tree';
+import { referencedSecret } from '../json/secret-references';
 
-const mostParts = 6;
-const longest = 120;
+const maxParts = 6;
+const maxLength = 120;
 
 /** Summarizes a value on one line, for a table cell. */
-export function briefOf(placed: Placed): string {
-  const kind = kindOf(placed);
+export function summarize(json: JsonNode): string {
+  const kind = kindOf(json);
   switch (kind) {
     case 'string':
-      return shorten(String(placed.node.value), longest);
+      return shorten(String(json.node.value), maxLength);
     case 'number':
-      return textOf(placed);
+      return textOf(json);
     case 'boolean':
-      return placed.node.value === true ? 'on' : 'off';
+      return json.node.value === true ? 'on' : 'off';
     case 'null':
       return 'not set';
     case 'array':
-      return shorten(itemsOf(placed).slice(0, mostParts).map(briefOf).join(', '), longest);
+      return shorten(itemsOf(json).slice(0, maxParts).map(summarize).join(', '), maxLength);
     case 'object': {
-      const secret = secretIn(placed);
-      if (secret !== undefined) return shorten(`secret ${secret}`, longest);
-      const members = membersOf(placed).slice(0, mostParts);
-      return shorten(members.map((member) => `${member.name}: ${briefOf(member)}`).join(', '), longest);
+      const secret = referencedSecret(json);
+      if (secret !== undefined) return shorten(`secret ${secret}`, maxLength);
+      const fields = fieldsOf(json).slice(0, maxParts);
+      return shorten(fields.map((field) => `${field.name}: ${summarize(field)}`).join(', '), maxLength);
     }
     default:
       return kind satisfies never;
   }
 }
 
-const compared = 200;
-const mostColumns = 5;
+const sampleSize = 200;
+const maxColumns = 5;
 /** Fields that usually identify a list entry. */
-const naming = /^(?:id|key|code|name|title|label|slug)$/i;
-const maybeNaming = /(?:[iI]d|[nN]ame|[kK]ey)$/;
+const identifierName = /^(?:id|key|code|name|title|label|slug)$/i;
+const identifierSuffix = /(?:[iI]d|[nN]ame|[kK]ey)$/;
 /** Strings at least this long are treated as descriptions. */
-const longText = 60;
+const longTextLength = 60;
 
 /**
  * Picks the most informative fields as table columns: the identifying field first, then the fields that vary most, in
  * document order.
  */
-export function columnsFor(entries: readonly Placed[]): readonly string[] {
-  const sample = entries.slice(0, compared);
-  const values = new Map<string, Placed[]>();
-  for (const member of sample.flatMap(membersOf)) values.set(member.name, [...(values.get(member.name) ?? []), member]);
+export function columnsFor(entries: readonly JsonNode[]): readonly string[] {
+  const sample = entries.slice(0, sampleSize);
+  const values = new Map<string, JsonNode[]>();
+  for (const field of sample.flatMap(fieldsOf)) values.set(field.name, [...(values.get(field.name) ?? []), field]);
   const names = [...values.keys()];
-  const worth = new Map(
+  const scores = new Map(
     [...values].map(([name, found]) => {
       const variety = new Set(found.map(textOf)).size / sample.length;
-      const isShort = found.every((value) => !value.node.children && value.node.length < longText);
-      const bonus = naming.test(name) ? 2 : maybeNaming.test(name) ? 0.5 : 0;
+      const isShort = found.every((value) => !value.node.children && value.node.length < longTextLength);
+      const bonus = identifierName.test(name) ? 2 : identifierSuffix.test(name) ? 0.5 : 0;
       return [name, (variety + found.length / sample.length) * (isShort ? 1 : 0.5) + bonus];
     }),
   );
-  const [first, ...others] = names.toSorted((a, b) => (worth.get(b) ?? 0) - (worth.get(a) ?? 0)).slice(0, mostColumns);
+  const [first, ...others] = names.toSorted((a, b) => (scores.get(b) ?? 0) - (scores.get(a) ?? 0)).slice(0, maxColumns);
   return first === undefined ? [] : [first, ...others.toSorted((a, b) => names.indexOf(a) - names.indexOf(b))];
 }

@@ -1,13 +1,13 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { act, screen, within } from '@testing-library/react';
-import { draw } from '../../test/draw';
+import { renderPage } from '../../test/render-page';
 import { Subject, useSubject } from '../api/subject';
 import { EditedDocument } from '../document/edited-document';
-import type { Placed } from '../json/json-tree';
+import type { JsonNode } from '../json/json-tree';
 import { ConfigForm } from './config-form';
 import { goToFirstError } from './first-error';
-import type { ErrorsByPlace } from './form-context';
-import { placeErrors } from './place-errors';
+import type { ErrorsByPointer } from './form-context';
+import { locateErrors } from './locate-errors';
 
 const rule = {
   oneOf: [
@@ -19,29 +19,29 @@ const entry = (number: number): string => `{"from":"/old-${number}","to":"/new-$
 
 describe('a list of objects', () => {
   const open = (count: number, schema: object = { type: 'array', items: {} }) => {
-    const text = `{"rules": [${Array.from({ length: count }, (_, place) => entry(place + 1)).join(', ')}]}`;
+    const text = `{"rules": [${Array.from({ length: count }, (_, index) => entry(index + 1)).join(', ')}]}`;
     const document = new EditedDocument(text);
-    const errors = new Subject<ErrorsByPlace>(new Map());
+    const errors = new Subject<ErrorsByPointer>(new Map());
     const Form = () => {
       const { root } = useSubject(document.view).parsed;
       const bundle = { root: { properties: { rules: schema } }, others: [] };
       return (
-        <ConfigForm document={document} root={root as Placed} schema={bundle} errors={errors} isReadOnly={false} />
+        <ConfigForm document={document} root={root as JsonNode} schema={bundle} errors={errors} isReadOnly={false} />
       );
     };
-    return { ...draw(<Form />), document, errors, text };
+    return { ...renderPage(<Form />), document, errors, text };
   };
-  const line = (name: string) => screen.getByRole('button', { name });
-  const lines = () =>
+  const row = (name: string) => screen.getByRole('button', { name });
+  const rows = () =>
     within(screen.getByRole('table'))
       .getAllByRole('button')
       .map((each) => each.textContent);
 
   it('shows one row per entry and expands one at a time', async () => {
     const { user, document, text } = open(30);
-    expect(lines()).toHaveLength(30);
+    expect(rows()).toHaveLength(30);
     expect(screen.queryByRole('textbox', { name: 'to' })).toBeNull();
-    await user.click(line('/old-17'));
+    await user.click(row('/old-17'));
     await user.type(screen.getByRole('textbox', { name: 'to' }), '!');
     expect(document.text).toBe(text.replace('"/new-17"', '"/new-17!"'));
     await user.keyboard('{Escape}');
@@ -52,14 +52,14 @@ describe('a list of objects', () => {
   it('filters by all search terms', async () => {
     const { user } = open(30);
     await user.type(screen.getByRole('searchbox', { name: 'Search in rules' }), 'NEW-2 old');
-    expect(lines()).toEqual(['/old-2', ...Array.from({ length: 10 }, (_, place) => `/old-${20 + place}`)]);
+    expect(rows()).toEqual(['/old-2', ...Array.from({ length: 10 }, (_, index) => `/old-${20 + index}`)]);
     await user.type(screen.getByRole('searchbox'), ' nowhere');
     screen.getByText('No matches');
   });
 
   it('reorders entries by keyboard and keeps the focus on the moved row', async () => {
     const { user, document } = open(3);
-    line('/old-1').focus();
+    row('/old-1').focus();
     await user.keyboard('{Alt>}{ArrowDown}{/Alt}');
     expect(document.text).toBe(`{"rules": [${[2, 1, 3].map(entry).join(', ')}]}`);
     expect(globalThis.document.activeElement?.textContent).toBe('/old-1');
@@ -71,11 +71,11 @@ describe('a list of objects', () => {
 
   it('duplicates an entry exactly, expands the copy, and removes it', async () => {
     const { user, document, text } = open(2);
-    await user.click(line('/old-1'));
+    await user.click(row('/old-1'));
     await user.click(screen.getByRole('button', { name: 'Duplicate' }));
     expect(document.text).toBe(`{"rules": [${[1, 1, 2].map(entry).join(', ')}]}`);
     await user.type(screen.getByRole('textbox', { name: 'from' }), '-copy');
-    expect(lines()).toEqual(['/old-1', '/old-1-copy', '/old-2']);
+    expect(rows()).toEqual(['/old-1', '/old-1-copy', '/old-2']);
     await user.click(screen.getByRole('button', { name: 'Remove rules 2' }));
     expect(document.text).toBe(text);
   });
@@ -98,9 +98,9 @@ describe('a list of objects', () => {
 
   it('jumps to an invalid field in a collapsed entry', () => {
     const { document, errors } = open(9);
-    const told = [{ pointer: '/rules/6/to', keyword: 'minLength', message: 'must be longer' }];
-    act(() => errors.set(placeErrors(document.view.get().parsed.root as Placed, told).byPlace));
-    line('Invalid: /old-7');
+    const contentErrors = [{ pointer: '/rules/6/to', keyword: 'minLength', message: 'must be longer' }];
+    act(() => errors.set(locateErrors(document.view.get().parsed.root as JsonNode, contentErrors).byPointer));
+    row('Invalid: /old-7');
     act(goToFirstError);
     expect(globalThis.document.activeElement).toBe(screen.getByRole('textbox', { name: 'to' }));
     screen.getByText('must be longer');
@@ -112,15 +112,15 @@ describe('a nullable field', () => {
     const text = '{"port": null,  "rest": 1.50}';
     const document = new EditedDocument(text);
     const port = { anyOf: [{ type: 'integer' }, { type: 'null' }], default: null };
-    const errors = new Subject<ErrorsByPlace>(new Map());
+    const errors = new Subject<ErrorsByPointer>(new Map());
     const bundle = { root: { properties: { port } }, others: [] };
     const Form = () => {
       const { root } = useSubject(document.view).parsed;
       return (
-        <ConfigForm document={document} root={root as Placed} schema={bundle} errors={errors} isReadOnly={false} />
+        <ConfigForm document={document} root={root as JsonNode} schema={bundle} errors={errors} isReadOnly={false} />
       );
     };
-    const { user } = draw(<Form />);
+    const { user } = renderPage(<Form />);
     await user.click(screen.getByRole('button', { name: 'Set value' }));
     await user.keyboard('8080');
     expect(document.text).toBe(text.replace('null', '8080'));

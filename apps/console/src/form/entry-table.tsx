@@ -4,56 +4,58 @@ import { flushSync } from 'react-dom';
 import { pointerOf } from '@config-guardian/values';
 import { insertItem, removeValue, swapItems } from '../json/json-edits';
 import { textOf, valueOf } from '../json/json-tree';
-import { Written } from '../ui/written-text';
-import { EntryLine } from './entry-line';
+import { UserText } from '../ui/user-text';
+import { EntryRow } from './entry-row';
 import { titleOf } from './field-frame';
-import { innerRules, rulesForValue } from './field-rules';
+import { childSubschema, subschemaForValue } from './subschema';
 import { useForm } from './form-context';
 import type { ItemsProps } from './item-fields';
-import type { OpenedBy } from './open-entry';
-import { OpenEntry } from './open-entry';
-import { useRows } from './rows';
+import type { OpenedBy } from './entry-panel';
+import { EntryPanel } from './entry-panel';
+import { useRowKeys } from './row-keys';
 import { columnsFor } from './entry-columns';
 
 /** Lists with at least this many entries get a search box. */
-const searchable = 8;
+const minEntriesForSearch = 8;
 
 /**
  * A list of objects, one row per entry. The selected entry opens next to the table, or replaces it on narrow screens.
  */
-export function EntryTable({ path, name, items, rules, value, shown }: ItemsProps) {
+export function EntryTable({ path, name, items, subschema, value, visibleCount }: ItemsProps) {
   const { edit, isReadOnly, added } = useForm();
-  const { names, arrange } = useRows(items.map(textOf));
-  const [opened, setOpened] = useState(items.length === 1 ? names[0] : undefined);
+  const { keys, arrange } = useRowKeys(items.map(textOf));
+  const [openRowKey, setOpenRowKey] = useState(items.length === 1 ? keys[0] : undefined);
   const [openedBy, setOpenedBy] = useState<OpenedBy>('start');
-  const [words, setWords] = useState('');
+  const [query, setQuery] = useState('');
   const id = useId();
-  const members = useMemo(() => columnsFor(items), [items.length]);
+  // oxlint-disable-next-line react/exhaustive-deps -- Keep the columns stable while the user edits an entry.
+  const columns = useMemo(() => columnsFor(items), [items.length]);
   const [first] = items;
-  const firstRules = first && rulesForValue(innerRules(rules, 0, value), valueOf(first));
-  const open = names.indexOf(opened ?? -1);
-  const lineOf = (row: number | undefined) => document.getElementById(`${id}${row}`);
-  const wanted = words.toLowerCase().split(/\s+/).filter(Boolean);
-  const found = items.flatMap((item, place) => {
-    const text = wanted.length > 0 ? textOf(item).toLowerCase() : '';
-    return wanted.every((word) => text.includes(word)) ? { item, place, row: names[place] ?? 0 } : [];
+  const firstRules = first && subschemaForValue(childSubschema(subschema, 0, value), valueOf(first));
+  const openIndex = keys.indexOf(openRowKey ?? -1);
+  const rowElement = (row: number | undefined) => document.getElementById(`${id}${row}`);
+  const terms = query.toLowerCase().split(/\s+/).filter(Boolean);
+  const matches = items.flatMap((item, index) => {
+    const text = terms.length > 0 ? textOf(item).toLowerCase() : '';
+    return terms.every((word) => text.includes(word)) ? { item, place: index, row: keys[index] ?? 0 } : [];
   });
 
   useEffect(() => {
-    const row = names.find((_row, place) => pointerOf([...path, place]) === added.pointer);
+    const row = keys.find((_row, index) => pointerOf([...path, index]) === added.pointer);
     if (row === undefined) return;
     added.pointer = undefined;
-    setWords('');
-    setOpened(row);
+    setQuery('');
+    setOpenRowKey(row);
     setOpenedBy('adding');
+    // oxlint-disable-next-line react/exhaustive-deps -- Look for an added entry only when the number of entries changes.
   }, [items.length]);
 
-  const show = (row: number): void => {
-    setOpened(row);
+  const openRow = (row: number): void => {
+    setOpenRowKey(row);
     setOpenedBy('press');
   };
-  const move = (place: number, by: 1 | -1): void => {
-    const [upper, row] = [Math.min(place, place + by), names[place]];
+  const move = (index: number, direction: 1 | -1): void => {
+    const [upper, row] = [Math.min(index, index + direction), keys[index]];
     if (isReadOnly || upper < 0 || upper + 1 >= items.length) return;
     const focused = document.activeElement;
     flushSync(() => {
@@ -61,45 +63,45 @@ export function EntryTable({ path, name, items, rules, value, shown }: ItemsProp
       edit((text) => swapItems(text, path, [upper, upper + 1]));
     });
     // The browser drops the focus when a row moves in the DOM.
-    if (focused?.closest('tr')) lineOf(row)?.focus();
+    if (focused?.closest('tr')) rowElement(row)?.focus();
   };
-  const duplicate = (place: number): void => {
-    const item = items[place];
-    added.pointer = pointerOf([...path, place + 1]);
-    if (item) edit((text) => insertItem(text, [...path, place + 1], textOf(item)));
+  const duplicate = (index: number): void => {
+    const item = items[index];
+    added.pointer = pointerOf([...path, index + 1]);
+    if (item) edit((text) => insertItem(text, [...path, index + 1], textOf(item)));
   };
-  const leave = (next: number | undefined): void => {
-    flushSync(() => setOpened(undefined));
-    lineOf(next)?.focus();
+  const closeEntry = (next: number | undefined): void => {
+    flushSync(() => setOpenRowKey(undefined));
+    rowElement(next)?.focus();
   };
-  const remove = (place: number): void => {
-    const next = names[place + 1] ?? names[place - 1];
+  const remove = (index: number): void => {
+    const next = keys[index + 1] ?? keys[index - 1];
     flushSync(() => {
-      arrange((rows) => rows.toSpliced(place, 1));
-      edit((text) => removeValue(text, [...path, place]));
+      arrange((rows) => rows.toSpliced(index, 1));
+      edit((text) => removeValue(text, [...path, index]));
     });
-    leave(next);
+    closeEntry(next);
   };
-  const onKeys = (event: KeyboardEvent, at: number): void => {
-    const by = event.key === 'ArrowUp' ? -1 : event.key === 'ArrowDown' ? 1 : undefined;
-    if (by === undefined) return;
+  const onRowKeyDown = (event: KeyboardEvent, matchIndex: number): void => {
+    const direction = event.key === 'ArrowUp' ? -1 : event.key === 'ArrowDown' ? 1 : undefined;
+    if (direction === undefined) return;
     event.preventDefault();
-    if (event.altKey) move(found[at]?.place ?? 0, by);
-    else lineOf(found[at + by]?.row)?.focus();
+    if (event.altKey) move(matches[matchIndex]?.place ?? 0, direction);
+    else rowElement(matches[matchIndex + direction]?.row)?.focus();
   };
 
   return (
     <div className="entries">
-      <div data-open={open >= 0 || undefined}>
+      <div data-open={openIndex >= 0 || undefined}>
         <div className="entry-list">
-          {items.length >= searchable && (
+          {items.length >= minEntriesForSearch && (
             <input
               type="search"
               data-filter
               aria-label={`Search in ${name}`}
               placeholder="Search"
-              value={words}
-              onChange={({ currentTarget }) => setWords(currentTarget.value)}
+              value={query}
+              onChange={({ currentTarget }) => setQuery(currentTarget.value)}
             />
           )}
           <table>
@@ -108,44 +110,44 @@ export function EntryTable({ path, name, items, rules, value, shown }: ItemsProp
                 <th>
                   <span className="sr-only">Position</span>
                 </th>
-                {members.map((member) => (
-                  <th key={member}>
-                    <Written>{titleOf(firstRules && innerRules(firstRules, member, {})) ?? member}</Written>
+                {columns.map((column) => (
+                  <th key={column}>
+                    <UserText>{titleOf(firstRules && childSubschema(firstRules, column, {})) ?? column}</UserText>
                   </th>
                 ))}
               </tr>
             </thead>
             <tbody>
-              {found.slice(0, shown).map(({ item, place, row }, at) => (
-                <EntryLine
+              {matches.slice(0, visibleCount).map(({ item, place: index, row }, matchIndex) => (
+                <EntryRow
                   key={row}
                   id={`${id}${row}`}
-                  path={[...path, place]}
+                  path={[...path, index]}
                   name={name}
                   item={item}
-                  members={members}
-                  isOpen={row === opened}
-                  onOpen={() => show(row)}
-                  onKeyDown={(event) => onKeys(event, at)}
+                  members={columns}
+                  isOpen={row === openRowKey}
+                  onOpen={() => openRow(row)}
+                  onKeyDown={(event) => onRowKeyDown(event, matchIndex)}
                 />
               ))}
             </tbody>
           </table>
-          {found.length === 0 && <p role="status">No matches</p>}
+          {matches.length === 0 && <p role="status">No matches</p>}
         </div>
-        {items[open] && (
-          <OpenEntry
-            key={opened}
-            path={[...path, open]}
+        {items[openIndex] && (
+          <EntryPanel
+            key={openRowKey}
+            path={[...path, openIndex]}
             name={name}
-            item={items[open]}
-            rules={innerRules(rules, open, value)}
+            item={items[openIndex]}
+            subschema={childSubschema(subschema, openIndex, value)}
             count={items.length}
             openedBy={openedBy}
-            onMove={(by) => move(open, by)}
-            onDuplicate={() => duplicate(open)}
-            onRemove={() => remove(open)}
-            onClose={() => leave(opened)}
+            onMove={(direction) => move(openIndex, direction)}
+            onDuplicate={() => duplicate(openIndex)}
+            onRemove={() => remove(openIndex)}
+            onClose={() => closeEntry(openRowKey)}
           />
         )}
       </div>

@@ -3,23 +3,23 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { pointerOf } from '@config-guardian/values';
 import { Subject } from '../api/subject';
 import { applyEdits, insertItem, setValue } from '../json/json-edits';
-import type { Path, Placed } from '../json/json-tree';
-import { itemsOf, kindOf, memberOf, membersOf, nearest, parseJson, textOf, valueOf } from '../json/json-tree';
-import { errorInWords } from './error-in-words';
+import type { Path, JsonNode } from '../json/json-tree';
+import { itemsOf, kindOf, fieldOf, fieldsOf, findNearest, parseJson, textOf, valueOf } from '../json/json-tree';
+import { formatContentError } from './format-error';
 import { controlFor, Field } from './field';
-import { needed } from './field-frame';
+import { requiredHint } from './field-frame';
 import type { FieldProps } from './field-props';
-import type { Rules } from './field-rules';
-import { choicesIn, innerRules, rulesOf, schemaIn, rulesForValue } from './field-rules';
-import { firstValue, isOpenNumber } from './first-value';
+import type { Subschema } from './subschema';
+import { choicesIn, childSubschema, compileBundle, keywordsOf, subschemaForValue } from './subschema';
+import { initialValue, isBlankNumber } from './initial-value';
 import type { FormTools } from './form-context';
 import { FormProvider } from './form-context';
 import { hasEntries, nextItems } from './list-fields';
-import { placeErrors } from './place-errors';
+import { locateErrors } from './locate-errors';
 import { kindsToChoose } from './value-kinds';
 
 /** The subset of the server's types that this suite needs. */
-interface TriedSchema {
+interface SampleSchema {
   readonly name: string;
   readonly text: string;
   readonly documents: readonly { readonly name: string; readonly text: string }[];
@@ -33,77 +33,77 @@ interface Judge {
   errorsIn(schema: string, contents: readonly string[]): Promise<readonly (readonly ContentError[])[]>;
   close(): Promise<void>;
 }
-const { Judge, triedSchemas } = jest.requireActual<{ Judge: new () => Judge; triedSchemas: () => TriedSchema[] }>(
+const { Judge, triedSchemas } = jest.requireActual<{ Judge: new () => Judge; triedSchemas: () => SampleSchema[] }>(
   '../../../../test/support/schemas-to-try',
 );
 
-const rulesFor = (schema: unknown): Rules => rulesOf({ root: schema as object, others: [] });
+const rulesFor = (schema: unknown): Subschema => compileBundle({ root: schema as object, others: [] });
 
-function rootOf(text: string): Placed {
+function rootOf(text: string): JsonNode {
   const { root } = parseJson(text);
   if (!root) throw new Error(`not JSON: ${text}`);
   return root;
 }
 
 /** Renders the form to HTML and collects its fields. */
-function draw(root: Placed, rules: Rules, errors: readonly ContentError[] = []) {
+function renderForm(root: JsonNode, subschema: Subschema, errors: readonly ContentError[] = []) {
   const fields: FieldProps[] = [];
-  const Noted = (props: FieldProps) => {
+  const RecordingField = (props: FieldProps) => {
     fields.push(props);
     return createElement(Field, props);
   };
   const tools: FormTools = {
-    Field: Noted,
+    Field: RecordingField,
     edit: () => {
       throw new Error('Rendering the form must not edit the text.');
     },
-    errors: new Subject(placeErrors(root, errors).byPlace),
+    errors: new Subject(locateErrors(root, errors).byPointer),
     isReadOnly: false,
     unfinished: new Subject<ReadonlySet<string>>(new Set()),
     added: { pointer: undefined },
   };
-  const drawField = (field: FieldProps): string =>
-    renderToStaticMarkup(createElement(FormProvider, { value: tools }, createElement(Noted, field)));
-  let html = drawField({ path: [], label: 'Value', placed: root, rules });
+  const renderField = (field: FieldProps): string =>
+    renderToStaticMarkup(createElement(FormProvider, { value: tools }, createElement(RecordingField, field)));
+  let html = renderField({ path: [], label: 'Value', json: root, subschema });
   // List entries start collapsed unless there is only one. Render the others too; they may contain nested lists.
-  for (const { path, placed, rules: own } of fields) {
-    if (controlFor(placed, own) !== 'array' || !hasEntries(placed) || itemsOf(placed).length === 1) continue;
-    const value = valueOf(placed);
-    const inner = rulesForValue(own, value);
-    for (const [place, item] of itemsOf(placed).entries())
-      html += drawField({
+  for (const { path, json, subschema: own } of fields) {
+    if (controlFor(json, own) !== 'array' || !hasEntries(json) || itemsOf(json).length === 1) continue;
+    const value = valueOf(json);
+    const inner = subschemaForValue(own, value);
+    for (const [place, item] of itemsOf(json).entries())
+      html += renderField({
         path: [...path, place],
         label: 'Entry',
-        placed: item,
-        rules: innerRules(inner, place, value),
+        json: item,
+        subschema: childSubschema(inner, place, value),
       });
   }
   return { fields, html };
 }
 
 const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#x27': "'" };
-const readable = (html: string): string =>
+const unescapeHtml = (html: string): string =>
   html.replace(/&(amp|lt|gt|quot|#x27);/g, (_all, name: string) => entities[name] ?? '');
 
 /** The text of every scalar in a value. */
-function partsOf(placed: Placed): readonly string[] {
-  const kind = kindOf(placed);
-  if (kind === 'object') return membersOf(placed).flatMap(partsOf);
-  if (kind === 'array') return itemsOf(placed).flatMap(partsOf);
-  return [kind === 'string' ? String(placed.node.value) : textOf(placed)];
+function scalarsOf(json: JsonNode): readonly string[] {
+  const kind = kindOf(json);
+  if (kind === 'object') return fieldsOf(json).flatMap(scalarsOf);
+  if (kind === 'array') return itemsOf(json).flatMap(scalarsOf);
+  return [kind === 'string' ? String(json.node.value) : textOf(json)];
 }
 
 /** The values displayed by the controls in the HTML. */
-function shownIn(html: string): readonly string[] {
+function displayedValues(html: string): readonly string[] {
   const controls = html.matchAll(/<input\b[^>]*>|<select\b.*?<\/select>|<textarea\b[^>]*>(.*?)<\/textarea>/gs);
   return [...controls].flatMap(([control, lines]) => {
     if (control.includes('type="search"') || control.includes('class="type"')) return [];
-    const value = readable(/ value="([^"]*)"/.exec(control)?.[1] ?? '');
+    const value = unescapeHtml(/ value="([^"]*)"/.exec(control)?.[1] ?? '');
     if (control.startsWith('<select'))
-      return partsOf(rootOf(readable(/<option(?=[^>]* selected)[^>]* value="([^"]*)"/.exec(control)?.[1] ?? '')));
+      return scalarsOf(rootOf(unescapeHtml(/<option(?=[^>]* selected)[^>]* value="([^"]*)"/.exec(control)?.[1] ?? '')));
     if (lines !== undefined) {
-      const text = readable(lines).replace(/^\n/, '');
-      return control.includes('class="code"') ? partsOf(rootOf(text)) : text;
+      const text = unescapeHtml(lines).replace(/^\n/, '');
+      return control.includes('class="code"') ? scalarsOf(rootOf(text)) : text;
     }
     if (control.includes('role="switch"')) return String(control.includes(' checked'));
     return control.includes('class="null-value"') ? 'null' : value;
@@ -122,25 +122,31 @@ interface Change {
  */
 function changesOf(text: string, fields: readonly FieldProps[]): readonly Change[] {
   const put = (path: Path, value: string): Change => ({
-    ...{ path, value, text: applyEdits(text, setValue(text, path, value)) },
+    path,
+    value,
+    text: applyEdits(text, setValue(text, path, value)),
   });
-  return fields.flatMap(({ path, placed, rules }) => {
-    const choices = choicesIn(rules);
+  return fields.flatMap(({ path, json, subschema }) => {
+    const choices = choicesIn(subschema);
     if (choices) return choices.map((choice) => put(path, choice.text));
-    const own = rulesForValue(rules, valueOf(placed));
-    if (kindOf(placed) === 'array') {
-      const items = itemsOf(placed);
+    const own = subschemaForValue(subschema, valueOf(json));
+    if (kindOf(json) === 'array') {
+      const items = itemsOf(json);
       const place = [...path, items.length];
-      return nextItems(own, items).map(({ first }) => ({
-        ...{ path: place, value: first, text: applyEdits(text, insertItem(text, place, first)) },
+      return nextItems(own, items).map(({ initial }) => ({
+        path: place,
+        value: initial,
+        text: applyEdits(text, insertItem(text, place, initial)),
       }));
     }
-    if (kindOf(placed) !== 'object') return [];
-    const absent = Object.keys(schemaIn(own).properties ?? {}).filter((name) => !memberOf(placed, name));
+    if (kindOf(json) !== 'object') return [];
+    const absent = Object.keys(keywordsOf(own).properties ?? {}).filter((name) => !fieldOf(json, name));
     return absent.flatMap((name) => {
-      const inner = innerRules(own, name, {});
-      const begun = isOpenNumber(inner) ? [] : kindsToChoose(inner).map(({ first }) => put([...path, name], first));
-      return [...begun, put([...path, name], firstValue(inner))];
+      const inner = childSubschema(own, name, {});
+      const initial = isBlankNumber(inner)
+        ? []
+        : kindsToChoose(inner).map(({ initial }) => put([...path, name], initial));
+      return [...initial, put([...path, name], initialValue(inner))];
     });
   });
 }
@@ -149,54 +155,54 @@ function changesOf(text: string, fields: readonly FieldProps[]): readonly Change
  * Keywords that need user input to satisfy, so the form shows their errors on the field. One such error is enough to
  * explain a rejection, because the node reports the errors of every alternative.
  */
-const forPeople = /^(?:pattern|format|minLength|minProperties|required|not|contains|uniqueItems|dependent.*)$/;
+const needsUserInput = /^(?:pattern|format|minLength|minProperties|required|not|contains|uniqueItems|dependent.*)$/;
 /** Whether the error is for an empty number field, which has its own message. */
-const isUntyped = (text: string, { pointer, message }: ContentError): boolean =>
-  /^must be (integer|number)/.test(message) && textOf(nearest(rootOf(text), pointer).placed) === '""';
+const isEmptyNumberError = (text: string, { pointer, message }: ContentError): boolean =>
+  /^must be (integer|number)/.test(message) && textOf(findNearest(rootOf(text), pointer).json) === '""';
 /** The keyword that fails when an added field is mutually exclusive with another. */
-const excluded = /^oneOf$/;
+const exclusionKeyword = /^oneOf$/;
 
 describe('the form for the schema', () => {
-  const judge = new Judge();
-  afterAll(() => judge.close());
+  const validator = new Judge();
+  afterAll(() => validator.close());
 
   it.each(triedSchemas().map((schema) => [schema.name, schema] as const))(
     '%s',
     async (_name, { text: schema, documents }) => {
-      const rules = rulesFor(JSON.parse(schema));
+      const subschema = rulesFor(JSON.parse(schema));
       const changes = new Map<string, Change>();
       for (const { name, text } of documents) {
         const root = rootOf(text);
-        const { fields, html } = draw(root, rules);
-        expect([name, ...shownIn(html)].sort()).toEqual([name, ...partsOf(root)].sort());
+        const { fields, html } = renderForm(root, subschema);
+        expect([name, ...displayedValues(html)].sort()).toEqual([name, ...scalarsOf(root)].sort());
         for (const change of changesOf(text, fields)) {
           // Try each edit only once: list items are alike, and so is the same field in different documents.
           const place = pointerOf(change.path).replace(/\/\d+(?=\/|$)/g, '/0');
           changes.set(`${place} ${change.value}`, change);
         }
       }
-      const tried = [...changes.values()];
-      const verdicts = await judge.errorsIn(
+      const candidates = [...changes.values()];
+      const results = await validator.errorsIn(
         schema,
-        tried.map(({ text }) => text),
+        candidates.map(({ text }) => text),
       );
-      const refused = tried.flatMap(({ path, text }, n) =>
-        verdicts[n]?.length ? [{ path, text, errors: verdicts[n] }] : [],
+      const rejected = candidates.flatMap(({ path, text }, n) =>
+        results[n]?.length ? [{ path, text, errors: results[n] }] : [],
       );
-      const wrong = refused.filter(
+      const unexpected = rejected.filter(
         ({ text, errors }) =>
-          !errors.some((error) => forPeople.test(error.keyword) || isUntyped(text, error)) &&
-          !errors.every(({ keyword }) => excluded.test(keyword)),
+          !errors.some((error) => needsUserInput.test(error.keyword) || isEmptyNumberError(text, error)) &&
+          !errors.every(({ keyword }) => exclusionKeyword.test(keyword)),
       );
-      expect(wrong.map(({ path, errors }) => [pointerOf(path), ...errors])).toEqual([]);
-      for (const { text, errors } of refused) {
-        const html = readable(draw(rootOf(text), rules, errors).html);
+      expect(unexpected.map(({ path, errors }) => [pointerOf(path), ...errors])).toEqual([]);
+      for (const { text, errors } of rejected) {
+        const html = unescapeHtml(renderForm(rootOf(text), subschema, errors).html);
         // An empty number field shows one message for the errors of all alternatives.
-        const untyped = errors.filter((error) => isUntyped(text, error)).map(({ pointer }) => pointer);
-        const isSaid = (error: ContentError): boolean =>
-          html.includes(untyped.includes(error.pointer) ? 'Enter a number' : errorInWords(error)) ||
-          (error.keyword === 'required' && html.includes(needed));
-        expect(errors.filter((error) => !isSaid(error))).toEqual([]);
+        const emptyNumbers = errors.filter((error) => isEmptyNumberError(text, error)).map(({ pointer }) => pointer);
+        const isDisplayed = (error: ContentError): boolean =>
+          html.includes(emptyNumbers.includes(error.pointer) ? 'Enter a number' : formatContentError(error)) ||
+          (error.keyword === 'required' && html.includes(requiredHint));
+        expect(errors.filter((error) => !isDisplayed(error))).toEqual([]);
       }
     },
   );

@@ -2,22 +2,22 @@ import type { ReactNode } from 'react';
 import { useId } from 'react';
 import { removeValue } from '../json/json-edits';
 import type { Path } from '../json/json-tree';
-import { Written } from '../ui/written-text';
-import type { Rules } from './field-rules';
-import { schemaIn } from './field-rules';
+import { UserText } from '../ui/user-text';
+import type { Subschema } from './subschema';
+import { keywordsOf } from './subschema';
 import { useErrorsIn, useForm } from './form-context';
-import { hintOf } from './plain-words';
+import { hintOf } from './describe-constraints';
 import { RemoveButton } from './remove-button';
 
 interface FieldFrameProps {
   readonly path: Path;
   readonly label: string;
-  readonly rules: Rules;
+  readonly subschema: Subschema;
   readonly isRemovable?: boolean | undefined;
   readonly missing?: string | undefined;
   /** Overrides the node's error message, which describes the underlying JSON rather than the input. */
-  readonly mistake?: string | undefined;
-  readonly onUse?: ((isInUse: boolean) => void) | undefined;
+  readonly errorOverride?: string | undefined;
+  readonly onFocusChange?: ((isFocused: boolean) => void) | undefined;
   readonly children: (attributes: ControlAttributes) => ReactNode;
 }
 
@@ -31,10 +31,10 @@ export interface ControlAttributes {
 }
 
 /** The hint shown for a missing required field. */
-export const needed = 'required';
+export const requiredHint = 'required';
 
-export const titleOf = (rules: Rules): string | undefined => {
-  const { title } = schemaIn(rules);
+export const titleOf = (subschema: Subschema): string | undefined => {
+  const { title } = keywordsOf(subschema);
   return typeof title === 'string' && title !== '' ? title : undefined;
 };
 
@@ -42,27 +42,27 @@ export const titleOf = (rules: Rules): string | undefined => {
  * Wraps an input with its label, hint and error. If the schema has a title, the JSON field name is shown next to it.
  */
 export function FieldFrame(props: FieldFrameProps) {
-  const { path, label, rules, isRemovable = false, missing, mistake, onUse, children } = props;
+  const { path, label, subschema, isRemovable = false, missing, errorOverride, onFocusChange, children } = props;
   const id = useId();
   const { edit } = useForm();
-  const found = useErrorsIn(path);
-  const error = found && (mistake ?? found);
-  const title = titleOf(rules);
-  const { description } = schemaIn(rules);
-  const hint = [hintOf(rules), missing].filter(Boolean).join(' · ');
+  const validationError = useErrorsIn(path);
+  const error = validationError && (errorOverride ?? validationError);
+  const title = titleOf(subschema);
+  const { description } = keywordsOf(subschema);
+  const hint = [hintOf(subschema), missing].filter(Boolean).join(' · ');
   const describedBy = [description && `${id}-about`, hint && `${id}-hint`, error && `${id}-error`].filter(Boolean);
   return (
-    <div className="field" onFocus={() => onUse?.(true)} onBlur={() => onUse?.(false)}>
+    <div className="field" onFocus={() => onFocusChange?.(true)} onBlur={() => onFocusChange?.(false)}>
       <div>
         <div className="field-head">
           <label htmlFor={id}>
-            <Written>{title ?? label}</Written>
+            <UserText>{title ?? label}</UserText>
           </label>
-          {title && title !== label && <Written isCode>{label}</Written>}
+          {title && title !== label && <UserText isCode>{label}</UserText>}
         </div>
         {description && (
           <p id={`${id}-about`}>
-            <Written>{description}</Written>
+            <UserText>{description}</UserText>
           </p>
         )}
       </div>
@@ -72,7 +72,7 @@ export function FieldFrame(props: FieldFrameProps) {
             id,
             'aria-describedby': describedBy.join(' ') || undefined,
             'aria-invalid': error !== undefined,
-            'aria-required': missing === needed || undefined,
+            'aria-required': missing === requiredHint || undefined,
           })}
           {isRemovable && (
             <RemoveButton label={title ?? label} onRemove={() => edit((text) => removeValue(text, path))} />
@@ -80,12 +80,12 @@ export function FieldFrame(props: FieldFrameProps) {
         </div>
         {hint && (
           <p id={`${id}-hint`}>
-            <Written>{hint}</Written>
+            <UserText>{hint}</UserText>
           </p>
         )}
         {error && (
           <p id={`${id}-error`} className="error">
-            <Written>{error}</Written>
+            <UserText>{error}</UserText>
           </p>
         )}
       </div>

@@ -1,20 +1,20 @@
-import type { Kind, Path, Placed } from '../json/json-tree';
-import type { Rules } from './field-rules';
+import type { Kind, Path, JsonNode } from '../json/json-tree';
+import type { Subschema } from './subschema';
 
 export interface FieldProps {
   readonly path: Path;
   /** The field name, or a generated label for list items and the root. */
   readonly label: string;
-  readonly placed: Placed;
-  readonly rules: Rules;
+  readonly json: JsonNode;
+  readonly subschema: Subschema;
   readonly isRemovable?: boolean;
   /** The hint for a value that is not in the text yet. */
   readonly missing?: string | undefined;
   /** Whether the schema marks the value as sensitive. */
   readonly isConfidential?: boolean;
   /** Called when the input gains or loses focus. */
-  readonly onUse?: (isInUse: boolean) => void;
+  readonly onFocusChange?: (isFocused: boolean) => void;
 }
 
 /** `subschema` applies to the current value; `fullSubschema` covers every value allowed at this path. */
-export type KindOfFieldProps = FieldProps & { readonly kinds: readonly Kind[]; readonly allRules: Rules };
+export type TypedFieldProps = FieldProps & { readonly kinds: readonly Kind[]; readonly fullSubschema: Subschema };

@@ -1,32 +1,32 @@
 import { memo, useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
-import type { Kind, Placed } from '../json/json-tree';
+import type { Kind, JsonNode } from '../json/json-tree';
 import { kindOf, textOf, valueOf } from '../json/json-tree';
-import { secretIn } from '../json/secret-references';
-import { useSecretsHere } from '../secrets/known-secrets';
+import { referencedSecret } from '../json/secret-references';
+import { useProjectSecrets } from '../secrets/secrets-context';
 import { ChoiceField } from './choice-field';
 import { isConfidential } from './confidential';
 import type { FieldProps } from './field-props';
-import type { Rules } from './field-rules';
-import { choicesIn, kindsIn, followReference, mayBeNothing, refusesText, rulesForValue } from './field-rules';
+import type { Subschema } from './subschema';
+import { choicesIn, declaredKinds, followReference, isNullable, requiresNumber, subschemaForValue } from './subschema';
 import { useForm } from './form-context';
-import { kindsBesideString } from './inferred-type';
+import { inferableKinds } from './inferred-type';
 import { ListFields } from './list-fields';
 import { ObjectFields } from './object-fields';
-import { NothingField } from './nothing-field';
+import { NullField } from './null-field';
 import { NumberField, SwitchField, TextField } from './scalar-fields';
 import { SecretField } from './secret-field';
-import { WrittenField } from './written-field';
+import { RawJsonField } from './raw-json-field';
 
 /** The control for a value: an input for its type, a dropdown, or a raw JSON editor. */
 export type Control = Kind | 'choice' | 'json';
 
-export function controlFor(placed: Placed, rules: Rules): Control {
-  if (choicesIn(rules)) return 'choice';
-  const kind = kindOf(placed);
+export function controlFor(json: JsonNode, subschema: Subschema): Control {
+  if (choicesIn(subschema)) return 'choice';
+  const kind = kindOf(json);
   // An incomplete number is stored as a string while the user types.
-  if (kind === 'string' && refusesText(rules)) return 'number';
-  const kinds = kindsIn(rulesForValue(rules, valueOf(placed)));
+  if (kind === 'string' && requiresNumber(subschema)) return 'number';
+  const kinds = declaredKinds(subschemaForValue(subschema, valueOf(json)));
   return kinds.length > 0 && !kinds.includes(kind) ? 'json' : kind;
 }
 
@@ -37,72 +37,90 @@ function canKeep(control: Control, kind: Kind): boolean {
 
 /** Renders the control for one value, based on its type and schema. */
 export const Field = memo(function Field(props: FieldProps) {
-  const { path, placed, rules } = props;
+  const { path, json, subschema } = props;
   /** Keep the same control while it has focus, because swapping it would lose keystrokes. */
-  const [inUse, setInUse] = useState<Control>();
-  const fitting = controlFor(placed, rules);
+  const [focusedControl, setFocusedControl] = useState<Control>();
+  const bestControl = controlFor(json, subschema);
   const { added, isNew = false } = useForm();
   /**
    * A new, empty value is a text input that infers its type from what the user types. An existing value keeps its type.
    */
   const [infersType, setInfersType] = useState(
     () =>
-      textOf(placed) === '""' &&
+      textOf(json) === '""' &&
       (added.pointer === pointerOf(path) ? added.untyped === added.pointer : isNew) &&
-      !isConfidential(rules) &&
-      kindsBesideString(rules).length > 0,
+      !isConfidential(subschema) &&
+      inferableKinds(subschema).length > 0,
   );
-  const isInferred = infersType && (fitting === 'number' || fitting === 'boolean');
-  const control = isInferred ? 'string' : inUse && canKeep(inUse, kindOf(placed)) ? inUse : fitting;
+  const isInferred = infersType && (bestControl === 'number' || bestControl === 'boolean');
+  const control = isInferred
+    ? 'string'
+    : focusedControl && canKeep(focusedControl, kindOf(json))
+      ? focusedControl
+      : bestControl;
   const onTypeChosen = (): void => {
     setInfersType(false);
-    setInUse(undefined);
+    setFocusedControl(undefined);
   };
-  const here = useSecretsHere();
-  const secret = here?.isKnown ? secretIn(placed) : undefined;
-  const onUse = (isInUse: boolean): void => setInUse(isInUse ? control : undefined);
-  if (here && secret !== undefined)
-    return <SecretField {...props} here={here} name={secret} rules={rulesForValue(rules, '')} />;
+  const projectSecrets = useProjectSecrets();
+  const secret = projectSecrets?.resolvesReferences ? referencedSecret(json) : undefined;
+  const onFocusChange = (isFocused: boolean): void => setFocusedControl(isFocused ? control : undefined);
+  if (projectSecrets && secret !== undefined)
+    return (
+      <SecretField
+        {...props}
+        projectSecrets={projectSecrets}
+        name={secret}
+        subschema={subschemaForValue(subschema, '')}
+      />
+    );
   if (control === 'choice')
-    return <ChoiceField {...props} rules={followReference(rules)} choices={choicesIn(rules) ?? []} />;
-  const own = { ...props, rules: rulesForValue(rules, valueOf(placed)), allRules: rules, onUse };
-  const kinds: readonly Kind[] = mayBeNothing(rules) ? [...kindsIn(own.rules), 'null'] : kindsIn(own.rules);
+    return <ChoiceField {...props} subschema={followReference(subschema)} choices={choicesIn(subschema) ?? []} />;
+  const fieldProps = {
+    ...props,
+    subschema: subschemaForValue(subschema, valueOf(json)),
+    fullSubschema: subschema,
+    onFocusChange,
+  };
+  const kinds: readonly Kind[] = isNullable(subschema)
+    ? [...declaredKinds(fieldProps.subschema), 'null']
+    : declaredKinds(fieldProps.subschema);
   switch (control) {
     case 'json':
-      return <WrittenField {...own} />;
+      return <RawJsonField {...fieldProps} />;
     case 'object':
-      return <ObjectFields {...own} kinds={kinds} />;
+      return <ObjectFields {...fieldProps} kinds={kinds} />;
     case 'array':
-      return <ListFields {...own} kinds={kinds} />;
+      return <ListFields {...fieldProps} kinds={kinds} />;
     case 'string':
       return (
         <TextField
-          {...own}
+          {...fieldProps}
           kinds={kinds}
-          isConfidential={isConfidential(rules)}
+          isConfidential={isConfidential(subschema)}
           infersType={infersType}
           onTypeChosen={onTypeChosen}
         />
       );
     case 'number':
-      return <NumberField {...own} kinds={kinds} isTextRefused={refusesText(rules)} />;
+      return <NumberField {...fieldProps} kinds={kinds} isNumberRequired={requiresNumber(subschema)} />;
     case 'boolean':
-      return <SwitchField {...own} kinds={kinds} />;
+      return <SwitchField {...fieldProps} kinds={kinds} />;
     case 'null':
-      return <NothingField {...own} kinds={kinds} />;
+      return <NullField {...fieldProps} kinds={kinds} />;
     default:
       return control satisfies never;
   }
-}, isSame);
+}, arePropsEqual);
 
 /** Skips re-rendering unchanged fields, which is most of them after a keystroke. */
-function isSame(before: FieldProps, after: FieldProps): boolean {
+function arePropsEqual(before: FieldProps, after: FieldProps): boolean {
   return (
-    before.rules === after.rules &&
+    before.subschema === after.subschema &&
     before.label === after.label &&
     before.isRemovable === after.isRemovable &&
     before.missing === after.missing &&
     pointerOf(before.path) === pointerOf(after.path) &&
-    textOf(before.placed) === textOf(after.placed)
+    textOf(before.json) === textOf(after.json)
   );
 }

@@ -6,23 +6,23 @@ import type { TextEdit } from '../json/json-edits';
 import type { Path } from '../json/json-tree';
 import type { FieldProps } from './field-props';
 
-export interface PlacedError {
+export interface FieldError {
   readonly message: string;
   /** The name of the missing required field. */
   readonly missing: string | undefined;
 }
 
 /** The node's validation errors, by JSON Pointer. */
-export type ErrorsByPlace = ReadonlyMap<string, readonly PlacedError[]>;
+export type ErrorsByPointer = ReadonlyMap<string, readonly FieldError[]>;
 
-const joined = (errors: readonly PlacedError[]): string => errors.map(({ message }) => message).join('; ');
+const joinMessages = (errors: readonly FieldError[]): string => errors.map(({ message }) => message).join('; ');
 
 export interface FormTools {
   /** Fields are recursive. Passing the component here avoids a circular import. */
   readonly Field: ComponentType<FieldProps>;
   /** Edits the JSON text behind the form. */
   readonly edit: (change: (text: string) => readonly TextEdit[]) => void;
-  readonly errors: Subject<ErrorsByPlace>;
+  readonly errors: Subject<ErrorsByPointer>;
   readonly isReadOnly: boolean;
   /** Fields with incomplete input that has not been written to the text yet. */
   readonly unfinished: Subject<ReadonlySet<string>>;
@@ -52,7 +52,7 @@ export function useErrorAt(path: Path, shown: readonly string[] = []): string | 
   const { errors } = useForm();
   const read = (): string | undefined => {
     const found = errors.get().get(pointerOf(path)) ?? [];
-    return joined(found.filter(({ missing }) => missing === undefined || !shown.includes(missing))) || undefined;
+    return joinMessages(found.filter(({ missing }) => missing === undefined || !shown.includes(missing))) || undefined;
   };
   return useSyncExternalStore(errors.subscribe, read, read);
 }
@@ -61,9 +61,13 @@ export function useErrorAt(path: Path, shown: readonly string[] = []): string | 
 export function useErrorsIn(path: Path): string | undefined {
   const { errors } = useForm();
   const read = (): string | undefined => {
-    const place = pointerOf(path);
-    const found = [...errors.get()].flatMap(([at, own]) =>
-      at === place ? joined(own) : at.startsWith(`${place}/`) ? `${at.slice(place.length + 1)}: ${joined(own)}` : [],
+    const pointer = pointerOf(path);
+    const found = [...errors.get()].flatMap(([errorPointer, fieldErrors]) =>
+      errorPointer === pointer
+        ? joinMessages(fieldErrors)
+        : errorPointer.startsWith(`${pointer}/`)
+          ? `${errorPointer.slice(pointer.length + 1)}: ${joinMessages(fieldErrors)}`
+          : [],
     );
     return found.join('; ') || undefined;
   };

@@ -1,16 +1,19 @@
 import type { Kind } from '../json/json-tree';
-import type { Rules } from './field-rules';
-import { alternativesIn, choicesIn, followReference, kindsIn } from './field-rules';
+import type { Subschema } from './subschema';
+import { alternativesIn, choicesIn, followReference, declaredKinds } from './subschema';
 
 export type LiteralKind = Extract<Kind, 'number' | 'boolean'>;
 
 const literalKinds: readonly LiteralKind[] = ['number', 'boolean'];
 
 /** The types that the schema allows in addition to string. Empty if it does not allow a string. */
-export function kindsBesideString(rules: Rules): readonly LiteralKind[] {
-  if (choicesIn(rules)) return [];
-  const own = kindsIn(followReference(rules));
-  const allowed = own.length > 0 ? own : alternativesIn(rules).flatMap((branch) => kindsIn(followReference(branch)));
+export function inferableKinds(subschema: Subschema): readonly LiteralKind[] {
+  if (choicesIn(subschema)) return [];
+  const declared = declaredKinds(followReference(subschema));
+  const allowed =
+    declared.length > 0
+      ? declared
+      : alternativesIn(subschema).flatMap((branch) => declaredKinds(followReference(branch)));
   if (allowed.length === 0) return literalKinds;
   return allowed.includes('string') ? literalKinds.filter((kind) => allowed.includes(kind)) : [];
 }
@@ -19,7 +22,7 @@ export function kindsBesideString(rules: Rules): readonly LiteralKind[] {
  * Parses the text as a number or boolean, and returns it as JSON. Leading zeros and exponents suggest an identifier
  * such as a hash, so they are not parsed.
  */
-export function literalIn(
+export function parseLiteral(
   text: string,
   allowed: readonly LiteralKind[],
 ): { readonly kind: LiteralKind; readonly json: string } | undefined {

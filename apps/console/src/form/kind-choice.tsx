@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
-import { Written } from '../ui/written-text';
+import { UserText } from '../ui/user-text';
 import type { ValueKind } from './value-kinds';
 
 interface KindChoiceProps {
@@ -9,38 +9,38 @@ interface KindChoiceProps {
   readonly title?: string | undefined;
   readonly kinds: () => readonly ValueKind[];
   /** Receives the initial value of the chosen type as JSON, and whether the user chose the type explicitly. */
-  readonly onChoose: (first: string, isChosen: boolean) => void;
+  readonly onChoose: (initial: string, isChosen: boolean) => void;
   readonly children: ReactNode;
 }
 
 /** A button that adds a value, and asks for its type if the schema allows several. */
 export function KindChoice({ label, title, kinds, onChoose, children }: KindChoiceProps) {
   const [choice, setChoice] = useState<readonly ValueKind[]>();
-  const begin = (): void => {
+  const onAdd = (): void => {
     const [kind, ...others] = kinds();
     if (others.length > 0) setChoice(kinds());
-    else if (kind) onChoose(kind.first, false);
+    else if (kind) onChoose(kind.initial, false);
   };
   if (!choice)
     return (
-      <button type="button" className="add" aria-label={label} title={title} onClick={begin}>
+      <button type="button" className="add" aria-label={label} title={title} onClick={onAdd}>
         {children}
       </button>
     );
   return (
     <span className="kinds" role="group" aria-label="Choose a type">
       <span aria-hidden="true">Choose a type</span>
-      {choice.map((kind, place) => (
+      {choice.map((kind, index) => (
         <button
           key={kind.label}
           type="button"
-          autoFocus={place === 0}
+          autoFocus={index === 0}
           onClick={() => {
             setChoice(undefined);
-            onChoose(kind.first, true);
+            onChoose(kind.initial, true);
           }}
         >
-          <Written>{kind.label}</Written>
+          <UserText>{kind.label}</UserText>
         </button>
       ))}
       <button type="button" className="quiet" onClick={() => setChoice(undefined)}>

@@ -1,93 +1,100 @@
 import { useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import { insertItem, removeValue } from '../json/json-edits';
-import type { Placed } from '../json/json-tree';
-import { itemsOf, kindOf, membersOf, valueOf } from '../json/json-tree';
-import { secretIn } from '../json/secret-references';
+import type { JsonNode } from '../json/json-tree';
+import { itemsOf, kindOf, fieldsOf, valueOf } from '../json/json-tree';
+import { referencedSecret } from '../json/secret-references';
 import { Icon } from '../ui/icons';
-import { Written } from '../ui/written-text';
+import { UserText } from '../ui/user-text';
 import { EntryTable } from './entry-table';
 import { titleOf } from './field-frame';
-import type { KindOfFieldProps } from './field-props';
-import type { Rules } from './field-rules';
-import { innerRules, kindsIn, schemaIn, rulesForValue } from './field-rules';
-import { firstValue } from './first-value';
+import type { TypedFieldProps } from './field-props';
+import type { Subschema } from './subschema';
+import { childSubschema, declaredKinds, keywordsOf, subschemaForValue } from './subschema';
+import { initialValue } from './initial-value';
 import { useErrorAt, useForm } from './form-context';
 import { ItemFields } from './item-fields';
 import { KindChoice } from './kind-choice';
-import { EmptyButton } from './nothing-field';
+import { ClearButton } from './null-field';
 import { RemoveButton } from './remove-button';
 import type { ValueKind } from './value-kinds';
 import { kindsToChoose } from './value-kinds';
 
-const atOnce = 200;
+const pageSize = 200;
 
 /** The possible initial values of a new item. */
-export function nextItems(rules: Rules, items: readonly Placed[]): readonly ValueKind[] {
-  const own = innerRules(rules, items.length, [null]);
+export function nextItems(subschema: Subschema, items: readonly JsonNode[]): readonly ValueKind[] {
+  const itemSchema = childSubschema(subschema, items.length, [null]);
   const last = items.at(-1);
   // Without a schema, assume that it resembles the last item.
-  const isOpen = kindsIn(rulesForValue(own, undefined)).length === 0 && !own?.schema;
-  return isOpen && last ? [{ label: '', first: emptyLike(last) }] : kindsToChoose(own);
+  const isUnconstrained = declaredKinds(subschemaForValue(itemSchema, undefined)).length === 0 && !itemSchema?.schema;
+  return isUnconstrained && last ? [{ label: '', initial: emptyLike(last) }] : kindsToChoose(itemSchema);
 }
 
 /** A value with the same fields, all empty. */
-function emptyLike(value: Placed): string {
+function emptyLike(value: JsonNode): string {
   const kind = kindOf(value);
-  if (kind !== 'object') return firstValue(undefined, { kind, isForm: true });
-  const members = membersOf(value).map((member) => `${JSON.stringify(member.name)}:${emptyLike(member)}`);
-  return `{${members.join(',')}}`;
+  if (kind !== 'object') return initialValue(undefined, { kind, isForm: true });
+  const fields = fieldsOf(value).map((field) => `${JSON.stringify(field.name)}:${emptyLike(field)}`);
+  return `{${fields.join(',')}}`;
 }
 
 /** Whether the list contains objects, and so is shown as a table. */
-export const hasEntries = (list: Placed): boolean =>
-  itemsOf(list).some((item) => kindOf(item) === 'object' && secretIn(item) === undefined);
+export const hasEntries = (list: JsonNode): boolean =>
+  itemsOf(list).some((item) => kindOf(item) === 'object' && referencedSecret(item) === undefined);
 
-export function ListFields({ path, label, placed, rules, isRemovable, kinds }: KindOfFieldProps) {
+export function ListFields({ path, label, json, subschema, isRemovable, kinds }: TypedFieldProps) {
   const { edit, isReadOnly, added } = useForm();
-  const [shown, setShown] = useState(atOnce);
+  const [visibleCount, setVisibleCount] = useState(pageSize);
   const error = useErrorAt(path);
-  const items = itemsOf(placed);
-  const name = titleOf(rules) ?? label;
-  const { description } = schemaIn(rules);
-  const add = (first: string, isChosen: boolean): void => {
-    const place = [...path, items.length];
-    added.pointer = pointerOf(place);
+  const items = itemsOf(json);
+  const name = titleOf(subschema) ?? label;
+  const { description } = keywordsOf(subschema);
+  const add = (initial: string, isChosen: boolean): void => {
+    const itemPath = [...path, items.length];
+    added.pointer = pointerOf(itemPath);
     added.untyped = isChosen || items.some((item) => kindOf(item) === 'string') ? undefined : added.pointer;
-    setShown(Math.max(shown, items.length + 1));
-    edit((text) => insertItem(text, place, first));
+    setVisibleCount(Math.max(visibleCount, items.length + 1));
+    edit((text) => insertItem(text, itemPath, initial));
   };
-  const Items = hasEntries(placed) ? EntryTable : ItemFields;
+  const Items = hasEntries(json) ? EntryTable : ItemFields;
   return (
     <fieldset className="list">
       <legend>
-        <Written>{name}</Written>
-        {name !== label && typeof path.at(-1) === 'string' && <Written isCode>{label}</Written>}
+        <UserText>{name}</UserText>
+        {name !== label && typeof path.at(-1) === 'string' && <UserText isCode>{label}</UserText>}
         <span className="count">{items.length}</span>
-        {kinds.includes('null') && <EmptyButton path={path} label={name} />}
+        {kinds.includes('null') && <ClearButton path={path} label={name} />}
         {isRemovable && <RemoveButton label={name} onRemove={() => edit((text) => removeValue(text, path))} />}
       </legend>
       {typeof description === 'string' && (
         <p>
-          <Written>{description}</Written>
+          <UserText>{description}</UserText>
         </p>
       )}
-      <Items path={path} name={name} items={items} rules={rules} value={valueOf(placed)} shown={shown} />
-      {items.length > shown && (
-        <button type="button" onClick={() => setShown(shown + atOnce)}>
-          Show {Math.min(atOnce, items.length - shown)} more
+      <Items
+        path={path}
+        name={name}
+        items={items}
+        subschema={subschema}
+        value={valueOf(json)}
+        visibleCount={visibleCount}
+      />
+      {items.length > visibleCount && (
+        <button type="button" onClick={() => setVisibleCount(visibleCount + pageSize)}>
+          Show {Math.min(pageSize, items.length - visibleCount)} more
         </button>
       )}
       {error && (
         <p className="error">
-          <Written>{error}</Written>
+          <UserText>{error}</UserText>
         </p>
       )}
       {!isReadOnly && (
-        <KindChoice kinds={() => nextItems(rules, items)} onChoose={add}>
+        <KindChoice kinds={() => nextItems(subschema, items)} onChoose={add}>
           <Icon name="add" size={15} />
           <span>
-            Add to <Written>{name}</Written>
+            Add to <UserText>{name}</UserText>
           </span>
         </KindChoice>
       )}

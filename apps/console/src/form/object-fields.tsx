@@ -1,154 +1,155 @@
 import { useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import { removeValue, setValue } from '../json/json-edits';
-import type { Placed } from '../json/json-tree';
-import { memberOf, membersOf, valueOf } from '../json/json-tree';
+import type { JsonNode } from '../json/json-tree';
+import { fieldOf, fieldsOf, valueOf } from '../json/json-tree';
 import { Icon } from '../ui/icons';
-import { Written } from '../ui/written-text';
-import type { KindOfFieldProps } from './field-props';
-import { needed, titleOf } from './field-frame';
-import { innerRules, schemaIn } from './field-rules';
-import { isOpenNumber } from './first-value';
+import { UserText } from '../ui/user-text';
+import type { TypedFieldProps } from './field-props';
+import { requiredHint, titleOf } from './field-frame';
+import { childSubschema, keywordsOf } from './subschema';
+import { isBlankNumber } from './initial-value';
 import { useErrorAt, useForm } from './form-context';
 import { KindChoice } from './kind-choice';
-import { NewMember } from './new-member';
-import { EmptyButton } from './nothing-field';
+import { NewField } from './new-field';
+import { ClearButton } from './null-field';
 import { RemoveButton } from './remove-button';
 import { kindsToChoose } from './value-kinds';
 
 /** How many fields are rendered per page. */
-const atOnce = 600;
+const pageSize = 600;
 
 /** Placeholder value for a field that is not in the text yet. */
-const nothing: Placed = { node: { type: 'string', value: '', offset: 0, length: 2 }, source: '""' };
+const placeholder: JsonNode = { node: { type: 'string', value: '', offset: 0, length: 2 }, source: '""' };
 
 /** Renders the fields of an object, starting with those the schema defines, in schema order. */
-export function ObjectFields({ path, label, placed, rules, isRemovable, kinds }: KindOfFieldProps) {
-  const [shown, setShown] = useState(atOnce);
+export function ObjectFields({ path, label, json, subschema, isRemovable, kinds }: TypedFieldProps) {
+  const [visibleCount, setVisibleCount] = useState(pageSize);
   const { Field, edit, isReadOnly } = useForm();
   /** Number fields that the user has added but not filled in yet. */
-  const [begun, setBegun] = useState<ReadonlySet<string>>(new Set());
-  const { properties, required, description } = schemaIn(rules);
-  const named = Object.keys(typeof properties === 'object' && properties !== null ? properties : {});
+  const [pendingNumbers, setPendingNumbers] = useState<ReadonlySet<string>>(new Set());
+  const { properties, required, description } = keywordsOf(subschema);
+  const schemaFields = Object.keys(typeof properties === 'object' && properties !== null ? properties : {});
   const isRequired = (name: string): boolean => Array.isArray(required) && required.includes(name);
-  const value = valueOf(placed);
-  const place = path.at(-1);
-  const title = titleOf(rules);
-  if ([...begun].some((name) => memberOf(placed, name)))
-    setBegun(new Set([...begun].filter((name) => !memberOf(placed, name))));
-  const isAwaited = (name: string): boolean =>
-    begun.has(name) || (!isReadOnly && isRequired(name) && isOpenNumber(innerRules(rules, name, value)));
+  const value = valueOf(json);
+  const lastStep = path.at(-1);
+  const title = titleOf(subschema);
+  if ([...pendingNumbers].some((name) => fieldOf(json, name)))
+    setPendingNumbers(new Set([...pendingNumbers].filter((name) => !fieldOf(json, name))));
+  const isPending = (name: string): boolean =>
+    pendingNumbers.has(name) ||
+    (!isReadOnly && isRequired(name) && isBlankNumber(childSubschema(subschema, name, value)));
   const present = [
-    ...named.filter((name) => memberOf(placed, name) ?? isAwaited(name)),
-    ...membersOf(placed)
+    ...schemaFields.filter((name) => fieldOf(json, name) ?? isPending(name)),
+    ...fieldsOf(json)
       .map(({ name }) => name)
-      .filter((name) => !named.includes(name)),
+      .filter((name) => !schemaFields.includes(name)),
   ];
   const error = useErrorAt(
     path,
-    present.filter((name) => !memberOf(placed, name)),
+    present.filter((name) => !fieldOf(json, name)),
   );
-  const members = present.slice(0, shown).map((name) => {
-    const member = memberOf(placed, name);
+  const fields = present.slice(0, visibleCount).map((name) => {
+    const field = fieldOf(json, name);
     return (
       <Field
         key={name}
         path={[...path, name]}
         label={name}
-        placed={member ?? nothing}
-        rules={innerRules(rules, name, value)}
-        missing={member ? undefined : isRequired(name) ? needed : 'not set yet'}
-        isRemovable={member !== undefined && !isRequired(name)}
+        json={field ?? placeholder}
+        subschema={childSubschema(subschema, name, value)}
+        missing={field ? undefined : isRequired(name) ? requiredHint : 'not set yet'}
+        isRemovable={field !== undefined && !isRequired(name)}
       />
     );
   });
   const rest = (
     <>
-      {present.length > shown && (
-        <button type="button" onClick={() => setShown(shown + atOnce)}>
-          Show {Math.min(atOnce, present.length - shown)} more
+      {present.length > visibleCount && (
+        <button type="button" onClick={() => setVisibleCount(visibleCount + pageSize)}>
+          Show {Math.min(pageSize, present.length - visibleCount)} more
         </button>
       )}
       {error && (
         <p className="error">
-          <Written>{error}</Written>
+          <UserText>{error}</UserText>
         </p>
       )}
-      <AbsentMembers
+      <UnsetFields
         path={path}
-        rules={rules}
-        names={named.filter((name) => !present.includes(name))}
-        onBegin={(name) => setBegun(new Set([...begun, name]))}
+        subschema={subschema}
+        names={schemaFields.filter((name) => !present.includes(name))}
+        onAddNumber={(name) => setPendingNumbers(new Set([...pendingNumbers, name]))}
       />
-      <NewMember path={path} rules={rules} taken={present} />
+      <NewField path={path} subschema={subschema} taken={present} />
     </>
   );
   if (path.length === 0)
     return (
       <>
-        {members}
+        {fields}
         {rest}
       </>
     );
   return (
     <fieldset>
       <legend>
-        <Written>{title ?? label}</Written>
+        <UserText>{title ?? label}</UserText>
         {/* Objects may share a title, so also show the field name or list position. */}
-        {title && typeof place === 'number' && <span className="count">{place + 1}</span>}
-        {title && title !== label && typeof place === 'string' && <Written isCode>{label}</Written>}
-        {kinds.includes('null') && <EmptyButton path={path} label={title ?? label} />}
+        {title && typeof lastStep === 'number' && <span className="count">{lastStep + 1}</span>}
+        {title && title !== label && typeof lastStep === 'string' && <UserText isCode>{label}</UserText>}
+        {kinds.includes('null') && <ClearButton path={path} label={title ?? label} />}
         {isRemovable && (
           <RemoveButton label={title ?? label} onRemove={() => edit((text) => removeValue(text, path))} />
         )}
       </legend>
       {typeof description === 'string' && (
         <p>
-          <Written>{description}</Written>
+          <UserText>{description}</UserText>
         </p>
       )}
-      {members}
+      {fields}
       {rest}
     </fieldset>
   );
 }
 
-interface AbsentMembersProps extends Pick<KindOfFieldProps, 'path' | 'rules'> {
+interface UnsetFieldsProps extends Pick<TypedFieldProps, 'path' | 'subschema'> {
   readonly names: readonly string[];
   /** Shows an empty input for a number with no suggested value. */
-  readonly onBegin: (name: string) => void;
+  readonly onAddNumber: (name: string) => void;
 }
 
 /** Fields that the schema defines but the text lacks. They are never added automatically. */
-function AbsentMembers({ path, rules, names, onBegin }: AbsentMembersProps) {
+function UnsetFields({ path, subschema, names, onAddNumber }: UnsetFieldsProps) {
   const { edit, isReadOnly, added } = useForm();
-  const { required } = schemaIn(rules);
+  const { required } = keywordsOf(subschema);
   if (names.length === 0 || isReadOnly) return null;
-  const add = (name: string, first: string, isChosen: boolean): void => {
-    const ownPath = [...path, name];
-    added.pointer = pointerOf(ownPath);
+  const add = (name: string, initial: string, isChosen: boolean): void => {
+    const fieldPath = [...path, name];
+    added.pointer = pointerOf(fieldPath);
     added.untyped = isChosen ? undefined : added.pointer;
-    if (isOpenNumber(innerRules(rules, name, {}))) onBegin(name);
-    else edit((text) => setValue(text, ownPath, first));
+    if (isBlankNumber(childSubschema(subschema, name, {}))) onAddNumber(name);
+    else edit((text) => setValue(text, fieldPath, initial));
   };
   return (
     <div className="absent">
       <span>Not set:</span>
       {names.map((name) => {
-        const own = innerRules(rules, name, {});
-        const { description } = schemaIn(own);
+        const fieldSchema = childSubschema(subschema, name, {});
+        const { description } = keywordsOf(fieldSchema);
         const isRequired = Array.isArray(required) && required.includes(name);
         return (
           <KindChoice
             key={name}
-            label={`Add ${titleOf(own) ?? name}`}
+            label={`Add ${titleOf(fieldSchema) ?? name}`}
             title={typeof description === 'string' ? description : undefined}
-            kinds={() => kindsToChoose(own)}
-            onChoose={(first, isChosen) => add(name, first, isChosen)}
+            kinds={() => kindsToChoose(fieldSchema)}
+            onChoose={(initial, isChosen) => add(name, initial, isChosen)}
           >
             <Icon name="add" size={14} />
-            <Written>{titleOf(own) ?? name}</Written>
-            {isRequired && <span className="error">{needed}</span>}
+            <UserText>{titleOf(fieldSchema) ?? name}</UserText>
+            {isRequired && <span className="error">{requiredHint}</span>}
           </KindChoice>
         );
       })}

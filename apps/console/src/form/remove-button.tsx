@@ -25,10 +25,11 @@ export function RemoveButton({ label, onRemove }: RemoveButtonProps) {
 
 /** The element to focus after a removal: the next row, or else the nearest one. */
 function nextFocus(row: Element | null): HTMLElement | null {
-  const near: Element[] = [];
-  for (let next = row?.nextElementSibling; next; next = next.nextElementSibling) near.push(next);
-  for (let before = row?.previousElementSibling; before; before = before.previousElementSibling) near.push(before);
-  for (const element of near) {
+  const siblings: Element[] = [];
+  for (let next = row?.nextElementSibling; next; next = next.nextElementSibling) siblings.push(next);
+  for (let previous = row?.previousElementSibling; previous; previous = previous.previousElementSibling)
+    siblings.push(previous);
+  for (const element of siblings) {
     if (element instanceof HTMLButtonElement) return element;
     // Prefer buttons, because focusing an input opens the keyboard on a phone.
     const found = element.querySelector<HTMLElement>('.remove') ?? element.querySelector<HTMLElement>('button, input');

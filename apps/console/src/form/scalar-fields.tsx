@@ -3,21 +3,21 @@ import { useEffect, useRef, useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import { setValue } from '../json/json-edits';
 import { kindOf, textOf } from '../json/json-tree';
-import type { KindOfFieldProps } from './field-props';
+import type { TypedFieldProps } from './field-props';
 import { FieldFrame, titleOf } from './field-frame';
-import { schemaIn } from './field-rules';
+import { keywordsOf } from './subschema';
 import { useForm, useUnfinished } from './form-context';
-import { kindsBesideString, literalIn } from './inferred-type';
-import { EmptyButton } from './nothing-field';
-import { ToSecret } from './to-secret';
+import { inferableKinds, parseLiteral } from './inferred-type';
+import { ClearButton } from './null-field';
+import { MoveToSecretButton } from './move-to-secret-button';
 import { kindNames } from './value-kinds';
 
-const aNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
+const jsonNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** Strings longer than this get a textarea. */
-const longText = 80;
+const longTextLength = 80;
 
 /** Focuses a field that was just added, and selects its initial value so that typing replaces it. */
-export function useArrival<Control extends HTMLElement>({ path }: Pick<KindOfFieldProps, 'path'>) {
+export function useFocusWhenAdded<Control extends HTMLElement>({ path }: Pick<TypedFieldProps, 'path'>) {
   const control = useRef<Control>(null);
   const { added } = useForm();
   useEffect(() => {
@@ -26,35 +26,36 @@ export function useArrival<Control extends HTMLElement>({ path }: Pick<KindOfFie
     added.untyped = undefined;
     control.current?.focus();
     if (control.current instanceof HTMLInputElement) control.current.select();
+    // oxlint-disable-next-line react/exhaustive-deps -- Only a newly mounted field takes the focus.
   }, []);
   return control;
 }
 
-interface TextFieldProps extends KindOfFieldProps {
+interface TextFieldProps extends TypedFieldProps {
   /** Whether input such as `false` or `3000` is stored as a boolean or a number. */
   readonly infersType: boolean;
   readonly onTypeChosen: () => void;
 }
 
 export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps) {
-  const { path, label, placed, rules, allRules, kinds } = props;
+  const { path, label, json, subschema, fullSubschema, kinds } = props;
   const { edit, isReadOnly } = useForm();
-  const kind = kindOf(placed);
-  const otherKinds = kindsBesideString(allRules);
+  const kind = kindOf(json);
+  const otherKinds = inferableKinds(fullSubschema);
   /** Keeps the spelling of an inferred value, so that `True` can be continued to `True story`. */
   const [typed, setTyped] = useState('');
-  const spelling = literalIn(typed, otherKinds)?.json === textOf(placed) ? typed : textOf(placed);
-  const value = kind === 'string' ? String(placed.node.value) : spelling;
-  const literal = literalIn(value, otherKinds);
+  const spelling = parseLiteral(typed, otherKinds)?.json === textOf(json) ? typed : textOf(json);
+  const value = kind === 'string' ? String(json.node.value) : spelling;
+  const literal = parseLiteral(value, otherKinds);
   const change = (next: string): void => {
-    const inferred = infersType ? literalIn(next, otherKinds) : undefined;
+    const inferred = infersType ? parseLiteral(next, otherKinds) : undefined;
     setTyped(next);
     edit((text) => setValue(text, path, inferred?.json ?? JSON.stringify(next)));
   };
-  const control = useArrival<HTMLInputElement & HTMLTextAreaElement>(props);
+  const control = useFocusWhenAdded<HTMLInputElement & HTMLTextAreaElement>(props);
   const hasLines = /[\r\n]/.test(value);
   // Never switch back to a single-line input, because swapping the element would lose the cursor.
-  const [isLong, setIsLong] = useState(value.length > longText || Number(schemaIn(rules).maxLength) > 500);
+  const [isLong, setIsLong] = useState(value.length > longTextLength || Number(keywordsOf(subschema).maxLength) > 500);
   if (hasLines && !isLong) setIsLong(true);
   // Browsers convert all line breaks to `\n`.
   const lineBreak = value.includes('\r\n') ? '\r\n' : '\n';
@@ -64,7 +65,7 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
     if (caret === undefined) return;
     control.current?.focus();
     control.current?.setSelectionRange(caret, caret);
-  }, [caret]);
+  }, [caret, control]);
   /** A single-line input would strip pasted line breaks, e.g. those of a certificate. */
   const paste = (event: ClipboardEvent<HTMLInputElement>): void => {
     const pasted = event.clipboardData.getData('text/plain').replaceAll('\r\n', '\n');
@@ -77,7 +78,10 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
     setCaret(before.length);
   };
   const shared = {
-    ...{ dir: 'auto', spellCheck: false, autoComplete: 'off', readOnly: isReadOnly },
+    dir: 'auto',
+    spellCheck: false,
+    autoComplete: 'off',
+    readOnly: isReadOnly,
     value: value.replace(/\r\n?/g, '\n'),
     onChange: ({ currentTarget }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
       change(currentTarget.value.replaceAll('\n', lineBreak)),
@@ -94,7 +98,7 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
           {literal && !isReadOnly && (
             <select
               className="type"
-              aria-label={`Type of ${titleOf(rules) ?? label}`}
+              aria-label={`Type of ${titleOf(subschema) ?? label}`}
               value={kind}
               onChange={({ currentTarget }) => {
                 const json = currentTarget.value === 'string' ? JSON.stringify(value) : literal.json;
@@ -106,8 +110,8 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
               <option value={literal.kind}>{kindNames[literal.kind]}</option>
             </select>
           )}
-          {kind === 'string' && <ToSecret {...props} />}
-          {kinds.includes('null') && <EmptyButton {...props} />}
+          {kind === 'string' && <MoveToSecretButton {...props} />}
+          {kinds.includes('null') && <ClearButton {...props} />}
         </>
       )}
     </FieldFrame>
@@ -118,25 +122,25 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
  * Preserves the digits as typed. If the schema requires a number, incomplete input is stored as a string, so that it
  * cannot be published. Otherwise the previous value stays until the input is a number.
  */
-export function NumberField({ isTextRefused, ...props }: KindOfFieldProps & { readonly isTextRefused: boolean }) {
-  const { path, placed, kinds } = props;
+export function NumberField({ isNumberRequired, ...props }: TypedFieldProps & { readonly isNumberRequired: boolean }) {
+  const { path, json, kinds } = props;
   const { edit, isReadOnly } = useForm();
-  const control = useArrival<HTMLInputElement>(props);
-  const present = kindOf(placed) === 'string' ? String(placed.node.value) : textOf(placed);
-  const [unfinished, setUnfinished] = useState<{ readonly typed: string; readonly instead: string }>();
+  const control = useFocusWhenAdded<HTMLInputElement>(props);
+  const current = kindOf(json) === 'string' ? String(json.node.value) : textOf(json);
+  const [unfinished, setUnfinished] = useState<{ readonly typed: string; readonly replaces: string }>();
   // An external change to the value, such as an undo, discards the typed text.
-  const typed = unfinished?.instead === present ? unfinished.typed : undefined;
+  const typed = unfinished?.replaces === current ? unfinished.typed : undefined;
   useUnfinished(typed !== undefined);
   const change = (input: string): void => {
     // Digits typed after a lone 0 replace it: 03000 is not a JSON number.
-    const next = (typed ?? present) === '0' ? input.replace(/^0(?=[\d-])/, '') : input;
-    const isNumber = aNumber.test(next.trim());
-    const isKept = isNumber || isTextRefused;
-    setUnfinished(isKept ? undefined : { typed: next, instead: present });
-    if (isKept) edit((text) => setValue(text, path, isNumber ? next.trim() : JSON.stringify(next)));
+    const next = (typed ?? current) === '0' ? input.replace(/^0(?=[\d-])/, '') : input;
+    const isNumber = jsonNumber.test(next.trim());
+    const shouldWrite = isNumber || isNumberRequired;
+    setUnfinished(shouldWrite ? undefined : { typed: next, replaces: current });
+    if (shouldWrite) edit((text) => setValue(text, path, isNumber ? next.trim() : JSON.stringify(next)));
   };
   return (
-    <FieldFrame {...props} mistake={present === '' ? 'Enter a number' : undefined}>
+    <FieldFrame {...props} errorOverride={current === '' ? 'Enter a number' : undefined}>
       {(attributes) => (
         <>
           <input
@@ -146,26 +150,26 @@ export function NumberField({ isTextRefused, ...props }: KindOfFieldProps & { re
             inputMode="decimal"
             autoComplete="off"
             readOnly={isReadOnly}
-            value={typed ?? present}
+            value={typed ?? current}
             onChange={({ currentTarget }) => change(currentTarget.value)}
           />
           {typed !== undefined && (
             <span role="alert" className="error">
-              Not a number. The value is still {present}.
+              Not a number. The value is still {current}.
             </span>
           )}
-          {kinds.includes('null') && <EmptyButton {...props} />}
+          {kinds.includes('null') && <ClearButton {...props} />}
         </>
       )}
     </FieldFrame>
   );
 }
 
-export function SwitchField(props: KindOfFieldProps) {
-  const { path, placed, kinds } = props;
+export function SwitchField(props: TypedFieldProps) {
+  const { path, json, kinds } = props;
   const { edit, isReadOnly } = useForm();
-  const control = useArrival<HTMLInputElement>(props);
-  const isOn = placed.node.value === true;
+  const control = useFocusWhenAdded<HTMLInputElement>(props);
+  const isOn = json.node.value === true;
   return (
     <FieldFrame {...props}>
       {(attributes) => (
@@ -180,7 +184,7 @@ export function SwitchField(props: KindOfFieldProps) {
             onChange={({ currentTarget }) => edit((text) => setValue(text, path, String(currentTarget.checked)))}
           />
           <span aria-hidden="true">{isOn ? 'on' : 'off'}</span>
-          {kinds.includes('null') && <EmptyButton {...props} />}
+          {kinds.includes('null') && <ClearButton {...props} />}
         </>
       )}
     </FieldFrame>

@@ -1,14 +1,14 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen } from '@testing-library/react';
-import { answer, draw } from '../../test/draw';
+import { mockApi, renderPage } from '../../test/render-page';
 import type { Secret } from '../api/secrets';
 import { Subject, useSubject } from '../api/subject';
 import { EditedDocument } from '../document/edited-document';
-import type { Placed } from '../json/json-tree';
-import type { KnownSecrets } from '../secrets/known-secrets';
-import { SecretsContext } from '../secrets/known-secrets';
+import type { JsonNode } from '../json/json-tree';
+import type { ProjectSecrets } from '../secrets/secrets-context';
+import { SecretsContext } from '../secrets/secrets-context';
 import { ConfigForm } from './config-form';
-import type { ErrorsByPlace } from './form-context';
+import type { ErrorsByPointer } from './form-context';
 
 const schema = {
   type: 'object',
@@ -20,31 +20,44 @@ const schema = {
   $defs: { password: { type: 'string', format: 'password' } },
 };
 
-const aSecret = (name: string): Secret => ({
-  ...{ projectId: 'shop', name, version: 1, usedBy: [], namedBy: [], modIndex: 1 },
-  ...{ createdAt: '2026-01-01T00:00:00Z', createdBy: null, createdByName: null },
-  ...{ updatedAt: '2026-01-01T00:00:00Z', updatedBy: null, updatedByName: null },
+const secretNamed = (name: string): Secret => ({
+  projectId: 'shop',
+  name,
+  version: 1,
+  usedBy: [],
+  namedBy: [],
+  modIndex: 1,
+  createdAt: '2026-01-01T00:00:00Z',
+  createdBy: null,
+  createdByName: null,
+  updatedAt: '2026-01-01T00:00:00Z',
+  updatedBy: null,
+  updatedByName: null,
 });
-const known: KnownSecrets = { projectId: 'shop', secrets: [aSecret('db'), aSecret('mail')], isKnown: true };
+const known: ProjectSecrets = {
+  projectId: 'shop',
+  secrets: [secretNamed('db'), secretNamed('mail')],
+  resolvesReferences: true,
+};
 
-const open = (text: string, here: KnownSecrets | undefined = known) => {
+const open = (text: string, projectSecrets: ProjectSecrets | undefined = known) => {
   const document = new EditedDocument(text);
-  const errors = new Subject<ErrorsByPlace>(new Map());
+  const errors = new Subject<ErrorsByPointer>(new Map());
   const Form = () => (
     <ConfigForm
       document={document}
-      root={useSubject(document.view).parsed.root as Placed}
+      root={useSubject(document.view).parsed.root as JsonNode}
       schema={{ root: schema, others: [] }}
       errors={errors}
       isReadOnly={false}
     />
   );
   const page = (
-    <SecretsContext value={here}>
+    <SecretsContext value={projectSecrets}>
       <Form />
     </SecretsContext>
   );
-  return { ...draw(page), document };
+  return { ...renderPage(page), document };
 };
 
 describe('secret references in a form', () => {
@@ -66,12 +79,12 @@ describe('secret references in a form', () => {
     open('{"password": {"$secret": "none"}}');
     expect(screen.getByRole('alert').textContent).toContain('This secret does not exist');
     screen.getByRole('button', { name: 'Create secret: none' });
-    open('{"user": {"$secret": "plain"}}', { ...known, isKnown: false });
+    open('{"user": {"$secret": "plain"}}', { ...known, resolvesReferences: false });
     expect(screen.queryByRole('combobox', { name: 'user' })).toBeNull();
   });
 
   it('moves a string to a secret and leaves a reference', async () => {
-    answer({ 'PUT /v1/projects/shop/secrets/password': aSecret('password') });
+    mockApi({ 'PUT /v1/projects/shop/secrets/password': secretNamed('password') });
     const { user, document } = open('{"user": "shop", "password": "hunter2"}');
     // The warning appears only on fields that the schema marks as sensitive.
     expect(screen.getAllByText('Anyone who can view this config can read this value.')).toHaveLength(1);
@@ -85,7 +98,7 @@ describe('secret references in a form', () => {
   });
 
   it('references an existing secret without changing it', async () => {
-    answer({});
+    mockApi({});
     const { user, document } = open('{"token": "typed"}');
     await user.click(screen.getByRole('button', { name: 'Move to secret: Token' }));
     await user.clear(await screen.findByLabelText('Name'));

@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
 import type { Subject } from '../api/subject';
 import type { EditedDocument } from '../document/edited-document';
-import { tellTrouble } from '../ui/notices';
+import { notifyError } from '../ui/notices';
 import { Field } from './field';
-import type { ErrorsByPlace, FormTools } from './form-context';
+import type { ErrorsByPointer, FormTools } from './form-context';
 
 /** Builds the context that form fields use to edit the document. */
 export const useFormTools = (
   document: EditedDocument,
-  errors: Subject<ErrorsByPlace>,
+  errors: Subject<ErrorsByPointer>,
   isReadOnly: boolean,
   isNew = false,
 ): FormTools =>
@@ -19,7 +19,7 @@ export const useFormTools = (
         try {
           document.edit(change(document.text));
         } catch (error) {
-          tellTrouble(error);
+          notifyError(error);
         }
       },
       errors,

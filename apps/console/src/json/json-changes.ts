@@ -1,6 +1,6 @@
 import { diffJson, jsonText, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import type { Placed } from './json-tree';
+import type { JsonNode } from './json-tree';
 import { textOf } from './json-tree';
 
 /** A difference at one path. `before` is absent for an added value, and `after` for a removed one. */
@@ -14,15 +14,15 @@ export interface Change {
 }
 
 /** Lists all differences between two values, using the same diff as the node. */
-export function changesBetween(before: Placed, after: Placed): readonly Change[] {
+export function changesBetween(before: JsonNode, after: JsonNode): readonly Change[] {
   const { changes } = diffJson(exactValueOf(before), exactValueOf(after), { maxBytes: Infinity });
-  return changes.map(({ pointer, positions, kind, before: was = null, after: is = null }) => ({
+  return changes.map(({ pointer, positions, kind, before: oldValue = null, after: newValue = null }) => ({
     pointer,
     ...(positions && { positions }),
-    ...(kind !== 'added' && { before: jsonText(was) }),
-    ...(kind !== 'removed' && { after: jsonText(is) }),
+    ...(kind !== 'added' && { before: jsonText(oldValue) }),
+    ...(kind !== 'removed' && { after: jsonText(newValue) }),
   }));
 }
 
 /** Parses the value without losing digits. */
-export const exactValueOf = (placed: Placed): JsonValue => parseStored(textOf(placed));
+export const exactValueOf = (json: JsonNode): JsonValue => parseStored(textOf(json));

@@ -2,8 +2,8 @@ import { jsonText, mergeDocuments, mergeLists, overridesIn, tokensOf, valueAt } 
 import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import { exactValueOf } from './json-changes';
 import { applyEdits, removeValue, setValue } from './json-edits';
-import type { Path, Placed } from './json-tree';
-import { nearest, parseJson } from './json-tree';
+import type { Path, JsonNode } from './json-tree';
+import { findNearest, parseJson } from './json-tree';
 
 /** A path that both sides changed differently. An absent side means that the value was removed. */
 export interface Conflict {
@@ -16,13 +16,13 @@ export interface Conflict {
 }
 
 /** A local change at a path that the other side did not change. */
-export interface OwnChange {
+export interface LocalChange {
   readonly pointer: string;
   readonly value: string | undefined;
 }
 
 export interface Merge {
-  readonly own: readonly OwnChange[];
+  readonly local: readonly LocalChange[];
   readonly conflicts: readonly Conflict[];
 }
 
@@ -30,53 +30,67 @@ export interface Merge {
  * Merges objects field by field, like a promotion, and arrays of objects entry by entry. Anything else is merged as a
  * single value.
  */
-export function merge(versions: { readonly base: Placed; readonly mine: Placed; readonly theirs: Placed }): Merge {
+export function merge(versions: {
+  readonly base: JsonNode;
+  readonly mine: JsonNode;
+  readonly theirs: JsonNode;
+}): Merge {
   return mergeValues(exactValueOf(versions.base), exactValueOf(versions.theirs), exactValueOf(versions.mine));
 }
 
 function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge {
   const { content, kept } = mergeDocuments(base, theirs, mine);
-  const isIn = (pointer: string): boolean => kept.some((place) => `${pointer}/`.startsWith(`${place.pointer}/`));
-  const own = overridesIn(theirs, content)
-    .filter(({ pointer }) => !isIn(pointer))
-    .map(({ pointer, value }): OwnChange => ({ pointer, value: toText(value) }));
+  const isInConflict = (pointer: string): boolean =>
+    kept.some((location) => `${pointer}/`.startsWith(`${location.pointer}/`));
+  const local = overridesIn(theirs, content)
+    .filter(({ pointer }) => !isInConflict(pointer))
+    .map(({ pointer, value }): LocalChange => ({ pointer, value: toText(value) }));
   const conflicts: Conflict[] = [];
-  const ask = (place: Pick<Conflict, 'pointer' | 'positions'>, was: MaybeJson, is: MaybeJson, has: MaybeJson): void =>
-    void conflicts.push({ ...place, base: toText(was), mine: toText(has), theirs: toText(is) });
+  const addConflict = (
+    location: Pick<Conflict, 'pointer' | 'positions'>,
+    baseValue: MaybeJson,
+    theirValue: MaybeJson,
+    myValue: MaybeJson,
+  ): void =>
+    void conflicts.push({ ...location, base: toText(baseValue), mine: toText(myValue), theirs: toText(theirValue) });
   for (const { pointer, value, parentValue } of kept) {
     const parts = tokensOf(pointer) ?? [];
     const before = valueAt(base, parts);
     const list = mergeLists(before, parentValue, value);
     if (!list) {
-      ask({ pointer }, before, parentValue, value);
+      addConflict({ pointer }, before, parentValue, value);
       continue;
     }
-    own.push({ pointer, value: jsonText(list.items) });
-    for (const entry of list.both) {
-      const at = `${pointer}/${entry.place}`;
+    local.push({ pointer, value: jsonText(list.items) });
+    for (const entry of list.conflicts) {
+      const entryPointer = `${pointer}/${entry.index}`;
       if (!list.isInPlace) {
-        ask({ pointer: at, positions: [parts.length] }, entry.base, entry.theirs, entry.mine);
+        addConflict({ pointer: entryPointer, positions: [parts.length] }, entry.base, entry.theirs, entry.mine);
         continue;
       }
       const inner = mergeValues(entry.base, entry.theirs, entry.mine);
-      own.push(...inner.own.map((each) => ({ ...each, pointer: at + each.pointer })));
-      for (const { pointer: within, positions = [], ...sides } of inner.conflicts) {
-        const further = positions.map((place) => place + parts.length + 1);
-        conflicts.push({ pointer: at + within, positions: [parts.length, ...further], ...sides });
+      local.push(...inner.local.map((each) => ({ ...each, pointer: entryPointer + each.pointer })));
+      for (const { pointer: innerPointer, positions = [], ...sides } of inner.conflicts) {
+        const innerPositions = positions.map((location) => location + parts.length + 1);
+        conflicts.push({
+          pointer: entryPointer + innerPointer,
+          positions: [parts.length, ...innerPositions],
+          ...sides,
+        });
       }
     }
   }
-  return { own, conflicts };
+  return { local, conflicts };
 }
 
 const toText = (value: MaybeJson): string | undefined => (value === undefined ? undefined : jsonText(value));
 
 /** Applies the local changes to their text, plus the local side of the conflicts in `keepMine`. */
-export function applyMerge(theirs: string, { own, conflicts }: Merge, takesMine: ReadonlySet<string>): string {
-  const decided = conflicts
-    .filter(({ pointer }) => takesMine.has(pointer))
-    .map(({ pointer, mine }): OwnChange => ({ pointer, value: mine }));
-  return [...own, ...decided].reduce((text, { pointer, value }) => {
+export function applyMerge(theirs: string, { local, conflicts }: Merge, keepMine: ReadonlySet<string>): string {
+  const resolved = conflicts
+    .filter(({ pointer }) => keepMine.has(pointer))
+    .map(({ pointer, mine }): LocalChange => ({ pointer, value: mine }));
+  return [...local, ...resolved].reduce((text, { pointer, value }) => {
     const path = pathIn(text, pointer);
     return applyEdits(text, value === undefined ? removeValue(text, path) : setValue(text, path, value));
   }, theirs);
@@ -85,6 +99,6 @@ export function applyMerge(theirs: string, { own, conflicts }: Merge, takesMine:
 /** Converts a pointer to a path, with array indexes as numbers. */
 function pathIn(text: string, pointer: string): Path {
   const { root } = parseJson(text);
-  const found = root ? nearest(root, pointer).path : [];
+  const found = root ? findNearest(root, pointer).path : [];
   return [...found, ...(tokensOf(pointer) ?? []).slice(found.length)];
 }

@@ -1,4 +1,4 @@
-import type { Path, Placed } from './json-tree';
+import type { Path, JsonNode } from './json-tree';
 import { compact, textOf } from './json-tree';
 
 /** An object field or array item in the source text. */
@@ -11,13 +11,13 @@ export interface Part {
   readonly to: number;
 }
 
-type Written = Pick<Part, 'name' | 'text'>;
+type PartText = Pick<Part, 'name' | 'text'>;
 
 /** The intended effect of an edit on an object's fields or an array's items. */
-export type ChangeOfParts = (parts: readonly Written[]) => readonly Written[];
+export type PartsChange = (parts: readonly PartText[]) => readonly PartText[];
 
 /** In source order, including duplicate field names. */
-export const partsOf = ({ node, source }: Placed): readonly Part[] =>
+export const partsOf = ({ node, source }: JsonNode): readonly Part[] =>
   (node.children ?? []).map((part) => {
     const [name, value = part] = part.type === 'property' ? (part.children ?? []) : [undefined, part];
     const text = textOf({ node: value, source });
@@ -25,31 +25,31 @@ export const partsOf = ({ node, source }: Placed): readonly Part[] =>
   });
 
 /** The index of a part. For duplicate field names, the last one wins. */
-export const placeIn = (parts: readonly Written[], place: string | number | undefined): number =>
-  typeof place === 'number' ? place : parts.findLastIndex(({ name }) => name === place);
+export const indexOfPart = (parts: readonly PartText[], step: string | number | undefined): number =>
+  typeof step === 'number' ? step : parts.findLastIndex(({ name }) => name === step);
 
 /** Whether `after` equals `before` with exactly this change applied at the end of the path. */
-export function isAsMeant(before: Placed, after: Placed, path: Path, change: ChangeOfParts): boolean {
+export function matchesChange(before: JsonNode, after: JsonNode, path: Path, change: PartsChange): boolean {
   if (path.length === 0) return change([{ text: '' }]).every(({ text }) => compact(text) === compact(textOf(after)));
-  const [parts, written] = [partsOf(before), partsOf(after)];
-  const [place, ...inner] = path;
-  const at = placeIn(parts, place);
-  const meant = inner.length === 0 ? change(parts) : parts;
+  const [parts, actual] = [partsOf(before), partsOf(after)];
+  const [step, ...inner] = path;
+  const changedIndex = indexOfPart(parts, step);
+  const expected = inner.length === 0 ? change(parts) : parts;
   return (
     before.node.type === after.node.type &&
-    meant.length === written.length &&
-    meant.every(({ name, text }, position) => {
-      const other = written[position];
+    expected.length === actual.length &&
+    expected.every(({ name, text }, position) => {
+      const other = actual[position];
       if (name !== other?.name) return false;
-      if (inner.length === 0 || position !== at)
+      if (inner.length === 0 || position !== changedIndex)
         return text === other?.text || compact(text) === compact(other?.text ?? '');
-      const [was, is] = [before, after].map((placed) => valueAt(placed, position));
-      return was !== undefined && is !== undefined && isAsMeant(was, is, inner, change);
+      const [oldChild, newChild] = [before, after].map((json) => valueAt(json, position));
+      return oldChild !== undefined && newChild !== undefined && matchesChange(oldChild, newChild, inner, change);
     })
   );
 }
 
-function valueAt({ node, source }: Placed, position: number): Placed | undefined {
+function valueAt({ node, source }: JsonNode, position: number): JsonNode | undefined {
   const part = node.children?.[position];
   const value = part?.type === 'property' ? part.children?.[1] : part;
   return value && { node: value, source };

@@ -6,30 +6,30 @@ export class JsonText {
 }
 
 /** The response fields that hold stored values. */
-const stored: ReadonlySet<string> = new Set(['content', 'value', 'before', 'after', 'parentValue']);
+const storedValueFields: ReadonlySet<string> = new Set(['content', 'value', 'before', 'after', 'parentValue']);
 
 /** Parses an API response, keeping stored values as text. */
 export function readJson(text: string): unknown {
   const values: JsonText[] = [];
   let plain = '';
   let copied = 0;
-  for (let at = 0; at < text.length; at++) {
-    if (text[at] !== '"') continue;
-    const closingQuote = endOfString(text, at);
-    const name = text.slice(at + 1, closingQuote);
-    at = closingQuote;
+  for (let offset = 0; offset < text.length; offset++) {
+    if (text[offset] !== '"') continue;
+    const closingQuote = endOfString(text, offset);
+    const name = text.slice(offset + 1, closingQuote);
+    offset = closingQuote;
     const end = closingQuote + 1;
-    if (text[end] !== ':' || !stored.has(name)) continue;
+    if (text[end] !== ':' || !storedValueFields.has(name)) continue;
     const valueEnd = endOfValue(text, end + 1);
     // Replace the value with its index in `values`.
     plain += `${text.slice(copied, end + 1)}${values.length}`;
     values.push(new JsonText(text.slice(end + 1, valueEnd)));
     copied = valueEnd;
-    at = valueEnd - 1;
+    offset = valueEnd - 1;
   }
   plain += text.slice(copied);
   return JSON.parse(plain, (name, value: unknown) =>
-    stored.has(name) && typeof value === 'number' ? values[value] : value,
+    storedValueFields.has(name) && typeof value === 'number' ? values[value] : value,
   );
 }
 
@@ -40,8 +40,8 @@ export function writeJson(value: unknown, writeNumber: (value: number) => string
   if (typeof value === 'number' && Number.isFinite(value)) return writeNumber(value);
   if (Array.isArray(value)) return `[${value.map((item) => write(item ?? null)).join(',')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? null);
-  const members = Object.entries(value).filter(([, member]) => member !== undefined);
-  return `{${members.map(([name, member]) => `${JSON.stringify(name)}:${write(member)}`).join(',')}}`;
+  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
+  return `{${fields.map(([name, field]) => `${JSON.stringify(name)}:${write(field)}`).join(',')}}`;
 }
 
 /**
@@ -58,14 +58,14 @@ export function findRounded(text: string): ReadonlyMap<number, string> {
 /** The offset just past the value that begins at `start`. The node's JSON has no whitespace between values. */
 function endOfValue(text: string, start: number): number {
   let depth = 0;
-  for (let at = start; at < text.length; at++) {
-    const character = text[at];
+  for (let offset = start; offset < text.length; offset++) {
+    const character = text[offset];
     // An unterminated string runs to the end of the text.
-    if (character === '"') at = Math.min(endOfString(text, at), text.length - 1);
+    if (character === '"') offset = Math.min(endOfString(text, offset), text.length - 1);
     else if (character === '{' || character === '[') depth++;
     else if (character === '}' || character === ']') depth--;
-    if (depth < 0 || (depth === 0 && character === ',')) return at;
-    if (depth === 0 && (character === '}' || character === ']' || character === '"')) return at + 1;
+    if (depth < 0 || (depth === 0 && character === ',')) return offset;
+    if (depth === 0 && (character === '}' || character === ']' || character === '"')) return offset + 1;
   }
   return text.length;
 }

@@ -8,24 +8,24 @@ export type Path = readonly (string | number)[];
 /**
  * A parsed value together with its source text. The text is exact, whereas the JavaScript value may have lost digits.
  */
-export interface Placed {
+export interface JsonNode {
   readonly node: Node;
   readonly source: string;
 }
 
-export interface SyntaxMistake {
+export interface JsonSyntaxError {
   readonly from: number;
   readonly to: number;
   readonly message: string;
 }
 
 export type Parsed =
-  | { readonly root: Placed; readonly mistakes: readonly [] }
-  | { readonly root: undefined; readonly mistakes: readonly SyntaxMistake[] };
+  | { readonly root: JsonNode; readonly syntaxErrors: readonly [] }
+  | { readonly root: undefined; readonly syntaxErrors: readonly JsonSyntaxError[] };
 
 const strict = { disallowComments: true, allowTrailingComma: false, allowEmptyContent: false };
 
-const wording: Readonly<Record<string, string>> = {
+const errorMessages: Readonly<Record<string, string>> = {
   InvalidSymbol: 'Invalid value: strings need double quotes',
   InvalidNumberFormat: 'Invalid number',
   PropertyNameExpected: 'Expected a field name',
@@ -55,64 +55,65 @@ export function parseJson(source: string): Parsed {
 function parse(source: string): Parsed {
   const errors: ParseError[] = [];
   const node = parseTree(source, errors, strict);
-  if (node && errors.length === 0) return { root: { node, source }, mistakes: [] };
-  const mistakes = errors.map(({ error, offset, length }) => ({
+  if (node && errors.length === 0) return { root: { node, source }, syntaxErrors: [] };
+  const syntaxErrors = errors.map(({ error, offset, length }) => ({
     from: Math.min(offset, source.length),
     to: Math.min(offset + Math.max(length, 1), source.length),
-    message: wording[printParseErrorCode(error)] ?? 'Invalid JSON',
+    message: errorMessages[printParseErrorCode(error)] ?? 'Invalid JSON',
   }));
   return {
     root: undefined,
-    mistakes: mistakes.length > 0 ? mistakes : [{ from: 0, to: source.length, message: 'Expected a value' }],
+    syntaxErrors:
+      syntaxErrors.length > 0 ? syntaxErrors : [{ from: 0, to: source.length, message: 'Expected a value' }],
   };
 }
 
-export const textOf = ({ node, source }: Placed): string => source.slice(node.offset, node.offset + node.length);
+export const textOf = ({ node, source }: JsonNode): string => source.slice(node.offset, node.offset + node.length);
 
 /** The JavaScript value: good enough to choose a control, but too lossy to write back. */
-export const valueOf = ({ node }: Placed): unknown => getNodeValue(node) as unknown;
+export const valueOf = ({ node }: JsonNode): unknown => getNodeValue(node) as unknown;
 
 export type Kind = 'object' | 'array' | 'string' | 'number' | 'boolean' | 'null';
-export const kindOf = ({ node }: Placed): Kind => node.type as Kind;
+export const kindOf = ({ node }: JsonNode): Kind => node.type as Kind;
 
-export interface Member extends Placed {
+export interface JsonField extends JsonNode {
   readonly name: string;
 }
 
-const known = new WeakMap<Node, ReadonlyMap<string, Member>>();
+const fieldCache = new WeakMap<Node, ReadonlyMap<string, JsonField>>();
 
 /** The fields by name. For duplicate names, the last one wins. */
-function namedMembers({ node, source }: Placed): ReadonlyMap<string, Member> {
-  const kept = known.get(node);
-  if (kept) return kept;
-  const members = new Map<string, Member>();
+function fieldsByName({ node, source }: JsonNode): ReadonlyMap<string, JsonField> {
+  const cached = fieldCache.get(node);
+  if (cached) return cached;
+  const fields = new Map<string, JsonField>();
   for (const { children = [] } of node.type === 'object' ? (node.children ?? []) : []) {
     const [name, value] = children;
-    if (name && value) members.set(String(name.value), { name: String(name.value), node: value, source });
+    if (name && value) fields.set(String(name.value), { name: String(name.value), node: value, source });
   }
-  known.set(node, members);
-  return members;
+  fieldCache.set(node, fields);
+  return fields;
 }
 
-export const membersOf = (placed: Placed): readonly Member[] => [...namedMembers(placed).values()];
+export const fieldsOf = (json: JsonNode): readonly JsonField[] => [...fieldsByName(json).values()];
 
-export const itemsOf = ({ node, source }: Placed): readonly Placed[] =>
+export const itemsOf = ({ node, source }: JsonNode): readonly JsonNode[] =>
   node.type === 'array' ? (node.children ?? []).map((item) => ({ node: item, source })) : [];
 
-export const memberOf = (placed: Placed, name: string): Placed | undefined => namedMembers(placed).get(name);
+export const fieldOf = (json: JsonNode, name: string): JsonNode | undefined => fieldsByName(json).get(name);
 
 /** The value at a JSON Pointer, or its nearest existing ancestor. */
-export function nearest(root: Placed, pointer: string): { readonly placed: Placed; readonly path: Path } {
-  let placed = root;
+export function findNearest(root: JsonNode, pointer: string): { readonly json: JsonNode; readonly path: Path } {
+  let json = root;
   const path: (string | number)[] = [];
   for (const part of pointer.split('/').slice(1)) {
     const name = unescapeToken(part);
-    const next = placed.node.type === 'array' ? itemsOf(placed)[Number(name)] : memberOf(placed, name);
+    const next = json.node.type === 'array' ? itemsOf(json)[Number(name)] : fieldOf(json, name);
     if (!next) break;
-    path.push(placed.node.type === 'array' ? Number(name) : name);
-    placed = next;
+    path.push(json.node.type === 'array' ? Number(name) : name);
+    json = next;
   }
-  return { placed, path };
+  return { json, path };
 }
 
 /** Pretty-prints JSON, leaving numbers and strings exactly as written. */

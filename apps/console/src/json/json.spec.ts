@@ -2,14 +2,14 @@ import { changesBetween } from './json-changes';
 import { applyEdits, insertItem, removeValue, setValue, swapItems } from './json-edits';
 import { merge, applyMerge } from './json-merge';
 import { JsonText, readJson, writeJson } from './json-text';
-import type { ChangeOfParts } from './json-parts';
-import { isAsMeant } from './json-parts';
-import type { Placed } from './json-tree';
+import type { PartsChange } from './json-parts';
+import { matchesChange } from './json-parts';
+import type { JsonNode } from './json-tree';
 import { compact, parseJson, pretty } from './json-tree';
 
 const exact =
   '{\n  "id": 9223372036854775807,\n  "rate": 1.0,\n  "port": 8080,\n  "hosts": [\n    "a",\n    "b"\n  ]\n}';
-const placed = (text: string): Placed => {
+const parse = (text: string): JsonNode => {
   const { root } = parseJson(text);
   if (!root) throw new Error(`not JSON: ${text}`);
   return root;
@@ -17,11 +17,11 @@ const placed = (text: string): Placed => {
 
 describe('readJson and writeJson', () => {
   it('preserve the exact text of stored values', () => {
-    const answer = '{"key":"a","content":{"id":9223372036854775807,"rate":1.0,"content":"\\"}"},"version":3}';
-    const read = readJson(answer) as { key: string; content: JsonText; version: number };
+    const response = '{"key":"a","content":{"id":9223372036854775807,"rate":1.0,"content":"\\"}"},"version":3}';
+    const read = readJson(response) as { key: string; content: JsonText; version: number };
     expect(read).toMatchObject({ key: 'a', version: 3 });
     expect(read.content.text).toBe('{"id":9223372036854775807,"rate":1.0,"content":"\\"}"}');
-    expect(writeJson(read)).toBe(answer);
+    expect(writeJson(read)).toBe(response);
   });
 
   it('distinguish scalars, arrays, null and absent values', () => {
@@ -66,11 +66,14 @@ describe('editing one field', () => {
   });
 
   it('verifies the result against the intended change', () => {
-    const withoutLast: ChangeOfParts = (parts) => parts.slice(0, -1);
-    const isMeant = (after: string) =>
-      isAsMeant(placed('{"ports": [80, 443]}'), placed(after), ['ports', 1], withoutLast);
-    expect(['{"ports": [80]}', '{"ports": [803]}', '{"port": [80]}', '{"ports": {}}'].map(isMeant)).toEqual([
-      ...[true, false, false, false],
+    const withoutLast: PartsChange = (parts) => parts.slice(0, -1);
+    const matches = (after: string) =>
+      matchesChange(parse('{"ports": [80, 443]}'), parse(after), ['ports', 1], withoutLast);
+    expect(['{"ports": [80]}', '{"ports": [803]}', '{"port": [80]}', '{"ports": {}}'].map(matches)).toEqual([
+      true,
+      false,
+      false,
+      false,
     ]);
   });
 
@@ -83,19 +86,19 @@ describe('changesBetween', () => {
   it('reports changes by pointer, regardless of field order', () => {
     const after = '{"port": 1, "rate": 1.00, "id": 9223372036854775807, "hosts": ["a", "c"], "a/b": true}';
     expect(
-      changesBetween(placed(exact), placed(after)).map(({ pointer, before, after }) => [pointer, before, after]),
+      changesBetween(parse(exact), parse(after)).map(({ pointer, before, after }) => [pointer, before, after]),
     ).toEqual([
       ['/rate', '1.0', '1.00'],
       ['/port', '8080', '1'],
       ['/hosts/1', '"b"', '"c"'],
       ['/a~1b', undefined, 'true'],
     ]);
-    expect(changesBetween(placed('{"a":1,"b":[1]}'), placed('{"b":[1],"a":1}'))).toEqual([]);
+    expect(changesBetween(parse('{"a":1,"b":[1]}'), parse('{"b":[1],"a":1}'))).toEqual([]);
   });
 
   it('reports an inserted array item as a single change', () => {
     const [before, after] = ['{"hosts":["a","b",9223372036854775807]}', '{"hosts":["a","c","b",9223372036854775807]}'];
-    expect(changesBetween(placed(before), placed(after))).toEqual([
+    expect(changesBetween(parse(before), parse(after))).toEqual([
       { pointer: '/hosts/1', positions: [1], after: '"c"' },
     ]);
   });
@@ -103,9 +106,9 @@ describe('changesBetween', () => {
 
 describe('merge', () => {
   const base = '{"port":1,"host":"a","pool":{"min":1.0,"max":2},"old":true}';
-  const run = (mine: string, theirs: string, takesMine: readonly string[] = []) => {
-    const outcome = merge({ base: placed(base), mine: placed(mine), theirs: placed(theirs) });
-    const text = compact(applyMerge(theirs, outcome, new Set(takesMine)));
+  const run = (mine: string, theirs: string, keepMine: readonly string[] = []) => {
+    const outcome = merge({ base: parse(base), mine: parse(mine), theirs: parse(theirs) });
+    const text = compact(applyMerge(theirs, outcome, new Set(keepMine)));
     return { text, conflicts: outcome.conflicts.map(({ pointer }) => pointer) };
   };
 
@@ -133,12 +136,12 @@ describe('merge', () => {
 describe('merging arrays of objects', () => {
   const [one, two, three] = ['{"name":"a","share":1}', '{"name":"b","share":2.0}', '{"name":"c","share":3}'];
   const base = [one, two, three];
-  const run = (mine: readonly string[], theirs: readonly string[], takesMine: readonly string[] = []) => {
+  const run = (mine: readonly string[], theirs: readonly string[], keepMine: readonly string[] = []) => {
     const [before, own, other] = [base, mine, theirs].map((entries) => `{"rules":[${entries.join()}]}`);
-    const versions = { base: placed(before ?? ''), mine: placed(own ?? ''), theirs: placed(other ?? '') };
+    const versions = { base: parse(before ?? ''), mine: parse(own ?? ''), theirs: parse(other ?? '') };
     const outcome = merge(versions);
-    const text = compact(applyMerge(other ?? '', outcome, new Set(takesMine)));
-    return { rules: text.slice('{"rules":['.length, -2), asked: outcome.conflicts.map(({ pointer }) => pointer) };
+    const text = compact(applyMerge(other ?? '', outcome, new Set(keepMine)));
+    return { rules: text.slice('{"rules":['.length, -2), conflicts: outcome.conflicts.map(({ pointer }) => pointer) };
   };
   const other = (entry: string) => entry.replace(/"share":[\d.]+/, '"share":9');
   const renamed = (entry: string) => entry.replace(/"name":"(.)"/, '"name":"$1!"');
@@ -166,7 +169,7 @@ describe('merging arrays of objects', () => {
     ['an edit and a removal', [two, three], [one, two, other(three)], [two, other(three)]],
     ['an edit and a reordering', [three, one, two], [one, other(two), three], [three, one, other(two)]],
   ])('merges %s', (_what, mine, theirs, merged) => {
-    expect(run(mine, theirs)).toEqual({ rules: merged.join(), asked: [] });
+    expect(run(mine, theirs)).toEqual({ rules: merged.join(), conflicts: [] });
   });
 
   it('reports a conflict only for the field that both sides changed', () => {
@@ -174,7 +177,7 @@ describe('merging arrays of objects', () => {
       [one, other(two), three],
       [one, renamed(two.replace('2.0', '5')), other(three)],
     ];
-    expect(run(mine, theirs)).toEqual({ rules: theirs.join(), asked: ['/rules/1/share'] });
+    expect(run(mine, theirs)).toEqual({ rules: theirs.join(), conflicts: ['/rules/1/share'] });
     expect(run(mine, theirs, ['/rules/1/share']).rules).toBe([one, renamed(other(two)), other(three)].join());
   });
 
@@ -182,7 +185,7 @@ describe('merging arrays of objects', () => {
     ['one side removed an entry and the other changed it', [one, three], [one, other(two), three]],
     ['both sides moved the same entry', [two, three, one], [two, one, three]],
   ])('reports a conflict for the whole array if %s', (_what, mine, theirs) => {
-    expect(run(mine, theirs)).toEqual({ rules: theirs.join(), asked: ['/rules'] });
+    expect(run(mine, theirs)).toEqual({ rules: theirs.join(), conflicts: ['/rules'] });
     expect(run(mine, theirs, ['/rules']).rules).toBe(mine.join());
   });
 
@@ -191,7 +194,7 @@ describe('merging arrays of objects', () => {
       [one, other(two), three],
       ['{"name":"0"}', one, renamed(two), three],
     ];
-    expect(run(mine, theirs)).toEqual({ rules: theirs.join(), asked: ['/rules/2'] });
+    expect(run(mine, theirs)).toEqual({ rules: theirs.join(), conflicts: ['/rules/2'] });
     expect(run(mine, theirs, ['/rules/2']).rules).toBe(['{"name":"0"}', one, other(two), three].join());
   });
 });
@@ -204,8 +207,8 @@ describe('syntax errors', () => {
     ['', /Expected a value/],
     ['{"a": 1} // why', /Comments/],
   ])('are described for %s', (text, message) => {
-    const { root, mistakes } = parseJson(text);
+    const { root, syntaxErrors } = parseJson(text);
     expect(root).toBeUndefined();
-    expect(mistakes[0]?.message).toMatch(message);
+    expect(syntaxErrors[0]?.message).toMatch(message);
   });
 });

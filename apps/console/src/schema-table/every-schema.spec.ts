@@ -3,10 +3,10 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { Subject } from '../api/subject';
 import { Field } from '../form/field';
 import { FormProvider } from '../form/form-context';
-import type { Placed } from '../json/json-tree';
+import type { JsonNode } from '../json/json-tree';
 import { parseJson } from '../json/json-tree';
-import type { InnerRule } from './rule';
-import { definitionsIn, innerRulesOf, ruleAt } from './rule';
+import type { ChildRule } from './rule';
+import { definitionsIn, childRulesOf, ruleAt } from './rule';
 import { RuleRow } from './rule-rows';
 import { TableContext } from './table-context';
 
@@ -14,14 +14,14 @@ const { storedSchemas } = jest.requireActual<{ storedSchemas: () => readonly { n
   '../../../../test/support/schemas-to-try',
 );
 
-const namesIn = (inner: readonly InnerRule[]): readonly string[] =>
-  inner.flatMap(({ name, rule }) => [...(name === undefined ? [] : [name]), ...namesIn(innerRulesOf(rule))]);
+const namesIn = (inner: readonly ChildRule[]): readonly string[] =>
+  inner.flatMap(({ name, rule }) => [...(name === undefined ? [] : [name]), ...namesIn(childRulesOf(rule))]);
 
 describe('the table for the schema', () => {
   it.each(storedSchemas().map(({ name, text }) => [name, text]))(
     '%s has a row for each value and does not edit the text',
     (_name, text) => {
-      const root = parseJson(text).root as Placed;
+      const root = parseJson(text).root as JsonNode;
       const form = {
         Field,
         edit: () => {
@@ -41,7 +41,7 @@ describe('the table for the schema', () => {
           createElement(
             TableContext,
             { value: { shared: [], isShort: true, showJson: () => undefined } },
-            [whole, ...definitions].map((each, place) => createElement(RuleRow, { ...each, key: place, depth: 0 })),
+            [whole, ...definitions].map((each, index) => createElement(RuleRow, { ...each, key: index, depth: 0 })),
           ),
         ),
       );

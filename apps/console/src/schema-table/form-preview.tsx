@@ -3,8 +3,8 @@ import { Subject, useSubject } from '../api/subject';
 import { EditedDocument } from '../document/edited-document';
 import type { SchemaBundle } from '../document/schema-bundle';
 import { ConfigForm } from '../form/config-form';
-import { rulesOf } from '../form/field-rules';
-import type { ErrorsByPlace } from '../form/form-context';
+import { compileBundle } from '../form/subschema';
+import type { ErrorsByPointer } from '../form/form-context';
 import '../form/form.css';
 import { findRounded } from '../json/json-text';
 import { sampleOf } from './sample';
@@ -26,16 +26,16 @@ export function FormPreview({ text, others, values }: FormPreviewProps) {
     (): SchemaBundle => ({ root: JSON.parse(schema) as SchemaBundle['root'], others, rounded: findRounded(schema) }),
     [schema, others],
   );
-  const sample = useMemo(() => values ?? sampleOf(rulesOf(bundle)), [bundle, values]);
+  const sample = useMemo(() => values ?? sampleOf(compileBundle(bundle)), [bundle, values]);
   const [document] = useState(() => new EditedDocument(sample));
-  const [errors] = useState(() => new Subject<ErrorsByPlace>(new Map()));
-  const [shown, setShown] = useState(sample);
+  const [errors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
+  const [loadedSample, setLoadedSample] = useState(sample);
   const { root } = useSubject(document.view).parsed;
   useEffect(() => {
-    if (shown === sample) return;
-    setShown(sample);
+    if (loadedSample === sample) return;
+    setLoadedSample(sample);
     document.restart(sample);
-  }, [sample, shown, document]);
+  }, [sample, loadedSample, document]);
   return (
     <section className="schema-preview" aria-label="Form preview">
       <h2>Form preview</h2>

@@ -1,12 +1,12 @@
 import { useForm } from '../form/form-context';
-import { memberOf } from '../json/json-tree';
+import { fieldOf } from '../json/json-tree';
 import type { Rule } from './rule';
 import { setKeyword } from './rule-edits';
 
 /** Edits a field's `description`, which the form shows as help text. */
-export function HelpText({ rule: { path, placed }, name }: { readonly rule: Rule; readonly name: string }) {
+export function HelpText({ rule: { path, json }, name }: { readonly rule: Rule; readonly name: string }) {
   const { edit, isReadOnly } = useForm();
-  const description = memberOf(placed, 'description')?.node.value as unknown;
+  const description = fieldOf(json, 'description')?.node.value as unknown;
   const value = typeof description === 'string' ? description : '';
   // Browsers convert all line breaks to `\n`.
   const lineBreak = value.includes('\r\n') ? '\r\n' : '\n';

@@ -23,9 +23,9 @@ export function KindSelect({ rule, name }: { readonly rule: Rule; readonly name:
     >
       {kind === '' && <option value="">Defined in JSON</option>}
       {kind === 'shared' && reference === undefined && <option value="shared">{definition}</option>}
-      {Object.entries(kindNames).map(([each, words]) => (
+      {Object.entries(kindNames).map(([each, label]) => (
         <option key={each} value={each}>
-          {words}
+          {label}
         </option>
       ))}
       {shared.length > 0 && (

@@ -3,23 +3,23 @@ import { useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import { useForm } from '../form/form-context';
 import { RemoveButton } from '../form/remove-button';
-import { useRows } from '../form/rows';
+import { useRowKeys } from '../form/row-keys';
 import { textOf } from '../json/json-tree';
 import { Icon } from '../ui/icons';
-import { Written } from '../ui/written-text';
-import { HeldInput } from './held-input';
+import { UserText } from '../ui/user-text';
+import { BufferedInput } from './buffered-input';
 import { HelpText } from './help-text';
 import { KindSelect } from './kind-select';
-import { LimitsButtons } from './limits-buttons';
-import type { InnerRule, Rule } from './rule';
-import { innerRulesOf } from './rule';
-import { addRule, freeName, moveRule, removeRule, renameRule, setRequired } from './rule-edits';
-import { RuleLimits } from './rule-limits';
+import { ConstraintButtons } from './constraint-buttons';
+import type { ChildRule, Rule } from './rule';
+import { childRulesOf } from './rule';
+import { addRule, unusedName, moveRule, removeRule, renameRule, setRequired } from './rule-edits';
+import { RuleConstraints } from './rule-constraints';
 import { useTable } from './table-context';
 
 const indentation = (depth: number) => ({ '--depth': depth }) as CSSProperties;
 
-interface RuleRowProps extends InnerRule {
+interface RuleRowProps extends ChildRule {
   /** The label of a row that has no name in the schema, such as a list's items. */
   readonly label?: string;
   /** The containing object. */
@@ -36,7 +36,7 @@ export function RuleRow({
   rule,
   name,
   label = name ?? '',
-  group,
+  group: parent,
   taken = [],
   isRequired,
   depth,
@@ -45,12 +45,12 @@ export function RuleRow({
   const { edit, isReadOnly } = useForm();
   const { isShort } = useTable();
   const [isOpen, setIsOpen] = useState(isShort || depth === 0);
-  const [isLimiting, setIsLimiting] = useState(false);
-  const hasInner = rule.kind === 'group' || rule.kind === 'list';
+  const [showsConstraints, setShowsConstraints] = useState(false);
+  const hasChildren = rule.kind === 'group' || rule.kind === 'list';
   const rename = (next: string): string | undefined => {
     if (next === '') return 'Enter a name';
     if (next !== name && taken.includes(next)) return 'A field with this name already exists';
-    if (group && name !== undefined) edit(renameRule(group.core, name, next));
+    if (parent && name !== undefined) edit(renameRule(parent.corePath, name, next));
     return undefined;
   };
   return (
@@ -58,7 +58,7 @@ export function RuleRow({
       <tr className="rule" style={indentation(depth)}>
         <td className="rule-name">
           <div>
-            {hasInner ? (
+            {hasChildren ? (
               <button
                 type="button"
                 className="quiet fold"
@@ -71,11 +71,11 @@ export function RuleRow({
             ) : (
               <span className="fold" />
             )}
-            {group && name !== undefined ? (
-              <HeldInput label={`Name of ${name}`} value={name} onType={rename} pointer={pointerOf(rule.path)} />
+            {parent && name !== undefined ? (
+              <BufferedInput label={`Name of ${name}`} value={name} onType={rename} pointer={pointerOf(rule.path)} />
             ) : (
               <span className="rule-label">
-                <Written>{label}</Written>
+                <UserText>{label}</UserText>
               </span>
             )}
           </div>
@@ -84,21 +84,21 @@ export function RuleRow({
           <KindSelect rule={rule} name={label} />
         </td>
         <td className="rule-required">
-          {group && name !== undefined && (
+          {parent && name !== undefined && (
             <label>
               <input
                 type="checkbox"
                 aria-label={`${name} is required`}
                 disabled={isReadOnly}
                 checked={isRequired}
-                onChange={({ currentTarget }) => edit(setRequired(group.core, name, currentTarget.checked))}
+                onChange={({ currentTarget }) => edit(setRequired(parent.corePath, name, currentTarget.checked))}
               />
               <span>Required</span>
             </label>
           )}
         </td>
         <td className="rule-words">
-          <LimitsButtons rule={rule} name={label} isOpen={isLimiting} onOpen={setIsLimiting} />
+          <ConstraintButtons rule={rule} name={label} isOpen={showsConstraints} onOpen={setShowsConstraints} />
         </td>
         <td className="rule-help">
           <HelpText rule={rule} name={label} />
@@ -118,19 +118,19 @@ export function RuleRow({
           {actions.onRemove && <RemoveButton label={label} onRemove={actions.onRemove} />}
         </td>
       </tr>
-      {isLimiting && rule.kind && (
+      {showsConstraints && rule.kind && (
         <tr className="rule-more" style={indentation(depth)}>
           <td colSpan={6}>
-            <RuleLimits rule={rule} name={label} />
+            <RuleConstraints rule={rule} name={label} />
           </td>
         </tr>
       )}
-      {hasInner && isOpen && <InnerRows rule={rule} name={label} depth={depth + 1} />}
+      {hasChildren && isOpen && <ChildRows rule={rule} name={label} depth={depth + 1} />}
     </>
   );
 }
 
-interface InnerRowsProps {
+interface ChildRowsProps {
   readonly rule: Rule;
   /** The name of the object or list. */
   readonly name: string;
@@ -138,37 +138,37 @@ interface InnerRowsProps {
 }
 
 /** The rows for an object's fields or a list's items. */
-function InnerRows({ rule, name, depth }: InnerRowsProps) {
+function ChildRows({ rule, name, depth }: ChildRowsProps) {
   const { edit, isReadOnly, added } = useForm();
-  const inner = innerRulesOf(rule);
-  const members = inner.flatMap((each) => (each.name === undefined ? [] : { ...each, name: each.name }));
-  const taken = members.map((each) => each.name);
-  const { names: keys, arrange } = useRows(members.map((each) => `${each.name} ${textOf(each.rule.placed)}`));
-  const moveUp = (place: number): void => {
-    arrange((rows) => rows.toSpliced(place - 1, 2, ...rows.slice(place - 1, place + 1).toReversed()));
-    edit(moveRule(rule.core, [place - 1, place]));
+  const children = childRulesOf(rule);
+  const fields = children.flatMap((each) => (each.name === undefined ? [] : { ...each, name: each.name }));
+  const taken = fields.map((each) => each.name);
+  const { keys, arrange } = useRowKeys(fields.map((each) => `${each.name} ${textOf(each.rule.json)}`));
+  const moveUp = (index: number): void => {
+    arrange((rows) => rows.toSpliced(index - 1, 2, ...rows.slice(index - 1, index + 1).toReversed()));
+    edit(moveRule(rule.corePath, [index - 1, index]));
   };
-  const remove = (place: number): void => {
-    arrange((rows) => rows.toSpliced(place, 1));
-    edit(removeRule(rule.core, taken[place] ?? ''));
+  const remove = (index: number): void => {
+    arrange((rows) => rows.toSpliced(index, 1));
+    edit(removeRule(rule.corePath, taken[index] ?? ''));
   };
   const add = (): void => {
-    const next = freeName(taken);
-    added.pointer = pointerOf([...rule.core, 'properties', next]);
-    edit(addRule(rule.core, next));
+    const next = unusedName(taken);
+    added.pointer = pointerOf([...rule.corePath, 'properties', next]);
+    edit(addRule(rule.corePath, next));
   };
   return (
     <>
-      {members.map((each, place) => (
+      {fields.map((each, index) => (
         <RuleRow
-          key={keys[place]}
+          key={keys[index]}
           {...{ ...each, taken, depth }}
           group={rule}
-          onMoveUp={place === 0 ? undefined : () => moveUp(place)}
-          onRemove={() => remove(place)}
+          onMoveUp={index === 0 ? undefined : () => moveUp(index)}
+          onRemove={() => remove(index)}
         />
       ))}
-      {inner
+      {children
         .filter((each) => each.name === undefined)
         .map((each) => (
           <RuleRow
@@ -187,7 +187,7 @@ function InnerRows({ rule, name, depth }: InnerRowsProps) {
                 {depth > 1 && (
                   <>
                     {' '}
-                    to <Written>{name}</Written>
+                    to <UserText>{name}</UserText>
                   </>
                 )}
               </span>

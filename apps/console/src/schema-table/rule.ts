@@ -1,5 +1,5 @@
-import type { Path, Placed } from '../json/json-tree';
-import { itemsOf, kindOf, memberOf, membersOf, textOf, valueOf } from '../json/json-tree';
+import type { Path, JsonNode } from '../json/json-tree';
+import { itemsOf, kindOf, fieldOf, fieldsOf, textOf, valueOf } from '../json/json-tree';
 
 /** The types that the table offers, with their labels. */
 export const kindNames = {
@@ -19,15 +19,15 @@ export type RuleKind = keyof typeof kindNames | 'shared';
 export interface Rule {
   /** Its path in the schema. */
   readonly path: Path;
-  readonly placed: Placed;
+  readonly json: JsonNode;
   /**
    * The path of its type and constraints. For a Pydantic-style nullable field, that is the non-null branch of `anyOf`.
    */
-  readonly core: Path;
-  readonly limits: Placed;
+  readonly corePath: Path;
+  readonly constraints: JsonNode;
   /** Undefined if the schema can only be edited as JSON. */
   readonly kind: RuleKind | undefined;
-  readonly mayBeNothing: boolean;
+  readonly isNullable: boolean;
   /** The name of the definition that it references. */
   readonly definition?: string | undefined;
   /** The keywords that the table does not show. */
@@ -35,22 +35,65 @@ export interface Rule {
 }
 
 const kindsOfTypes: Readonly<Record<string, RuleKind>> = {
-  ...{ string: 'text', integer: 'whole', number: 'number', boolean: 'switch', object: 'group', array: 'list' },
+  string: 'text',
+  integer: 'whole',
+  number: 'number',
+  boolean: 'switch',
+  object: 'group',
+  array: 'list',
 };
 
 /** The keywords that can reject a value. All others are annotations. */
-export const refusing: ReadonlySet<string> = new Set([
-  ...['$ref', '$dynamicRef', '$recursiveRef', 'allOf', 'anyOf', 'oneOf', 'not', 'if', 'then', 'else', 'enum', 'const'],
-  ...['minLength', 'maxLength', 'pattern', 'format', 'contentEncoding', 'contentMediaType', 'contentSchema'],
-  ...['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf'],
-  ...['items', 'prefixItems', 'additionalItems', 'unevaluatedItems', 'contains', 'minContains', 'maxContains'],
-  ...['minItems', 'maxItems', 'uniqueItems', 'properties', 'required', 'additionalProperties', 'patternProperties'],
-  ...['unevaluatedProperties', 'propertyNames', 'minProperties', 'maxProperties'],
-  ...['dependencies', 'dependentRequired', 'dependentSchemas'],
+export const validationKeywords: ReadonlySet<string> = new Set([
+  '$ref',
+  '$dynamicRef',
+  '$recursiveRef',
+  'allOf',
+  'anyOf',
+  'oneOf',
+  'not',
+  'if',
+  'then',
+  'else',
+  'enum',
+  'const',
+  'minLength',
+  'maxLength',
+  'pattern',
+  'format',
+  'contentEncoding',
+  'contentMediaType',
+  'contentSchema',
+  'minimum',
+  'maximum',
+  'exclusiveMinimum',
+  'exclusiveMaximum',
+  'multipleOf',
+  'items',
+  'prefixItems',
+  'additionalItems',
+  'unevaluatedItems',
+  'contains',
+  'minContains',
+  'maxContains',
+  'minItems',
+  'maxItems',
+  'uniqueItems',
+  'properties',
+  'required',
+  'additionalProperties',
+  'patternProperties',
+  'unevaluatedProperties',
+  'propertyNames',
+  'minProperties',
+  'maxProperties',
+  'dependencies',
+  'dependentRequired',
+  'dependentSchemas',
 ]);
 
 /** The keywords that the table shows for each type, in addition to `type`. */
-export const shownLimits: Readonly<Record<RuleKind, readonly string[]>> = {
+export const editableKeywords: Readonly<Record<RuleKind, readonly string[]>> = {
   text: ['minLength', 'maxLength', 'pattern', 'format'],
   whole: ['minimum', 'maximum', 'format'],
   number: ['minimum', 'maximum', 'format'],
@@ -62,62 +105,66 @@ export const shownLimits: Readonly<Record<RuleKind, readonly string[]>> = {
   shared: ['$ref'],
 };
 
-export function ruleAt(placed: Placed, path: Path): Rule {
-  const { core, limits } = coreOf(placed, path);
-  const kind = kindIn(limits);
-  const own = { path, placed, core, limits, kind };
-  const types = memberOf(limits, 'type');
-  const hidden = kind === undefined ? [] : membersOf(limits).filter(({ name }) => isHidden(limits, kind, name));
-  const beside =
-    core === path ? [] : membersOf(placed).filter(({ name }) => refusing.has(name) && name !== core.at(-2));
+export function ruleAt(json: JsonNode, path: Path): Rule {
+  const { corePath, constraints } = coreOf(json, path);
+  const kind = kindIn(constraints);
+  const location = { path, json, corePath, constraints, kind };
+  const types = fieldOf(constraints, 'type');
+  const hidden =
+    kind === undefined ? [] : fieldsOf(constraints).filter(({ name }) => isHidden(constraints, kind, name));
+  const siblings =
+    corePath === path
+      ? []
+      : fieldsOf(json).filter(({ name }) => validationKeywords.has(name) && name !== corePath.at(-2));
   return {
-    ...own,
-    mayBeNothing: core !== path || (types !== undefined && itemsOf(types).some(({ node }) => node.value === 'null')),
-    definition: kind === 'shared' ? definitionIn(limits) : undefined,
-    hidden: [...beside, ...hidden].map(({ name }) => name),
+    ...location,
+    isNullable: corePath !== path || (types !== undefined && itemsOf(types).some(({ node }) => node.value === 'null')),
+    definition: kind === 'shared' ? definitionIn(constraints) : undefined,
+    hidden: [...siblings, ...hidden].map(({ name }) => name),
   };
 }
 
 /** Finds the non-null branch of a nullable schema. */
-function coreOf(placed: Placed, path: Path): Pick<Rule, 'core' | 'limits'> {
+function coreOf(json: JsonNode, path: Path): Pick<Rule, 'corePath' | 'constraints'> {
   for (const keyword of ['anyOf', 'oneOf']) {
-    const branches = memberOf(placed, keyword);
+    const branches = fieldOf(json, keyword);
     const others = branches ? itemsOf(branches).filter((branch) => !isNull(branch)) : [];
-    const [limits] = others;
-    const hasKind = ['type', '$ref', 'enum', 'properties'].some((name) => memberOf(placed, name));
-    if (branches && limits && !hasKind && others.length === 1 && itemsOf(branches).length === 2)
-      return { core: [...path, keyword, itemsOf(branches).findIndex((branch) => !isNull(branch))], limits };
+    const [constraints] = others;
+    const hasKind = ['type', '$ref', 'enum', 'properties'].some((name) => fieldOf(json, name));
+    if (branches && constraints && !hasKind && others.length === 1 && itemsOf(branches).length === 2)
+      return { corePath: [...path, keyword, itemsOf(branches).findIndex((branch) => !isNull(branch))], constraints };
   }
-  return { core: path, limits: placed };
+  return { corePath: path, constraints: json };
 }
 
-const isNull = (branch: Placed): boolean => memberOf(branch, 'type')?.node.value === 'null';
+const isNull = (branch: JsonNode): boolean => fieldOf(branch, 'type')?.node.value === 'null';
 
-function kindIn(limits: Placed): RuleKind | undefined {
-  if (kindOf(limits) === 'boolean') return limits.node.value === true ? 'any' : undefined;
-  if (kindOf(limits) !== 'object') return undefined;
-  if (memberOf(limits, '$ref')) return definitionIn(limits) === undefined ? undefined : 'shared';
-  const [choices, type] = [memberOf(limits, 'enum'), memberOf(limits, 'type')];
+function kindIn(constraints: JsonNode): RuleKind | undefined {
+  if (kindOf(constraints) === 'boolean') return constraints.node.value === true ? 'any' : undefined;
+  if (kindOf(constraints) !== 'object') return undefined;
+  if (fieldOf(constraints, '$ref')) return definitionIn(constraints) === undefined ? undefined : 'shared';
+  const [choices, type] = [fieldOf(constraints, 'enum'), fieldOf(constraints, 'type')];
   if (choices) return itemsOf(choices).every((choice) => kindOf(choice) === 'string') ? 'choice' : undefined;
   if (type) {
     const names = kindOf(type) === 'array' ? itemsOf(type).map(({ node }) => String(node.value)) : [type.node.value];
     const [name, ...others] = names.filter((each) => each !== 'null');
     return others.length === 0 ? kindsOfTypes[String(name)] : undefined;
   }
-  if (memberOf(limits, 'properties')) return 'group';
-  return membersOf(limits).some(({ name }) => refusing.has(name)) ? undefined : 'any';
+  if (fieldOf(constraints, 'properties')) return 'group';
+  return fieldsOf(constraints).some(({ name }) => validationKeywords.has(name)) ? undefined : 'any';
 }
 
 /** The definition name in a local `$ref`. */
-function definitionIn(limits: Placed): string | undefined {
-  const [, name] = /^#\/(?:\$defs|definitions)\/([^/~%]+)$/.exec(String(memberOf(limits, '$ref')?.node.value)) ?? [];
+function definitionIn(constraints: JsonNode): string | undefined {
+  const [, name] =
+    /^#\/(?:\$defs|definitions)\/([^/~%]+)$/.exec(String(fieldOf(constraints, '$ref')?.node.value)) ?? [];
   return name;
 }
 
-function isHidden(limits: Placed, kind: RuleKind, name: string): boolean {
-  if (!refusing.has(name)) return false;
-  if (!shownLimits[kind].includes(name)) return true;
-  const value = memberOf(limits, name);
+function isHidden(constraints: JsonNode, kind: RuleKind, name: string): boolean {
+  if (!validationKeywords.has(name)) return false;
+  if (!editableKeywords[kind].includes(name)) return true;
+  const value = fieldOf(constraints, name);
   if (!value) return false;
   // Tuple schemas have no row.
   if (name === 'items') return kindOf(value) !== 'object' && value.node.value !== true;
@@ -125,54 +172,61 @@ function isHidden(limits: Placed, kind: RuleKind, name: string): boolean {
 }
 
 /** The rule for an object's field or a list's items. */
-export interface InnerRule {
+export interface ChildRule {
   readonly rule: Rule;
   /** Absent for list items and additional fields. */
   readonly name?: string;
   readonly isRequired: boolean;
 }
 
-export function innerRulesOf({ kind, core, limits }: Rule): readonly InnerRule[] {
-  const inner = (keyword: string): readonly InnerRule[] => {
-    const placed = memberOf(limits, keyword);
-    if (!placed || kindOf(placed) !== 'object') return [];
-    return [{ rule: ruleAt(placed, [...core, keyword]), isRequired: false }];
+export function childRulesOf({ kind, corePath, constraints }: Rule): readonly ChildRule[] {
+  const childAt = (keyword: string): readonly ChildRule[] => {
+    const json = fieldOf(constraints, keyword);
+    if (!json || kindOf(json) !== 'object') return [];
+    return [{ rule: ruleAt(json, [...corePath, keyword]), isRequired: false }];
   };
-  if (kind === 'list') return inner('items');
+  if (kind === 'list') return childAt('items');
   if (kind !== 'group') return [];
-  const properties = memberOf(limits, 'properties');
-  const required = requiredIn(limits);
-  const members = properties ? membersOf(properties) : [];
+  const properties = fieldOf(constraints, 'properties');
+  const required = requiredIn(constraints);
+  const fields = properties ? fieldsOf(properties) : [];
   return [
-    ...members.map(({ name, ...placed }) => ({
-      ...{ rule: ruleAt(placed, [...core, 'properties', name]), name, isRequired: required.includes(name) },
+    ...fields.map(({ name, ...json }) => ({
+      rule: ruleAt(json, [...corePath, 'properties', name]),
+      name,
+      isRequired: required.includes(name),
     })),
-    ...inner('additionalProperties'),
+    ...childAt('additionalProperties'),
   ];
 }
 
-export const requiredIn = (limits: Placed): readonly string[] => {
-  const required = memberOf(limits, 'required');
+export const requiredIn = (constraints: JsonNode): readonly string[] => {
+  const required = fieldOf(constraints, 'required');
   return required ? itemsOf(required).map(({ node }) => String(node.value)) : [];
 };
 
 /** The schema's shared definitions, and the keyword that contains them. */
-export function definitionsIn(root: Placed): { readonly keyword: string; readonly definitions: readonly InnerRule[] } {
-  const keyword = ['$defs', 'definitions'].find((name) => memberOf(root, name));
-  const placed = keyword === undefined ? undefined : memberOf(root, keyword);
-  const definitions = (placed ? membersOf(placed) : []).map(({ name, ...definition }) => ({
-    ...{ rule: ruleAt(definition, [keyword ?? '', name]), name, isRequired: false },
+export function definitionsIn(root: JsonNode): {
+  readonly keyword: string;
+  readonly definitions: readonly ChildRule[];
+} {
+  const keyword = ['$defs', 'definitions'].find((name) => fieldOf(root, name));
+  const json = keyword === undefined ? undefined : fieldOf(root, keyword);
+  const definitions = (json ? fieldsOf(json) : []).map(({ name, ...definition }) => ({
+    rule: ruleAt(definition, [keyword ?? '', name]),
+    name,
+    isRequired: false,
   }));
   return { keyword: keyword ?? '$defs', definitions };
 }
 
 /** A keyword's value as input text: strings have no quotation marks. */
-export function limitIn(limits: Placed, keyword: string): string {
-  const value = memberOf(limits, keyword);
+export function keywordText(constraints: JsonNode, keyword: string): string {
+  const value = fieldOf(constraints, keyword);
   return value === undefined ? '' : kindOf(value) === 'string' ? String(value.node.value) : textOf(value);
 }
 
-export const schemaOf = ({ limits }: Rule): Record<string, unknown> => {
-  const value = valueOf(limits);
+export const schemaOf = ({ constraints }: Rule): Record<string, unknown> => {
+  const value = valueOf(constraints);
   return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 };

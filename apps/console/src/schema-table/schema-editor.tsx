@@ -14,7 +14,7 @@ interface SchemaEditorProps extends SchemaSearch {
   readonly document: EditedDocument;
   /** The accessible name of the JSON editor. */
   readonly label: string;
-  readonly mistakes: readonly Diagnostic[];
+  readonly diagnostics: readonly Diagnostic[];
   readonly isReadOnly?: boolean;
   /** The schemas that it references. */
   readonly others?: SchemaBundle['others'] | undefined;
@@ -23,15 +23,15 @@ interface SchemaEditorProps extends SchemaSearch {
   readonly onTab: (search: SchemaSearch) => void;
 }
 
-const none: SchemaBundle['others'] = [];
+const noSchemas: SchemaBundle['others'] = [];
 
 /** Edits a schema as a table with a form preview, or as JSON. Both views edit the same text. */
 export function SchemaEditor(props: SchemaEditorProps) {
-  const { document, label, mistakes, isReadOnly = false, others = none, values, tab, onTab } = props;
+  const { document, label, diagnostics, isReadOnly = false, others = noSchemas, values, tab, onTab } = props;
   const { text, parsed } = useSubject(document.view);
   const showJson = useCallback(
     (offset: number): void => {
-      document.show(offset);
+      document.moveCursor(offset);
       onTab({ tab: 'json' });
     },
     [document, onTab],
@@ -50,15 +50,15 @@ export function SchemaEditor(props: SchemaEditorProps) {
           </div>
         ) : (
           <Text>
-            Invalid JSON: {mistakes[0]?.message}.{' '}
-            <Anchor component="button" type="button" onClick={() => showJson(mistakes[0]?.from ?? 0)}>
+            Invalid JSON: {diagnostics[0]?.message}.{' '}
+            <Anchor component="button" type="button" onClick={() => showJson(diagnostics[0]?.from ?? 0)}>
               Go to error
             </Anchor>
           </Text>
         )}
       </Tabs.Panel>
       <Tabs.Panel value="json">
-        <JsonEditor document={document} label={label} mistakes={mistakes} isReadOnly={isReadOnly} />
+        <JsonEditor document={document} label={label} diagnostics={diagnostics} isReadOnly={isReadOnly} />
       </Tabs.Panel>
     </Tabs>
   );

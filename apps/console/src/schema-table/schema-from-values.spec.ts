@@ -1,12 +1,12 @@
-import type { Placed } from '../json/json-tree';
+import type { JsonNode } from '../json/json-tree';
 import { parseJson } from '../json/json-tree';
 import { schemaFromValues } from './schema-from-values';
 
-const made = (text: string): object => schemaFromValues([parseJson(text).root as Placed]);
+const infer = (text: string): object => schemaFromValues([parseJson(text).root as JsonNode]);
 
 describe('schemaFromValues', () => {
   it('infers the types and makes existing fields required', () => {
-    expect(made('{"host":"a","port":80,"rate":1.0,"debug":false,"pool":{"max":5}}')).toEqual({
+    expect(infer('{"host":"a","port":80,"rate":1.0,"debug":false,"pool":{"max":5}}')).toEqual({
       type: 'object',
       properties: {
         host: { type: 'string' },
@@ -20,7 +20,7 @@ describe('schemaFromValues', () => {
   });
 
   it('infers one schema that fits all items of a list', () => {
-    expect(made('[{"a":1,"b":"x"},{"a":1.5},{"a":null,"__proto__":1}]')).toEqual({
+    expect(infer('[{"a":1,"b":"x"},{"a":1.5},{"a":null,"__proto__":1}]')).toEqual({
       type: 'array',
       items: {
         type: 'object',
@@ -31,9 +31,9 @@ describe('schemaFromValues', () => {
   });
 
   it('leaves unknown types unconstrained', () => {
-    expect(made('{"nothing":null,"empty":[],"mixed":[1,"a"]}')).toMatchObject({
+    expect(infer('{"nothing":null,"empty":[],"mixed":[1,"a"]}')).toMatchObject({
       properties: { nothing: {}, empty: { type: 'array' }, mixed: { type: 'array', items: {} } },
     });
-    expect(made('{}')).toEqual({ type: 'object', properties: {} });
+    expect(infer('{}')).toEqual({ type: 'object', properties: {} });
   });
 });

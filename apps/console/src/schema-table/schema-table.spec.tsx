@@ -1,9 +1,9 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { fireEvent, screen } from '@testing-library/react';
-import { draw } from '../../test/draw';
+import { renderPage } from '../../test/render-page';
 import { useSubject } from '../api/subject';
 import { EditedDocument } from '../document/edited-document';
-import type { Placed } from '../json/json-tree';
+import type { JsonNode } from '../json/json-tree';
 import { SchemaTable } from './schema-table';
 
 const text = `{ "type": "object",
@@ -28,18 +28,22 @@ describe('SchemaTable', () => {
     const Table = () => {
       const { root } = useSubject(document.view).parsed;
       const onShowJson = (offset: number) => shown.push(document.text.slice(offset));
-      return <SchemaTable document={document} root={root as Placed} isReadOnly={false} onShowJson={onShowJson} />;
+      return <SchemaTable document={document} root={root as JsonNode} isReadOnly={false} onShowJson={onShowJson} />;
     };
-    return { ...draw(<Table />), document, shown };
+    return { ...renderPage(<Table />), document, shown };
   };
-  const named = (name: string) => screen.getByRole<HTMLInputElement>('textbox', { name: `Name of ${name}` });
-  const kindOf = (name: string) => screen.getByRole<HTMLSelectElement>('combobox', { name: `Type of ${name}` });
-  const chosen = (name: string) => kindOf(name).selectedOptions[0]?.textContent;
+  const nameInput = (name: string) => screen.getByRole<HTMLInputElement>('textbox', { name: `Name of ${name}` });
+  const typeSelect = (name: string) => screen.getByRole<HTMLSelectElement>('combobox', { name: `Type of ${name}` });
+  const selectedType = (name: string) => typeSelect(name).selectedOptions[0]?.textContent;
 
   it('shows types, constraints and required fields', () => {
     open();
-    expect(['Root', 'port', 'note', 'tags', 'each item'].map(chosen)).toEqual([
-      ...['Object', 'Integer', 'Text', 'List', 'Text'],
+    expect(['Root', 'port', 'note', 'tags', 'each item'].map(selectedType)).toEqual([
+      'Object',
+      'Integer',
+      'Text',
+      'List',
+      'Text',
     ]);
     screen.getByRole('button', { name: 'Constraints for port: 65535 or less · default: 8000' });
     screen.getByRole('button', { name: 'Constraints for mode: fast, safe' });
@@ -50,11 +54,11 @@ describe('SchemaTable', () => {
 
   it('changes only the edited bytes', async () => {
     const { user, document } = open();
-    await user.type(named('port'), 'al');
+    await user.type(nameInput('port'), 'al');
     await user.click(screen.getByRole('checkbox', { name: 'mode is required' }));
     await user.click(screen.getByRole('button', { name: /^Constraints for portal/ }));
     await user.type(screen.getByRole('textbox', { name: 'Maximum, portal' }), '{Backspace}');
-    await user.selectOptions(kindOf('each item'), 'Integer');
+    await user.selectOptions(typeSelect('each item'), 'Integer');
     await user.type(screen.getByRole('textbox', { name: 'Help text for note' }), 'Why');
     expect(document.text).toBe(
       text
@@ -91,7 +95,7 @@ describe('SchemaTable', () => {
       type: 'object',
       properties: { value: { type: 'string' }, values: { type: 'string' } },
     });
-    await user.selectOptions(kindOf('values'), 'Enum');
+    await user.selectOptions(typeSelect('values'), 'Enum');
     await user.click(screen.getByRole('button', { name: 'Add constraints for values' }));
     await user.type(screen.getByRole('textbox', { name: 'Allowed values, values' }), 'red{Enter}blue');
     expect(JSON.parse(document.text)).toMatchObject({ properties: { values: { enum: ['red', 'blue'] } } });
@@ -104,7 +108,7 @@ describe('SchemaTable', () => {
   it('keeps annotations when the type changes', async () => {
     const more = '"$schema": "https://json-schema.org/draft/2020-12/schema", "title": "Ports", "$defs": {"a": true}';
     const { user, document } = open(`{${more}, "type": "object", "properties": {}, "default": {}}`);
-    await user.selectOptions(kindOf('Root'), 'Boolean');
+    await user.selectOptions(typeSelect('Root'), 'Boolean');
     expect(document.text).toBe(`{${more}, "type": "boolean"}`);
   });
 

@@ -3,11 +3,11 @@ import { pointerOf } from '@config-guardian/values';
 import { Subject } from '../api/subject';
 import type { EditedDocument } from '../document/edited-document';
 import { undoKeys } from '../document/undo-keys';
-import type { ErrorsByPlace } from '../form/form-context';
+import type { ErrorsByPointer } from '../form/form-context';
 import { FormProvider } from '../form/form-context';
 import { useFormTools } from '../form/use-form-tools';
-import type { Placed } from '../json/json-tree';
-import { nearest, parseJson, textOf } from '../json/json-tree';
+import type { JsonNode } from '../json/json-tree';
+import { findNearest, parseJson, textOf } from '../json/json-tree';
 import { definitionsIn, ruleAt } from './rule';
 import { RuleRow } from './rule-rows';
 import './schema-table.css';
@@ -15,20 +15,20 @@ import { TableContext } from './table-context';
 
 interface SchemaTableProps {
   readonly document: EditedDocument;
-  readonly root: Placed;
+  readonly root: JsonNode;
   readonly isReadOnly: boolean;
   /** Switches to the JSON editor at this offset. */
   readonly onShowJson: (offset: number) => void;
 }
 
 /** Schemas up to this many characters start fully expanded. */
-const short = 6_000;
+const maxExpandedLength = 6_000;
 
 /** Edits a schema as a table, for users who do not write JSON Schema. Only the edited parts of the text change. */
 export function SchemaTable({ document, root, isReadOnly, onShowJson }: SchemaTableProps) {
-  const [errors] = useState(() => new Subject<ErrorsByPlace>(new Map()));
+  const [errors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
   const form = useFormTools(document, errors, isReadOnly);
-  const [isShort] = useState(() => textOf(root).length <= short);
+  const [isShort] = useState(() => textOf(root).length <= maxExpandedLength);
   const { keyword, definitions } = definitionsIn(root);
   const names = definitions.map(({ name = '' }) => name);
   const table = useMemo(
@@ -36,10 +36,11 @@ export function SchemaTable({ document, root, isReadOnly, onShowJson }: SchemaTa
       shared: names.map((name) => ({ name, reference: `#/${keyword}/${name}` })),
       isShort,
       showJson: (path: readonly (string | number)[]): void => {
-        const present = parseJson(document.text).root;
-        if (present) onShowJson(nearest(present, pointerOf(path)).placed.node.offset);
+        const current = parseJson(document.text).root;
+        if (current) onShowJson(findNearest(current, pointerOf(path)).json.node.offset);
       },
     }),
+    // oxlint-disable-next-line react/exhaustive-deps, react/use-memo -- `names` is a new array on every render, so compare its content.
     [names.join('\n'), keyword, isShort, document, onShowJson],
   );
   return (

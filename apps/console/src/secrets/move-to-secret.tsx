@@ -3,12 +3,12 @@ import { useState } from 'react';
 import { usePutSecret } from '../api/secrets';
 import type { Path } from '../json/json-tree';
 import { SecretDialog } from './secret-dialog';
-import { mistakeInName, proposedName, SecretName } from './secret-name';
+import { validateSecretName, suggestSecretName, SecretName } from './secret-name';
 import { SecretValue } from './secret-value';
-import type { KnownSecrets } from './known-secrets';
+import type { ProjectSecrets } from './secrets-context';
 
 interface MoveToSecretProps {
-  readonly here: KnownSecrets;
+  readonly projectSecrets: ProjectSecrets;
   /** The field's path, from which a secret name is suggested. */
   readonly path: Path;
   /** The field's current value. */
@@ -18,26 +18,32 @@ interface MoveToSecretProps {
 }
 
 /** Moves a field's value to a new secret, or references an existing one. */
-export function MoveToSecret({ here: { projectId, secrets }, path, text, onMoved, onClose }: MoveToSecretProps) {
+export function MoveToSecret({
+  projectSecrets: { projectId, secrets },
+  path,
+  text,
+  onMoved,
+  onClose,
+}: MoveToSecretProps) {
   const taken = secrets.map((secret) => secret.name);
-  const [name, setName] = useState(() => proposedName(path, taken));
+  const [name, setName] = useState(() => suggestSecretName(path, taken));
   const [typed, setTyped] = useState('');
   const put = usePutSecret(projectId, (secret) => onMoved(secret.name));
-  const isThere = taken.includes(name);
+  const exists = taken.includes(name);
   const value = text || typed;
   return (
     <SecretDialog
       projectId={projectId}
       title="Move to secret"
-      label={isThere ? 'Use this secret' : 'Move to secret'}
-      hindrance={mistakeInName(name) ?? (value === '' && !isThere ? 'Enter a value' : undefined)}
+      label={exists ? 'Use this secret' : 'Move to secret'}
+      disabledReason={validateSecretName(name) ?? (value === '' && !exists ? 'Enter a value' : undefined)}
       isPending={put.isPending}
       error={put.error}
-      onSubmit={() => (isThere ? onMoved(name) : put.mutate({ name, value, expectedVersion: 0 }))}
+      onSubmit={() => (exists ? onMoved(name) : put.mutate({ name, value, expectedVersion: 0 }))}
       onClose={onClose}
     >
       <SecretName name={name} onChange={setName} />
-      {isThere ? (
+      {exists ? (
         <Text size="sm">
           A secret with this name already exists. The field will reference it, and the secret's value will not change.
         </Text>

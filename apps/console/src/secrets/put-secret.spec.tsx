@@ -1,9 +1,9 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { fireEvent, screen } from '@testing-library/react';
-import { answer, draw } from '../../test/draw';
+import { mockApi, renderPage } from '../../test/render-page';
 import { PutSecret } from './put-secret';
-import { ReplacedTexts } from './replaced-texts';
-import { proposedName } from './secret-name';
+import { PlaintextWarning } from './plaintext-warning';
+import { suggestSecretName } from './secret-name';
 
 describe('PutSecret', () => {
   afterEach(() => jest.restoreAllMocks());
@@ -14,9 +14,9 @@ describe('PutSecret', () => {
       .mock.calls.flatMap(([, init]) => (init?.method === 'PUT' ? JSON.parse(init.body as string) : []));
 
   it('takes a name and a value, and submits on Enter without adding a line break', async () => {
-    answer({ 'PUT /v1/projects/shop/secrets/db': { projectId: 'shop', name: 'db', version: 1, usedBy: [] } });
+    mockApi({ 'PUT /v1/projects/shop/secrets/db': { projectId: 'shop', name: 'db', version: 1, usedBy: [] } });
     const onClose = jest.fn();
-    const { user } = draw(<PutSecret projectId="shop" onClose={onClose} />);
+    const { user } = renderPage(<PutSecret projectId="shop" onClose={onClose} />);
     await user.type(screen.getByLabelText('Name'), 'd b');
     await screen.findAllByText('Use only letters, digits, dots, dashes and underscores');
     await user.clear(screen.getByLabelText('Name'));
@@ -27,20 +27,20 @@ describe('PutSecret', () => {
   });
 
   it('keeps the lines of a certificate, but strips the trailing newline of a single line', () => {
-    draw(<PutSecret projectId="shop" name="db" onClose={jest.fn()} />);
+    renderPage(<PutSecret projectId="shop" name="db" onClose={jest.fn()} />);
     const field = screen.getByLabelText<HTMLTextAreaElement>('Value');
-    for (const [pasted, kept] of [
+    for (const [pasted, expected] of [
       ['word\n', 'word'],
       ['\ufeffword', 'word'],
       ['BEGIN\nabc\n', 'BEGIN\nabc\n'],
     ] as const) {
       fireEvent.change(field, { target: { value: pasted } });
-      expect(field.value).toBe(kept);
+      expect(field.value).toBe(expected);
     }
   });
 
   it('warns about a trailing space, and keeps it', async () => {
-    const { user } = draw(<PutSecret projectId="shop" name="db" onClose={jest.fn()} />);
+    const { user } = renderPage(<PutSecret projectId="shop" name="db" onClose={jest.fn()} />);
     const field = screen.getByLabelText<HTMLTextAreaElement>('Value');
     await user.type(field, 'two ');
     expect([field.value, screen.getByRole('status').textContent]).toEqual([
@@ -53,15 +53,15 @@ describe('PutSecret', () => {
 });
 
 it('suggests an unused name based on the path', () => {
-  expect(proposedName(['db', 'password'], [])).toBe('db-password');
-  expect(proposedName(['servers', 0, 'api key'], ['servers-api-key'])).toBe('servers-api-key-2');
-  expect(proposedName([], [])).toBe('secret');
+  expect(suggestSecretName(['db', 'password'], [])).toBe('db-password');
+  expect(suggestSecretName(['servers', 0, 'api key'], ['servers-api-key'])).toBe('servers-api-key-2');
+  expect(suggestSecretName([], [])).toBe('secret');
 });
 
 it('warns that a value replaced by a secret reference remains in the history', () => {
   const before = { pointer: '/db/password', before: '"hunter2"' };
-  const { container } = draw(<ReplacedTexts changes={[{ ...before, after: '"other"' }]} />);
+  const { container } = renderPage(<PlaintextWarning changes={[{ ...before, after: '"other"' }]} />);
   expect(container.textContent).not.toContain('history');
-  draw(<ReplacedTexts changes={[{ ...before, after: '{"$secret":"db"}' }]} />);
+  renderPage(<PlaintextWarning changes={[{ ...before, after: '{"$secret":"db"}' }]} />);
   expect(screen.getByRole('alert').textContent).toMatch(/remains in the history.*db › password/);
 });

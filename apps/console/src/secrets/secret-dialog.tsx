@@ -1,14 +1,14 @@
 import { Group, Modal, Stack } from '@mantine/core';
 import type { FormEvent, KeyboardEvent, ReactNode } from 'react';
-import { EnvironmentSign } from '../shell/environment-sign';
+import { CurrentEnvironment } from '../shell/current-environment';
 import { ChangeButton } from '../ui/change-button';
-import { Trouble } from '../ui/trouble';
+import { ErrorAlert } from '../ui/error-alert';
 
 interface SecretDialogProps {
   readonly projectId: string;
   readonly title: string;
   readonly label: string;
-  readonly hindrance?: string | undefined;
+  readonly disabledReason?: string | undefined;
   readonly isPending: boolean;
   readonly error: unknown;
   readonly onSubmit: () => void;
@@ -17,7 +17,7 @@ interface SecretDialogProps {
 }
 
 /** Keeps shortcuts such as Ctrl+Z and Ctrl+S from reaching the form behind the dialog. */
-const keepKeys = (event: KeyboardEvent): void => {
+const containShortcuts = (event: KeyboardEvent): void => {
   if (event.ctrlKey || event.metaKey) event.stopPropagation();
 };
 
@@ -26,17 +26,17 @@ export function SecretDialog({ projectId, title, label, onSubmit, onClose, child
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     event.stopPropagation();
-    if (props.hindrance === undefined && !props.isPending) onSubmit();
+    if (props.disabledReason === undefined && !props.isPending) onSubmit();
   };
   return (
-    <Modal opened onClose={onClose} title={title} onKeyDown={keepKeys}>
+    <Modal opened onClose={onClose} title={title} onKeyDown={containShortcuts}>
       <form onSubmit={submit} autoComplete="off">
         <Stack>
           {children}
-          {Boolean(props.error) && <Trouble error={props.error} />}
+          {Boolean(props.error) && <ErrorAlert error={props.error} />}
           <Group justify="flex-end" gap="sm">
-            <EnvironmentSign projectId={projectId} />
-            <ChangeButton type="submit" loading={props.isPending} hindrance={props.hindrance}>
+            <CurrentEnvironment projectId={projectId} />
+            <ChangeButton type="submit" loading={props.isPending} disabledReason={props.disabledReason}>
               {label}
             </ChangeButton>
           </Group>

@@ -3,7 +3,7 @@ import { TextInput } from '@mantine/core';
 const pattern = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
 
 /** Returns an error message, or undefined if the name is valid. */
-export const mistakeInName = (name: string): string | undefined =>
+export const validateSecretName = (name: string): string | undefined =>
   name === ''
     ? 'Enter a name'
     : pattern.test(name)
@@ -11,7 +11,7 @@ export const mistakeInName = (name: string): string | undefined =>
       : 'Use only letters, digits, dots, dashes and underscores';
 
 /** Suggests an unused name from the last two field names of a path, e.g. `db-password`. */
-export function proposedName(path: readonly (string | number)[], taken: readonly string[]): string {
+export function suggestSecretName(path: readonly (string | number)[], taken: readonly string[]): string {
   const words = path.filter((part) => typeof part === 'string').slice(-2);
   const name =
     words
@@ -26,19 +26,19 @@ export function proposedName(path: readonly (string | number)[], taken: readonly
 interface SecretNameProps {
   readonly name: string;
   readonly onChange: (name: string) => void;
-  readonly isFirst?: boolean;
+  readonly autoFocus?: boolean;
 }
 
-export const SecretName = ({ name, onChange, isFirst = false }: SecretNameProps) => (
+export const SecretName = ({ name, onChange, autoFocus = false }: SecretNameProps) => (
   <TextInput
     label="Name"
     description="Configs reference the secret by this name. Each environment has its own value."
     required
     withAsterisk={false}
     maxLength={255}
-    data-autofocus={isFirst || undefined}
+    data-autofocus={autoFocus || undefined}
     autoComplete="off"
-    error={name !== '' && mistakeInName(name)}
+    error={name !== '' && validateSecretName(name)}
     value={name}
     onChange={(event) => onChange(event.currentTarget.value)}
   />

@@ -14,7 +14,7 @@ interface SecretValueProps {
  * password input because browsers would offer to save it.
  */
 export function SecretValue({ value, onChange }: SecretValueProps) {
-  const [isShown, shown] = useDisclosure();
+  const [isShown, visibility] = useDisclosure();
   const hasLines = value.includes('\n');
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     if (event.key !== 'Enter' || event.shiftKey || hasLines) return;
@@ -44,7 +44,7 @@ export function SecretValue({ value, onChange }: SecretValueProps) {
       <Text size="sm" fw={500} component="output">
         {describeOuterWhitespace(value)}
       </Text>
-      <Checkbox label="Show value" checked={isShown} onChange={shown.toggle} />
+      <Checkbox label="Show value" checked={isShown} onChange={visibility.toggle} />
     </Stack>
   );
 }

@@ -1,6 +1,6 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen } from '@testing-library/react';
-import { answer, draw } from '../../test/draw';
+import { mockApi, renderPage } from '../../test/render-page';
 import type { DeletionPreview } from '../api/deletion';
 import { DeletionDialog } from './deletion-dialog';
 
@@ -17,13 +17,13 @@ const preview: DeletionPreview = {
 describe('DeletionDialog', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const open = (told: DeletionPreview) => {
-    answer({ [`DELETE ${path}?dryRun=true`]: told });
+  const open = (response: DeletionPreview) => {
+    mockApi({ [`DELETE ${path}?dryRun=true`]: response });
     const confirmed = jest.fn();
     const dialog = (
       <DeletionDialog kind="project" path={path} name="shop" onConfirm={confirmed} onClose={() => undefined} />
     );
-    return { ...draw(dialog), confirmed };
+    return { ...renderPage(dialog), confirmed };
   };
 
   it('shows what will be deleted and what uses it, and requires typing the name of a project with a production environment', async () => {
@@ -42,8 +42,8 @@ describe('DeletionDialog', () => {
   });
 
   it('does not offer to delete until the preview has loaded', async () => {
-    answer({});
-    draw(
+    mockApi({});
+    renderPage(
       <DeletionDialog kind="project" path={path} name="shop" onConfirm={() => undefined} onClose={() => undefined} />,
     );
     await screen.findByRole('button', { name: /again/i });

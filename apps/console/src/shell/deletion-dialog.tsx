@@ -4,12 +4,12 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import type { DeletionPreview } from '../api/deletion';
 import { deletionPreview } from '../api/deletion';
-import { Awaited } from '../ui/awaited';
+import { QueryView } from '../ui/query-view';
 import { ChangeButton } from '../ui/change-button';
 import { EnvironmentBadge, isProduction } from '../ui/environment';
-import { ClockTime } from '../ui/when';
-import { Written } from '../ui/written-text';
-import { instancesRun } from './audience';
+import { ClockTime } from '../ui/relative-time';
+import { UserText } from '../ui/user-text';
+import { formatInstanceCount } from './connected-instances';
 
 /** Environments count as projects. `other` covers resources that no service reads, such as users. */
 type Kind = 'project' | 'config' | 'other';
@@ -23,34 +23,34 @@ interface DeletionDialogProps {
   /** Additional consequences of the deletion. */
   readonly children?: ReactNode;
   /** A custom footer, if there are options other than deleting immediately. */
-  readonly ways?: (isConfirmed: boolean) => ReactNode;
+  readonly footer?: (isConfirmed: boolean) => ReactNode;
   readonly onConfirm?: () => void;
   readonly onClose: () => void;
 }
 
 /** Shows what will be deleted, where it is and what uses it. Deleting is not possible until that has loaded. */
 export function DeletionDialog({ path, name, children, onClose, ...props }: DeletionDialogProps) {
-  const answer = useQuery(deletionPreview(path));
+  const query = useQuery(deletionPreview(path));
   return (
     <Modal opened onClose={onClose} title={`Delete ${name}?`}>
-      <Awaited answer={answer} height={120}>
+      <QueryView answer={query} height={120}>
         {(preview) => (
           <Confirmation {...props} preview={props.kind === 'other' ? { ...preview, name } : preview} onClose={onClose}>
             {children}
           </Confirmation>
         )}
-      </Awaited>
+      </QueryView>
     </Modal>
   );
 }
 
 type ConfirmationProps = Omit<DeletionDialogProps, 'path' | 'name'> & { readonly preview: DeletionPreview };
 
-function Confirmation({ kind, preview, children, ways, onConfirm, onClose }: ConfirmationProps) {
+function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: ConfirmationProps) {
   const { name } = preview;
   const [typed, setTyped] = useState('');
-  const isTyped = touchesProduction(kind, preview);
-  const isConfirmed = !isTyped || typed.trim() === name;
+  const requiresName = touchesProduction(kind, preview);
+  const isConfirmed = !requiresName || typed.trim() === name;
   return (
     <form
       onSubmit={(event) => {
@@ -61,12 +61,12 @@ function Confirmation({ kind, preview, children, ways, onConfirm, onClose }: Con
       }}
     >
       <Stack>
-        <Place kind={kind} {...preview} />
-        {kind === 'project' && <OfProject {...preview} />}
-        {kind === 'config' && <OfConfig {...preview} />}
+        <Location kind={kind} {...preview} />
+        {kind === 'project' && <ProjectImpact {...preview} />}
+        {kind === 'config' && <ConfigImpact {...preview} />}
         {children}
-        <Return {...preview} />
-        {isTyped && (
+        <RestoreNote {...preview} />
+        {requiresName && (
           <TextInput
             label={`Type ${name} to confirm`}
             autoComplete="off"
@@ -75,9 +75,9 @@ function Confirmation({ kind, preview, children, ways, onConfirm, onClose }: Con
             onChange={(event) => setTyped(event.currentTarget.value)}
           />
         )}
-        {ways?.(isConfirmed) ?? (
+        {footer?.(isConfirmed) ?? (
           <Group justify="flex-end">
-            <Button variant="default" onClick={onClose} data-autofocus={!isTyped || undefined}>
+            <Button variant="default" onClick={onClose} data-autofocus={!requiresName || undefined}>
               Cancel
             </Button>
             <ChangeButton type="submit" color="red" disabled={!isConfirmed}>
@@ -92,13 +92,15 @@ function Confirmation({ kind, preview, children, ways, onConfirm, onClose }: Con
 
 /** Whether the deletion affects a production environment. */
 function touchesProduction(kind: Kind, { name, projectId, projectName, parentName, environments }: DeletionPreview) {
-  const isIt = (environment: string): boolean => isProduction({ environment });
+  const isProductionName = (environment: string): boolean => isProduction({ environment });
   if (kind === 'project')
-    return environments.some((each) => isIt(each.name)) || (projectId !== undefined && isIt(name));
-  return parentName !== undefined && projectName !== undefined && isIt(projectName);
+    return (
+      environments.some((each) => isProductionName(each.name)) || (projectId !== undefined && isProductionName(name))
+    );
+  return parentName !== undefined && projectName !== undefined && isProductionName(projectName);
 }
 
-function Place({ kind, name, projectName, parentName }: DeletionPreview & { readonly kind: Kind }) {
+function Location({ kind, name, projectName, parentName }: DeletionPreview & { readonly kind: Kind }) {
   if (projectName === undefined) return <Name text={name} />;
   if (kind === 'project') return <InEnvironment environment={name} project={projectName} />;
   return (
@@ -106,7 +108,7 @@ function Place({ kind, name, projectName, parentName }: DeletionPreview & { read
       <Name text={name} />
       {' in '}
       {parentName === undefined ? (
-        <Written>{projectName}</Written>
+        <UserText>{projectName}</UserText>
       ) : (
         <InEnvironment environment={projectName} project={parentName} />
       )}
@@ -116,32 +118,32 @@ function Place({ kind, name, projectName, parentName }: DeletionPreview & { read
 
 const Name = ({ text }: { text: string }) => (
   <b>
-    <Written>{text}</Written>
+    <UserText>{text}</UserText>
   </b>
 );
 
 const InEnvironment = ({ environment, project }: { environment: string; project: string }) => (
   <span>
-    <EnvironmentBadge project={{ environment }} /> of <Written>{project}</Written>
+    <EnvironmentBadge project={{ environment }} /> of <UserText>{project}</UserText>
   </span>
 );
 
-interface UseProps extends Pick<DeletionPreview, 'unreachableNodes'> {
+interface InstanceUsageProps extends Pick<DeletionPreview, 'unreachableNodes'> {
   readonly count: number;
 }
 
-const Use = ({ count, unreachableNodes = [] }: UseProps) => (
+const InstanceUsage = ({ count, unreachableNodes = [] }: InstanceUsageProps) => (
   <p className={count > 0 ? 'error' : undefined}>
-    {instancesRun(count)}.
+    {formatInstanceCount(count)}.
     {unreachableNodes.length > 0 && ` There may be more: ${unreachableNodes.join(', ')} did not respond.`}
   </p>
 );
 
-function OfConfig({ instances, environments, unreachableNodes }: DeletionPreview) {
-  const elsewhere = environments.reduce((sum, environment) => sum + environment.instances, 0);
+function ConfigImpact({ instances, environments, unreachableNodes }: DeletionPreview) {
+  const inEnvironments = environments.reduce((sum, environment) => sum + environment.instances, 0);
   return (
     <>
-      <Use count={instances - elsewhere} unreachableNodes={unreachableNodes} />
+      <InstanceUsage count={instances - inEnvironments} unreachableNodes={unreachableNodes} />
       {environments.length > 0 && (
         <p>It remains in {environments.map(({ name }) => name).join(' and ')} until the deletion is promoted.</p>
       )}
@@ -149,18 +151,18 @@ function OfConfig({ instances, environments, unreachableNodes }: DeletionPreview
   );
 }
 
-const configsOf = (count: number): string => `${count} ${count === 1 ? 'config' : 'configs'}`;
+const formatConfigCount = (count: number): string => `${count} ${count === 1 ? 'config' : 'configs'}`;
 
-const OfProject = ({ configs, instances, environments, unreachableNodes }: DeletionPreview) => (
+const ProjectImpact = ({ configs, instances, environments, unreachableNodes }: DeletionPreview) => (
   <>
-    <Use count={instances} unreachableNodes={unreachableNodes} />
+    <InstanceUsage count={instances} unreachableNodes={unreachableNodes} />
     <div>
       This also deletes
       <ul className="changes">
-        <li>{configsOf(configs)} in this project</li>
+        <li>{formatConfigCount(configs)} in this project</li>
         {environments.map((environment) => (
           <li key={environment.projectId}>
-            <EnvironmentBadge project={{ environment: environment.name }} /> {configsOf(environment.configs)},{' '}
+            <EnvironmentBadge project={{ environment: environment.name }} /> {formatConfigCount(environment.configs)},{' '}
             {environment.instances === 0 ? 'no services' : `${environment.instances} running`}
           </li>
         ))}
@@ -170,13 +172,13 @@ const OfProject = ({ configs, instances, environments, unreachableNodes }: Delet
 );
 
 /** The node reports a far-future date for items that can be restored for as long as their project exists. */
-const withoutEnd = '2100';
+const farFuture = '2100';
 
-const Return = ({ restorableUntil }: DeletionPreview) => (
+const RestoreNote = ({ restorableUntil }: DeletionPreview) => (
   <p>
     {restorableUntil === null ? (
       'This cannot be undone.'
-    ) : restorableUntil > withoutEnd ? (
+    ) : restorableUntil > farFuture ? (
       'It can be restored later, with its history.'
     ) : (
       <>

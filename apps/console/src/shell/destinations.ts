@@ -22,9 +22,9 @@ const setting = <To extends string>(icon: IconName, label: string, to: To): Dest
 
 /** The screens in the navigation, in order. Those that the user cannot access are left out. */
 export function useDestinations(projectId: string | undefined) {
-  const { data: self } = useQuery(me());
-  const { data: may } = useQuery({ ...permissions(projectId ?? ''), enabled: projectId !== undefined });
-  const ofProject = [
+  const { data: currentUser } = useQuery(me());
+  const { data: access } = useQuery({ ...permissions(projectId ?? ''), enabled: projectId !== undefined });
+  const projectScreens = [
     destination('configs', 'Configs', '/projects/$projectId/configs'),
     destination('activity', 'Activity', '/projects/$projectId/activity'),
     destination('changes', 'Drafts', '/projects/$projectId/changes'),
@@ -35,20 +35,22 @@ export function useDestinations(projectId: string | undefined) {
     setting('members', 'Members', '/projects/$projectId/members'),
     setting('protection', 'Protection', '/projects/$projectId/protection'),
     setting('key', 'API key', '/projects/$projectId/api-key'),
-    ...(may?.permissions.includes('project.update')
+    ...(access?.permissions.includes('project.update')
       ? [setting('webhooks', 'Webhooks', '/projects/$projectId/webhooks')]
       : []),
-    ...(may?.permissions.includes('audit.read') ? [setting('audit', 'Audit log', '/projects/$projectId/audit')] : []),
+    ...(access?.permissions.includes('audit.read')
+      ? [setting('audit', 'Audit log', '/projects/$projectId/audit')]
+      : []),
   ];
-  const ofAll = [
+  const globalScreens = [
     destination('projects', 'Projects', '/'),
     destination('activity', 'All activity', '/activity'),
     destination('requests', 'All change requests', '/requests'),
     destination('schemas', 'Schemas', '/schemas'),
-    ...(self?.isAdmin
+    ...(currentUser?.isAdmin
       ? [destination('members', 'Users', '/users'), destination('audit', 'System audit log', '/audit')]
       : []),
     destination('cluster', 'Cluster', '/cluster'),
   ];
-  return { ofProject: projectId === undefined ? [] : ofProject, ofAll };
+  return { projectScreens: projectId === undefined ? [] : projectScreens, ofAll: globalScreens };
 }

@@ -2,17 +2,17 @@ import { Alert, Group } from '@mantine/core';
 import { shorten } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import type { ChangeRequest } from '../api/requests';
-import { decideRequest, spreadRequest, waitingRequests } from '../api/requests';
+import type { ChangeRequest } from '../api/change-requests';
+import { decideRequest, cacheRequest, waitingRequests } from '../api/change-requests';
 import { useChange } from '../api/use-change';
 import { ChangeButton } from '../ui/change-button';
 import { Icon } from '../ui/icons';
 import { TextLink } from '../ui/links';
 import { Person } from '../ui/people';
-import { When } from '../ui/when';
-import { Written } from '../ui/written-text';
+import { RelativeTime } from '../ui/relative-time';
+import { UserText } from '../ui/user-text';
 
-const longestReason = 160;
+const maxReasonLength = 160;
 
 /** Flags the project's emergency changes until another user acknowledges them. */
 export function Emergencies({ projectId }: { projectId: string }) {
@@ -35,11 +35,11 @@ interface EmergencyProps {
 
 function Emergency({ projectId, request, others }: EmergencyProps) {
   const { id: requestId, title, hash, emergency, createdBy, createdByName, createdAt } = request;
-  const confirmSeen = useChange(
+  const acknowledge = useChange(
     (_input: undefined, header) => decideRequest(requestId, { decision: 'seen', hash }, header),
     {
       changes: [],
-      onDone: spreadRequest,
+      onDone: cacheRequest,
     },
   );
   return (
@@ -52,10 +52,10 @@ function Emergency({ projectId, request, others }: EmergencyProps) {
             underline="always"
             inherit
           >
-            <Written>{title}</Written>
+            <UserText>{title}</UserText>
           </TextLink>{' '}
-          by <Person id={createdBy} name={createdByName} />, <When time={createdAt} />:{' '}
-          <Written>{shorten(emergency ?? '', longestReason)}</Written>
+          by <Person id={createdBy} name={createdByName} />, <RelativeTime time={createdAt} />:{' '}
+          <UserText>{shorten(emergency ?? '', maxReasonLength)}</UserText>
           {others > 0 && (
             <>
               {' '}
@@ -68,8 +68,8 @@ function Emergency({ projectId, request, others }: EmergencyProps) {
         <ChangeButton
           size="xs"
           variant="default"
-          onClick={() => confirmSeen.mutate(undefined)}
-          loading={confirmSeen.isPending}
+          onClick={() => acknowledge.mutate(undefined)}
+          loading={acknowledge.isPending}
         >
           Acknowledge
         </ChangeButton>

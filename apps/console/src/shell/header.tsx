@@ -2,19 +2,19 @@ import { ActionIcon, Burger, Button, Group, Menu, UnstyledButton } from '@mantin
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Link, useMatches, useParams } from '@tanstack/react-router';
-import { nodeUrl } from '../address';
+import { nodeUrl } from '../urls';
 import { login } from '../api/login';
 import { projects } from '../api/queries';
-import { waitingRequests } from '../api/requests';
+import { waitingRequests } from '../api/change-requests';
 import { useSubject } from '../api/subject';
-import { isAnythingEdited } from '../document/drafts';
+import { hasDrafts } from '../document/drafts';
 import mark from '../icon.svg';
 import { EnvironmentBadge, environmentOf } from '../ui/environment';
 import { Icon } from '../ui/icons';
 import { MenuLink } from '../ui/links';
-import { tellTrouble } from '../ui/notices';
-import { Question } from '../ui/question';
-import { withMarks, Written } from '../ui/written-text';
+import { notifyError } from '../ui/notices';
+import { ConfirmDialog } from '../ui/confirm-dialog';
+import { revealBidiControls, UserText } from '../ui/user-text';
 import { useDestinations } from './destinations';
 import type { Family } from './family';
 import { useFamily } from './family';
@@ -46,7 +46,7 @@ export function Header({ isMenuOpen, onMenu }: HeaderProps) {
           <span>Config Guardian</span>
         </Link>
         <Group gap="xs" wrap="nowrap" className="place">
-          <Place family={family} />
+          <ProjectSwitcher family={family} />
         </Group>
         <Button
           variant="default"
@@ -64,12 +64,12 @@ export function Header({ isMenuOpen, onMenu }: HeaderProps) {
 }
 
 /** The current project and environment, with menus for switching. */
-function Place({ family }: { family: Family | undefined }) {
+function ProjectSwitcher({ family }: { family: Family | undefined }) {
   const { key, projectId } = useParams({ strict: false });
-  const name = family && (family.parent ?? family.here).name;
-  const { ofProject } = useDestinations(projectId);
+  const name = family && (family.parent ?? family.current).name;
+  const { projectScreens } = useDestinations(projectId);
   const screen = useMatches({ select: (matches) => matches.at(-1)?.fullPath });
-  const same = ofProject.find(({ to }) => to === screen)?.to ?? '/projects/$projectId/configs';
+  const sameScreen = projectScreens.find(({ to }) => to === screen)?.to ?? '/projects/$projectId/configs';
   return (
     <>
       <Menu position="bottom-start" width={280}>
@@ -80,7 +80,7 @@ function Place({ family }: { family: Family | undefined }) {
             className="switch project"
           >
             <span className="clipped" dir="auto">
-              {name === undefined ? 'Projects' : withMarks(name)}
+              {name === undefined ? 'Projects' : revealBidiControls(name)}
             </span>
             <Icon name="down" size={16} />
           </UnstyledButton>
@@ -89,11 +89,11 @@ function Place({ family }: { family: Family | undefined }) {
           <OtherProjects />
         </Menu.Dropdown>
       </Menu>
-      {family?.isDivided && (
+      {family?.hasEnvironments && (
         <Menu position="bottom-start" width={280}>
           <Menu.Target>
-            <UnstyledButton aria-label={`Environment: ${environmentOf(family.here)}. Switch`} className="switch">
-              <EnvironmentBadge project={family.here} />
+            <UnstyledButton aria-label={`Environment: ${environmentOf(family.current)}. Switch`} className="switch">
+              <EnvironmentBadge project={family.current} />
               <Icon name="down" size={16} />
             </UnstyledButton>
           </Menu.Target>
@@ -102,10 +102,10 @@ function Place({ family }: { family: Family | undefined }) {
             {family.all.map((project) => (
               <MenuLink
                 key={project.id}
-                to={key === undefined ? same : '/projects/$projectId/configs/$key'}
+                to={key === undefined ? sameScreen : '/projects/$projectId/configs/$key'}
                 params={{ projectId: project.id, key }}
                 search={key === undefined ? true : {}}
-                rightSection={project.id === family.here.id && <Icon name="check" size={16} />}
+                rightSection={project.id === family.current.id && <Icon name="check" size={16} />}
               >
                 <EnvironmentBadge project={project} />
               </MenuLink>
@@ -117,20 +117,20 @@ function Place({ family }: { family: Family | undefined }) {
   );
 }
 
-const mostProjects = 8;
+const maxProjects = 8;
 
 function OtherProjects() {
   const { data: all = [] } = useInfiniteQuery(projects());
   return (
     <>
       <Menu.Label>Go to</Menu.Label>
-      {all.slice(0, mostProjects).map(({ id, name }) => (
+      {all.slice(0, maxProjects).map(({ id, name }) => (
         <MenuLink key={id} to="/projects/$projectId/configs" params={{ projectId: id }}>
-          <Written>{name}</Written>
+          <UserText>{name}</UserText>
         </MenuLink>
       ))}
       <Menu.Divider />
-      {all.length > mostProjects && <Menu.Item onClick={openPalette}>Find another project</Menu.Item>}
+      {all.length > maxProjects && <Menu.Item onClick={openPalette}>Find another project</Menu.Item>}
       <MenuLink to="/">All projects</MenuLink>
     </>
   );
@@ -138,9 +138,9 @@ function OtherProjects() {
 
 function Account() {
   const state = useSubject(login.state);
-  const email = state.is === 'signedIn' ? state.user.email : '';
-  const [isAsking, asking] = useDisclosure();
-  const signOut = (): void => void login.end().catch(tellTrouble);
+  const email = state.status === 'signedIn' ? state.user.email : '';
+  const [isConfirming, confirmation] = useDisclosure();
+  const signOut = (): void => void login.signOut().catch(notifyError);
   return (
     <>
       <Menu position="bottom-end" width={260}>
@@ -151,19 +151,19 @@ function Account() {
         </Menu.Target>
         <Menu.Dropdown>
           <Menu.Label>
-            <Written>{email}</Written>
+            <UserText>{email}</UserText>
           </Menu.Label>
           <MenuLink to="/account">Sessions and tokens</MenuLink>
           <Menu.Item component="a" href={`${nodeUrl}/docs`}>
             API documentation
           </Menu.Item>
           <Menu.Divider />
-          <Menu.Item onClick={() => (isAnythingEdited() ? asking.open() : signOut())}>Sign out</Menu.Item>
+          <Menu.Item onClick={() => (hasDrafts() ? confirmation.open() : signOut())}>Sign out</Menu.Item>
         </Menu.Dropdown>
       </Menu>
-      <Question isOpen={isAsking} onClose={asking.close} label="Sign out" onConfirm={signOut}>
+      <ConfirmDialog isOpen={isConfirming} onClose={confirmation.close} label="Sign out" onConfirm={signOut}>
         Your unpublished drafts in this tab will be lost.
-      </Question>
+      </ConfirmDialog>
     </>
   );
 }

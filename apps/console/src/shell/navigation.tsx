@@ -4,14 +4,14 @@ import type { ReactNode } from 'react';
 import type { NodeHealth } from '../api/node-health';
 import { health } from '../api/node-health';
 import { cluster } from '../api/queries';
-import { waitingRequests } from '../api/requests';
+import { waitingRequests } from '../api/change-requests';
 import { useSubject } from '../api/subject';
 import { useDrafts } from '../document/drafts';
 import { EntryLink, TextLink } from '../ui/links';
-import { Written } from '../ui/written-text';
+import { UserText } from '../ui/user-text';
 import { useDestinations } from './destinations';
 
-const states: Readonly<Record<NodeHealth['is'], string>> = {
+const states: Readonly<Record<NodeHealth['status'], string>> = {
   healthy: 'ready',
   noQuorum: 'read-only',
   unready: 'not ready',
@@ -24,17 +24,19 @@ const Badge = ({ count = 0 }: { count?: number | undefined }) => count > 0 && <s
 export function Navigation() {
   const { projectId } = useParams({ strict: false });
   const { data: node } = useQuery({ ...cluster(), staleTime: 60_000 });
-  const { is } = useSubject(health);
-  const { ofProject, ofAll } = useDestinations(projectId);
+  const { status } = useSubject(health);
+  const { projectScreens, ofAll } = useDestinations(projectId);
   const drafts = useDrafts(projectId ?? '');
   const { data: waiting = [] } = useQuery(waitingRequests());
-  const ofThis = waiting.filter(({ projectIds }) => projectIds.includes(projectId ?? ''));
+  const waitingInProject = waiting.filter(({ projectIds }) => projectIds.includes(projectId ?? ''));
   const counts: Readonly<Record<string, number>> = {
-    ...{ Drafts: drafts.length, 'Change requests': ofThis.length, 'All change requests': waiting.length },
+    Drafts: drafts.length,
+    'Change requests': waitingInProject.length,
+    'All change requests': waiting.length,
   };
-  const inProject = (isWanted: boolean) =>
-    ofProject
-      .filter(({ isSetting = false }) => isSetting === isWanted)
+  const projectLinks = (isSettingsGroup: boolean) =>
+    projectScreens
+      .filter(({ isSetting = false }) => isSetting === isSettingsGroup)
       .map(({ icon, label, to }) => (
         <EntryLink key={to} icon={icon} to={to} params={{ projectId: projectId ?? '' }}>
           {label} <Badge count={counts[label]} />
@@ -45,8 +47,8 @@ export function Navigation() {
       <div className="entries">
         {projectId !== undefined && (
           <>
-            <Group>{inProject(false)}</Group>
-            <Group name="Settings">{inProject(true)}</Group>
+            <Group>{projectLinks(false)}</Group>
+            <Group name="Settings">{projectLinks(true)}</Group>
           </>
         )}
         <Group name={projectId === undefined ? undefined : 'All projects'}>
@@ -60,9 +62,9 @@ export function Navigation() {
       {node && (
         <div className="node">
           <TextLink to="/cluster" underline="always" inherit c="dimmed">
-            <Written>{node.nodeId}</Written>
+            <UserText>{node.nodeId}</UserText>
           </TextLink>{' '}
-          <span data-is={is}>{states[is]}</span>
+          <span data-is={status}>{states[status]}</span>
         </div>
       )}
     </nav>

@@ -4,15 +4,15 @@ import { Outlet, useLocation } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { login } from '../api/login';
 import { watchHealth } from '../api/node-health';
-import { queries } from '../api/queries';
+import { queryClient } from '../api/queries';
 import { useSubject } from '../api/subject';
-import { arrival } from '../screens/sign-in/arrival';
+import { ssoResult } from '../screens/sign-in/sso-result';
 import { SignInScreen } from '../screens/sign-in/sign-in-screen';
-import { Trouble } from '../ui/trouble';
-import { RenamedReturn } from './bring-back';
-import { EndedLogin } from './ended-login';
+import { ErrorAlert } from '../ui/error-alert';
+import { RestoreConflictDialog } from './restore-deleted';
+import { SessionExpiredDialog } from './session-expired-dialog';
 import { Header } from './header';
-import { Keys } from './keys';
+import { KeyboardShortcuts } from './keyboard-shortcuts';
 import { Navigation } from './navigation';
 import { NodeBanner } from './node-banner';
 import { Palette } from './palette';
@@ -26,31 +26,35 @@ export function Page() {
     login.start().catch(setFailure);
   }, []);
   useEffect(watchHealth, []);
-  useEffect(() => void (state.is === 'signedIn' && arrival.set(undefined)), [state.is]);
+  useEffect(() => void (state.status === 'signedIn' && ssoResult.set(undefined)), [state.status]);
   // Re-render on navigation, because the SSO link embeds the current URL.
   useLocation();
   const retry = (): void => {
     setFailure(undefined);
     login.start().catch(setFailure);
   };
-  if (state.is === 'refused') return <SignInScreen refusal={state.reason} />;
-  if (state.is === 'signedOutElsewhere') return <SignInScreen hasLeft />;
-  if (state.is === 'signedOut' && !state.lastUser) return <SignInScreen />;
-  if (state.is === 'starting')
+  if (state.status === 'refused') return <SignInScreen blockedReason={state.reason} />;
+  if (state.status === 'signedOutElsewhere') return <SignInScreen signedOutElsewhere />;
+  if (state.status === 'signedOut' && !state.lastUser) return <SignInScreen />;
+  if (state.status === 'starting')
     return (
       <Center component="main" mih="100dvh" p="md">
-        {failure ? <Trouble error={failure} onRetry={retry} /> : <Loader aria-label="Loading" />}
+        {failure ? <ErrorAlert error={failure} onRetry={retry} /> : <Loader aria-label="Loading" />}
       </Center>
     );
-  return <Shell endedFor={state.is === 'signedOut' ? state.lastUser : undefined} />;
+  return <Shell expiredUser={state.status === 'signedOut' ? state.lastUser : undefined} />;
 }
 
-function Shell({ endedFor }: { endedFor: Parameters<typeof EndedLogin>[0]['user'] }) {
+function Shell({ expiredUser }: { expiredUser: Parameters<typeof SessionExpiredDialog>[0]['user'] }) {
   const [isMenuOpen, menu] = useDisclosure();
   const { pathname } = useLocation();
+  // oxlint-disable-next-line react/exhaustive-deps -- Close the menu on navigation; `menu.close` reads no props or state.
   useEffect(menu.close, [pathname]);
   // Refetch stale data, because requests may have failed while the user was signed out.
-  useEffect(() => void (endedFor === undefined && queries.refetchQueries({ type: 'active', stale: true })), [endedFor]);
+  useEffect(
+    () => void (expiredUser === undefined && queryClient.refetchQueries({ type: 'active', stale: true })),
+    [expiredUser],
+  );
   return (
     <div className="shell" data-menu={isMenuOpen || undefined}>
       <a href="#content" className="skip">
@@ -64,10 +68,10 @@ function Shell({ endedFor }: { endedFor: Parameters<typeof EndedLogin>[0]['user'
         <ShortSessions />
         <Outlet />
       </main>
-      <EndedLogin user={endedFor} />
+      <SessionExpiredDialog user={expiredUser} />
       <Palette />
-      <RenamedReturn />
-      <Keys />
+      <RestoreConflictDialog />
+      <KeyboardShortcuts />
     </div>
   );
 }

@@ -5,19 +5,19 @@ import { useNavigate, useParams } from '@tanstack/react-router';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { me, projects, schemas, users } from '../api/queries';
-import { found } from '../api/search';
+import { configSearch } from '../api/search';
 import { Subject, useSubject } from '../api/subject';
 import type { IconName } from '../ui/icons';
 import { Icon } from '../ui/icons';
-import { Written } from '../ui/written-text';
+import { UserText } from '../ui/user-text';
 import { useDestinations } from './destinations';
-import { FoundValues, wordsOf } from './found-values';
-import { isInProduction, PlaceName, usePlaces } from './places';
+import { SearchMatches, searchTermsOf } from './search-matches';
+import { isInProduction, QualifiedName, useProjectInfos } from './project-info';
 
-const settleMs = 200;
-const mostConfigs = 12;
+const debounceMs = 200;
+const maxConfigs = 12;
 /** The maximum number of results of each other kind. */
-const most = 5;
+const maxPerKind = 5;
 
 const isOpen = new Subject(false);
 export const openPalette = (): void => isOpen.set(true);
@@ -44,13 +44,13 @@ export function Palette() {
   );
 }
 
-const idOf = (place: number): string => `found-${place}`;
+const idOf = (position: number): string => `found-${position}`;
 
 /** The focus stays in the input while the arrow keys move through the results. */
 function Search() {
   const [query, setQuery] = useState('');
-  const [asked] = useDebouncedValue(query.trim(), settleMs);
-  const { results, isReading } = useResults(asked);
+  const [term] = useDebouncedValue(query.trim(), debounceMs);
+  const { results, isLoading } = useResults(term);
   // Tracked by ID, because later responses can move it in the list.
   const [chosenId, setChosenId] = useState('');
   const chosen = Math.max(
@@ -58,26 +58,27 @@ function Search() {
     0,
   );
   /** True from Enter until the results for the typed query have loaded. */
-  const [isDecided, setIsDecided] = useState(false);
-  const isSettled = asked === query.trim() && !isReading;
+  const [isSubmitted, setIsSubmitted] = useState(false);
+  const isSettled = term === query.trim() && !isLoading;
   const go = (result: Result | undefined): void => {
     if (!result) return;
     close();
     void result.go();
   };
   useEffect(() => {
-    if (!isDecided || !isSettled) return;
-    setIsDecided(false);
+    if (!isSubmitted || !isSettled) return;
+    setIsSubmitted(false);
     go(results[chosen]);
-  }, [isDecided, isSettled]);
+    // oxlint-disable-next-line react/exhaustive-deps -- Navigate once, when the submitted search settles.
+  }, [isSubmitted, isSettled]);
   useEffect(() => void document.getElementById(idOf(chosen))?.scrollIntoView({ block: 'nearest' }), [chosen]);
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step) setChosenId(results.at((chosen + step) % results.length)?.id ?? '');
     else if (event.key === 'Enter') {
-      setIsDecided(true);
+      setIsSubmitted(true);
       // Keep the selected result when more arrive.
-      if (asked === query.trim()) setChosenId(results[chosen]?.id ?? '');
+      if (term === query.trim()) setChosenId(results[chosen]?.id ?? '');
     } else return;
     event.preventDefault();
   };
@@ -95,7 +96,7 @@ function Search() {
         onChange={(event) => {
           setQuery(event.currentTarget.value);
           setChosenId('');
-          setIsDecided(false);
+          setIsSubmitted(false);
         }}
         onKeyDown={onKeyDown}
         role="combobox"
@@ -104,12 +105,12 @@ function Search() {
         aria-activedescendant={results.length > 0 ? idOf(chosen) : undefined}
       />
       <div id="found" role="listbox" aria-label="Results" className="found">
-        {results.map((result, at) => (
+        {results.map((result, index) => (
           <div
             key={result.id}
-            id={idOf(at)}
+            id={idOf(index)}
             role="option"
-            aria-selected={at === chosen}
+            aria-selected={index === chosen}
             onClick={() => go(result)}
             // Browsers also fire mousemove when the list appears under a stationary pointer. That must not select a
             // result.
@@ -138,74 +139,90 @@ interface Result {
   readonly go: () => Promise<void>;
 }
 
-function useResults(asked: string): { readonly results: readonly Result[]; readonly isReading: boolean } {
-  const { projectId: here } = useParams({ strict: false });
+function useResults(term: string): { readonly results: readonly Result[]; readonly isLoading: boolean } {
+  const { projectId: currentProjectId } = useParams({ strict: false });
   const navigate = useNavigate();
-  const isAsked = asked !== '';
-  const { data: self } = useQuery(me());
-  const byKey = useQuery({ ...found(asked, 'key'), enabled: isAsked, placeholderData: keepPreviousData });
-  const byText = useQuery({ ...found(asked), enabled: isAsked, placeholderData: keepPreviousData });
-  const itsProjects = useInfiniteQuery(projects(asked));
-  const itsSchemas = useInfiniteQuery({ ...schemas(asked), enabled: isAsked });
-  const itsUsers = useInfiniteQuery({ ...users(asked), enabled: isAsked && self?.isAdmin === true });
-  const { ofProject, ofAll } = useDestinations(here);
-  const configs = isAsked ? [byKey, byText].flatMap(({ data }) => data?.items ?? []) : [];
+  const hasQuery = term !== '';
+  const { data: currentUser } = useQuery(me());
+  const byKey = useQuery({ ...configSearch(term, 'key'), enabled: hasQuery, placeholderData: keepPreviousData });
+  const byText = useQuery({ ...configSearch(term), enabled: hasQuery, placeholderData: keepPreviousData });
+  const projectResults = useInfiniteQuery(projects(term));
+  const schemaResults = useInfiniteQuery({ ...schemas(term), enabled: hasQuery });
+  const userResults = useInfiniteQuery({ ...users(term), enabled: hasQuery && currentUser?.isAdmin === true });
+  const { projectScreens, ofAll } = useDestinations(currentProjectId);
+  const configs = hasQuery ? [byKey, byText].flatMap(({ data }) => data?.items ?? []) : [];
   const items = [...new Map(configs.map((config) => [`${config.projectId} ${config.key}`, config])).values()];
-  const places = usePlaces(items.map(({ projectId }) => projectId));
-  const words = wordsOf(asked);
+  const places = useProjectInfos(items.map(({ projectId }) => projectId));
+  const words = searchTermsOf(term);
   const countIn = (key: string): number =>
     words.filter((word) => key.toLowerCase().includes(word.toLowerCase())).length;
   /**
    * Exact key matches rank first, then keys that contain the most search terms. Ties go to production, then to the
    * current project.
    */
-  const distance = ({ projectId, key }: { readonly projectId: string; readonly key: string }): number =>
-    (key === asked ? 0 : 4 * (1 + words.length - countIn(key))) +
+  const rank = ({ projectId, key }: { readonly projectId: string; readonly key: string }): number =>
+    (key === term ? 0 : 4 * (1 + words.length - countIn(key))) +
     (isInProduction(places.get(projectId)) ? 0 : 2) +
-    Number(projectId !== here);
-  const isMeant = ({ label }: { readonly label: string }): boolean => label.toLowerCase().includes(asked.toLowerCase());
+    Number(projectId !== currentProjectId);
+  const matchesQuery = ({ label }: { readonly label: string }): boolean =>
+    label.toLowerCase().includes(term.toLowerCase());
   const screens = [
-    ...ofProject.filter(isMeant).map(({ icon, label, to }): Result => ({
-      ...{ id: to, icon, text: label, about: 'in this project' },
-      go: () => navigate({ to, params: { projectId: here ?? '' } }),
+    ...projectScreens.filter(matchesQuery).map(({ icon, label, to }): Result => ({
+      id: to,
+      icon,
+      text: label,
+      about: 'in this project',
+      go: () => navigate({ to, params: { projectId: currentProjectId ?? '' } }),
     })),
     ...[...ofAll, { icon: 'account', label: 'Sessions and tokens', to: '/account' } as const]
-      .filter(isMeant)
+      .filter(matchesQuery)
       .map(({ icon, label, to }): Result => ({ id: to, icon, text: label, go: () => navigate({ to }) })),
   ];
-  const things = [
+  const resources = [
     ...items
-      .toSorted((a, b) => distance(a) - distance(b))
-      .slice(0, mostConfigs)
+      .toSorted((a, b) => rank(a) - rank(b))
+      .slice(0, maxConfigs)
       .map(({ projectId, key, matches = [] }): Result => {
-        const place = places.get(projectId);
+        const position = places.get(projectId);
         return {
-          ...{ id: `${projectId} ${key}`, icon: 'configs', text: <Written isCode>{key}</Written> },
-          about: place && <PlaceName place={place} />,
-          values: matches.length > 0 && <FoundValues values={matches} words={words} />,
+          id: `${projectId} ${key}`,
+          icon: 'configs',
+          text: <UserText isCode>{key}</UserText>,
+          about: position && <QualifiedName info={position} />,
+          values: matches.length > 0 && <SearchMatches values={matches} words={words} />,
           go: () => navigate({ to: '/projects/$projectId/configs/$key', params: { projectId, key } }),
         };
       }),
-    ...(itsProjects.data ?? []).slice(0, most).map(({ id, name }): Result => ({
-      ...{ id, icon: 'projects', text: <Written>{name}</Written> },
+    ...(projectResults.data ?? []).slice(0, maxPerKind).map(({ id, name }): Result => ({
+      id,
+      icon: 'projects',
+      text: <UserText>{name}</UserText>,
       go: () => navigate({ to: '/projects/$projectId/configs', params: { projectId: id } }),
     })),
-    ...((isAsked && itsSchemas.data) || []).slice(0, most).map(({ id, name }): Result => ({
-      ...{ id, icon: 'schemas', text: <Written>{name}</Written>, about: 'schema' },
+    ...((hasQuery && schemaResults.data) || []).slice(0, maxPerKind).map(({ id, name }): Result => ({
+      id,
+      icon: 'schemas',
+      text: <UserText>{name}</UserText>,
+      about: 'schema',
       go: () => navigate({ to: '/schemas/$schemaId', params: { schemaId: id } }),
     })),
-    ...((isAsked && itsUsers.data) || []).slice(0, most).map(({ id, email }): Result => ({
-      ...{ id, icon: 'account', text: <Written>{email}</Written>, about: 'user' },
+    ...((hasQuery && userResults.data) || []).slice(0, maxPerKind).map(({ id, email }): Result => ({
+      id,
+      icon: 'account',
+      text: <UserText>{email}</UserText>,
+      about: 'user',
       go: () => navigate({ to: '/users', search: { q: email } }),
     })),
   ];
   const all: Result = {
-    ...{ id: 'all', icon: 'search', text: 'All results' },
-    go: () => navigate({ to: '/search', search: { q: asked } }),
+    id: 'all',
+    icon: 'search',
+    text: 'All results',
+    go: () => navigate({ to: '/search', search: { q: term } }),
   };
   return {
     // Screens come first, because few of them match a query while many configs do.
-    results: isAsked ? [...screens, ...things, ...(items.length > 0 ? [all] : [])] : [...things, ...screens],
-    isReading: [byKey, byText, itsProjects, itsSchemas, itsUsers].some(({ isFetching }) => isFetching),
+    results: hasQuery ? [...screens, ...resources, ...(items.length > 0 ? [all] : [])] : [...resources, ...screens],
+    isLoading: [byKey, byText, projectResults, schemaResults, userResults].some(({ isFetching }) => isFetching),
   };
 }

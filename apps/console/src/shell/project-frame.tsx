@@ -1,20 +1,20 @@
 import { useQuery } from '@tanstack/react-query';
 import { Outlet, useParams } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { followProject } from '../api/project-stream';
+import { watchProject } from '../api/project-stream';
 import { hasCode } from '../api/problem';
 import { project } from '../api/queries';
 import { Empty } from '../ui/empty';
 import { TextLink } from '../ui/links';
-import { Trouble } from '../ui/trouble';
+import { ErrorAlert } from '../ui/error-alert';
 import { Emergencies } from './emergencies';
 
 /** The layout of all project screens. Watches the project, so that they reflect other users' changes. */
 export function ProjectFrame() {
   const { projectId } = useParams({ from: '/projects/$projectId' });
   const { error, data, refetch } = useQuery(project(projectId));
-  const isThere = data !== undefined;
-  useEffect(() => (isThere ? followProject(projectId) : undefined), [projectId, isThere]);
+  const isLoaded = data !== undefined;
+  useEffect(() => (isLoaded ? watchProject(projectId) : undefined), [projectId, isLoaded]);
   if (hasCode(error, 'project-not-found'))
     return (
       <Empty icon="projects" title="Project not found">
@@ -22,7 +22,7 @@ export function ProjectFrame() {
         <TextLink to="/">All projects</TextLink>
       </Empty>
     );
-  if (error && !data) return <Trouble error={error} onRetry={() => void refetch()} />;
+  if (error && !data) return <ErrorAlert error={error} onRetry={() => void refetch()} />;
   return (
     <>
       <Emergencies projectId={projectId} />

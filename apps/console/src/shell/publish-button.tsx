@@ -1,7 +1,7 @@
 import type { ChangeButtonProps } from '../ui/change-button';
 import { ChangeButton } from '../ui/change-button';
-import { useDecision } from '../ui/use-decision';
-import { useIsAudienceKnown } from './audience';
+import { useDeferredAction } from '../ui/use-deferred-action';
+import { useAreInstancesLoaded } from './connected-instances';
 
 interface PublishButtonProps extends Omit<ChangeButtonProps, 'onClick' | 'loading'> {
   readonly projectId: string;
@@ -14,9 +14,17 @@ interface PublishButtonProps extends Omit<ChangeButtonProps, 'onClick' | 'loadin
  * loaded.
  */
 export function PublishButton({ projectId, loading, onClick, disabled = false, ...props }: PublishButtonProps) {
-  const isKnown = useIsAudienceKnown(projectId);
-  const { decide, isWaiting } = useDecision(isKnown !== undefined, () => void (isKnown && onClick()));
+  const areInstancesLoaded = useAreInstancesLoaded(projectId);
+  const { trigger, isWaiting } = useDeferredAction(
+    areInstancesLoaded !== undefined,
+    () => void (areInstancesLoaded && onClick()),
+  );
   return (
-    <ChangeButton {...props} loading={loading || isWaiting} disabled={disabled || isKnown === false} onClick={decide} />
+    <ChangeButton
+      {...props}
+      loading={loading || isWaiting}
+      disabled={disabled || areInstancesLoaded === false}
+      onClick={trigger}
+    />
   );
 }

@@ -3,7 +3,7 @@ import { useDidUpdate } from '@mantine/hooks';
 import { useRouterState } from '@tanstack/react-router';
 import { login } from '../api/login';
 import { useSubject } from '../api/subject';
-import { providerLink } from '../screens/sign-in/arrival';
+import { ssoUrl } from '../screens/sign-in/sso-result';
 import { Icon } from '../ui/icons';
 
 /**
@@ -16,10 +16,10 @@ export function ShortSessions() {
   const pathname = useRouterState({
     select: ({ resolvedLocation, location }) => (resolvedLocation ?? location).pathname,
   });
-  const { renewAt = Infinity, shortSessions = 0 } = state.is === 'signedIn' ? state : {};
+  const { renewAt = Infinity, shortSessions = 0 } = state.status === 'signedIn' ? state : {};
   // Not on mount: a failed renewal returns to this page, and would loop.
   useDidUpdate(() => {
-    if (Date.now() >= renewAt) location.replace(providerLink());
+    if (Date.now() >= renewAt) location.replace(ssoUrl());
   }, [pathname]);
   if (shortSessions === 0) return null;
   return (

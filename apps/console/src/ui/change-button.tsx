@@ -2,31 +2,31 @@ import type { ButtonProps, ElementProps } from '@mantine/core';
 import { Button } from '@mantine/core';
 import { useId } from 'react';
 import { useOutage } from '../api/node-health';
-import { disabledAttributes } from './use-decision';
+import { disabledAttributes } from './use-deferred-action';
 
 export interface ChangeButtonProps extends ButtonProps, ElementProps<'button', keyof ButtonProps> {
   /** Why the button is disabled. If the page shows the reason elsewhere, use `disabled` instead. */
-  readonly hindrance?: string | undefined;
+  readonly disabledReason?: string | undefined;
   /** False while the last edit is being validated, so `disabledReason` may be stale. */
-  readonly isChecked?: boolean;
+  readonly isValidated?: boolean;
 }
 
 /** A button that submits a change. While that is not possible, the reason is shown next to it. */
-export function ChangeButton({ hindrance, isChecked = true, disabled = false, ...props }: ChangeButtonProps) {
+export function ChangeButton({ disabledReason, isValidated = true, disabled = false, ...props }: ChangeButtonProps) {
   const id = useId();
   const outage = useOutage();
-  const why = outage ?? hindrance;
+  const reason = outage ?? disabledReason;
   return (
     <>
-      {why !== undefined && (
+      {reason !== undefined && (
         <span id={id} className="hint">
-          {why}
+          {reason}
         </span>
       )}
       <Button
         {...props}
-        {...disabledAttributes(disabled || why !== undefined, isChecked || outage !== undefined)}
-        aria-describedby={why === undefined ? undefined : id}
+        {...disabledAttributes(disabled || reason !== undefined, isValidated || outage !== undefined)}
+        aria-describedby={reason === undefined ? undefined : id}
       />
     </>
   );

@@ -1,7 +1,7 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen } from '@testing-library/react';
-import { draw } from '../../test/draw';
-import { ChangeList, toFirstChanges } from './change-list';
+import { renderPage } from '../../test/render-page';
+import { ChangeList, toPreviewChanges } from './change-list';
 
 const filler = 'x'.repeat(500);
 const sides = (): readonly unknown[] => ['del', 'ins'].map((tag) => document.querySelector(tag)?.textContent);
@@ -9,14 +9,14 @@ const sides = (): readonly unknown[] => ['del', 'ins'].map((tag) => document.que
 describe('long values in a list of changes', () => {
   it('are truncated around their difference, and can be expanded', async () => {
     const [before, after] = [`"${filler}internal"`, `"${filler}example"`];
-    const { user } = draw(<ChangeList changes={[{ pointer: '/url', before, after }]} />);
+    const { user } = renderPage(<ChangeList changes={[{ pointer: '/url', before, after }]} />);
     expect(sides()).toEqual([expect.stringMatching(/…x+internal"$/), expect.stringMatching(/…x+example"$/)]);
     await user.click(screen.getByRole('button', { name: 'Show in full' }));
     expect(sides()).toEqual([before, after]);
   });
 
   it('look different when the server has omitted both', () => {
-    draw(<ChangeList changes={toFirstChanges([{ pointer: '/url', kind: 'changed', isCut: true }])} />);
+    renderPage(<ChangeList changes={toPreviewChanges([{ pointer: '/url', kind: 'changed', isCut: true }])} />);
     expect(sides()).toEqual(['(a long value)', '(another long value)']);
   });
 });

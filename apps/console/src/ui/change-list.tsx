@@ -1,24 +1,24 @@
 import { useState } from 'react';
 import { shortenPair, truncate, unescapeToken } from '@config-guardian/values';
-import type { Shapes } from '../api/client';
-import { sayingChange } from '../json/secret-references';
-import { Written } from './written-text';
+import type { ApiSchemas } from '../api/client';
+import { formatSecretChange } from '../json/secret-references';
+import { UserText } from './user-text';
 
-interface ShownPlace {
+interface ChangeLocation {
   readonly pointer: string;
   /** Which segments of the pointer are array indexes. */
   readonly positions?: readonly number[] | undefined;
 }
 
-export interface ShownChange extends ShownPlace {
+export interface DisplayChange extends ChangeLocation {
   /** As JSON. */
   readonly before?: string | undefined;
   readonly after?: string | undefined;
 }
 
 /** Converts the changes in an API response. */
-export const toChanges = (changes: readonly Shapes['ChangeDto'][]): readonly ShownChange[] =>
-  changes.map(({ before, after, ...place }) => ({ ...place, before: before?.text, after: after?.text }));
+export const toChanges = (changes: readonly ApiSchemas['ChangeDto'][]): readonly DisplayChange[] =>
+  changes.map(({ before, after, ...position }) => ({ ...position, before: before?.text, after: after?.text }));
 
 /** Placeholders for values that the server omitted because of their length. */
 const [long, otherLong] = ['(a long value)', '(another long value)'];
@@ -27,17 +27,18 @@ const [long, otherLong] = ['(a long value)', '(another long value)'];
  * Converts a version's change preview. The full content of a created or deleted config is omitted, because its key says
  * enough.
  */
-export const toFirstChanges = (changes: readonly Shapes['ShownChangeDto'][]): readonly ShownChange[] =>
+export const toPreviewChanges = (changes: readonly ApiSchemas['ShownChangeDto'][]): readonly DisplayChange[] =>
   changes
     .filter(({ pointer, kind }) => pointer !== '' || kind === 'changed')
     .map(({ pointer, positions, kind, before, after }) => ({
-      ...{ pointer, positions },
+      pointer,
+      positions,
       ...(kind !== 'added' && { before: before?.text ?? long }),
       ...(kind !== 'removed' && { after: after?.text ?? (kind === 'changed' && !before ? otherLong : long) }),
     }));
 
 /** The schema that a config is validated against. */
-export interface SchemaThere {
+export interface SchemaRef {
   readonly id: string | null;
   /** Null if the schema has since been deleted. */
   readonly name: string | null;
@@ -45,23 +46,23 @@ export interface SchemaThere {
 }
 
 interface ChangeListProps {
-  readonly changes: readonly ShownChange[];
+  readonly changes: readonly DisplayChange[];
   /** The schemas before and after. If they differ, that is listed first. */
-  readonly schemas?: readonly [before: SchemaThere | null, after: SchemaThere | null] | undefined;
+  readonly schemas?: readonly [before: SchemaRef | null, after: SchemaRef | null] | undefined;
 }
 
-const atFirst = 8;
-const longest = 200;
+const collapsedCount = 8;
+const maxValueLength = 200;
 
 /** Formats `/pool/max` as `pool › max`. */
-export const placeOf = (pointer: string): string => placeWithEntries({ pointer });
+export const formatPointer = (pointer: string): string => formatChangePath({ pointer });
 
 /** Formats `/rules/16/share` as `rules › entry 17 › share`, because forms number list entries from 1. */
-export const placeWithEntries = ({ pointer, positions = [] }: ShownPlace): string =>
+export const formatChangePath = ({ pointer, positions = [] }: ChangeLocation): string =>
   pointer
     .split('/')
     .slice(1)
-    .map((part, place) => (positions.includes(place) ? `entry ${Number(part) + 1}` : unescapeToken(part)))
+    .map((part, position) => (positions.includes(position) ? `entry ${Number(part) + 1}` : unescapeToken(part)))
     .join(' › ') || 'the whole value';
 
 type Side = string | undefined;
@@ -76,21 +77,23 @@ export const schemaOf = ({
   schemaId,
   schemaName,
   schemaVersion,
-}: Pick<Shapes['RevisionItemDto'], 'schemaId' | 'schemaName' | 'schemaVersion'>): SchemaThere => ({
-  ...{ id: schemaId, name: schemaName, version: schemaVersion },
+}: Pick<ApiSchemas['RevisionItemDto'], 'schemaId' | 'schemaName' | 'schemaVersion'>): SchemaRef => ({
+  id: schemaId,
+  name: schemaName,
+  version: schemaVersion,
 });
 
-export const isOtherSchema = (before: SchemaThere | null, after: SchemaThere | null): boolean =>
+export const isSchemaChanged = (before: SchemaRef | null, after: SchemaRef | null): boolean =>
   before !== null && after !== null && (before.id !== after.id || before.version !== after.version);
 
-const Schema = ({ name, version }: SchemaThere) => (
+const Schema = ({ name, version }: SchemaRef) => (
   <>
-    <Written>{name ?? 'a deleted schema'}</Written> (version {version})
+    <UserText>{name ?? 'a deleted schema'}</UserText> (version {version})
   </>
 );
 
 /** For example, `schema: web service (version 1) → gateway (version 4)`. */
-export const SchemaChange = ({ before, after }: { before: SchemaThere; after: SchemaThere }) => (
+export const SchemaChange = ({ before, after }: { before: SchemaRef; after: SchemaRef }) => (
   <>
     schema:{' '}
     <del>
@@ -103,24 +106,24 @@ export const SchemaChange = ({ before, after }: { before: SchemaThere; after: Sc
   </>
 );
 
-function ChangeLine({ pointer, positions, before, after }: ShownChange) {
+function ChangeLine({ pointer, positions, before, after }: DisplayChange) {
   const [isFull, setIsFull] = useState(false);
-  const [old, next] = shortenSides(before, after, isFull ? Infinity : longest);
+  const [old, next] = shortenSides(before, after, isFull ? Infinity : maxValueLength);
   return (
     <li>
       <b>
-        <Written>{placeWithEntries({ pointer, positions })}</Written>
+        <UserText>{formatChangePath({ pointer, positions })}</UserText>
       </b>{' '}
       {old === undefined ? 'new: ' : next === undefined ? 'removed: ' : ''}
       {old !== undefined && (
         <del>
-          <Written isCode>{old}</Written>
+          <UserText isCode>{old}</UserText>
         </del>
       )}
       {old !== undefined && next !== undefined && ' → '}
       {next !== undefined && (
         <ins>
-          <Written isCode>{next}</Written>
+          <UserText isCode>{next}</UserText>
         </ins>
       )}
       {(old !== before || next !== after) && (
@@ -137,24 +140,24 @@ function ChangeLine({ pointer, positions, before, after }: ShownChange) {
 
 /** Lists the added, removed and changed values. */
 export function ChangeList({ changes, schemas: [before, after] = [null, null] }: ChangeListProps) {
-  const [isWhole, setIsWhole] = useState(changes.length <= atFirst + 2);
+  const [isExpanded, setIsExpanded] = useState(changes.length <= collapsedCount + 2);
   return (
     <ul className="changes">
-      {before && after && isOtherSchema(before, after) && (
+      {before && after && isSchemaChanged(before, after) && (
         <li>
           <SchemaChange before={before} after={after} />
         </li>
       )}
-      {(isWhole ? changes : changes.slice(0, atFirst)).map(sayingChange).map((change) => (
+      {(isExpanded ? changes : changes.slice(0, collapsedCount)).map(formatSecretChange).map((change) => (
         <ChangeLine
           key={`${change.pointer} ${change.before === undefined} ${change.after === undefined}`}
           {...change}
         />
       ))}
-      {!isWhole && (
+      {!isExpanded && (
         <li>
-          <button type="button" className="link" onClick={() => setIsWhole(true)}>
-            and {changes.length - atFirst} more
+          <button type="button" className="link" onClick={() => setIsExpanded(true)}>
+            and {changes.length - collapsedCount} more
           </button>
         </li>
       )}

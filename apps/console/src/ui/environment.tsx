@@ -1,29 +1,29 @@
-import type { Shapes } from '../api/client';
-import { Written } from './written-text';
+import type { ApiSchemas } from '../api/client';
+import { UserText } from './user-text';
 
-type Project = Shapes['ProjectDto'];
+type Project = ApiSchemas['ProjectDto'];
 
-const known: readonly (readonly [RegExp, string])[] = [
+const stagePatterns: readonly (readonly [RegExp, string])[] = [
   [/prod|live|prd/i, 'red'],
   [/stag|pre|uat|accept/i, 'orange'],
   [/test|qa|dev|sandbox|local/i, 'teal'],
 ];
-const others = ['grape', 'cyan', 'pink', 'lime', 'violet'];
+const fallbackColours = ['grape', 'cyan', 'pink', 'lime', 'violet'];
 
 /** The colour depends only on the name, so it is the same everywhere: production is always red. */
 export function colourOf({ environment }: Pick<Project, 'environment'>): string {
   if (!environment) return 'indigo';
-  const [, colour] = known.find(([pattern]) => pattern.test(environment)) ?? [];
+  const [, colour] = stagePatterns.find(([pattern]) => pattern.test(environment)) ?? [];
   const sum = [...environment].reduce((total, letter) => total + (letter.codePointAt(0) ?? 0), 0);
-  return colour ?? others[sum % others.length] ?? 'grape';
+  return colour ?? fallbackColours[sum % fallbackColours.length] ?? 'grape';
 }
 
 /** The stage colours in promotion order. Other colours imply no stage. */
-const way = ['indigo', 'teal', 'orange', 'red'];
+const stageColours = ['indigo', 'teal', 'orange', 'red'];
 
 /** How close an environment is to production, or `NaN` if its name does not say. */
 export const stageOf = (project: Pick<Project, 'environment'>): number =>
-  way.includes(colourOf(project)) ? way.indexOf(colourOf(project)) : NaN;
+  stageColours.includes(colourOf(project)) ? stageColours.indexOf(colourOf(project)) : NaN;
 
 export const isProduction = (project: Pick<Project, 'environment'>): boolean => colourOf(project) === 'red';
 
@@ -33,6 +33,6 @@ export const environmentOf = ({ environment }: Pick<Project, 'environment'>): st
 /** Shows an environment's name in its colour, so that users do not change the wrong one. */
 export const EnvironmentBadge = ({ project }: { project: Pick<Project, 'environment'> }) => (
   <span className="environment" data-colour={colourOf(project)} title={environmentOf(project)}>
-    <Written>{environmentOf(project)}</Written>
+    <UserText>{environmentOf(project)}</UserText>
   </span>
 );

@@ -9,7 +9,7 @@ interface FilterProps {
   readonly onChange: (text: string) => void;
 }
 
-const settleMs = 250;
+const debounceMs = 250;
 
 /**
  * A debounced filter input. Without debouncing, an earlier value could come back late through the URL and overwrite
@@ -17,19 +17,20 @@ const settleMs = 250;
  */
 export function Filter({ label, placeholder, value, onChange }: FilterProps) {
   const [text, setText] = useState(value);
-  const told = useRef(value);
+  const lastReported = useRef(value);
   useEffect(() => {
-    if (text === told.current) return undefined;
+    if (text === lastReported.current) return undefined;
     const timer = setTimeout(() => {
-      told.current = text;
+      lastReported.current = text;
       onChange(text);
-    }, settleMs);
+    }, debounceMs);
     return () => clearTimeout(timer);
+    // oxlint-disable-next-line react/exhaustive-deps -- A new `onChange` must not restart the debounce timer.
   }, [text]);
   // Links and the back button change the value too.
   useEffect(() => {
-    if (value === told.current) return;
-    told.current = value;
+    if (value === lastReported.current) return;
+    lastReported.current = value;
     setText(value);
   }, [value]);
   return (

@@ -5,11 +5,12 @@ import type { AnchorHTMLAttributes, ReactNode, Ref } from 'react';
 import type { IconName } from './icons';
 import { Icon } from './icons';
 
-type AnAnchor<Own> = Own & Omit<AnchorHTMLAttributes<HTMLAnchorElement>, keyof Own> & { ref?: Ref<HTMLAnchorElement> };
+type WithAnchorProps<Props> = Props &
+  Omit<AnchorHTMLAttributes<HTMLAnchorElement>, keyof Props> & { ref?: Ref<HTMLAnchorElement> };
 
-export const TextLink = createLink((props: AnAnchor<AnchorProps>) => <Anchor {...props} />);
-export const ButtonLink = createLink((props: AnAnchor<ButtonProps>) => <Button component="a" {...props} />);
-export const MenuLink = createLink((props: AnAnchor<MenuItemProps>) => <Menu.Item component="a" {...props} />);
+export const TextLink = createLink((props: WithAnchorProps<AnchorProps>) => <Anchor {...props} />);
+export const ButtonLink = createLink((props: WithAnchorProps<ButtonProps>) => <Button component="a" {...props} />);
+export const MenuLink = createLink((props: WithAnchorProps<MenuItemProps>) => <Menu.Item component="a" {...props} />);
 
 interface EntryProps {
   readonly icon: IconName;
@@ -17,7 +18,7 @@ interface EntryProps {
 }
 
 /** A navigation link. */
-export const EntryLink = createLink(({ icon, children, className = '', ...props }: AnAnchor<EntryProps>) => (
+export const EntryLink = createLink(({ icon, children, className = '', ...props }: WithAnchorProps<EntryProps>) => (
   <a {...props} className={`entry ${className}`}>
     <Icon name={icon} />
     {children}

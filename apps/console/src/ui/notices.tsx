@@ -12,58 +12,58 @@ interface Action {
 
 interface Notice {
   readonly id: number;
-  readonly isTrouble: boolean;
+  readonly isError: boolean;
   readonly message: ReactNode;
   readonly action?: Action | undefined;
   /** If absent, the notification stays until it is dismissed. */
-  readonly staysMs?: number;
+  readonly durationMs?: number;
 }
 
-const most = 4;
+const maxNotices = 4;
 const notices = new Subject<readonly Notice[]>([]);
 let lastId = 0;
 
 const showNotice = (notice: Omit<Notice, 'id'>): void =>
-  notices.set([...notices.get(), { id: ++lastId, ...notice }].slice(-most));
+  notices.set([...notices.get(), { id: ++lastId, ...notice }].slice(-maxNotices));
 const close = (id: number): void => notices.set(notices.get().filter((notice) => notice.id !== id));
 
 /**
  * Shows a success notification. One with an action stays until dismissed, because there is no telling how long the
  * action is needed.
  */
-export const tellDone = (message: ReactNode, action?: Action, staysMs = 5_000): void =>
-  showNotice({ isTrouble: false, message, action, ...(!action && { staysMs }) });
+export const notifySuccess = (message: ReactNode, action?: Action, durationMs = 5_000): void =>
+  showNotice({ isError: false, message, action, ...(!action && { durationMs }) });
 
-export const tellTrouble = (error: unknown, action?: Action): void =>
-  showNotice({ isTrouble: true, message: messageOf(error), action, ...(!action && { staysMs: 12_000 }) });
+export const notifyError = (error: unknown, action?: Action): void =>
+  showNotice({ isError: true, message: messageOf(error), action, ...(!action && { durationMs: 12_000 }) });
 
 /** The notifications in the corner of the page. */
 export const Notices = () => (
   <div className="notices" aria-live="polite">
     {useSubject(notices).map((notice) => (
-      <OneNotice key={notice.id} {...notice} />
+      <Toast key={notice.id} {...notice} />
     ))}
   </div>
 );
 
 /** Does not time out while hovered or focused. */
-function OneNotice({ id, isTrouble, message, action, staysMs }: Notice) {
-  const [isHeld, setIsHeld] = useState(false);
+function Toast({ id, isError, message, action, durationMs }: Notice) {
+  const [isPaused, setIsPaused] = useState(false);
   useEffect(() => {
-    if (isHeld || staysMs === undefined) return undefined;
-    const timer = setTimeout(() => close(id), staysMs);
+    if (isPaused || durationMs === undefined) return undefined;
+    const timer = setTimeout(() => close(id), durationMs);
     return () => clearTimeout(timer);
-  }, [isHeld, id, staysMs]);
-  const [hold, letGo] = [() => setIsHeld(true), () => setIsHeld(false)];
+  }, [isPaused, id, durationMs]);
+  const [pause, resume] = [() => setIsPaused(true), () => setIsPaused(false)];
   return (
     <div
       className="notice"
-      role={isTrouble ? 'alert' : undefined}
-      data-trouble={isTrouble || undefined}
-      onMouseEnter={hold}
-      onMouseLeave={letGo}
-      onFocus={hold}
-      onBlur={letGo}
+      role={isError ? 'alert' : undefined}
+      data-trouble={isError || undefined}
+      onMouseEnter={pause}
+      onMouseLeave={resume}
+      onFocus={pause}
+      onBlur={resume}
     >
       <span>{message}</span>
       {action && (

@@ -1,18 +1,18 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { login } from '../api/login';
-import { accountName } from '../api/people';
+import { displayName } from '../api/display-names';
 import { useSubject } from '../api/subject';
-import { Written } from './written-text';
+import { UserText } from './user-text';
 
 /** An email address or a name. In a narrow space, an address wraps before its domain rather than mid-word. */
-export function Address({ text }: { text: string }) {
+export function EmailAddress({ text }: { text: string }) {
   const [name, ...domain] = text.split(/(?=@)/);
   return (
-    <Written>
+    <UserText>
       {name}
       <wbr />
       {domain.join('')}
-    </Written>
+    </UserText>
   );
 }
 
@@ -28,27 +28,27 @@ interface PersonProps {
  */
 export function Person({ id, name }: PersonProps) {
   const state = useSubject(login.state);
-  const isSelf = state.is === 'signedIn' && state.user.id === id;
-  const hasAccounts = useSubject(login.provider) !== undefined;
-  const isAsked = hasAccounts && id !== null && name !== null && !isSelf;
-  const { data: fullName } = useQuery({ ...accountName(id ?? ''), enabled: isAsked });
+  const isSelf = state.status === 'signedIn' && state.user.id === id;
+  const hasSso = useSubject(login.provider) !== undefined;
+  const shouldLookUp = hasSso && id !== null && name !== null && !isSelf;
+  const { data: fullName } = useQuery({ ...displayName(id ?? ''), enabled: shouldLookUp });
   if (id === null) return 'system';
   if (isSelf) return 'you';
   if (name === null) return <span title={id}>a deleted user</span>;
-  if (!fullName) return <Address text={name} />;
+  if (!fullName) return <EmailAddress text={name} />;
   return (
     <span title={name}>
-      <Written>{fullName}</Written>
+      <UserText>{fullName}</UserText>
     </span>
   );
 }
 
 /** Looks up SSO display names, for components that accept only strings. */
-export function useNames(userIds: readonly string[]): (userId: string) => string | undefined {
-  const hasAccounts = useSubject(login.provider) !== undefined;
+export function useDisplayNames(userIds: readonly string[]): (userId: string) => string | undefined {
+  const hasSso = useSubject(login.provider) !== undefined;
   const names = useQueries({
-    queries: userIds.map((id) => ({ ...accountName(id), enabled: hasAccounts })),
-    combine: (answers) => new Map(answers.map(({ data }, place) => [userIds[place], data ?? undefined])),
+    queries: userIds.map((id) => ({ ...displayName(id), enabled: hasSso })),
+    combine: (results) => new Map(results.map(({ data }, index) => [userIds[index], data ?? undefined])),
   });
   return (userId) => names.get(userId);
 }

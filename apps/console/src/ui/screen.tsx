@@ -5,25 +5,28 @@ import type { ReactNode } from 'react';
 import { useFamily } from '../shell/family';
 import { environmentOf } from './environment';
 import { Icon } from './icons';
-import { Written } from './written-text';
+import { UserText } from './user-text';
 
 interface ScreenProps {
   readonly title: string;
   /** Whether the title is user-provided. If so, it is wrapped in `UserText`, because it may be in any script. */
-  readonly isWritten?: boolean;
+  readonly isUserText?: boolean;
   /** A link back to the parent list. */
   readonly back?: ReactNode;
-  readonly about?: ReactNode;
+  readonly subtitle?: ReactNode;
   readonly actions?: ReactNode;
   readonly children: ReactNode;
 }
 
-export function Screen({ title, isWritten = false, back, about, actions, children }: ScreenProps) {
+export function Screen({ title, isUserText = false, back, subtitle, actions, children }: ScreenProps) {
   const { projectId } = useParams({ strict: false });
   const family = useFamily(projectId);
   // Browser tabs for staging and production must not look alike.
-  const place = family && [family.isDivided && environmentOf(family.here), (family.parent ?? family.here).name];
-  useDocumentTitle([title, ...(place ?? []), 'Config Guardian'].filter(Boolean).join(' · '));
+  const location = family && [
+    family.hasEnvironments && environmentOf(family.current),
+    (family.parent ?? family.current).name,
+  ];
+  useDocumentTitle([title, ...(location ?? []), 'Config Guardian'].filter(Boolean).join(' · '));
   return (
     <Stack gap="md" className="screen">
       <Group justify="space-between" align="flex-start" gap="sm">
@@ -35,11 +38,11 @@ export function Screen({ title, isWritten = false, back, about, actions, childre
             </div>
           )}
           <Title order={1} title={title}>
-            {isWritten ? <Written>{title}</Written> : title}
+            {isUserText ? <UserText>{title}</UserText> : title}
           </Title>
-          {about && (
+          {subtitle && (
             <Text c="dimmed" size="sm" component="div">
-              {about}
+              {subtitle}
             </Text>
           )}
         </Stack>

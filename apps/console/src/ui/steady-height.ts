@@ -6,9 +6,9 @@ import { useRef } from 'react';
  */
 export function useSteadyHeight() {
   const above = useRef<HTMLDivElement>(null);
-  const hold = (isHeld: boolean): void => {
+  const lockHeight = (isLocked: boolean): void => {
     const content = above.current;
-    if (content) content.style.minHeight = isHeld ? `${content.offsetHeight}px` : '';
+    if (content) content.style.minHeight = isLocked ? `${content.offsetHeight}px` : '';
   };
-  return { above, buttons: { onPointerEnter: () => hold(true), onPointerLeave: () => hold(false) } };
+  return { above, buttons: { onPointerEnter: () => lockHeight(true), onPointerLeave: () => lockHeight(false) } };
 }

@@ -1,11 +1,12 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsOptional, IsString, Length, MaxLength } from 'class-validator';
 import { AuditPlaceDto } from '../audit/audit.dto';
-import { IsMoment } from '../audit/is-moment';
+import { IsTimestamp } from '../audit/is-timestamp';
 import { ChangesetItemDto } from '../changesets/changesets.dto';
 import { PageQuery } from '../common/http/page';
 import { nameProperty } from '../common/http/stamped.dto';
 import { ShownChangeDto } from '../configs/config-revisions.dto';
+import { UndoDto } from '../undo/undo.dto';
 
 const projectId = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const actorId = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
@@ -26,7 +27,7 @@ export class ActivityQuery extends PageQuery {
     description: 'Only return changes made at or after this time (RFC 3339).',
   })
   @IsOptional()
-  @IsMoment()
+  @IsTimestamp()
   readonly since?: string;
 
   @ApiPropertyOptional({ ...actorId, description: 'Only return changes made by this user.' })
@@ -39,19 +40,6 @@ export class ActivityQuery extends PageQuery {
 export class ActivityItemDto extends ChangesetItemDto {
   @ApiProperty({ type: [ShownChangeDto], maxItems: 5, description: 'The first few changed values.' })
   readonly changes: readonly ShownChangeDto[];
-}
-
-export class UndoDto {
-  @ApiProperty({
-    example: true,
-    description:
-      'True if none of the configs was modified later, so the undo restores them exactly. Otherwise, values that ' +
-      'were modified later are left unchanged.',
-  })
-  readonly isExact: boolean;
-
-  @ApiProperty({ example: false, description: 'Whether the undo needs approval. If so, open a change request.' })
-  readonly needsApproval: boolean;
 }
 
 export class ActivityDto {

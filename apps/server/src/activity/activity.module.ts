@@ -4,12 +4,11 @@ import { ConfigsModule } from '../configs/configs.module';
 import { EnvironmentsModule } from '../environments/environments.module';
 import { ActivityController } from './activity.controller';
 import { ActivityService } from './activity.service';
-import { UndoService } from './undo.service';
 
-/** The activity feed: recent changes in the caller's projects, and how to undo them. */
+/** The activity feed: recent changes in the caller's projects. */
 @Module({
   imports: [ConfigsModule, ChangesetsModule, EnvironmentsModule],
   controllers: [ActivityController],
-  providers: [ActivityService, UndoService],
+  providers: [ActivityService],
 })
 export class ActivityModule {}

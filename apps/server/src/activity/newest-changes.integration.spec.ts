@@ -4,8 +4,8 @@ import { aMigratedDatabase, openedDataSource } from '../../../../test/support/pe
 import type { TestDatabase } from '../../../../test/support/postgres';
 import { newestChanges } from './newest-changes';
 
-const changes = 60_000;
-const wanted = { projectIds: ['project-1'], range: { after: 0, below: changes + 1 }, limit: 3, actorId: 'user-7' };
+const changeCount = 60_000;
+const filter = { projectIds: ['project-1'], range: { after: 0, below: changeCount + 1 }, limit: 3, actorId: 'user-7' };
 
 describe('newestChanges', () => {
   let database: TestDatabase;
@@ -16,11 +16,11 @@ describe('newestChanges', () => {
     dataSource = await openedDataSource(database.url);
     await dataSource.query(`INSERT INTO config_revisions
         (project_id, key, version, operation, content, schema_id, schema_version, mod_index, created_at)
-      SELECT 'project-1', 'config-' || n % 200, n, 'update', '{}', 'schema', 1, n, now() FROM generate_series(1, ${changes}) n`);
+      SELECT 'project-1', 'config-' || n % 200, n, 'update', '{}', 'schema', 1, n, now() FROM generate_series(1, ${changeCount}) n`);
     await dataSource.query(`INSERT INTO audit_records (index, at, actor_id, request_id, command, subject_type, subject_id,
         project_id, outcome, summary, previous_hash, hash)
       SELECT n, now(), 'user-' || n % 50, 'request', 'config.update@1', 'config', 'config-' || n % 200,
-        'project-1', 'applied', 'Updated', '', '' FROM generate_series(1, ${changes}) n`);
+        'project-1', 'applied', 'Updated', '', '' FROM generate_series(1, ${changeCount}) n`);
     await dataSource.query('VACUUM ANALYZE');
   });
 
@@ -31,7 +31,7 @@ describe('newestChanges', () => {
 
   it("finds a user's changes without scanning everyone else's", async () => {
     const query = jest.spyOn(dataSource.manager, 'query');
-    const found = await newestChanges(dataSource.manager, wanted);
+    const found = await newestChanges(dataSource.manager, filter);
     expect(found.map(({ index }) => index)).toEqual([59_957, 59_907, 59_857]);
     const [text = '', values] = query.mock.calls[0] ?? [];
     query.mockRestore();
@@ -50,4 +50,4 @@ interface PlanNode {
 }
 
 const rowsRead = (node: PlanNode): number =>
-  (node.Plans ?? []).reduce((sum, each) => sum + rowsRead(each), node['Actual Rows'] * node['Actual Loops']);
+  (node.Plans ?? []).reduce((sum, child) => sum + rowsRead(child), node['Actual Rows'] * node['Actual Loops']);

@@ -2,26 +2,26 @@ import type { EntityManager } from 'typeorm';
 import type { IndexBounds } from '../consensus/record-lists';
 
 /** Locates a change in the log. `projectId` is null for a changeset, whose items carry the project IDs. */
-export interface ChangePlace {
+export interface ChangeLocation {
   readonly index: number;
   readonly projectId: string | null;
 }
 
 /** Scans each project's index backwards from its newest change. */
-const newestOfEach = `SELECT project.id AS "projectId", newest.mod_index AS index FROM unnest($1::text[]) AS project(id), LATERAL (
+const newestPerProjectSql = `SELECT project.id AS "projectId", newest.mod_index AS index FROM unnest($1::text[]) AS project(id), LATERAL (
     SELECT mod_index FROM config_revisions WHERE project_id = project.id AND mod_index > $2 AND mod_index < $3
       GROUP BY mod_index ORDER BY mod_index DESC LIMIT $4
   ) AS newest`;
 
 /** Groups by log index, because one changeset can span several of the projects. */
-const newestOfAll = `SELECT min("projectId") AS "projectId", index FROM (${newestOfEach}) AS found
+const newestOverallSql = `SELECT min("projectId") AS "projectId", index FROM (${newestPerProjectSql}) AS found
   GROUP BY index ORDER BY index DESC LIMIT $4`;
 
 /**
  * Queries the audit log because revisions are not indexed by user. The subqueries avoid `EXISTS`, which would allow
  * PostgreSQL to scan all revisions first.
  */
-const newestOfActor = `SELECT project_id AS "projectId", index FROM audit_records
+const newestByActorSql = `SELECT project_id AS "projectId", index FROM audit_records
   WHERE actor_id = $5 AND index > $2 AND index < $3 AND outcome = 'applied' AND (
     (project_id = ANY ($1) AND (
       SELECT true FROM config_revisions AS revisions
@@ -36,7 +36,7 @@ interface Row {
   readonly index: string;
 }
 
-export interface WantedChanges {
+export interface ChangeFilter {
   readonly projectIds: readonly string[];
   readonly range: IndexBounds;
   readonly limit: number;
@@ -46,19 +46,24 @@ export interface WantedChanges {
 /** Returns the most recent changes in the given projects, newest first. */
 export async function newestChanges(
   transaction: EntityManager,
-  { projectIds, range: { after, below }, limit, actorId }: WantedChanges,
-): Promise<readonly ChangePlace[]> {
-  const find = async (text: string, ids: readonly string[], ...more: readonly unknown[]): Promise<ChangePlace[]> => {
-    const rows = await transaction.query<Row[]>(text, [ids, after, below, ...more]);
+  { projectIds, range: { after, below }, limit, actorId }: ChangeFilter,
+): Promise<readonly ChangeLocation[]> {
+  const find = async (
+    sql: string,
+    ids: readonly string[],
+    ...extraParameters: readonly unknown[]
+  ): Promise<ChangeLocation[]> => {
+    const rows = await transaction.query<Row[]>(sql, [ids, after, below, ...extraParameters]);
     return rows.map(({ projectId, index }) => ({ projectId, index: Number(index) })).sort((a, b) => b.index - a.index);
   };
-  if (actorId !== undefined) return find(newestOfActor, projectIds, limit, actorId);
-  let chosen = projectIds;
+  if (actorId !== undefined) return find(newestByActorSql, projectIds, limit, actorId);
+  let candidateIds = projectIds;
   if (projectIds.length > limit) {
     // Narrow the search to the projects that were changed most recently.
-    const last = await find(newestOfEach, projectIds, 1);
-    const oldest = last.filter(({ index }, at) => index !== last[at - 1]?.index).at(limit - 1)?.index ?? 0;
-    chosen = last.flatMap(({ projectId, index }) => (projectId !== null && index >= oldest ? [projectId] : []));
+    const latest = await find(newestPerProjectSql, projectIds, 1);
+    const oldest =
+      latest.filter(({ index }, position) => index !== latest[position - 1]?.index).at(limit - 1)?.index ?? 0;
+    candidateIds = latest.flatMap(({ projectId, index }) => (projectId !== null && index >= oldest ? [projectId] : []));
   }
-  return find(newestOfAll, chosen, limit);
+  return find(newestOverallSql, candidateIds, limit);
 }

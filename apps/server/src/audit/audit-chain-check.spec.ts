@@ -35,9 +35,11 @@ function chainOf(indexes: readonly number[]): { records: AuditRecordEntity[]; he
 const indexes = [2, 3, 4, 7, 8, 9];
 const { records, head } = chainOf(indexes);
 
-function verify(stored: readonly AuditRecordEntity[], beyond: number | null = null): BrokenLink | null {
+function verify(stored: readonly AuditRecordEntity[], indexBeyondHead: number | null = null): BrokenLink | null {
   const check = new AuditChainCheck(head);
-  return check.follow(stored.slice(0, 2)) ?? check.follow(stored.slice(2)) ?? check.end(beyond);
+  return (
+    check.verifyBatch(stored.slice(0, 2)) ?? check.verifyBatch(stored.slice(2)) ?? check.verifyEnd(indexBeyondHead)
+  );
 }
 
 const without = (index: number) => records.filter((record) => record.index !== index);
@@ -50,14 +52,14 @@ describe('AuditChainCheck', () => {
   });
 
   it('accepts an empty chain', () => {
-    expect(new AuditChainCheck(firstAuditHead).end(null)).toBeNull();
+    expect(new AuditChainCheck(firstAuditHead).verifyEnd(null)).toBeNull();
   });
 
   it('counts only valid records', () => {
     const check = new AuditChainCheck(head);
-    check.follow(records.slice(0, 4));
+    check.verifyBatch(records.slice(0, 4));
     expect(check.checked).toBe(4);
-    check.follow(changed(8, (record) => ({ ...record, summary: 'nothing happened' })).slice(4));
+    check.verifyBatch(changed(8, (record) => ({ ...record, summary: 'nothing happened' })).slice(4));
     expect(check.checked).toBe(4);
   });
 
@@ -94,7 +96,7 @@ describe('AuditChainCheck', () => {
   it('reports the head if the whole chain was rewritten', () => {
     const forged: AuditRecordEntity[] = [];
     let last = firstAuditHead;
-    for (const { previousHash: _before, hash: _own, ...record } of records) {
+    for (const { previousHash: _previousHash, hash: _hash, ...record } of records) {
       const next = chainAuditRecord({ ...record, actorId: 'mallory' }, last);
       forged.push(next);
       last = { index: next.index, hash: next.hash };

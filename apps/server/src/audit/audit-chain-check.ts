@@ -1,5 +1,5 @@
 import type { AuditHead } from '../consensus/audit-chain';
-import type { SealedHistory } from '../consensus/sealed-history';
+import type { HashedHistory } from '../consensus/hashed-history';
 import { auditHash, firstAuditHead } from '../consensus/audit-chain';
 import type { AuditRecordEntity } from '../consensus/audit-record.entity';
 
@@ -19,7 +19,7 @@ export class AuditChainCheck {
   /** `sealOf` returns the hash of the changeset rows that a record covers, if it covers any. */
   constructor(
     private readonly head: AuditHead,
-    private readonly sealOf: SealedHistory['sealOf'] = () => undefined,
+    private readonly sealOf: HashedHistory['embeddedHashOf'] = () => undefined,
   ) {}
 
   /** The number of records that were verified. */
@@ -31,14 +31,17 @@ export class AuditChainCheck {
    * Verifies the next batch of records and returns the first broken link. `hashes` holds the hashes of the stored
    * changeset rows that the batch covers, by log index.
    */
-  follow(records: Iterable<AuditRecordEntity>, hashes: ReadonlyMap<number, string> = new Map()): BrokenLink | null {
-    const left = new Set(hashes.keys());
+  verifyBatch(
+    records: Iterable<AuditRecordEntity>,
+    hashes: ReadonlyMap<number, string> = new Map(),
+  ): BrokenLink | null {
+    const unmatched = new Set(hashes.keys());
     for (const record of records) {
-      const [stray = Infinity] = left;
-      if (stray < record.index)
-        return { index: stray, reason: 'changeset rows have no audit record, so no command wrote them' };
-      left.delete(record.index);
-      const reason = this.#fault(record) ?? this.#faultOfRows(record, hashes.get(record.index));
+      const [orphanIndex = Infinity] = unmatched;
+      if (orphanIndex < record.index)
+        return { index: orphanIndex, reason: 'changeset rows have no audit record, so no command wrote them' };
+      unmatched.delete(record.index);
+      const reason = this.#checkRecord(record) ?? this.#checkRows(record, hashes.get(record.index));
       if (reason !== null) return { index: record.index, reason };
       this.#last = { index: record.index, hash: record.hash };
       this.#checked += 1;
@@ -49,22 +52,22 @@ export class AuditChainCheck {
   /**
    * Checks that the last record is the head. `indexBeyondHead` is the index of a stored record that has no log entry.
    */
-  end(beyond: number | null): BrokenLink | null {
+  verifyEnd(indexBeyondHead: number | null): BrokenLink | null {
     if (this.#last.index !== this.head.index) {
       const reason = `the record is missing: it is the replicated head, but the last stored record before it is ${this.#last.index}`;
       return { index: this.head.index, reason };
     }
-    if (beyond === null) return null;
-    return { index: beyond, reason: 'the record is beyond the replicated head, so no command wrote it' };
+    if (indexBeyondHead === null) return null;
+    return { index: indexBeyondHead, reason: 'the record is beyond the replicated head, so no command wrote it' };
   }
 
-  #faultOfRows(record: AuditRecordEntity, stored: string | undefined): string | null {
+  #checkRows(record: AuditRecordEntity, stored: string | undefined): string | null {
     return this.sealOf(record) === stored
       ? null
       : 'the changeset rows do not match the hash in the record: a row was modified, added or removed';
   }
 
-  #fault(record: AuditRecordEntity): string | null {
+  #checkRecord(record: AuditRecordEntity): string | null {
     if (record.previousHash !== this.#last.hash) {
       return this.#last === firstAuditHead
         ? 'previousHash is not the initial hash: earlier records are missing, or the record was modified'

@@ -25,9 +25,9 @@ describe('recordedNames', () => {
 
 describe('time range bounds', () => {
   it('round inward to whole milliseconds', () => {
-    const moment = { epochMs: 1_000, nanoseconds: 1 };
-    expect(notBefore(moment)).toBe('1970-01-01T00:00:01.001Z');
-    expect(notAfter(moment)).toBe('1970-01-01T00:00:01.000Z');
+    const time = { epochMs: 1_000, nanoseconds: 1 };
+    expect(notBefore(time)).toBe('1970-01-01T00:00:01.001Z');
+    expect(notAfter(time)).toBe('1970-01-01T00:00:01.000Z');
     expect(notBefore({ epochMs: 1_000, nanoseconds: 0 })).toBe('1970-01-01T00:00:01.000Z');
   });
 

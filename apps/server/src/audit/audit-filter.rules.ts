@@ -2,8 +2,8 @@ import { reject } from '../common/problems/rejected';
 import type { CommandDefinition } from '../consensus/command';
 import { commandName } from '../consensus/command';
 import type { AuditQuery } from './audit.dto';
-import type { NamedConfig } from './config-trail';
-import type { Moment } from './rfc3339';
+import type { NamedConfig } from './config-audit-source';
+import type { Instant } from './rfc3339';
 
 /**
  * Expands a command filter to the names used in audit records: the filter itself if it has a version, otherwise all
@@ -14,10 +14,12 @@ export function recordedNames(
   commands: readonly Pick<CommandDefinition, 'type' | 'version'>[],
 ): readonly string[] {
   if (filter.includes('@')) return [filter];
-  return commands.filter(({ type }) => isOf(filter, type)).map(({ type, version }) => commandName(type, version));
+  return commands
+    .filter(({ type }) => matchesType(filter, type))
+    .map(({ type, version }) => commandName(type, version));
 }
 
-const isOf = (filter: string, type: string): boolean => type === filter || type.startsWith(`${filter}.`);
+const matchesType = (filter: string, type: string): boolean => type === filter || type.startsWith(`${filter}.`);
 
 /** Rejects an unknown command, because a typo would otherwise look like an empty audit log. */
 export function requireKnownCommand(
@@ -25,11 +27,11 @@ export function requireKnownCommand(
   commands: readonly Pick<CommandDefinition, 'type' | 'version'>[],
 ): void {
   const type = filter?.split('@', 1)[0];
-  if (type === undefined || commands.some((command) => isOf(type, command.type))) return;
+  if (type === undefined || commands.some((command) => matchesType(type, command.type))) return;
   const [noun = ''] = type.split('.');
   const types = [...new Set(commands.map((command) => command.type))].sort();
-  const near = types.filter((known) => known.startsWith(`${noun}.`));
-  const message = `is no command; there are ${(near.length > 0 ? near : types).join(', ')}`;
+  const similar = types.filter((known) => known.startsWith(`${noun}.`));
+  const message = `is no command; there are ${(similar.length > 0 ? similar : types).join(', ')}`;
   reject('validation-failed', { errors: [{ parameter: 'command', message }] });
 }
 
@@ -50,12 +52,13 @@ export function requireKnownConfig(
  * The end of the year 9999. Bounds are clamped because PostgreSQL has no year 0 and JavaScript formats later years
  * differently. Records are never older than 1970.
  */
-const latestMs = 253_402_300_799_999;
+const maxEpochMs = 253_402_300_799_999;
 
-const storable = (epochMs: number): string => new Date(Math.min(Math.max(epochMs, -1), latestMs)).toISOString();
+const toClampedIso = (epochMs: number): string => new Date(Math.min(Math.max(epochMs, -1), maxEpochMs)).toISOString();
 
 /** Rounds up to a whole millisecond. */
-export const notBefore = ({ epochMs, nanoseconds }: Moment): string => storable(epochMs + (nanoseconds > 0 ? 1 : 0));
+export const notBefore = ({ epochMs, nanoseconds }: Instant): string =>
+  toClampedIso(epochMs + (nanoseconds > 0 ? 1 : 0));
 
 /** Rounds down to a whole millisecond. */
-export const notAfter = ({ epochMs }: Moment): string => storable(epochMs);
+export const notAfter = ({ epochMs }: Instant): string => toClampedIso(epochMs);

@@ -1,8 +1,8 @@
 import 'reflect-metadata';
 import type { DataSource } from 'typeorm';
 import { eventually } from '../../../../test/support/eventually';
-import type { StoredTrail } from '../../../../test/support/stored-trail';
-import { aStoredTrail, newestRecord, recordAt } from '../../../../test/support/stored-trail';
+import type { StoredAuditLog } from '../../../../test/support/stored-audit-log';
+import { aStoredAuditLog, lastRecordIndex, recordAt } from '../../../../test/support/stored-audit-log';
 import { Deadline } from '../common/deadline';
 import { Rejected } from '../common/problems/rejected';
 import { chainAuditRecord } from '../consensus/audit-chain';
@@ -11,17 +11,17 @@ import type { CommandRegistry } from '../consensus/command.registry';
 import { AuditVerification } from './audit-verification';
 
 describe('AuditVerification', () => {
-  let trail: StoredTrail;
+  let auditLog: StoredAuditLog;
   let dataSource: DataSource;
-  let stub: StoredTrail['stub'];
+  let stub: StoredAuditLog['stub'];
   let verification: AuditVerification;
 
   beforeAll(async () => {
-    trail = await aStoredTrail();
-    ({ dataSource, stub } = trail);
-    verification = new AuditVerification(trail.consensus, trail.history, {} as CommandRegistry);
+    auditLog = await aStoredAuditLog();
+    ({ dataSource, stub } = auditLog);
+    verification = new AuditVerification(auditLog.consensus, auditLog.history, {} as CommandRegistry);
   });
-  afterAll(() => trail?.close());
+  afterAll(() => auditLog?.close());
 
   const verify = () => verification.verify(Deadline.after(30_000), () => true);
 
@@ -40,15 +40,15 @@ describe('AuditVerification', () => {
     }
   }
 
-  const good = () => ({
+  const validResult = () => ({
     valid: true,
-    checked: newestRecord - 1,
-    headIndex: newestRecord,
+    checked: lastRecordIndex - 1,
+    headIndex: lastRecordIndex,
     headHash: stub.auditHead.hash,
     firstBroken: null,
   });
 
-  it('reports an untouched chain as valid', async () => expect(await verify()).toEqual(good()));
+  it('reports an untouched chain as valid', async () => expect(await verify()).toEqual(validResult()));
 
   it.each<[string, number, readonly string[]]>([
     ['a changed row', 1700, ["UPDATE audit_records SET summary = 'nothing happened' WHERE index = 1700"]],
@@ -57,8 +57,8 @@ describe('AuditVerification', () => {
     ['a row that was moved', 1701, ['UPDATE audit_records SET index = 999999 WHERE index = 1700']],
     ['a deleted row', 1701, ['DELETE FROM audit_records WHERE index = 1700']],
     ['deleted first rows', 1001, ['DELETE FROM audit_records WHERE index <= 1000']],
-    ['deleted last rows', newestRecord, [`DELETE FROM audit_records WHERE index > ${newestRecord - 3}`]],
-    ['an emptied table', newestRecord, ['TRUNCATE audit_records']],
+    ['deleted last rows', lastRecordIndex, [`DELETE FROM audit_records WHERE index > ${lastRecordIndex - 3}`]],
+    ['an emptied table', lastRecordIndex, ['TRUNCATE audit_records']],
     [
       'a row before the first',
       0,
@@ -68,61 +68,61 @@ describe('AuditVerification', () => {
     ],
     [
       'a row beyond the head',
-      newestRecord + 1,
+      lastRecordIndex + 1,
       [
-        `INSERT INTO audit_records SELECT ${newestRecord + 1}, at, actor_id, request_id, command, subject_type, subject_id, project_id, outcome, code, summary, version_before, version_after, previous_hash, hash FROM audit_records WHERE index = 9`,
+        `INSERT INTO audit_records SELECT ${lastRecordIndex + 1}, at, actor_id, request_id, command, subject_type, subject_id, project_id, outcome, code, summary, version_before, version_after, previous_hash, hash FROM audit_records WHERE index = 9`,
       ],
     ],
   ])('detects %s', async (_name, index, statements) => {
     expect(await verifyAfter(...statements)).toMatchObject({
       valid: false,
       firstBroken: { index, reason: expect.any(String) },
-      headIndex: newestRecord,
+      headIndex: lastRecordIndex,
     });
-    expect(await verify()).toEqual(good());
+    expect(await verify()).toEqual(validResult());
   });
 
   it('detects a row beyond the head even if the stored head was changed to match', async () => {
-    const forged = chainAuditRecord(recordAt(newestRecord + 1), stub.auditHead);
+    const forged = chainAuditRecord(recordAt(lastRecordIndex + 1), stub.auditHead);
     await dataSource.getRepository(AuditRecordEntity).insert(forged);
     await dataSource.query('UPDATE raft_meta SET audit_head_index = $1, audit_head_hash = $2', [
       forged.index,
       forged.hash,
     ]);
-    const found = await verify();
-    await dataSource.query('DELETE FROM audit_records WHERE index > $1', [newestRecord]);
-    await dataSource.query('UPDATE raft_meta SET audit_head_index = $1', [newestRecord]);
-    expect(found.firstBroken).toMatchObject({ index: newestRecord + 1 });
+    const result = await verify();
+    await dataSource.query('DELETE FROM audit_records WHERE index > $1', [lastRecordIndex]);
+    await dataSource.query('UPDATE raft_meta SET audit_head_index = $1', [lastRecordIndex]);
+    expect(result.firstBroken).toMatchObject({ index: lastRecordIndex + 1 });
   });
 
   it('ignores records written after the head was read', async () => {
     const { auditHead, appliedIndex } = stub;
-    const newer = chainAuditRecord(recordAt(newestRecord + 1), auditHead);
+    const newer = chainAuditRecord(recordAt(lastRecordIndex + 1), auditHead);
     stub.waitForFlush = async () => {
       await dataSource.getRepository(AuditRecordEntity).insert(newer);
       await dataSource.query('UPDATE raft_meta SET audit_head_index = $1', [newer.index]);
       stub.auditHead = { index: newer.index, hash: newer.hash };
     };
-    const found = await verify();
-    await dataSource.query('DELETE FROM audit_records WHERE index > $1', [newestRecord]);
-    await dataSource.query('UPDATE raft_meta SET audit_head_index = $1', [newestRecord]);
+    const result = await verify();
+    await dataSource.query('DELETE FROM audit_records WHERE index > $1', [lastRecordIndex]);
+    await dataSource.query('UPDATE raft_meta SET audit_head_index = $1', [lastRecordIndex]);
     Object.assign(stub, { auditHead, appliedIndex, waitForFlush: () => Promise.resolve() });
-    expect(found).toEqual(good());
+    expect(result).toEqual(validResult());
   });
 
   it('does not report a broken chain if the database lost its latest commits in a crash', async () => {
     await dataSource.query('UPDATE raft_meta SET applied_index = 100');
     const outcome = await verification.verify(Deadline.after(2_000), () => true).catch((error: unknown) => error);
-    await dataSource.query('UPDATE raft_meta SET applied_index = $1', [newestRecord + 2]);
+    await dataSource.query('UPDATE raft_meta SET applied_index = $1', [lastRecordIndex + 2]);
     expect(outcome).toBeInstanceOf(Rejected);
     expect(outcome).toMatchObject({ code: 'not-ready' });
   });
 
   it('runs past its deadline while the caller is connected, and leaves no transaction open', async () => {
-    const isWanted = jest.fn(() => false).mockReturnValueOnce(true);
-    await expect(verification.verify(Deadline.after(0), isWanted)).rejects.toMatchObject({ code: 'timeout' });
-    expect(isWanted).toHaveBeenCalledTimes(2);
-    expect(await verify()).toEqual(good());
+    const isCallerWaiting = jest.fn(() => false).mockReturnValueOnce(true);
+    await expect(verification.verify(Deadline.after(0), isCallerWaiting)).rejects.toMatchObject({ code: 'timeout' });
+    expect(isCallerWaiting).toHaveBeenCalledTimes(2);
+    expect(await verify()).toEqual(validResult());
     // The transaction ends shortly after the caller gets its result.
     await eventually('no transaction is open', async () => {
       const open = await dataSource.query<object[]>(
@@ -133,6 +133,6 @@ describe('AuditVerification', () => {
   });
 
   it('verifies the whole chain for each of several concurrent requests', async () => {
-    expect(await Promise.all([verify(), verify(), verify()])).toEqual([good(), good(), good()]);
+    expect(await Promise.all([verify(), verify(), verify()])).toEqual([validResult(), validResult(), validResult()]);
   });
 });

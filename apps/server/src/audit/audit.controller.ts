@@ -1,7 +1,7 @@
 import { Controller, Get, Query, Res } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
-import { TakesItsTime } from '../common/http/answer.interceptor';
+import { LongRunning } from '../common/http/response.interceptor';
 import { PageOf, Reads } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import { ReadQuery } from '../common/http/read-query';
@@ -36,7 +36,7 @@ export class AuditController {
   }
 
   @Get('verify')
-  @TakesItsTime()
+  @LongRunning()
   @Requires(auditVerifier)
   @ApiOperation({
     operationId: 'verifyAudit',

@@ -1,7 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, IsOptional, IsString, MaxLength } from 'class-validator';
 import { PageQuery } from '../common/http/page';
-import { IsMoment } from './is-moment';
+import { IsTimestamp } from './is-timestamp';
 
 export class AuditQuery extends PageQuery {
   @ApiPropertyOptional({ description: 'Filter by project. Required for project administrators.' })
@@ -48,7 +48,7 @@ export class AuditQuery extends PageQuery {
 
   @ApiPropertyOptional({ format: 'date-time', description: 'Return records created at or after this time (RFC 3339).' })
   @IsOptional()
-  @IsMoment()
+  @IsTimestamp()
   readonly since?: string;
 
   @ApiPropertyOptional({
@@ -56,7 +56,7 @@ export class AuditQuery extends PageQuery {
     description: 'Return records created at or before this time (RFC 3339).',
   })
   @IsOptional()
-  @IsMoment()
+  @IsTimestamp()
   readonly until?: string;
 }
 

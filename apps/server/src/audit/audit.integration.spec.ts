@@ -1,54 +1,57 @@
 import 'reflect-metadata';
-import type { StoredTrail } from '../../../../test/support/stored-trail';
-import { aStoredTrail, newestRecord, recordAt } from '../../../../test/support/stored-trail';
+import type { StoredAuditLog } from '../../../../test/support/stored-audit-log';
+import { aStoredAuditLog, lastRecordIndex, recordAt } from '../../../../test/support/stored-audit-log';
 import { Deadline } from '../common/deadline';
 import type { RequestContext } from '../common/http/request-context';
-import type { Environment } from '../common/settings/env';
+import type { Settings } from '../common/settings/settings';
 import type { UnchainedAuditRecord } from '../consensus/audit-chain';
 import type { ActorDirectory, CommandRegistry } from '../consensus/command.registry';
 import { AuditQuery } from './audit.dto';
 import { AuditService } from './audit.service';
 import type { IndexBounds } from '../consensus/record-lists';
-import type { ConfigTrail, NamedConfig } from './config-trail';
+import type { ConfigAuditSource, NamedConfig } from './config-audit-source';
 
 /** Changes up to this index count as a config's early changes. */
-const firstRecords = 1_500;
+const lastEarlyIndex = 1_500;
 
-const changeIn = (index: number, { projectId, key }: NamedConfig): boolean => {
+const isChangeOf = (index: number, { projectId, key }: NamedConfig): boolean => {
   const record = recordAt(index);
   return (
-    index <= newestRecord && record.projectId === projectId && record.subjectId === key && record.outcome === 'applied'
+    index <= lastRecordIndex &&
+    record.projectId === projectId &&
+    record.subjectId === key &&
+    record.outcome === 'applied'
   );
 };
 
 const newestFirst = ({ after, below }: IndexBounds): readonly number[] =>
-  Array.from({ length: below - after - 1 }, (_, place) => below - 1 - place);
+  Array.from({ length: below - after - 1 }, (_, position) => below - 1 - position);
 
 /** Stands in for the revisions table, which has no rows for rejected commands. */
-const configs: ConfigTrail = {
+const configs: ConfigAuditSource = {
   mayHaveRecords: (_state, { key }) => key !== 'nothing',
   changesOf: (_snapshot, config, range, limit) =>
     Promise.resolve(
       newestFirst(range)
-        .filter((index) => changeIn(index, config))
+        .filter((index) => isChangeOf(index, config))
         .slice(0, limit),
     ),
   firstChangesOf: (_snapshot, config, range) =>
-    Promise.resolve(newestFirst(range).filter((index) => index <= firstRecords && changeIn(index, config))),
+    Promise.resolve(newestFirst(range).filter((index) => index <= lastEarlyIndex && isChangeOf(index, config))),
   laterChangesOf: ({ projectId, key }) => ({
     table: 'audit_records',
     column: 'index',
     where: (bind) =>
-      `project_id = ${bind(projectId)} AND subject_id = ${bind(key)} AND outcome = 'applied' AND index > ${firstRecords}`,
+      `project_id = ${bind(projectId)} AND subject_id = ${bind(key)} AND outcome = 'applied' AND index > ${lastEarlyIndex}`,
   }),
 };
 
 describe('AuditService.list', () => {
-  let trail: StoredTrail;
+  let auditLog: StoredAuditLog;
   let audit: AuditService;
 
   beforeAll(async () => {
-    trail = await aStoredTrail();
+    auditLog = await aStoredAuditLog();
     const commands = [1, 2].map((version) => ({ type: 'config.update', version }));
     const actors: ActorDirectory = {
       emailOf: (_state, actorId) => (actorId === 'user-1' ? 'ada@example.com' : undefined),
@@ -56,15 +59,15 @@ describe('AuditService.list', () => {
     };
     const names = {
       nameOfSubject: () => 'the app',
-      placeOfProject: () => ({ projectName: 'shop', environment: null }),
+      scopeOfProject: () => ({ projectName: 'shop', environment: null }),
     };
     // The caller is a system administrator.
     const checkPermission = (): void => undefined;
     const registry = { commands, actors, checkPermission, ...names } as unknown as CommandRegistry;
-    const environment = { maxResponseBytes: 1024 ** 2 } as Environment;
-    audit = new AuditService(trail.consensus, trail.history, registry, configs, environment);
+    const environment = { maxResponseBytes: 1024 ** 2 } as Settings;
+    audit = new AuditService(auditLog.consensus, auditLog.history, registry, configs, environment);
   });
-  afterAll(() => trail?.close());
+  afterAll(() => auditLog?.close());
 
   const context = (): RequestContext => ({ deadline: Deadline.after(30_000) }) as RequestContext;
   const query = (filter: Partial<AuditQuery>): AuditQuery => Object.assign(new AuditQuery(), filter);
@@ -79,20 +82,20 @@ describe('AuditService.list', () => {
     }
   }
 
-  const expected = (wanted: (record: UnchainedAuditRecord) => boolean): number[] =>
-    Array.from({ length: newestRecord - 1 }, (_, place) => newestRecord - place).filter((index) =>
-      wanted(recordAt(index)),
+  const expected = (matches: (record: UnchainedAuditRecord) => boolean): number[] =>
+    Array.from({ length: lastRecordIndex - 1 }, (_, position) => lastRecordIndex - position).filter((index) =>
+      matches(recordAt(index)),
     );
 
   it('returns records in the API format, newest first', async () => {
     const { items, nextCursor } = await audit.list(query({ limit: 1 }), context());
-    const { subjectType: type, subjectId: id, projectId, ...rest } = recordAt(newestRecord);
-    const hash = trail.stub.auditHead.hash;
-    const place = { projectId, projectName: 'shop', environment: null };
-    const subject = { type, id, name: 'the app', ...place, places: [place] };
-    const sentence = { beforeName: 'update config ', afterName: ` ${newestRecord}` };
-    const added = { actorEmail: null, subject, sentence, previousHash: expect.any(String), hash };
-    expect(items).toEqual([{ ...rest, ...added }]);
+    const { subjectType: type, subjectId: id, projectId, ...rest } = recordAt(lastRecordIndex);
+    const hash = auditLog.stub.auditHead.hash;
+    const position = { projectId, projectName: 'shop', environment: null };
+    const subject = { type, id, name: 'the app', ...position, places: [position] };
+    const sentence = { beforeName: 'update config ', afterName: ` ${lastRecordIndex}` };
+    const extraFields = { actorEmail: null, subject, sentence, previousHash: expect.any(String), hash };
+    expect(items).toEqual([{ ...rest, ...extraFields }]);
     expect(nextCursor).not.toBeNull();
   });
 
@@ -141,8 +144,8 @@ describe('AuditService.list', () => {
         at >= '2026-01-01T00:05:00.000Z' &&
         at <= '2026-01-01T00:10:00.000Z',
     ],
-  ])('filters by %s', async (_name, filter, wanted) => {
-    expect(await indexesOf(filter)).toEqual(expected(wanted));
+  ])('filters by %s', async (_name, filter, matches) => {
+    expect(await indexesOf(filter)).toEqual(expected(matches));
   });
 
   it('rejects an unknown command, user or config instead of returning an empty list', async () => {

@@ -3,16 +3,16 @@ import { Module } from '@nestjs/common';
 import { AuditVerification } from './audit-verification';
 import { AuditController } from './audit.controller';
 import { AuditService } from './audit.service';
-import type { ConfigTrail } from './config-trail';
-import { CONFIG_TRAIL } from './config-trail';
+import type { ConfigAuditSource } from './config-audit-source';
+import { CONFIG_AUDIT_SOURCE } from './config-audit-source';
 
 @Module({})
 export class AuditModule {
-  static with(configs: ConfigTrail): DynamicModule {
+  static with(configs: ConfigAuditSource): DynamicModule {
     return {
       module: AuditModule,
       controllers: [AuditController],
-      providers: [AuditService, AuditVerification, { provide: CONFIG_TRAIL, useValue: configs }],
+      providers: [AuditService, AuditVerification, { provide: CONFIG_AUDIT_SOURCE, useValue: configs }],
     };
   }
 }

@@ -1,10 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { In, LessThanOrEqual, MoreThanOrEqual } from 'typeorm';
 import type { EntityManager, FindOptionsOrder, FindOptionsWhere, Repository } from 'typeorm';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { Page } from '../common/http/page';
-import { decodeCursor, refuseCursor, toPage } from '../common/http/page';
+import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
 import { reject, Rejected } from '../common/problems/rejected';
 import { AuditRecordEntity } from '../consensus/audit-record.entity';
@@ -15,25 +15,28 @@ import type { StateView } from '../consensus/state/state';
 import { notAfter, notBefore, recordedNames, requireKnownCommand, requireKnownConfig } from './audit-filter.rules';
 import type { AuditDto, AuditQuery } from './audit.dto';
 import { auditReader } from './audit.permissions';
-import type { ConfigTrail } from './config-trail';
-import { CONFIG_TRAIL } from './config-trail';
-import { RecordSearch, sealedListsOf } from './record-search';
+import type { ConfigAuditSource } from './config-audit-source';
+import { CONFIG_AUDIT_SOURCE } from './config-audit-source';
+import { RecordSearch, changesetListsOf } from './record-search';
 import { sentenceOf } from './record-sentence';
 import { parseRfc3339 } from './rfc3339';
 
 /** Converts a record to its API format, using the current names of its actor, subject and projects. */
-function presentRecord(
+function toAuditDto(
   state: StateView,
   registry: CommandRegistry,
   record: AuditRecordEntity,
   changedProjects: readonly string[] = [],
 ): AuditDto {
   const { index, at, actorId, requestId, command, subjectType: type, subjectId: id, projectId, ...outcome } = record;
-  const places = (projectId === null ? changedProjects : [projectId]).map((each) => {
-    const { projectName = null, environment = null } = registry.placeOfProject(state, each) ?? {};
-    return { projectId: each, projectName, environment };
+  const places = (projectId === null ? changedProjects : [projectId]).map((placeId) => {
+    const { projectName = null, environment: settings = null } = registry.scopeOfProject(state, placeId) ?? {};
+    return { projectId: placeId, projectName, environment: settings };
   });
-  const { projectName, environment } = (projectId !== null && places[0]) || { projectName: null, environment: null };
+  const { projectName, environment: settings } = (projectId !== null && places[0]) || {
+    projectName: null,
+    environment: null,
+  };
   const name = registry.nameOfSubject(state, { type, id }) ?? null;
   return {
     index,
@@ -48,7 +51,7 @@ function presentRecord(
       name,
       projectId,
       projectName,
-      environment,
+      environment: settings,
       places,
     },
     ...outcome,
@@ -56,7 +59,7 @@ function presentRecord(
   };
 }
 
-interface Wanted {
+interface ProjectScope {
   /** `[undefined]` for all projects. */
   readonly projectIds: readonly (string | undefined)[];
 }
@@ -67,8 +70,8 @@ export class AuditService {
     private readonly consensus: ConsensusService,
     private readonly history: History,
     private readonly registry: CommandRegistry,
-    @Inject(CONFIG_TRAIL) private readonly configs: ConfigTrail,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(CONFIG_AUDIT_SOURCE) private readonly configs: ConfigAuditSource,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   /** Lists records newest first. Records written after the first page was read do not appear on later pages. */
@@ -79,13 +82,13 @@ export class AuditService {
     requireKnownConfig(query, ({ key }) =>
       projectIds.some((projectId = '') => this.configs.mayHaveRecords(this.consensus.state, { projectId, key })),
     );
-    const newest = Math.min(beforeCursor(query.cursor), this.consensus.appliedIndex);
+    const newest = Math.min(maxIndexForCursor(query.cursor), this.consensus.appliedIndex);
     const { records, changedProjects } = await this.history.at(newest, context.deadline, async (transaction) => {
       const range = await indexRange(transaction.getRepository(AuditRecordEntity), filter, newest);
       const records = range ? await this.#find(transaction, { ...filter, projectIds }, range, context.actorId) : [];
       const indexes = records.flatMap(({ index, projectId }) => (projectId === null ? index : []));
-      const { sealedHistory } = this.registry;
-      const changedProjects = await sealedHistory?.projectsAt(
+      const { hashedHistory } = this.registry;
+      const changedProjects = await hashedHistory?.projectsAt(
         transaction,
         this.consensus.state,
         context.actorId,
@@ -93,11 +96,11 @@ export class AuditService {
       );
       return { records, changedProjects };
     });
-    const limits = { limit: query.limit, maxBytes: this.environment.maxResponseBytes };
+    const limits = { limit: query.limit, maxBytes: this.settings.maxResponseBytes };
     const { state } = this.consensus;
-    const present = (record: AuditRecordEntity): AuditDto =>
-      presentRecord(state, this.registry, record, changedProjects?.get(record.index));
-    return toPage(records, limits, present, ({ index }) => [index]);
+    const toDto = (record: AuditRecordEntity): AuditDto =>
+      toAuditDto(state, this.registry, record, changedProjects?.get(record.index));
+    return toPage(records, limits, toDto, ({ index }) => [index]);
   }
 
   /**
@@ -107,11 +110,11 @@ export class AuditService {
   #projectsOf({ projectId, include }: AuditQuery, context: RequestContext): readonly (string | undefined)[] {
     if (projectId === undefined || include === undefined) return [projectId];
     const { state } = this.consensus;
-    return [projectId, ...this.registry.environmentIdsOf(state, projectId).filter((id) => this.#mayRead(id, context))];
+    return [projectId, ...this.registry.environmentIdsOf(state, projectId).filter((id) => this.#canRead(id, context))];
   }
 
   /** If `projectId` is undefined, checks whether the caller may read the whole audit log. */
-  #mayRead(projectId: string | undefined, context: RequestContext): boolean {
+  #canRead(projectId: string | undefined, context: RequestContext): boolean {
     try {
       this.registry.checkPermission(this.consensus.state, auditReader, context, { projectId });
       return true;
@@ -127,7 +130,7 @@ export class AuditService {
     const id = this.registry.actors.idOf(this.consensus.state, actor);
     // Only system administrators may learn which addresses have accounts. For other callers, an unknown address just
     // matches no records.
-    if (id !== undefined || !this.#mayRead(undefined, context)) return id ?? actor;
+    if (id !== undefined || !this.#canRead(undefined, context)) return id ?? actor;
     const message = "does not match any user's email address; for a deleted user, pass the user ID";
     return reject('validation-failed', { errors: [{ parameter: 'actorId', message }] });
   }
@@ -135,7 +138,7 @@ export class AuditService {
   /** Returns the matching records, newest first. */
   async #find(
     transaction: EntityManager,
-    { projectIds, configKey, actorId, command, limit }: AuditQuery & Wanted,
+    { projectIds, configKey, actorId, command, limit }: AuditQuery & ProjectScope,
     [first, last]: readonly [number, number],
     readerId: string | null,
   ): Promise<readonly AuditRecordEntity[]> {
@@ -146,8 +149,8 @@ export class AuditService {
     const found = new Set<number>();
     for (const projectId of projectIds) {
       const filter = { projectId, configKey, actorId, commands };
-      const sealed = sealedListsOf(this.registry.sealedHistory, state, filter, readerId);
-      for (const index of await search.find(filter, this.configs, sealed)) found.add(index);
+      const changesetLists = changesetListsOf(this.registry.hashedHistory, state, filter, readerId);
+      for (const index of await search.find(filter, this.configs, changesetLists)) found.add(index);
     }
     const indexes = [...found].sort((a, b) => b - a).slice(0, limit + 1);
     const records = indexes.length === 0 ? [] : await transaction.findBy(AuditRecordEntity, { index: In(indexes) });
@@ -166,18 +169,18 @@ async function indexRange(
 ): Promise<[number, number] | undefined> {
   const from = since === undefined ? undefined : parseRfc3339(since);
   const to = until === undefined ? undefined : parseRfc3339(until);
-  const edge = async (at: FindOptionsWhere<AuditRecordEntity>['at'], direction: 'ASC' | 'DESC') => {
+  const findBound = async (at: FindOptionsWhere<AuditRecordEntity>['at'], direction: 'ASC' | 'DESC') => {
     const order: FindOptionsOrder<AuditRecordEntity> = { at: direction, index: direction };
     return (await records.findOne({ select: { index: true }, where: { at }, order }))?.index;
   };
-  const first = from ? await edge(MoreThanOrEqual(notBefore(from)), 'ASC') : 0;
-  const last = to ? await edge(LessThanOrEqual(notAfter(to)), 'DESC') : newest;
+  const first = from ? await findBound(MoreThanOrEqual(notBefore(from)), 'ASC') : 0;
+  const last = to ? await findBound(LessThanOrEqual(notAfter(to)), 'DESC') : newest;
   return first === undefined || last === undefined ? undefined : [first, Math.min(last, newest)];
 }
 
 /** Returns the highest index that the page after this cursor can contain. */
-function beforeCursor(cursor: string | undefined): number {
+function maxIndexForCursor(cursor: string | undefined): number {
   if (cursor === undefined) return Number.MAX_SAFE_INTEGER;
   const index = Number(decodeCursor(cursor, 1)[0]);
-  return Number.isSafeInteger(index) ? index - 1 : refuseCursor();
+  return Number.isSafeInteger(index) ? index - 1 : rejectCursor();
 }

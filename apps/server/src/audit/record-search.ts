@@ -1,9 +1,9 @@
 import type { EntityManager } from 'typeorm';
 import type { IndexBounds, RecordList } from '../consensus/record-lists';
 import { newestInCombinations } from '../consensus/record-lists';
-import type { SealedHistory } from '../consensus/sealed-history';
+import type { HashedHistory } from '../consensus/hashed-history';
 import type { StateView } from '../consensus/state/state';
-import type { ConfigTrail } from './config-trail';
+import type { ConfigAuditSource } from './config-audit-source';
 
 export interface RecordFilter {
   readonly projectId?: string | undefined;
@@ -16,7 +16,8 @@ export interface RecordFilter {
 const recordsWhere = (where: RecordList['where']): RecordList => ({ table: 'audit_records', column: 'index', where });
 
 /** Returns true if the filter restricts the actor or the command. */
-const isNarrow = ({ actorId, commands }: RecordFilter): boolean => actorId !== undefined || commands !== undefined;
+const filtersByActorOrCommand = ({ actorId, commands }: RecordFilter): boolean =>
+  actorId !== undefined || commands !== undefined;
 
 /** Finds the log indexes of audit records by any combination of filters. */
 export class RecordSearch {
@@ -27,56 +28,60 @@ export class RecordSearch {
   ) {}
 
   /** Returns the newest matching records. The result may also include older matches. */
-  async find(filter: RecordFilter, configs: ConfigTrail, sealed: readonly RecordList[]): Promise<readonly number[]> {
+  async find(
+    filter: RecordFilter,
+    configs: ConfigAuditSource,
+    changesetLists: readonly RecordList[],
+  ): Promise<readonly number[]> {
     const { projectId, configKey: key } = filter;
-    if (projectId !== undefined && key !== undefined) return this.#ofConfig({ projectId, key }, filter, configs);
+    if (projectId !== undefined && key !== undefined) return this.#findForConfig({ projectId, key }, filter, configs);
     const inProject = projectId === undefined ? [] : [recordsWhere((bind) => `project_id = ${bind(projectId)}`)];
-    return this.#inAny([inProject, ...sealed.map((list) => [list])], filter);
+    return this.#findInAnyScope([inProject, ...changesetLists.map((list) => [list])], filter);
   }
 
   /**
    * Applied changes are found through their revisions. Rejected commands have no revision, so they are queried
    * separately.
    */
-  async #ofConfig(
+  async #findForConfig(
     config: { readonly projectId: string; readonly key: string },
     filter: RecordFilter,
-    configs: ConfigTrail,
+    configs: ConfigAuditSource,
   ): Promise<readonly number[]> {
     const { projectId, key } = config;
-    const refused = recordsWhere(
+    const rejected = recordsWhere(
       (bind) =>
         `outcome = 'rejected' AND project_id = ${bind(projectId)} AND subject_type = 'config' AND subject_id = ${bind(key)}`,
     );
-    const found = await this.#inAny([[refused]], filter);
-    if (!isNarrow(filter))
+    const found = await this.#findInAnyScope([[rejected]], filter);
+    if (!filtersByActorOrCommand(filter))
       return [...found, ...(await configs.changesOf(this.transaction, config, this.range, this.limit))];
-    const later = await this.#inAny([[configs.laterChangesOf(config)]], filter);
+    const later = await this.#findInAnyScope([[configs.laterChangesOf(config)]], filter);
     if (later.length >= this.limit) return [...found, ...later];
     const first = await configs.firstChangesOf(this.transaction, config, this.range);
-    return [...found, ...later, ...(await this.#among(first, filter))];
+    return [...found, ...later, ...(await this.#filterIndexes(first, filter))];
   }
 
   /**
    * Returns the records that match every list of at least one scope. Each command name gets its own query, because the
    * database index is in log order only within a single command.
    */
-  async #inAny(
-    places: readonly (readonly RecordList[])[],
+  async #findInAnyScope(
+    scopes: readonly (readonly RecordList[])[],
     { actorId, commands }: RecordFilter,
   ): Promise<readonly number[]> {
-    const ofActor = actorId === undefined ? [] : [recordsWhere((bind) => `actor_id = ${bind(actorId)}`)];
-    const ofCommands = commands?.map((name) => [recordsWhere((bind) => `command = ${bind(name)}`)]) ?? [[]];
-    const combinations = places.flatMap((lists) =>
-      ofCommands.map((ofCommand) => {
-        const all = [...lists, ...ofActor, ...ofCommand];
+    const byActor = actorId === undefined ? [] : [recordsWhere((bind) => `actor_id = ${bind(actorId)}`)];
+    const byCommands = commands?.map((name) => [recordsWhere((bind) => `command = ${bind(name)}`)]) ?? [[]];
+    const combinations = scopes.flatMap((lists) =>
+      byCommands.map((byCommand) => {
+        const all = [...lists, ...byActor, ...byCommand];
         return all.length > 0 ? all : [recordsWhere(() => 'true')];
       }),
     );
     return newestInCombinations(this.transaction, combinations, this.range, this.limit);
   }
 
-  async #among(indexes: readonly number[], { actorId, commands }: RecordFilter): Promise<readonly number[]> {
+  async #filterIndexes(indexes: readonly number[], { actorId, commands }: RecordFilter): Promise<readonly number[]> {
     if (indexes.length === 0) return [];
     const rows = await this.transaction.query<{ index: string }[]>(
       `SELECT index FROM audit_records
@@ -88,8 +93,8 @@ export class RecordSearch {
 }
 
 /** A changeset has a single audit record, even if it changes several projects, so it needs separate lookups. */
-export const sealedListsOf = (
-  sealedHistory: SealedHistory | undefined,
+export const changesetListsOf = (
+  sealedHistory: HashedHistory | undefined,
   state: StateView,
   { projectId, configKey }: RecordFilter,
   readerId: string | null,

@@ -1,4 +1,4 @@
-import { sealSummary } from '../changesets/changeset.rules';
+import { appendSummaryHash } from '../changesets/changeset.rules';
 import { updateConfig } from '../configs/commands/update-config.command';
 import { regenerateApiKey } from '../projects/commands/regenerate-api-key.command';
 import { sentenceOf } from './record-sentence';
@@ -11,17 +11,17 @@ describe('sentenceOf', () => {
     [604_800, '7 days'],
     [5_400, '90 minutes'],
     [61, '61 seconds'],
-  ])('formats an API key grace period of %s s as %s', (seconds, told) => {
+  ])('formats an API key grace period of %s s as %s', (seconds, formatted) => {
     const payload = { projectId: 'p1', apiKeyHash: '', apiKeyHint: '', graceMs: seconds * 1_000, ifMatch: null };
     const { summary } = regenerateApiKey.audit(payload as never, null);
-    const whole = `replace the API key, the old one works ${told} more`;
-    expect(sentenceOf({ ...project, summary }, null)).toEqual({ beforeName: whole, afterName: '' });
-    expect(sentenceOf({ ...project, summary }, 'shop')).toEqual({ beforeName: `${whole} `, afterName: '' });
+    const expected = `replace the API key, the old one works ${formatted} more`;
+    expect(sentenceOf({ ...project, summary }, null)).toEqual({ beforeName: expected, afterName: '' });
+    expect(sentenceOf({ ...project, summary }, 'shop')).toEqual({ beforeName: `${expected} `, afterName: '' });
   });
 
   it("strips a changeset's hash and leaves its title unchanged", () => {
     const titled = 'apply changeset "replace the API key, the old one works 3600 s more"';
-    const summary = sealSummary(titled, '0a'.repeat(32));
+    const summary = appendSummaryHash(titled, '0a'.repeat(32));
     const changeset = { subjectType: 'changeset', subjectId: 'c1' };
     expect(sentenceOf({ ...changeset, summary }, null)).toEqual({ beforeName: titled, afterName: '' });
   });

@@ -2,8 +2,8 @@ import type { AuditRecordEntity } from '../consensus/audit-record.entity';
 import type { AuditSentenceDto } from './audit.dto';
 
 /** The hash at the end of a summary. It is needed to verify the chain, but is noise for readers. */
-const seal = / \(sha256 [0-9a-f]{64}\)$/;
-const grace = /^(replace the API key, the old one works )(\d+) s( more)$/;
+const hashSuffix = / \(sha256 [0-9a-f]{64}\)$/;
+const gracePeriodSummary = /^(replace the API key, the old one works )(\d+) s( more)$/;
 
 const units = [
   ['day', 86_400],
@@ -13,32 +13,32 @@ const units = [
 ] as const;
 
 /** Formats a duration in the largest unit that gives a whole number. */
-function lasting(seconds: number): string {
-  const [unit, length] = units.find(([, each]) => seconds % each === 0) ?? (['second', 1] as const);
+function formatDuration(seconds: number): string {
+  const [unit, length] = units.find(([, unitSeconds]) => seconds % unitSeconds === 0) ?? (['second', 1] as const);
   return new Intl.NumberFormat('en', { style: 'unit', unit, unitDisplay: 'long' }).format(seconds / length);
 }
 
-type Summarized = Pick<AuditRecordEntity, 'summary' | 'subjectType' | 'subjectId'>;
+type RecordSummary = Pick<AuditRecordEntity, 'summary' | 'subjectType' | 'subjectId'>;
 
 /**
  * Formats a summary for display, split around the subject's current name. The stored summary cannot be changed, because
  * the hash chain covers it.
  */
 export function sentenceOf(
-  { summary, subjectType: type, subjectId: id }: Summarized,
+  { summary, subjectType: type, subjectId: id }: RecordSummary,
   name: string | null,
 ): AuditSentenceDto {
   const text = summary
-    .replace(seal, '')
+    .replace(hashSuffix, '')
     .replace(
-      grace,
-      (_all, before: string, seconds: string, after: string) => before + lasting(Number(seconds)) + after,
+      gracePeriodSummary,
+      (_all, before: string, seconds: string, after: string) => before + formatDuration(Number(seconds)) + after,
     );
   if (!name) return { beforeName: text, afterName: '' };
   const named = text.replace(id, () => name);
   // Search for the name after the type, because a config may be named "config".
-  const place = named.indexOf(name, named.includes(type) ? named.indexOf(type) + type.length : 0);
+  const position = named.indexOf(name, named.includes(type) ? named.indexOf(type) + type.length : 0);
   // Some summaries, such as "change name of project", do not contain the subject. In that case the name goes last.
-  if (place < 0) return { beforeName: `${named} `, afterName: '' };
-  return { beforeName: named.slice(0, place), afterName: named.slice(place + name.length) };
+  if (position < 0) return { beforeName: `${named} `, afterName: '' };
+  return { beforeName: named.slice(0, position), afterName: named.slice(position + name.length) };
 }

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { parseRfc3339 } from './rfc3339';
 
 const iso = (text: string): string | undefined => {
-  const moment = parseRfc3339(text);
-  return moment && new Date(moment.epochMs).toISOString();
+  const time = parseRfc3339(text);
+  return time && new Date(time.epochMs).toISOString();
 };
 
 describe('parseRfc3339', () => {
@@ -45,19 +45,19 @@ describe('parseRfc3339', () => {
   ])('rejects %j', (text) => expect(parseRfc3339(text)).toBeUndefined());
 
   it('agrees with Date.toISOString for every offset', () => {
-    const moments = fc.date({
+    const dates = fc.date({
       min: new Date('0000-01-01T00:00:00Z'),
       max: new Date('9999-12-31T23:59:59.999Z'),
       noInvalidDate: true,
     });
     fc.assert(
-      fc.property(moments, fc.integer({ min: -1439, max: 1439 }), (moment, offset) => {
+      fc.property(dates, fc.integer({ min: -1439, max: 1439 }), (time, offset) => {
         const sign = offset < 0 ? '-' : '+';
         const [hours, minutes] = [Math.floor(Math.abs(offset) / 60), Math.abs(offset) % 60].map((n) =>
           String(n).padStart(2, '0'),
         );
-        const text = `${moment.toISOString().slice(0, -1)}${sign}${hours}:${minutes}`;
-        expect(parseRfc3339(text)?.epochMs).toBe(moment.getTime() - offset * 60_000);
+        const text = `${time.toISOString().slice(0, -1)}${sign}${hours}:${minutes}`;
+        expect(parseRfc3339(text)?.epochMs).toBe(time.getTime() - offset * 60_000);
       }),
     );
   });

@@ -1,9 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { createSecretKey } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { RequestMarks } from '../common/http/request-marks';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment, JwtSecret } from '../common/settings/env';
+import { RequestFingerprinter } from '../common/http/request-fingerprint';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings, JwtSecret } from '../common/settings/settings';
 import { sharedSecrets } from '../common/settings/shared-secrets';
 
 /**
@@ -14,15 +14,15 @@ import { sharedSecrets } from '../common/settings/shared-secrets';
 export class AccessTokenSecrets {
   readonly signing: JwtSecret;
   /** Uses keys derived from the same secrets, because every node has them. */
-  readonly marks: RequestMarks;
+  readonly marks: RequestFingerprinter;
   readonly #byKid: ReadonlyMap<string, KeyObject>;
 
-  constructor(@Inject(ENVIRONMENT) environment: Pick<Environment, 'jwtSecrets' | 'clusterSecrets' | 'dataDir'>) {
-    const secrets = sharedSecrets(environment);
+  constructor(@Inject(SETTINGS) settings: Pick<Settings, 'jwtSecrets' | 'clusterSecrets' | 'dataDir'>) {
+    const secrets = sharedSecrets(settings);
     const [signing] = secrets;
     if (!signing) throw new Error('no secret is configured for signing access tokens');
     this.signing = signing;
-    this.marks = new RequestMarks(secrets.map(({ secret }) => secret));
+    this.marks = new RequestFingerprinter(secrets.map(({ secret }) => secret));
     // Use key objects: given a string, jsonwebtoken first tries to parse it as a public key, which dominates
     // verification time.
     this.#byKid = new Map(secrets.map(({ kid, secret }) => [kid, createSecretKey(Buffer.from(secret))]));

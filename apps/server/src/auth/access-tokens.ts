@@ -1,12 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JwtService } from '@nestjs/jwt';
 import { randomUUID } from 'node:crypto';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { AccessTokenSecrets } from './access-token-secrets';
 
 /** The algorithm and claims that every access token is signed and verified with. */
-export const accessTokenTerms = {
+export const accessTokenOptions = {
   algorithm: 'HS256',
   issuer: 'config-guardian',
   audience: 'config-guardian-api',
@@ -19,7 +19,7 @@ export interface AccessToken {
 }
 
 /** The session that a token belongs to. A token never outlives its session. */
-export interface LoginOfToken {
+export interface TokenSession {
   readonly familyId: string;
   readonly ttlMs: number;
   /** Whether ending the session invalidates the token before it expires. */
@@ -35,16 +35,16 @@ export class AccessTokens {
   constructor(
     private readonly jwt: JwtService,
     private readonly secrets: AccessTokenSecrets,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'accessTokenTtlMs'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'accessTokenTtlMs'>,
   ) {}
 
-  issue(userId: string, login?: LoginOfToken): AccessToken {
+  issue(userId: string, session?: TokenSession): AccessToken {
     const { kid, secret } = this.secrets.signing;
-    const ttlMs = Math.min(this.environment.accessTokenTtlMs, login?.ttlMs ?? Infinity);
+    const ttlMs = Math.min(this.settings.accessTokenTtlMs, session?.ttlMs ?? Infinity);
     const expiresIn = Math.max(1, Math.floor(ttlMs / 1000));
     const accessToken = this.jwt.sign(
-      { ...(login && { sid: login.familyId }), ...(login?.isBound && { bound: true }) },
-      { ...accessTokenTerms, secret, keyid: kid, subject: userId, jwtid: randomUUID(), expiresIn },
+      { ...(session && { sid: session.familyId }), ...(session?.isBound && { bound: true }) },
+      { ...accessTokenOptions, secret, keyid: kid, subject: userId, jwtid: randomUUID(), expiresIn },
     );
     return { accessToken, expiresIn };
   }

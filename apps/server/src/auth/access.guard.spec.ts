@@ -23,8 +23,8 @@ class Routes {
 /** Builds a request by the user for the project `shop`, on a node whose state is `ageMs` old. */
 function aRequest(userId: string, { ageMs = 100, isBound = false, route = 'checkedAgain' } = {}) {
   const machine = aMachineWithMembers();
-  const login = { familyId: 'family', userId, tokenHash: 'x', checkedPasswordHash: `${userId}-hash`, ttlMs: 60_000 };
-  machine.run(beginSession, login);
+  const session = { familyId: 'family', userId, tokenHash: 'x', checkedPasswordHash: `${userId}-hash`, ttlMs: 60_000 };
+  machine.run(beginSession, session);
   const { consensus } = aConsensus(machine);
   jest.spyOn(consensus, 'stateAgeMs', 'get').mockReturnValue(ageMs);
   const barrier = jest.spyOn(consensus, 'barrier');
@@ -47,35 +47,35 @@ function aRequest(userId: string, { ageMs = 100, isBound = false, route = 'check
 
 describe('a write that is authorized again in apply', () => {
   it('skips the read barrier if recent state allows the request', async () => {
-    const { barrier, context, isLetIn } = aRequest('edith');
-    await expect(isLetIn()).resolves.toBe(true);
+    const { barrier, context, isLetIn: canActivate } = aRequest('edith');
+    await expect(canActivate()).resolves.toBe(true);
     expect(barrier).not.toHaveBeenCalled();
     expect(context.isUnconfirmed).toBe(true);
   });
 
   it('is rejected only after the barrier, which may reveal a new role', async () => {
-    const { machine, barrier, context, isLetIn } = aRequest('stan');
-    await expect(isLetIn()).rejects.toMatchObject({ code: 'project-not-found' });
+    const { machine, barrier, context, isLetIn: canActivate } = aRequest('stan');
+    await expect(canActivate()).rejects.toMatchObject({ code: 'project-not-found' });
     barrier.mockImplementation(() => {
       machine.run(grantRole, { projectId: 'shop', userId: 'stan', role: 'editor' }, asRoot);
       return Promise.resolve(machine.index);
     });
-    await expect(isLetIn()).resolves.toBe(true);
+    await expect(canActivate()).resolves.toBe(true);
     expect(barrier).toHaveBeenCalledTimes(2);
     expect(context.isUnconfirmed).toBe(false);
   });
 
-  const waiting: readonly (readonly [string, Parameters<typeof aRequest>[1]])[] = [
+  const barrierCases: readonly (readonly [string, Parameters<typeof aRequest>[1]])[] = [
     ['on a node that has not heard from the leader recently', { ageMs: 251 }],
     ['for a session-bound token, which apply does not check', { isBound: true }],
     ['on a route that apply does not authorize again', { route: 'other' }],
   ];
-  it.each(waiting)('waits for the barrier %s', async (_where, circumstances) => {
-    const { machine, barrier, isLetIn } = aRequest('edith', circumstances);
+  it.each(barrierCases)('waits for the barrier %s', async (_label, options) => {
+    const { machine, barrier, isLetIn: canActivate } = aRequest('edith', options);
     barrier.mockImplementation(() => {
       machine.run(revokeRole, { projectId: 'shop', userId: 'edith', ifMatch: null }, asRoot);
       return Promise.resolve(machine.index);
     });
-    await expect(isLetIn()).rejects.toMatchObject({ code: 'project-not-found' });
+    await expect(canActivate()).rejects.toMatchObject({ code: 'project-not-found' });
   });
 });

@@ -1,29 +1,29 @@
 import type { CanActivate, ExecutionContext } from '@nestjs/common';
 import { Inject, Injectable } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { ContextRequest } from '../common/http/request-context';
 import { linearizable } from '../common/http/request-context';
-import { refuseProgram } from '../common/caller';
+import { rejectApiToken } from '../common/caller';
 import { pointerOf } from '@config-guardian/values';
 import { reject, Rejected } from '../common/problems/rejected';
 import { commandIdOf } from '../common/http/middleware/context.middleware';
-import { readConsistencyOf, readParameters, refuseOtherParameters } from '../common/http/read-query';
+import { parseReadConsistency, readParameters, rejectUnknownParameters } from '../common/http/read-query';
 import type { Permission, PermissionSubject } from '../consensus/command';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { Credential } from './admin-authentication';
 import { AdminAuthentication } from './admin-authentication';
 import { requireActor } from '../users/users.permissions';
 import { requireOwnCertificate } from './own-certificate';
-import { RoutesRules } from './route-rules';
+import { RouteRulesCache } from './route-rules';
 import { UserLimitGuard } from './user-limit.guard';
 
 /**
  * The leader sends a heartbeat every 100 ms. If the state is older than this limit, the request waits for the barrier,
  * which reports a missing leader.
  */
-const recentMs = 250;
+const maxStateAgeMs = 250;
 
 /**
  * The only guard of the admin API. A token without a valid signature is rejected immediately. Other requests wait for
@@ -33,22 +33,22 @@ const recentMs = 250;
  */
 @Injectable()
 export class AccessGuard implements CanActivate {
-  readonly #isLimited: boolean;
-  readonly #routes: RoutesRules;
+  readonly #isRateLimited: boolean;
+  readonly #routes: RouteRulesCache;
 
   constructor(
     reflector: Reflector,
     private readonly consensus: ConsensusService,
     private readonly authentication: AdminAuthentication,
     private readonly userLimit: UserLimitGuard,
-    @Inject(ENVIRONMENT) { rateLimitAdmin }: Pick<Environment, 'rateLimitAdmin'>,
+    @Inject(SETTINGS) { rateLimitAdmin }: Pick<Settings, 'rateLimitAdmin'>,
   ) {
-    this.#isLimited = rateLimitAdmin !== null;
-    this.#routes = new RoutesRules(reflector);
+    this.#isRateLimited = rateLimitAdmin !== null;
+    this.#routes = new RouteRulesCache(reflector);
   }
 
   async canActivate(execution: ExecutionContext): Promise<boolean> {
-    const { isPublic, permission, isChange, isCheckedAgainOnApply, isForPrograms, takesQuery, takesBody } =
+    const { isPublic, permission, isWrite, isCheckedAgainOnApply, allowsApiTokens, takesQuery, takesBody } =
       this.#routes.of(execution);
     if (isPublic) return true;
     if (!permission)
@@ -56,8 +56,8 @@ export class AccessGuard implements CanActivate {
     const request = execution.switchToHttp().getRequest<ContextRequest>();
     const { context } = request;
     // Writes take no consistency parameters, because they are evaluated at their position in the log.
-    if (!takesQuery) refuseOtherParameters(request, isChange ? noParameters : readParameters);
-    const consistency = isChange ? linearizable : readConsistencyOf(request);
+    if (!takesQuery) rejectUnknownParameters(request, isWrite ? noParameters : readParameters);
+    const consistency = isWrite ? linearizable : parseReadConsistency(request);
     const subject = { projectId: request.query['projectId'], ...request.params };
     const credential = await this.authentication.verify(request);
     // `apply` checks users and roles, but not the email address in a client certificate or If-None-Match.
@@ -72,16 +72,16 @@ export class AccessGuard implements CanActivate {
     if (consistency.level === 'local') context.stateAgeMs = () => this.consensus.stateAgeMs;
     const caller = this.authentication.requireCaller(credential);
     if (context.certifiedEmails) requireOwnCertificate(context, requireActor(this.consensus.state, caller).email);
-    if (context.bodyRefusal) throw context.bodyRefusal;
-    if (!takesBody) refuseMembers(request.body);
+    if (context.bodyRejection) throw context.bodyRejection;
+    if (!takesBody) rejectUnexpectedBody(request.body);
     Object.assign(context, caller);
     context.sessionId = 'familyId' in credential ? credential.familyId : null;
-    if (this.#isLimited) await this.userLimit.canActivate(execution);
-    if (caller.token && !isForPrograms) refuseProgram();
+    if (this.#isRateLimited) await this.userLimit.canActivate(execution);
+    if (caller.token && !allowsApiTokens) rejectApiToken();
     if (context.idempotencyKey !== null) {
       context.commandId = commandIdOf(caller.token?.tokenId ?? String(caller.actorId), context.idempotencyKey);
       // A retried request gets its original result, even if that change removed the caller's permission.
-      if (this.consensus.keptOutcome(context)) return true;
+      if (this.consensus.findStoredOutcome(context)) return true;
     }
     this.consensus.checkPermission(permission, caller, subject);
     return true;
@@ -89,7 +89,7 @@ export class AccessGuard implements CanActivate {
 
   #isAllowedByRecentState(credential: Credential, permission: Permission, subject: PermissionSubject): boolean {
     // `apply` checks users and roles, but not whether a session has ended.
-    if (this.authentication.endsWithLogin(credential) || this.consensus.stateAgeMs > recentMs) return false;
+    if (this.authentication.isBoundToSession(credential) || this.consensus.stateAgeMs > maxStateAgeMs) return false;
     try {
       this.consensus.checkPermission(permission, this.authentication.requireCaller(credential), subject);
       return true;
@@ -106,7 +106,7 @@ const noParameters: ReadonlySet<string> = new Set();
  * Rejects a body on a route that does not read one, so that the caller does not assume it had an effect. An empty
  * object is accepted, because some clients always send one.
  */
-function refuseMembers(body: unknown): void {
+function rejectUnexpectedBody(body: unknown): void {
   if (body === undefined) return;
   if (typeof body !== 'object' || body === null || Array.isArray(body))
     reject('validation-failed', { errors: [{ pointer: '', message: 'is not allowed on this route' }] });

@@ -5,16 +5,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { aConsensus, aContext } from '../../../../test/support/consensus';
 import { aMachineWithUsers, asRoot } from '../../../../test/support/members';
-import { accountsFeature } from '../accounts/accounts.feature';
-import { linkAccount } from '../accounts/commands/link-account.command';
-import type { JwtSecret } from '../common/settings/env';
+import { ssoFeature } from '../sso/sso.feature';
+import { linkAccount } from '../sso/commands/link-account.command';
+import type { JwtSecret } from '../common/settings/settings';
 import type { ContextRequest } from '../common/http/request-context';
 import { tokensFeature } from '../tokens/tokens.feature';
 import { updateUser } from '../users/commands/update-user.command';
 import { deleteUser } from '../users/commands/delete-user.command';
 import type { AuthRules } from '../common/settings/login-settings';
 import { AdminAuthentication } from './admin-authentication';
-import { AccessTokens, accessTokenTerms } from './access-tokens';
+import { AccessTokens, accessTokenOptions } from './access-tokens';
 import { AccessTokenSecrets } from './access-token-secrets';
 import { beginSession } from './commands/begin-session.command';
 import { endSession } from './commands/end-session.command';
@@ -35,7 +35,7 @@ function aVerifier(...secrets: readonly JwtSecret[]) {
 }
 
 function verifierWith(authRules: AuthRules, ...secrets: readonly JwtSecret[]) {
-  const machine = aMachineWithUsers(tokensFeature, accountsFeature);
+  const machine = aMachineWithUsers(tokensFeature, ssoFeature);
   const { consensus } = aConsensus(machine);
   const authentication = new AdminAuthentication(new JwtStrategy(secretsOf(...secrets)), consensus, { authRules });
   const barrier = jest.spyOn(consensus, 'barrier');
@@ -74,7 +74,7 @@ describe('an access token', () => {
   });
 
   it('is rejected with token-expired after it expires', async () => {
-    const signing = { ...accessTokenTerms, secret: current.secret, keyid: current.kid, subject: 'adam' };
+    const signing = { ...accessTokenOptions, secret: current.secret, keyid: current.kid, subject: 'adam' };
     const expired = jwt.sign({ exp: Math.floor(Date.now() / 1000) - 1 }, signing);
     await expect(aVerifier(current).authenticate(expired)).rejects.toMatchObject({ code: 'token-expired' });
   });
@@ -102,7 +102,7 @@ describe('an access token', () => {
     verify.mockRestore();
   });
 
-  const claims = { sub: 'adam', iss: accessTokenTerms.issuer, aud: accessTokenTerms.audience, exp: 4_000_000_000 };
+  const claims = { sub: 'adam', iss: accessTokenOptions.issuer, aud: accessTokenOptions.audience, exp: 4_000_000_000 };
   const signed = (payload: object, options: object = {}) =>
     jwt.sign(payload, { secret: current.secret, keyid: current.kid, ...options });
   const forged: readonly (readonly [string, string])[] = [
@@ -120,19 +120,19 @@ describe('an access token', () => {
     ['a null header', `${Buffer.from('null').toString('base64url')}.e30.x`],
   ];
 
-  it.each(forged)('is rejected with %s', async (_what, token) => {
+  it.each(forged)('is rejected with %s', async (_label, token) => {
     await expect(aVerifier(current).authenticate(token)).rejects.toMatchObject({ code: 'unauthenticated' });
   });
 
-  it.each(forged.slice(0, 2))('hints at mismatched JWT_SECRETS if it has %s', async (_what, token) => {
+  it.each(forged.slice(0, 2))('hints at mismatched JWT_SECRETS if it has %s', async (_label, token) => {
     await expect(aVerifier(current).authenticate(token)).rejects.toThrow(/the nodes have different JWT_SECRETS/);
   });
 
   it('is accepted only in the Authorization header', async () => {
     const { authentication } = aVerifier(current);
     const { accessToken } = tokensOf(secretsOf(current)).issue('adam');
-    const elsewhere = { headers: {}, query: { access_token: accessToken }, body: { access_token: accessToken } };
-    await expect(authentication.verify(elsewhere as unknown as Request)).rejects.toMatchObject({
+    const request = { headers: {}, query: { access_token: accessToken }, body: { access_token: accessToken } };
+    await expect(authentication.verify(request as unknown as Request)).rejects.toMatchObject({
       code: 'unauthenticated',
     });
   });
@@ -141,62 +141,71 @@ describe('an access token', () => {
 describe('a browser access token', () => {
   it('is revoked as soon as its session ends, unlike an unbound token', async () => {
     const { machine, authenticate } = aVerifier(current);
-    const login = { familyId: 'family', ttlMs: 900_000 };
+    const session = { familyId: 'family', ttlMs: 900_000 };
     const tokens = tokensOf(secretsOf(current));
-    const [ofBrowser, ofProgram] = [tokens.issue('adam', { ...login, isBound: true }), tokens.issue('adam', login)];
-    const begun = { ...login, userId: 'adam', tokenHash: 'x', checkedPasswordHash: 'adam-hash' };
-    machine.run(beginSession, begun);
-    await expect(authenticate(ofBrowser.accessToken)).resolves.toBe('adam');
+    const [browserToken, cliToken] = [
+      tokens.issue('adam', { ...session, isBound: true }),
+      tokens.issue('adam', session),
+    ];
+    const sessionPayload = { ...session, userId: 'adam', tokenHash: 'x', checkedPasswordHash: 'adam-hash' };
+    machine.run(beginSession, sessionPayload);
+    await expect(authenticate(browserToken.accessToken)).resolves.toBe('adam');
     machine.run(endSession, { familyId: 'family' });
-    await expect(authenticate(ofBrowser.accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
-    await expect(authenticate(ofProgram.accessToken)).resolves.toBe('adam');
+    await expect(authenticate(browserToken.accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
+    await expect(authenticate(cliToken.accessToken)).resolves.toBe('adam');
   });
 });
 
 it("revokes an SSO user's access token when the session ends, even outside the browser", async () => {
   const { machine, authenticate } = verifierWith('standard', current);
-  const login = { familyId: 'family', userId: 'adam', tokenHash: 'x', ttlMs: 900_000 };
-  const { accessToken } = tokensOf(secretsOf(current)).issue('adam', login);
+  const session = { familyId: 'family', userId: 'adam', tokenHash: 'x', ttlMs: 900_000 };
+  const { accessToken } = tokensOf(secretsOf(current)).issue('adam', session);
   const account = { issuer: 'https://login.example.com', subject: 'adam', userId: 'adam' };
   machine.run(linkAccount, { ...account, checkedPasswordHash: 'adam-hash', nextPasswordHash: 'of nobody' });
-  machine.run(beginSession, { ...login, checkedPasswordHash: 'of nobody' });
+  machine.run(beginSession, { ...session, checkedPasswordHash: 'of nobody' });
   await expect(authenticate(accessToken)).resolves.toBe('adam');
   machine.run(endSession, { familyId: 'family' });
   await expect(authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
 });
 
 describe('an access token with AUTH_RULES=strict', () => {
-  const login = { familyId: 'family', ttlMs: 900_000 };
-  const begun = { familyId: 'family', userId: 'adam', tokenHash: 'x', checkedPasswordHash: 'adam-hash', ttlMs: 1000 };
-  const { accessToken } = tokensOf(secretsOf(current)).issue('adam', login);
-  const ended = { code: 'unauthenticated' };
+  const session = { familyId: 'family', ttlMs: 900_000 };
+  const sessionPayload = {
+    familyId: 'family',
+    userId: 'adam',
+    tokenHash: 'x',
+    checkedPasswordHash: 'adam-hash',
+    ttlMs: 1000,
+  };
+  const { accessToken } = tokensOf(secretsOf(current)).issue('adam', session);
+  const unauthenticated = { code: 'unauthenticated' };
 
   it('is revoked as soon as its session ends', async () => {
     const { machine, authenticate } = verifierWith('strict', current);
-    await expect(authenticate(accessToken)).rejects.toMatchObject(ended);
-    machine.run(beginSession, begun);
+    await expect(authenticate(accessToken)).rejects.toMatchObject(unauthenticated);
+    machine.run(beginSession, sessionPayload);
     await expect(authenticate(accessToken)).resolves.toBe('adam');
     machine.run(endSession, { familyId: 'family' });
-    await expect(authenticate(accessToken)).rejects.toMatchObject(ended);
+    await expect(authenticate(accessToken)).rejects.toMatchObject(unauthenticated);
   });
 
   it('is revoked by a password change', async () => {
     const { machine, authenticate } = verifierWith('strict', current);
-    machine.run(beginSession, begun);
+    machine.run(beginSession, sessionPayload);
     machine.run(updateUser, { userId: 'adam', passwordHash: 'another', ifMatch: null }, asRoot);
-    await expect(authenticate(accessToken)).rejects.toMatchObject(ended);
+    await expect(authenticate(accessToken)).rejects.toMatchObject(unauthenticated);
   });
 
   it('is rejected if it has no session', async () => {
     const { authenticate } = verifierWith('strict', current);
-    const { accessToken: ofNone } = tokensOf(secretsOf(current)).issue('adam');
-    await expect(authenticate(ofNone)).rejects.toMatchObject(ended);
+    const { accessToken: sessionlessToken } = tokensOf(secretsOf(current)).issue('adam');
+    await expect(authenticate(sessionlessToken)).rejects.toMatchObject(unauthenticated);
   });
 
   it('waits for the read barrier before an unknown session is rejected', async () => {
     const { machine, authentication, barrier } = verifierWith('strict', current);
     barrier.mockImplementation(() => {
-      machine.run(beginSession, begun);
+      machine.run(beginSession, sessionPayload);
       return Promise.resolve(machine.index);
     });
     const request = { ...bearer(accessToken), context: aContext() } as unknown as ContextRequest;
@@ -205,7 +214,7 @@ describe('an access token with AUTH_RULES=strict', () => {
   });
 
   it('expires no later than its session', () => {
-    expect(tokensOf(secretsOf(current)).issue('adam', { ...login, ttlMs: 7_500 }).expiresIn).toBe(7);
+    expect(tokensOf(secretsOf(current)).issue('adam', { ...session, ttlMs: 7_500 }).expiresIn).toBe(7);
   });
 });
 

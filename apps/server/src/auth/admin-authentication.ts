@@ -2,42 +2,42 @@ import { Inject, Injectable } from '@nestjs/common';
 import { TokenExpiredError } from '@nestjs/jwt';
 import type { Request } from 'express';
 import type { Caller } from '../common/caller';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { ContextRequest } from '../common/http/request-context';
 import { linearizable } from '../common/http/request-context';
 import { reject, Rejected } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
-import { hasAccount } from '../users/accounts.table';
+import { hasSsoAccount } from '../users/accounts.table';
 import { refreshFamilies } from '../users/refresh-families.table';
 import { requireActor } from '../users/users.permissions';
 import { users } from '../users/users.table';
-import { bearerToken, JwtStrategy, unknownSecret } from './jwt.strategy';
-import { hashProgramToken, isProgramToken } from './program-token';
+import { bearerToken, JwtStrategy, unknownSecretMessage } from './jwt.strategy';
+import { hashApiToken, isApiToken } from './api-token';
 import { runStrategy } from './run-strategy';
 import type { VerifiedToken } from './verified-tokens';
-import { VerifiedTokens } from './verified-tokens';
+import { VerifiedTokenCache } from './verified-tokens';
 
 /** An API token is opaque. Its owner is looked up in the replicated state by hash. */
-export interface PresentedToken {
-  readonly programTokenHash: string;
+export interface ApiTokenCredential {
+  readonly apiTokenHash: string;
 }
 
 /** The credential in the Authorization header: an access token with a valid signature, or an API token. */
-export type Credential = VerifiedToken | PresentedToken;
+export type Credential = VerifiedToken | ApiTokenCredential;
 
-const isOfProgram = (credential: Credential): credential is PresentedToken => 'programTokenHash' in credential;
+const isApiTokenCredential = (credential: Credential): credential is ApiTokenCredential => 'apiTokenHash' in credential;
 
 /** Authenticates requests to the admin API. */
 @Injectable()
 export class AdminAuthentication {
-  readonly #verified = new VerifiedTokens();
+  readonly #verified = new VerifiedTokenCache();
   #tokenUsed: (tokenId: string) => void = () => undefined;
 
   constructor(
     private readonly strategy: JwtStrategy,
     private readonly consensus: ConsensusService,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'authRules'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'authRules'>,
   ) {}
 
   /** Calls the listener whenever an API token is accepted, possibly several times per request. */
@@ -51,7 +51,7 @@ export class AdminAuthentication {
    */
   async verify(request: Request): Promise<Credential> {
     const token = bearerToken(request);
-    if (token !== null && isProgramToken(token)) return { programTokenHash: hashProgramToken(token) };
+    if (token !== null && isApiToken(token)) return { apiTokenHash: hashApiToken(token) };
     const { authorization = '' } = request.headers;
     return this.#verified.find(authorization) ?? (await this.#verify(request, authorization));
   }
@@ -61,12 +61,12 @@ export class AdminAuthentication {
    * exist.
    */
   requireCaller(credential: Credential): Caller {
-    if (!isOfProgram(credential)) {
+    if (!isApiTokenCredential(credential)) {
       const { id } = requireActor(this.consensus.state, { actorId: credential.userId });
       if (!this.isKnown(credential)) reject('unauthenticated', 'This session has ended. Log in again.');
       return { actorId: id };
     }
-    const caller = this.consensus.callerWith(credential.programTokenHash);
+    const caller = this.consensus.callerForToken(credential.apiTokenHash);
     if (caller.token) this.#tokenUsed(caller.token.tokenId);
     return caller;
   }
@@ -76,8 +76,8 @@ export class AdminAuthentication {
    * was revoked, or it was just created on another node.
    */
   isKnown(credential: Credential): boolean {
-    if (isOfProgram(credential)) return this.consensus.isTokenKnown(credential.programTokenHash);
-    if (!this.endsWithLogin(credential)) return true;
+    if (isApiTokenCredential(credential)) return this.consensus.isTokenKnown(credential.apiTokenHash);
+    if (!this.isBoundToSession(credential)) return true;
     const { familyId } = credential;
     return familyId !== null && this.consensus.state.of(refreshFamilies).get(familyId) !== undefined;
   }
@@ -88,11 +88,11 @@ export class AdminAuthentication {
    * again), and to SSO users (who must lose access along with their SSO account). Other tokens work until they expire,
    * because scripts may log in and out in any order.
    */
-  endsWithLogin(credential: Credential): boolean {
-    if (isOfProgram(credential)) return false;
-    if (credential.isBound || this.environment.authRules === 'strict') return true;
+  isBoundToSession(credential: Credential): boolean {
+    if (isApiTokenCredential(credential)) return false;
+    if (credential.isBound || this.settings.authRules === 'strict') return true;
     const { state } = this.consensus;
-    return Boolean(state.of(users).get(credential.userId)?.returnedAt) || hasAccount(state, credential.userId);
+    return Boolean(state.of(users).get(credential.userId)?.returnedAt) || hasSsoAccount(state, credential.userId);
   }
 
   /**
@@ -101,25 +101,26 @@ export class AdminAuthentication {
    */
   async admit(request: ContextRequest): Promise<void> {
     const credential = await this.verify(request);
-    const isThere = isOfProgram(credential) || this.consensus.state.of(users).get(credential.userId) !== undefined;
-    if (!isThere || !this.isKnown(credential)) await this.consensus.barrier(linearizable, request.context.deadline);
+    const userExists =
+      isApiTokenCredential(credential) || this.consensus.state.of(users).get(credential.userId) !== undefined;
+    if (!userExists || !this.isKnown(credential)) await this.consensus.barrier(linearizable, request.context.deadline);
     this.requireCaller(credential);
   }
 
   async #verify(request: Request, authorization: string): Promise<VerifiedToken> {
-    const token = (await runStrategy(this.strategy, request, asRejection)) as VerifiedToken;
-    this.#verified.keep(authorization, token);
+    const token = (await runStrategy(this.strategy, request, toRejection)) as VerifiedToken;
+    this.#verified.add(authorization, token);
     return token;
   }
 }
 
 /** Returns true if the token was signed with an unknown secret, for example by a node with different secrets. */
-const isSignedElsewhere = (reason: unknown): boolean =>
-  reason instanceof Error && [unknownSecret, 'invalid signature'].includes(reason.message);
+const hasUnknownSignature = (reason: unknown): boolean =>
+  reason instanceof Error && [unknownSecretMessage, 'invalid signature'].includes(reason.message);
 
-function asRejection(reason: unknown): Rejected {
+function toRejection(reason: unknown): Rejected {
   if (reason instanceof TokenExpiredError) return new Rejected('token-expired');
-  if (!isSignedElsewhere(reason)) return new Rejected('unauthenticated');
+  if (!hasUnknownSignature(reason)) return new Rejected('unauthenticated');
   const detail =
     'The token was signed with a secret that this node does not have. Log in again. If the error keeps ' +
     'recurring, check whether the nodes have different JWT_SECRETS.';

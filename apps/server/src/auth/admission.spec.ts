@@ -15,7 +15,7 @@ const secrets = {
   find: () => createSecretKey(Buffer.from(secret)),
 } as unknown as AccessTokenSecrets;
 
-function aGate() {
+function setUp() {
   const machine = aMachineWithUsers();
   const { consensus } = aConsensus(machine);
   const barrier = jest.spyOn(consensus, 'barrier');
@@ -30,13 +30,13 @@ function aGate() {
 
 describe('a request with a body', () => {
   it('is admitted without a barrier when its user is known', async () => {
-    const { authentication, barrier, requestOf } = aGate();
+    const { authentication, barrier, requestOf } = setUp();
     await expect(authentication.admit(requestOf('adam'))).resolves.toBeUndefined();
     expect(barrier).not.toHaveBeenCalled();
   });
 
   it('is admitted if its user was just created on another node', async () => {
-    const { authentication, barrier, machine, requestOf } = aGate();
+    const { authentication, barrier, machine, requestOf } = setUp();
     barrier.mockImplementation(() => {
       const user = { userId: 'eve', email: 'eve@example.com', name: null, passwordHash: 'x', isAdmin: false };
       machine.run(createUser, user, asRoot);
@@ -46,7 +46,7 @@ describe('a request with a body', () => {
   });
 
   it('is rejected if its token is invalid or its user does not exist', async () => {
-    const { authentication, barrier, requestOf } = aGate();
+    const { authentication, barrier, requestOf } = setUp();
     const forged = { headers: { authorization: 'Bearer a.b.c' }, context: aContext() } as unknown as ContextRequest;
     await expect(authentication.admit(forged)).rejects.toMatchObject({ code: 'unauthenticated' });
     expect(barrier).not.toHaveBeenCalled();

@@ -1,6 +1,6 @@
 import { Body, Controller, HttpCode, Post } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiResponse, ApiTags } from '@nestjs/swagger';
-import { Created } from '../common/http/answer.interceptor';
+import { Created } from '../common/http/response.interceptor';
 import { Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { JwtModule } from '@nestjs/jwt';
 import { ThrottlerModule } from '@nestjs/throttler';
-import { ENVIRONMENT } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
 import { RequestLimits } from '../limits/request-limits';
 import { UsersModule } from '../users/users.module';
 import { AccessTokenSecrets } from './access-token-secrets';
@@ -9,8 +9,8 @@ import { AccessTokens } from './access-tokens';
 import { AdminAuthentication } from './admin-authentication';
 import { AuthController } from './auth.controller';
 import { AuthService } from './auth.service';
-import { ExpiredSessions } from './expired-sessions';
-import { OlderFingerprints } from './older-fingerprints';
+import { ExpiredSessionPurge } from './expired-session-purge';
+import { LegacyFingerprintMigration } from './legacy-fingerprint-migration';
 import { JwtStrategy } from './jwt.strategy';
 import { SessionsController } from './sessions.controller';
 import { SessionsService } from './sessions.service';
@@ -19,7 +19,7 @@ import { UserLimitGuard, userThrottling } from './user-limit.guard';
 @Module({
   imports: [
     JwtModule.register({}),
-    ThrottlerModule.forRootAsync({ useFactory: userThrottling, inject: [RequestLimits, ENVIRONMENT] }),
+    ThrottlerModule.forRootAsync({ useFactory: userThrottling, inject: [RequestLimits, SETTINGS] }),
     UsersModule,
   ],
   controllers: [AuthController, SessionsController],
@@ -28,9 +28,9 @@ import { UserLimitGuard, userThrottling } from './user-limit.guard';
     AccessTokens,
     AdminAuthentication,
     AuthService,
-    ExpiredSessions,
+    ExpiredSessionPurge,
     JwtStrategy,
-    OlderFingerprints,
+    LegacyFingerprintMigration,
     SessionsService,
     UserLimitGuard,
   ],

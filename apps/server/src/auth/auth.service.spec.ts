@@ -13,7 +13,7 @@ import { AccessTokens } from './access-tokens';
 import { AccessTokenSecrets } from './access-token-secrets';
 import { AuthService } from './auth.service';
 import { CredentialCheck } from '../users/credential-check';
-import { PasswordWork } from '../users/password-work';
+import { PasswordHasher } from '../users/password-hasher';
 import type { SecurityNotice, SecurityNotices } from '../users/security-notices';
 
 const refreshTokenTtlMs = 60 * 60_000;
@@ -22,13 +22,13 @@ const password = 'correct horse';
 /** Uses bcrypt's lowest cost, to keep tests with many failed logins fast. */
 const cheapHash = hash(createHash('sha256').update(password).digest('base64'), 4);
 
-interface Given {
+interface ServiceOptions {
   readonly authRules?: AuthRules;
   readonly members?: number;
   readonly rateLimitAdmin?: number;
 }
 
-async function aService({ authRules = 'standard', members = 1, rateLimitAdmin }: Given = {}) {
+async function aService({ authRules = 'standard', members = 1, rateLimitAdmin }: ServiceOptions = {}) {
   const machine = aMachineWithUsers();
   machine.run(updateUser, { userId: 'adam', passwordHash: await cheapHash, ifMatch: null }, asRoot);
   const { consensus } = aConsensus(
@@ -41,29 +41,29 @@ async function aService({ authRules = 'standard', members = 1, rateLimitAdmin }:
     dataDir: '/nowhere',
   });
   const accessTokens = new AccessTokens(new JwtService({}), secrets, { accessTokenTtlMs: 60_000 });
-  const told: SecurityNotice[] = [];
-  const notices = { send: (notice: SecurityNotice) => void told.push(notice) } as SecurityNotices;
+  const sentNotices: SecurityNotice[] = [];
+  const notices = { send: (notice: SecurityNotice) => void sentNotices.push(notice) } as SecurityNotices;
   const service = new AuthService(
     consensus,
-    new CredentialCheck(consensus, new FailureLimits(), new PasswordWork({ passwordPeppers: null })),
+    new CredentialCheck(consensus, new FailureLimits(), new PasswordHasher({ passwordPeppers: null })),
     accessTokens,
     notices,
     new RequestLimits(),
     { refreshTokenTtlMs, authRules, rateLimitAdmin: rateLimitAdmin ?? null, passwordLogin: 'everybody', oidcName: '' },
   );
-  return { machine, service, told };
+  return { machine, service, told: sentNotices };
 }
 
 describe('login', () => {
   it('returns a token pair and the user, without the password hash', async () => {
     const { service } = await aService();
-    const answer = await service.login({ email, password }, aContext());
-    expect(answer).toMatchObject({
+    const response = await service.login({ email, password }, aContext());
+    expect(response).toMatchObject({
       tokenType: 'Bearer',
       expiresIn: 60,
       user: { id: 'adam', email: 'adam@example.com' },
     });
-    expect(Object.keys(answer.user)).not.toContain('passwordHash');
+    expect(Object.keys(response.user)).not.toContain('passwordHash');
   });
 
   it('sets the actor for the access log on login and on refresh', async () => {
@@ -77,9 +77,9 @@ describe('login', () => {
   it('returns the same error for a wrong password and an unknown email address, and writes no log entry', async () => {
     const { machine, service } = await aService();
     const { index } = machine;
-    const refusal = { code: 'invalid-credentials', detail: {} };
-    await expect(service.login({ email, password: 'wrong' }, aContext())).rejects.toMatchObject(refusal);
-    await expect(service.login({ email: 'nobody@example.com', password }, aContext())).rejects.toMatchObject(refusal);
+    const rejection = { code: 'invalid-credentials', detail: {} };
+    await expect(service.login({ email, password: 'wrong' }, aContext())).rejects.toMatchObject(rejection);
+    await expect(service.login({ email: 'nobody@example.com', password }, aContext())).rejects.toMatchObject(rejection);
     expect(machine.index).toBe(index);
   });
 
@@ -97,12 +97,12 @@ describe('login', () => {
     jest.restoreAllMocks();
   });
 
-  const failing = (service: AuthService, address: string) =>
+  const failLogin = (service: AuthService, address: string) =>
     service.login({ email, password: 'wrong' }, aContext({ address })).catch((error) => error.code);
 
   it('locks an account for an IP address after ten failures, even with the right password', async () => {
     const { service } = await aService();
-    const codes = await Promise.all(Array.from({ length: 12 }, () => failing(service, '198.51.100.1')));
+    const codes = await Promise.all(Array.from({ length: 12 }, () => failLogin(service, '198.51.100.1')));
     expect(codes.filter((code) => code === 'invalid-credentials')).toHaveLength(10);
     expect(codes.filter((code) => code === 'rate-limited')).toHaveLength(2);
     const blocked = service.login({ email, password }, aContext({ address: '198.51.100.1' }));
@@ -114,9 +114,9 @@ describe('login', () => {
 
   it('lets the owner log in from another address while one address is locked out', async () => {
     const { service } = await aService();
-    for (let n = 0; n < 50; n += 1) await failing(service, '198.51.100.1');
-    const atHome = aContext({ address: '192.0.2.1' });
-    await expect(service.login({ email, password }, atHome)).resolves.toMatchObject({ user: { id: 'adam' } });
+    for (let n = 0; n < 50; n += 1) await failLogin(service, '198.51.100.1');
+    const ownerContext = aContext({ address: '192.0.2.1' });
+    await expect(service.login({ email, password }, ownerContext)).resolves.toMatchObject({ user: { id: 'adam' } });
   });
 
   it('locks an account for all addresses after fifty failures in an hour, despite successful logins in between', async () => {
@@ -124,7 +124,7 @@ describe('login', () => {
     const codes: string[] = [];
     for (let n = 0; n < 52; n += 1) {
       if (n % 20 === 10 && n < 50) await service.login({ email, password }, aContext({ address: '192.0.2.1' }));
-      codes.push(await failing(service, `198.51.100.${n}`));
+      codes.push(await failLogin(service, `198.51.100.${n}`));
     }
     expect(codes.filter((code) => code === 'invalid-credentials')).toHaveLength(50);
     expect(codes.slice(50)).toEqual(['rate-limited', 'rate-limited']);
@@ -135,16 +135,16 @@ describe('login', () => {
   it('divides the limit of fifty among the nodes, which share no counters without Redis', async () => {
     const { service } = await aService({ members: 5 });
     const codes: string[] = [];
-    for (let n = 0; n < 11; n += 1) codes.push(await failing(service, `198.51.100.${n}`));
+    for (let n = 0; n < 11; n += 1) codes.push(await failLogin(service, `198.51.100.${n}`));
     expect(codes).toEqual([...Array<string>(10).fill('invalid-credentials'), 'rate-limited']);
   });
 
   it('resets the failure count after a successful login', async () => {
     const { service } = await aService();
-    const wrong = () => service.login({ email, password: 'wrong' }, aContext()).catch((error) => error.code);
-    for (let n = 0; n < 9; n += 1) await wrong();
+    const failOnce = () => service.login({ email, password: 'wrong' }, aContext()).catch((error) => error.code);
+    for (let n = 0; n < 9; n += 1) await failOnce();
     await service.login({ email, password }, aContext());
-    for (let n = 0; n < 9; n += 1) await expect(wrong()).resolves.toBe('invalid-credentials');
+    for (let n = 0; n < 9; n += 1) await expect(failOnce()).resolves.toBe('invalid-credentials');
     await expect(service.login({ email, password }, aContext())).resolves.toMatchObject({ user: { id: 'adam' } });
   });
 
@@ -157,8 +157,8 @@ describe('login', () => {
   it('does not count successful logins against an address', async () => {
     const { service } = await aService();
     for (let n = 0; n < 101; n += 1) await service.login({ email, password }, aContext());
-    const refusal = { code: 'invalid-credentials' };
-    await expect(service.login({ email, password: 'wrong' }, aContext())).rejects.toMatchObject(refusal);
+    const rejection = { code: 'invalid-credentials' };
+    await expect(service.login({ email, password: 'wrong' }, aContext())).rejects.toMatchObject(rejection);
   });
 
   it('locks out a network after a hundred failures, without affecting other networks', async () => {
@@ -193,17 +193,17 @@ describe('session lifetime', () => {
     const login = await service.login({ email, password }, aContext());
     const [family] = machine.state.of(refreshFamilies).all();
     expect(Date.parse(family?.expiresAt ?? '') - Date.parse(family?.createdAt ?? '')).toBe(hourMs / 2);
-    const begun = Date.parse(family?.createdAt ?? '');
-    jest.useFakeTimers({ now: begun, doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] });
+    const startedAt = Date.parse(family?.createdAt ?? '');
+    jest.useFakeTimers({ now: startedAt, doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] });
     let { refreshToken } = login;
     for (let times = 1; times <= 24; times += 1) {
-      jest.setSystemTime(begun + times * 29 * 60_000);
+      jest.setSystemTime(startedAt + times * 29 * 60_000);
       ({ refreshToken } = await service.refresh(refreshToken, aContext()));
     }
-    jest.setSystemTime(begun + 12 * hourMs - 20_000);
+    jest.setSystemTime(startedAt + 12 * hourMs - 20_000);
     const last = await service.refresh(refreshToken, aContext());
     expect(last.expiresIn).toBe(20);
-    jest.setSystemTime(begun + 12 * hourMs);
+    jest.setSystemTime(startedAt + 12 * hourMs);
     await expect(service.refresh(last.refreshToken, aContext())).rejects.toMatchObject({ code: 'token-expired' });
   });
 
@@ -217,7 +217,7 @@ describe('session lifetime', () => {
 
 describe('refresh', () => {
   it('rotates the token pair, and ends the session and notifies the user if a token is reused', async () => {
-    const { service, told } = await aService();
+    const { service, told: sentNotices } = await aService();
     const first = await service.login({ email, password }, aContext());
     const second = await service.refresh(first.refreshToken, aContext());
     const third = await service.refresh(second.refreshToken, aContext());
@@ -225,7 +225,7 @@ describe('refresh', () => {
     await expect(service.refresh(first.refreshToken, aContext())).rejects.toMatchObject({ code: 'token-reused' });
     await expect(service.refresh(third.refreshToken, aContext())).rejects.toMatchObject({ code: 'unauthenticated' });
     const notice = { kind: 'refresh-token-reused', userId: 'adam', email: 'adam@example.com', actorId: null };
-    expect(told).toEqual([{ ...notice, requestId: expect.any(String) }]);
+    expect(sentNotices).toEqual([{ ...notice, requestId: expect.any(String) }]);
   });
 
   it('accepts one of two concurrent refreshes and treats the other as token reuse', async () => {

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { RequestContext } from '../common/http/request-context';
 import { linearizable } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
@@ -16,7 +16,7 @@ import { normalizeEmail, publicUser } from '../users/user.rules';
 import { requireActor } from '../users/users.permissions';
 import type { UserEntity } from '../users/user.entity';
 import { users } from '../users/users.table';
-import type { LoginOfToken } from './access-tokens';
+import type { TokenSession } from './access-tokens';
 import { AccessTokens } from './access-tokens';
 import type { LoggedInDto, LoginDto, TokenPairDto } from './auth.dto';
 import { beginSession } from './commands/begin-session.command';
@@ -25,7 +25,7 @@ import { renewSession } from './commands/renew-session.command';
 import { CredentialCheck } from '../users/credential-check';
 import { requireOwnCertificate } from './own-certificate';
 import type { RefreshToken } from './refresh-token';
-import { mintRefreshToken, readRefreshToken } from './refresh-token';
+import { mintRefreshToken, parseRefreshToken } from './refresh-token';
 
 interface PresentedToken {
   readonly token: RefreshToken;
@@ -46,13 +46,13 @@ export class AuthService {
     private readonly accessTokens: AccessTokens,
     private readonly notices: SecurityNotices,
     limits: RequestLimits,
-    @Inject(ENVIRONMENT)
-    private readonly environment: Pick<
-      Environment,
+    @Inject(SETTINGS)
+    private readonly settings: Pick<
+      Settings,
       'refreshTokenTtlMs' | 'authRules' | 'rateLimitAdmin' | 'passwordLogin' | 'oidcName'
     >,
   ) {
-    this.#limit = limits.aMinute('login', environment.rateLimitAdmin);
+    this.#limit = limits.perMinute('login', settings.rateLimitAdmin);
   }
 
   async login({ email, password }: LoginDto, context: RequestContext, isBound = false): Promise<LoggedInDto> {
@@ -62,20 +62,20 @@ export class AuthService {
     const user = await this.credentials.check(email, password, context);
     if (user.suspendedAt) reject('forbidden', suspendedDetail);
     this.#requirePasswordLogin(user, context);
-    await this.#count(user.id);
+    await this.#consumeRateLimit(user.id);
     const token = mintRefreshToken();
     const { familyId, tokenHash } = token;
-    const ttlMs = sessionTtlMs(this.environment);
+    const ttlMs = sessionTtlMs(this.settings);
     const payload = { familyId, userId: user.id, tokenHash, checkedPasswordHash: user.passwordHash, ttlMs };
     await this.consensus.execute(beginSession, payload, context);
     // For the access log.
     context.actorId = user.id;
-    return { ...this.#pair(user.id, token, { ttlMs, isBound }), user: publicUser(user) };
+    return { ...this.#issueTokens(user.id, token, { ttlMs, isBound }), user: publicUser(user) };
   }
 
   /** With SSO, password login can be restricted to administrators as a fallback for provider outages. */
   #requirePasswordLogin(user: UserEntity, { requestId }: RequestContext): void {
-    const { passwordLogin, oidcName } = this.environment;
+    const { passwordLogin, oidcName } = this.settings;
     if (passwordLogin === 'everybody') return;
     if (!user.isAdmin) reject('forbidden', `Password login is restricted to administrators. Sign in with ${oidcName}.`);
     this.notices.send({ kind: 'password-used', userId: user.id, email: user.email, actorId: user.id, requestId });
@@ -85,15 +85,18 @@ export class AuthService {
    * Builds the login response for a session that another command started. Set `isBound` for a browser, whose access
    * tokens are revoked with the session.
    */
-  begun(
+  toLoginResponse(
     userId: string,
     token: RefreshToken,
     context: RequestContext,
     { isBound }: { readonly isBound: boolean },
   ): LoggedInDto {
     context.actorId = userId;
-    const terms = { ttlMs: sessionTtlMs(this.environment), isBound };
-    return { ...this.#pair(userId, token, terms), user: publicUser(requireActor(this.consensus.state, context)) };
+    const options = { ttlMs: sessionTtlMs(this.settings), isBound };
+    return {
+      ...this.#issueTokens(userId, token, options),
+      user: publicUser(requireActor(this.consensus.state, context)),
+    };
   }
 
   refresh(refreshToken: string, context: RequestContext): Promise<TokenPairDto> {
@@ -113,22 +116,22 @@ export class AuthService {
    * exist.
    */
   async resume(refreshToken: string, context: RequestContext): Promise<TokenPairDto | undefined> {
-    const token = readRefreshToken(refreshToken);
+    const token = parseRefreshToken(refreshToken);
     if (!token) return undefined;
     const find = () => this.consensus.state.of(refreshFamilies).get(token.familyId);
     // Skip the barrier if this node knows the session, so that reads work without a leader.
     if (!find()) await this.consensus.barrier(linearizable, context.deadline);
     const family = find();
-    const leftMs = family?.tokenHash === token.tokenHash ? Date.parse(family.expiresAt) - this.consensus.now : 0;
-    if (!family || leftMs <= 0) return undefined;
+    const remainingMs = family?.tokenHash === token.tokenHash ? Date.parse(family.expiresAt) - this.consensus.now : 0;
+    if (!family || remainingMs <= 0) return undefined;
     requireOwnCertificate(context, this.consensus.state.of(users).get(family.userId)?.email ?? '');
     context.actorId = family.userId;
-    return this.#pair(family.userId, token, { ttlMs: leftMs, isBound: true });
+    return this.#issueTokens(family.userId, token, { ttlMs: remainingMs, isBound: true });
   }
 
   async #renew(
     refreshToken: string,
-    successorOf: (token: RefreshToken) => RefreshToken,
+    nextToken: (token: RefreshToken) => RefreshToken,
     context: RequestContext,
     isBound: boolean,
   ): Promise<TokenPairDto> {
@@ -137,24 +140,24 @@ export class AuthService {
       return reject('unauthenticated', 'The refresh token is invalid or its session has ended. Log in again.');
     const { token, family } = presented;
     requireOwnCertificate(context, this.consensus.state.of(users).get(family.userId)?.email ?? '');
-    await this.#count(family.userId);
-    const next = successorOf(token);
-    const ttlMs = sessionTtlMs(this.environment, { createdAt: family.createdAt, now: this.consensus.now });
+    await this.#consumeRateLimit(family.userId);
+    const next = nextToken(token);
+    const ttlMs = sessionTtlMs(this.settings, { createdAt: family.createdAt, now: this.consensus.now });
     const { familyId, tokenHash: presentedHash } = token;
     const payload = { familyId, presentedHash, nextHash: next.tokenHash, ttlMs };
     const { userId, reused } = (await this.consensus.execute(renewSession, payload, context)).result;
-    if (reused) return this.#refuseReuse(userId, context);
+    if (reused) return this.#rejectReuse(userId, context);
     context.actorId = userId;
-    return this.#pair(userId, next, { ttlMs, isBound });
+    return this.#issueTokens(userId, next, { ttlMs, isBound });
   }
 
   /** Rate limited here, because each login writes a log entry and no guard limits requests without an access token. */
-  async #count(userId: string): Promise<void> {
+  async #consumeRateLimit(userId: string): Promise<void> {
     const allowance = await this.#limit?.consume(userId);
     if (allowance && !allowance.isAllowed) throw rateLimited(allowance.resetMs);
   }
 
-  #refuseReuse(userId: string, { requestId }: RequestContext): never {
+  #rejectReuse(userId: string, { requestId }: RequestContext): never {
     const email = this.consensus.state.of(users).get(userId)?.email;
     // The token was used twice, perhaps by its owner and a thief.
     if (email !== undefined)
@@ -171,15 +174,19 @@ export class AuthService {
    * Returns the token only if its family exists. Otherwise anyone could fill the Raft log by sending made-up tokens.
    */
   async #findPresented(refreshToken: string, { deadline }: RequestContext): Promise<PresentedToken | undefined> {
-    const token = readRefreshToken(refreshToken);
+    const token = parseRefreshToken(refreshToken);
     if (!token) return undefined;
     await this.consensus.barrier(linearizable, deadline);
     const family = this.consensus.state.of(refreshFamilies).get(token.familyId);
     return family && { token, family };
   }
 
-  #pair(userId: string, { text, familyId }: RefreshToken, terms: Omit<LoginOfToken, 'familyId'>): TokenPairDto {
-    const { accessToken, expiresIn } = this.accessTokens.issue(userId, { familyId, ...terms });
+  #issueTokens(
+    userId: string,
+    { text, familyId }: RefreshToken,
+    options: Omit<TokenSession, 'familyId'>,
+  ): TokenPairDto {
+    const { accessToken, expiresIn } = this.accessTokens.issue(userId, { familyId, ...options });
     return { accessToken, refreshToken: text, tokenType: 'Bearer', expiresIn };
   }
 }
@@ -188,21 +195,21 @@ const minuteMs = 60_000;
 const strictIdleMs = 30 * minuteMs;
 const strictLifetimeMs = 12 * 60 * minuteMs;
 
-type Terms = Pick<Environment, 'refreshTokenTtlMs' | 'authRules'>;
+type SessionSettings = Pick<Settings, 'refreshTokenTtlMs' | 'authRules'>;
 
 /**
  * Returns how long a session that starts or is renewed now stays valid without another renewal. Rejects with
  * `token-expired`.
  */
 export function sessionTtlMs(
-  { refreshTokenTtlMs, authRules }: Terms,
+  { refreshTokenTtlMs, authRules }: SessionSettings,
   renewed?: { readonly createdAt: string; readonly now: number },
 ): number {
   if (authRules === 'standard') return refreshTokenTtlMs;
   const ttlMs = Math.min(refreshTokenTtlMs, strictIdleMs);
   if (!renewed) return ttlMs;
-  const leftMs = Date.parse(renewed.createdAt) + strictLifetimeMs - renewed.now;
-  return leftMs > 0
-    ? Math.min(ttlMs, leftMs)
+  const remainingMs = Date.parse(renewed.createdAt) + strictLifetimeMs - renewed.now;
+  return remainingMs > 0
+    ? Math.min(ttlMs, remainingMs)
     : reject('token-expired', 'This session has reached its maximum lifetime. Log in again.');
 }

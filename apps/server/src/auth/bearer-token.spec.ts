@@ -1,6 +1,6 @@
 import { bearerToken } from './jwt.strategy';
 
-const tokenIn = (authorization?: string) =>
+const parse = (authorization?: string) =>
   bearerToken({ headers: authorization === undefined ? {} : { authorization } });
 
 describe('bearerToken', () => {
@@ -14,11 +14,11 @@ describe('bearerToken', () => {
     ['', null],
     [undefined, null],
   ])('parses %j as %j', (authorization, token) => {
-    expect(tokenIn(authorization)).toBe(token);
+    expect(parse(authorization)).toBe(token);
   });
 
   it('ignores an oversized header', () => {
-    expect(tokenIn(`Bearer ${'a'.repeat(4089)}`)).toHaveLength(4089);
-    expect(tokenIn(`Bearer ${'a'.repeat(4090)}`)).toBeNull();
+    expect(parse(`Bearer ${'a'.repeat(4089)}`)).toHaveLength(4089);
+    expect(parse(`Bearer ${'a'.repeat(4090)}`)).toBeNull();
   });
 });

@@ -2,17 +2,17 @@ import { Injectable } from '@nestjs/common';
 import { PassportStrategy } from '@nestjs/passport';
 import { Strategy } from 'passport-jwt';
 import { AccessTokenSecrets } from './access-token-secrets';
-import { accessTokenTerms } from './access-tokens';
+import { accessTokenOptions } from './access-tokens';
 import type { VerifiedToken } from './verified-tokens';
 import type { IncomingMessage } from 'node:http';
 
-export const unknownSecret = 'the token is signed with an unknown secret';
+export const unknownSecretMessage = 'the token is signed with an unknown secret';
 
 /** Verifies `Authorization: Bearer <access token>` with the secret identified by the token's `kid`. */
 @Injectable()
 export class JwtStrategy extends PassportStrategy(Strategy, 'jwt') {
   constructor(secrets: AccessTokenSecrets) {
-    const { algorithm, issuer, audience } = accessTokenTerms;
+    const { algorithm, issuer, audience } = accessTokenOptions;
     super({
       jwtFromRequest: bearerToken,
       algorithms: [algorithm],
@@ -20,7 +20,7 @@ export class JwtStrategy extends PassportStrategy(Strategy, 'jwt') {
       audience,
       secretOrKeyProvider: (_request, token: string, done) => {
         const secret = secrets.find(kidOf(token));
-        if (secret === undefined) done(new Error(unknownSecret));
+        if (secret === undefined) done(new Error(unknownSecretMessage));
         // passport-jwt passes the key through unchanged, but its types do not allow a KeyObject.
         else done(null, secret as unknown as Buffer);
       },
@@ -47,7 +47,7 @@ function kidOf(token: string): string {
 
 const scheme = 'bearer ';
 /** Our access tokens are about 400 characters long. */
-const longestHeader = 4096;
+const maxHeaderLength = 4096;
 
 /**
  * Returns the token from `Authorization: Bearer <token>`, or null. Replaces the passport-jwt extractor, which takes
@@ -55,7 +55,7 @@ const longestHeader = 4096;
  */
 export function bearerToken({ headers }: Pick<IncomingMessage, 'headers'>): string | null {
   const { authorization = '' } = headers;
-  if (authorization.length > longestHeader) return null;
+  if (authorization.length > maxHeaderLength) return null;
   if (authorization.slice(0, scheme.length).toLowerCase() !== scheme) return null;
   const token = authorization.slice(scheme.length).trim();
   return token === '' ? null : token;

@@ -1,9 +1,9 @@
-import { mintRefreshToken, readRefreshToken } from './refresh-token';
+import { mintRefreshToken, parseRefreshToken } from './refresh-token';
 
 describe('a refresh token', () => {
   it('parses to the same value that was minted', () => {
     const token = mintRefreshToken();
-    expect(readRefreshToken(token.text)).toEqual(token);
+    expect(parseRefreshToken(token.text)).toEqual(token);
     expect(token.familyId).toMatch(/^[0-9a-f]{64}$/);
     expect(token.tokenHash).toMatch(/^[0-9a-f]{64}$/);
   });
@@ -27,5 +27,5 @@ describe('a refresh token', () => {
     `${'a'.repeat(22)}.${'b'.repeat(42)}`,
     `${'a'.repeat(22)}.${'b'.repeat(43)}\n`,
     'a'.repeat(200),
-  ])('does not match %j', (text) => expect(readRefreshToken(text)).toBeUndefined());
+  ])('does not match %j', (text) => expect(parseRefreshToken(text)).toBeUndefined());
 });

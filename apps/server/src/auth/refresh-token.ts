@@ -11,7 +11,7 @@ export interface RefreshToken {
   readonly tokenHash: string;
 }
 
-const form = /^([A-Za-z0-9_-]{22})\.[A-Za-z0-9_-]{43}$/;
+const pattern = /^([A-Za-z0-9_-]{22})\.[A-Za-z0-9_-]{43}$/;
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 const toRefreshToken = (family: string, text: string): RefreshToken => ({
@@ -27,7 +27,7 @@ export function mintRefreshToken(family = randomBytes(16).toString('base64url'))
 }
 
 /** Parses a token sent by a client. Returns undefined if it is malformed. */
-export function readRefreshToken(text: string): RefreshToken | undefined {
-  const family = form.exec(text)?.[1];
+export function parseRefreshToken(text: string): RefreshToken | undefined {
+  const family = pattern.exec(text)?.[1];
   return family === undefined ? undefined : toRefreshToken(family, text);
 }

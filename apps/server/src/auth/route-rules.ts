@@ -4,7 +4,7 @@ import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum';
 import { Reflector } from '@nestjs/core';
 import {
   checkedAgainOnApply,
-  openToPrograms,
+  allowsApiTokens,
   proposes,
   publicRoute,
   requiredPermission,
@@ -15,9 +15,9 @@ import type { Permission } from '../consensus/command';
 export interface RouteRules {
   readonly isPublic: boolean;
   readonly permission: Permission | undefined;
-  readonly isChange: boolean;
+  readonly isWrite: boolean;
   readonly isCheckedAgainOnApply: boolean;
-  readonly isForPrograms: boolean;
+  readonly allowsApiTokens: boolean;
   /** Whether the handler has a `@Query()` or `@Body()` parameter. If so, its DTO defines the accepted input. */
   readonly takesQuery: boolean;
   readonly takesBody: boolean;
@@ -26,15 +26,15 @@ export interface RouteRules {
 type Route = Pick<ExecutionContext, 'getHandler' | 'getClass'>;
 
 /** Caches the rules of each handler, because every request needs them. */
-export class RoutesRules {
-  readonly #known = new Map<unknown, Map<unknown, RouteRules>>();
+export class RouteRulesCache {
+  readonly #cache = new Map<unknown, Map<unknown, RouteRules>>();
 
   constructor(private readonly reflector: Reflector) {}
 
   of(route: Route): RouteRules {
     const [controller, handler] = [route.getClass(), route.getHandler()];
-    let handlers = this.#known.get(controller);
-    if (!handlers) this.#known.set(controller, (handlers = new Map()));
+    let handlers = this.#cache.get(controller);
+    if (!handlers) this.#cache.set(controller, (handlers = new Map()));
     let rules = handlers.get(handler);
     if (!rules) handlers.set(handler, (rules = this.#read(route)));
     return rules;
@@ -47,16 +47,16 @@ export class RoutesRules {
     return {
       isPublic: metadataOf<boolean>(publicRoute) ?? false,
       permission: metadataOf<Permission>(requiredPermission),
-      isChange: metadataOf<boolean>(proposes) ?? false,
+      isWrite: metadataOf<boolean>(proposes) ?? false,
       isCheckedAgainOnApply: metadataOf<boolean>(checkedAgainOnApply) ?? false,
-      isForPrograms: metadataOf<boolean>(openToPrograms) ?? false,
-      takesQuery: takes(RouteParamtypes.QUERY, route),
-      takesBody: takes(RouteParamtypes.BODY, route),
+      allowsApiTokens: metadataOf<boolean>(allowsApiTokens) ?? false,
+      takesQuery: hasParameter(RouteParamtypes.QUERY, route),
+      takesBody: hasParameter(RouteParamtypes.BODY, route),
     };
   }
 }
 
-function takes(kind: RouteParamtypes, route: Route): boolean {
+function hasParameter(kind: RouteParamtypes, route: Route): boolean {
   const parameters: unknown = Reflect.getMetadata(ROUTE_ARGS_METADATA, route.getClass(), route.getHandler().name);
   return Object.keys(parameters ?? {}).some((name) => name.startsWith(`${kind}:`));
 }

@@ -7,7 +7,7 @@ export interface RequestStrategy {
 /**
  * The callbacks through which a strategy reports its result. Passport adds them to a per-request copy of the strategy.
  */
-interface Ending {
+interface StrategyCallbacks {
   success(user: unknown): void;
   fail(reason?: unknown): void;
   error(error: unknown): void;
@@ -24,13 +24,13 @@ export function runStrategy(
   toError: (reason: unknown) => Error,
 ): Promise<unknown> {
   return new Promise((resolve, reject) => {
-    const ending: Ending = {
+    const callbacks: StrategyCallbacks = {
       success: resolve,
       fail: (reason) => reject(toError(reason)),
       error: reject,
       pass: () => reject(toError(undefined)),
     };
-    const attempt = Object.assign(Object.create(strategy) as RequestStrategy, ending);
+    const attempt = Object.assign(Object.create(strategy) as RequestStrategy, callbacks);
     attempt.authenticate(request, {});
   });
 }

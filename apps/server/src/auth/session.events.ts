@@ -5,7 +5,7 @@ interface SessionEvent {
   readonly userId: string;
 }
 
-export const sessionBegun = defineEvent('session.begun')<SessionEvent>();
+export const sessionStarted = defineEvent('session.begun')<SessionEvent>();
 export const sessionRenewed = defineEvent('session.renewed')<SessionEvent>();
 export const sessionEnded = defineEvent('session.ended')<
   SessionEvent & { readonly reason: 'logout' | 'reuse' | 'displaced' | 'expired' }

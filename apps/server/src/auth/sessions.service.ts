@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { Page, PageQuery } from '../common/http/page';
 import { decodeCursor, toPage } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
@@ -9,7 +9,7 @@ import { reject, Rejected } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
 import { encodeKey } from '../consensus/state/table-definition';
 import { CredentialCheck } from '../users/credential-check';
-import { hasAccount } from '../users/accounts.table';
+import { hasSsoAccount } from '../users/accounts.table';
 import { refreshFamilies } from '../users/refresh-families.table';
 import { requireActor } from '../users/users.permissions';
 import { endSession } from './commands/end-session.command';
@@ -21,7 +21,7 @@ export class SessionsService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly credentials: CredentialCheck,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxResponseBytes'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
   list({ limit, cursor }: PageQuery, context: RequestContext): Page<SessionDto> {
@@ -30,7 +30,7 @@ export class SessionsService {
     const after = cursor === undefined ? undefined : encodeKey([...decodeCursor(cursor, 1)]);
     return toPage(
       state.of(refreshFamilies).list('byUser', [user.id], { after }),
-      { limit, maxBytes: this.environment.maxResponseBytes },
+      { limit, maxBytes: this.settings.maxResponseBytes },
       ({ id, createdAt, expiresAt }) => ({ id, isCurrent: id === context.sessionId, createdAt, expiresAt }),
       ({ id }) => [id],
     );
@@ -41,21 +41,21 @@ export class SessionsService {
     const user = requireActor(this.consensus.state, context);
     // SSO users have no password to confirm.
     if (currentPassword !== undefined)
-      await this.credentials.check(user.email, currentPassword, context).catch(namingCurrentPassword);
-    else if (!hasAccount(this.consensus.state, user.id))
+      await this.credentials.check(user.email, currentPassword, context).catch(rethrowAsFieldError);
+    else if (!hasSsoAccount(this.consensus.state, user.id))
       reject('validation-failed', { errors: [{ pointer: '/currentPassword', message: 'is required' }] });
-    const own = Array.from(this.consensus.state.of(refreshFamilies).list('byUser', [user.id]), ({ id }) => id);
-    const ended = sessionId === undefined ? own : own.filter((id) => id === sessionId);
+    const sessionIds = Array.from(this.consensus.state.of(refreshFamilies).list('byUser', [user.id]), ({ id }) => id);
+    const idsToEnd = sessionId === undefined ? sessionIds : sessionIds.filter((id) => id === sessionId);
     // Send one command per session, each with its own command ID.
     await Promise.all(
-      ended.map((familyId) =>
+      idsToEnd.map((familyId) =>
         this.consensus.execute(endSession, { familyId }, { ...context, commandId: randomUUID() }),
       ),
     );
   }
 }
 
-function namingCurrentPassword(error: unknown): never {
+function rethrowAsFieldError(error: unknown): never {
   if (!(error instanceof Rejected) || error.code !== 'invalid-credentials') throw error;
   throw new Rejected(error.code, { errors: [{ pointer: '/currentPassword', message: 'is incorrect' }] });
 }

@@ -3,7 +3,7 @@ import type { MachineWithLog } from '../../../../test/support/state-machine';
 import { deleteUser } from '../users/commands/delete-user.command';
 import { updateUser } from '../users/commands/update-user.command';
 import { refreshFamilies } from '../users/refresh-families.table';
-import { beginSession, maxSessionsOfUser } from './commands/begin-session.command';
+import { beginSession, maxSessionsPerUser } from './commands/begin-session.command';
 import { endSession } from './commands/end-session.command';
 import { purgeExpiredSessions } from './commands/purge-expired-sessions.command';
 import { renewSession } from './commands/renew-session.command';
@@ -44,9 +44,9 @@ describe('beginSession', () => {
   it('is rejected if the password changed after it was checked, or the user was deleted', () => {
     const machine = aMachineWithUsers();
     machine.run(updateUser, { userId: 'adam', passwordHash: 'another', ifMatch: null }, asRoot);
-    expect(machine.refused(beginSession, begin())).toBe('invalid-credentials');
+    expect(machine.expectRejection(beginSession, begin())).toBe('invalid-credentials');
     machine.run(deleteUser, { userId: 'edith', ifMatch: null }, asRoot);
-    expect(machine.refused(beginSession, begin('family', 'edith'))).toBe('invalid-credentials');
+    expect(machine.expectRejection(beginSession, begin('family', 'edith'))).toBe('invalid-credentials');
     expect(machine.state.of(refreshFamilies).size).toBe(0);
   });
 
@@ -57,13 +57,13 @@ describe('beginSession', () => {
     machine.run(deleteUser, { userId: 'adam', ifMatch: null }, asRoot);
     machine.run(updateUser, { userId: 'edith', passwordHash: 'another', ifMatch: null }, asRoot);
     expect(machine.state.of(refreshFamilies).size).toBe(0);
-    expect(machine.refused(renewSession, renew(1, 'of-edith'))).toBe('unauthenticated');
+    expect(machine.expectRejection(renewSession, renew(1, 'of-edith'))).toBe('unauthenticated');
   });
 
   it('evicts the least recently used session if the user has too many', () => {
     const machine = aMachineWithUsers();
     machine.run(beginSession, begin('of-edith', 'edith'));
-    for (let n = 0; n < maxSessionsOfUser; n += 1) machine.run(beginSession, begin(`f${n}`), { at: noon });
+    for (let n = 0; n < maxSessionsPerUser; n += 1) machine.run(beginSession, begin(`f${n}`), { at: noon });
     machine.run(renewSession, renew(1, 'f0'), { at: noon });
     const { events } = machine.append(beginSession, begin('one-more'));
     expect(events).toMatchObject([
@@ -73,7 +73,7 @@ describe('beginSession', () => {
     expect(familyOf(machine, 'f0')).toBeDefined();
     expect(familyOf(machine, 'f1')).toBeUndefined();
     expect(familyOf(machine, 'of-edith')).toBeDefined();
-    expect(machine.state.of(refreshFamilies).size).toBe(maxSessionsOfUser + 1);
+    expect(machine.state.of(refreshFamilies).size).toBe(maxSessionsPerUser + 1);
   });
 });
 
@@ -94,14 +94,14 @@ describe('renewSession', () => {
     const { outcome, events } = machine.append(renewSession, renew(1));
     expect(outcome).toEqual({ status: 'applied', result: { userId: 'adam', reused: true } });
     expect(events).toMatchObject([{ type: 'session.ended', payload: { familyId: 'family', reason: 'reuse' } }]);
-    expect(machine.refused(renewSession, renew(2))).toBe('unauthenticated');
+    expect(machine.expectRejection(renewSession, renew(2))).toBe('unauthenticated');
     expect(familyOf(machine, 'another')).toBeDefined();
   });
 
   it('is rejected as soon as the token expires, even before a purge', () => {
     const machine = aMachineWithUsers();
     machine.run(beginSession, begin(), { at: noon });
-    expect(machine.refused(renewSession, renew(1), { at: noon + ttlMs })).toBe('token-expired');
+    expect(machine.expectRejection(renewSession, renew(1), { at: noon + ttlMs })).toBe('token-expired');
   });
 
   it('records the user but no token hash in the audit log', () => {
@@ -123,7 +123,7 @@ describe('endSession', () => {
     const machine = aMachineWithUsers();
     machine.run(beginSession, begin());
     expect(machine.run(endSession, { familyId: 'family' })).toEqual({ userId: 'adam' });
-    expect(machine.refused(renewSession, renew(1))).toBe('unauthenticated');
+    expect(machine.expectRejection(renewSession, renew(1))).toBe('unauthenticated');
     const { outcome, events } = machine.append(endSession, { familyId: 'family' });
     expect(outcome).toEqual({ status: 'applied', result: { userId: null } });
     expect(events).toEqual([]);
@@ -144,6 +144,6 @@ describe('purgeExpiredSessions', () => {
 
   it('cannot be proposed by a user', () => {
     const machine = aMachineWithUsers();
-    expect(() => machine.attempt(purgeExpiredSessions, { familyIds: [] }, asRoot)).toThrow('the node itself');
+    expect(() => machine.attempt(purgeExpiredSessions, { familyIds: [] }, asRoot)).toThrow('on behalf of a user');
   });
 });

@@ -4,9 +4,9 @@ import type { ThrottlerModuleOptions, ThrottlerStorage } from '@nestjs/throttler
 import { ThrottlerGuard } from '@nestjs/throttler';
 import type { ThrottlerLimitDetail } from '@nestjs/throttler/dist/throttler.guard.interface';
 import type { Response } from 'express';
-import type { Environment } from '../common/settings/env';
+import type { Settings } from '../common/settings/settings';
 import type { ContextRequest } from '../common/http/request-context';
-import { rateLimited, tellAllowance } from '../limits/rate-limited';
+import { rateLimited, setRateLimitHeaders } from '../limits/rate-limited';
 import type { RequestLimit } from '../limits/request-limit';
 import type { RequestLimits } from '../limits/request-limits';
 
@@ -30,7 +30,7 @@ export class UserLimitGuard extends ThrottlerGuard {
     { limit, totalHits: used, timeToExpire }: ThrottlerLimitDetail,
   ): Promise<void> {
     const resetMs = 1_000 * timeToExpire;
-    tellAllowance(execution.switchToHttp().getResponse<Response>(), { limit, used, resetMs });
+    setRateLimitHeaders(execution.switchToHttp().getResponse<Response>(), { limit, used, resetMs });
     throw rateLimited(resetMs);
   }
 }
@@ -48,9 +48,9 @@ class SharedStorage implements ThrottlerStorage {
 
 export function userThrottling(
   limits: RequestLimits,
-  { rateLimitAdmin }: Pick<Environment, 'rateLimitAdmin'>,
+  { rateLimitAdmin }: Pick<Settings, 'rateLimitAdmin'>,
 ): ThrottlerModuleOptions {
   // Without a limit the guard does not run, but the library needs a value.
   const limit = rateLimitAdmin ?? Infinity;
-  return { throttlers: [{ limit, ttl: windowMs }], storage: new SharedStorage(limits.aMinute('user', limit)) };
+  return { throttlers: [{ limit, ttl: windowMs }], storage: new SharedStorage(limits.perMinute('user', limit)) };
 }

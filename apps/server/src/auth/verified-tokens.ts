@@ -12,23 +12,23 @@ export interface VerifiedToken {
   readonly expiresAt: number;
 }
 
-const mostKept = 10_000;
+const maxEntries = 10_000;
 
 /**
  * Caches tokens whose signature and claims have been verified. The result cannot change, because the secrets are fixed
  * for the life of the process. Expiry and the user are still checked on each request. Keys are hashed, so that no token
  * stays in memory.
  */
-export class VerifiedTokens {
-  readonly #kept = new LRUCache<string, VerifiedToken>({ max: mostKept });
+export class VerifiedTokenCache {
+  readonly #cache = new LRUCache<string, VerifiedToken>({ max: maxEntries });
 
   find(authorization: string): VerifiedToken | undefined {
-    const kept = this.#kept.get(hashOf(authorization));
-    return kept && Date.now() < kept.expiresAt * 1000 ? kept : undefined;
+    const cached = this.#cache.get(hashOf(authorization));
+    return cached && Date.now() < cached.expiresAt * 1000 ? cached : undefined;
   }
 
-  keep(authorization: string, token: VerifiedToken): void {
-    this.#kept.set(hashOf(authorization), token);
+  add(authorization: string, token: VerifiedToken): void {
+    this.#cache.set(hashOf(authorization), token);
   }
 }
 

@@ -5,7 +5,7 @@ import { PinoLogger } from 'nestjs-pino';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { namesOf } from '../common/http/middleware/access-log.middleware';
+import { requestLogFields } from '../common/http/middleware/access-log.middleware';
 import type { ContextRequest, RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
 import { release } from '../common/release';
@@ -17,7 +17,7 @@ import { Spool } from '../consensus/spool';
 import { writeBackup } from './write-backup';
 
 /** Lines are batched into larger chunks, because each chunk is sent to another thread for compression. */
-const pieceChars = 64 * 1024;
+const chunkChars = 64 * 1024;
 
 /** Streams backups from this node's database, one at a time. */
 @Injectable()
@@ -42,9 +42,9 @@ export class BackupDownload {
       const lines = await this.#lines();
       const first = await lines.next();
       const header = JSON.parse(first.value as string) as BackupHeader;
-      response.set(headersOf(header));
-      const about = { ...namesOf(response.req as ContextRequest), index: header.index };
-      void this.#stream(first.value as string, lines, response, about);
+      response.set(toResponseHeaders(header));
+      const logFields = { ...requestLogFields(response.req as ContextRequest), index: header.index };
+      void this.#stream(first.value as string, lines, response, logFields);
     } catch (error) {
       this.#isBusy = false;
       if (error instanceof DiskSpaceLow)
@@ -60,13 +60,16 @@ export class BackupDownload {
     return writeBackup(this.database.dataSource, this.registry.tables, origin);
   }
 
-  async #stream(first: string, lines: AsyncGenerator<string>, response: Response, about: object): Promise<void> {
+  async #stream(first: string, lines: AsyncGenerator<string>, response: Response, logFields: object): Promise<void> {
     try {
       await pipeline(Readable.from(prepend(first, lines)), createGzip(), response);
-      this.logger.info(about, 'backup completed');
+      this.logger.info(logFields, 'backup completed');
     } catch (error) {
       // The footer is missing, so the client can tell that the backup is incomplete.
-      this.logger.warn({ ...about, reason: error instanceof Error ? error.message : String(error) }, 'backup aborted');
+      this.logger.warn(
+        { ...logFields, reason: error instanceof Error ? error.message : String(error) },
+        'backup aborted',
+      );
       response.destroy();
     } finally {
       // Cleans up if the client disconnected before the first chunk.
@@ -76,7 +79,7 @@ export class BackupDownload {
   }
 }
 
-function headersOf({ clusterId, index, stateHash }: BackupHeader): Readonly<Record<string, string>> {
+function toResponseHeaders({ clusterId, index, stateHash }: BackupHeader): Readonly<Record<string, string>> {
   return {
     'Content-Type': 'application/gzip',
     'Content-Disposition': `attachment; filename="config-guardian-${clusterId}-${index}.backup.gz"`,
@@ -87,12 +90,12 @@ function headersOf({ clusterId, index, stateHash }: BackupHeader): Readonly<Reco
 }
 
 async function* prepend(first: string, lines: AsyncGenerator<string>): AsyncGenerator<string> {
-  let piece = first;
+  let chunk = first;
   for await (const line of lines) {
-    piece += line;
-    if (piece.length < pieceChars) continue;
-    yield piece;
-    piece = '';
+    chunk += line;
+    if (chunk.length < chunkChars) continue;
+    yield chunk;
+    chunk = '';
   }
-  if (piece !== '') yield piece;
+  if (chunk !== '') yield chunk;
 }

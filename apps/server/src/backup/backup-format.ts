@@ -30,6 +30,6 @@ export const tablesInBackup = (
   tables.filter(({ kind, isHashed, name }) => (kind === 'current' ? isHashed : name !== 'command_outcomes'));
 
 /** The file is not a backup, or is incomplete. */
-export class BackupRefused extends Error {
-  override readonly name = 'BackupRefused';
+export class InvalidBackupError extends Error {
+  override readonly name = 'InvalidBackupError';
 }

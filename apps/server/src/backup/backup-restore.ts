@@ -2,22 +2,22 @@ import { Injectable } from '@nestjs/common';
 import type { Request, Response } from 'express';
 import { PinoLogger } from 'nestjs-pino';
 import { Readable } from 'node:stream';
-import { namesOf } from '../common/http/middleware/access-log.middleware';
+import { requestLogFields } from '../common/http/middleware/access-log.middleware';
 import type { ContextRequest } from '../common/http/request-context';
-import { askForBody } from '../common/http/unreadable-requests';
+import { sendContinue } from '../common/http/unreadable-requests';
 import { reject, Rejected } from '../common/problems/rejected';
 import { CommandRegistry } from '../consensus/command.registry';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { ConsensusService } from '../consensus/consensus.service';
-import { BackupRefused } from './backup-format';
+import { InvalidBackupError } from './backup-format';
 import { requireEmptyCluster } from './empty-cluster.rules';
-import type { CheckedBackup, Restored } from './restore-backup';
+import type { CheckedBackup, RestoreResult } from './restore-backup';
 import { withBackup } from './restore-backup';
 import { Spool } from '../consensus/spool';
 import { Keyring } from '../encryption/keyring';
 
 const maxBytes = 1024 ** 3;
-const mostTries = 5;
+const maxAttempts = 5;
 const mediaTypes: ReadonlySet<string> = new Set(['application/gzip', 'application/x-gzip', 'application/octet-stream']);
 
 /** Restores a backup into an empty single-node cluster without restarting the process. */
@@ -34,24 +34,24 @@ export class BackupRestore {
     private readonly logger: PinoLogger,
   ) {}
 
-  async restore(request: Request, response: Response): Promise<Restored> {
+  async restore(request: Request, response: Response): Promise<RestoreResult> {
     if (this.#isBusy)
       reject('overloaded', { detail: 'A restore is already in progress on this node.', retryAfterSeconds: 5 });
     this.#requireEmpty();
     requireGzip(request);
     this.#isBusy = true;
     try {
-      askForBody(request, response);
+      sendContinue(request, response);
       const { nodeId } = this.consensus.status();
       const spool = await this.spool.directory();
       const body = Readable.from(limitSize(request));
       const { registry, consensus, keyring } = this;
       const { appliedIndex, sharesDatabase } = consensus;
       return await withBackup(body, { spool, nodeId, registry, keyring, appliedIndex, sharesDatabase }, (checked) =>
-        this.#install(checked, namesOf(request as ContextRequest)),
+        this.#install(checked, requestLogFields(request as ContextRequest)),
       );
     } catch (error) {
-      if (error instanceof BackupRefused) reject('backup-invalid', sentence(error.message));
+      if (error instanceof InvalidBackupError) reject('backup-invalid', toSentence(error.message));
       throw error;
     } finally {
       this.#isBusy = false;
@@ -59,17 +59,17 @@ export class BackupRestore {
   }
 
   /** Retries because another replica may write while this one is stopping, even if only to announce itself. */
-  async #install(checked: CheckedBackup, by: object): Promise<Restored> {
-    for (let tries = 1; ; tries += 1) {
+  async #install(checked: CheckedBackup, logFields: object): Promise<RestoreResult> {
+    for (let attempt = 1; ; attempt += 1) {
       try {
-        return await this.#replace(checked, by);
+        return await this.#replace(checked, logFields);
       } catch (error) {
-        if (!(error instanceof Rejected) || error.code !== 'overloaded' || tries === mostTries) throw error;
+        if (!(error instanceof Rejected) || error.code !== 'overloaded' || attempt === maxAttempts) throw error;
       }
     }
   }
 
-  async #replace({ backup, begin, install }: CheckedBackup, by: object): Promise<Restored> {
+  async #replace({ backup, begin, install }: CheckedBackup, logFields: object): Promise<RestoreResult> {
     const restored = await this.node.restart('A backup is being restored.', async (engine, dataSource) => {
       // Check again now that writes have stopped: the state may have changed while the body was being read.
       this.#requireEmpty();
@@ -77,7 +77,7 @@ export class BackupRestore {
       return engine.replace(dataSource, begin, appliedIndex, () => install(dataSource, this.registry));
     });
     const { clusterId, nodeId, index, takenAt } = backup;
-    this.logger.warn({ ...by, restored, from: { clusterId, nodeId, index, takenAt } }, 'backup restored');
+    this.logger.warn({ ...logFields, restored, from: { clusterId, nodeId, index, takenAt } }, 'backup restored');
     return restored;
   }
 
@@ -110,4 +110,4 @@ async function* limitSize(request: Request): AsyncGenerator<Buffer> {
   }
 }
 
-const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;

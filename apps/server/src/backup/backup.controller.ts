@@ -1,8 +1,8 @@
 import { Controller, Get, HttpCode, Post, Req, Res } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import type { Request, Response } from 'express';
-import { TakesItsTime } from '../common/http/answer.interceptor';
-import { ReadsStream, TakesStream } from '../common/http/api-docs';
+import { LongRunning } from '../common/http/response.interceptor';
+import { ReadsStream, AcceptsStream } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
 import { Executes, Requires } from '../consensus/access.decorators';
@@ -21,7 +21,7 @@ export class BackupController {
   ) {}
 
   @Get('backup')
-  @TakesItsTime()
+  @LongRunning()
   @Requires(systemAdmin)
   @ApiOperation({
     operationId: 'takeBackup',
@@ -44,7 +44,7 @@ export class BackupController {
 
   @Post('restore')
   @HttpCode(200)
-  @TakesItsTime()
+  @LongRunning()
   @Executes({ requires: systemAdmin })
   @ApiOperation({
     operationId: 'restoreBackup',
@@ -54,7 +54,7 @@ export class BackupController {
       'the node then briefly returns 503. Users and passwords are replaced by those in the backup. Requires a ' +
       'system administrator.',
   })
-  @TakesStream('application/gzip', RestoredDto, { problems: ['cluster-not-empty', 'backup-invalid'] })
+  @AcceptsStream('application/gzip', RestoredDto, { problems: ['cluster-not-empty', 'backup-invalid'] })
   restore(@Req() request: Request, @Res({ passthrough: true }) response: Response) {
     return this.upload.restore(request, response);
   }

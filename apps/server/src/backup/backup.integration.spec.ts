@@ -11,7 +11,7 @@ import type { TestDatabase } from '../../../../test/support/postgres';
 import { aConfigRow, aProjectRow, aRevisionRow, aSchemaRow } from '../../../../test/support/rows';
 import { aRowRegistry, databaseRows } from '../../../../test/support/state-rows';
 import { installSnapshot } from '../consensus/snapshots/install-snapshot';
-import { BackupRefused } from './backup-format';
+import { InvalidBackupError } from './backup-format';
 import { unpackBackup } from './unpack-backup';
 import { writeBackup } from './write-backup';
 
@@ -27,7 +27,7 @@ describe('backup and restore', () => {
   let lines: string[];
 
   const { tables } = aRowRegistry();
-  const aSource = async (): Promise<DataSource> => {
+  const openDataSource = async (): Promise<DataSource> => {
     const database = await aMigratedDatabase();
     databases.push(database);
     const opened = await openedDataSource(database.url);
@@ -40,7 +40,7 @@ describe('backup and restore', () => {
 
   beforeEach(async () => {
     directory = mkdtempSync(join(tmpdir(), 'config-guardian-backup-'));
-    source = await PersistedNode.boot(await aSource());
+    source = await PersistedNode.boot(await openDataSource());
     source.change({
       put: [
         ['projects', aProjectRow('project-1')],
@@ -69,18 +69,18 @@ describe('backup and restore', () => {
   });
 
   it('restores at an index above the one that the target node has already applied', async () => {
-    const ours = startIndexOf('another cluster', 10 ** 14);
-    const options = { directory, clusterId: owner.clusterId, beyond: ours };
+    const appliedIndex = startIndexOf('another cluster', 10 ** 14);
+    const options = { directory, clusterId: owner.clusterId, beyond: appliedIndex };
     const { snapshot } = await unpackBackup(Readable.from([zipped(lines)]), tables, options);
-    expect(snapshot.index).toBe(startIndexOf(owner.clusterId, ours));
-    expect(snapshot.index).toBeGreaterThan(ours);
+    expect(snapshot.index).toBe(startIndexOf(owner.clusterId, appliedIndex));
+    expect(snapshot.index).toBeGreaterThan(appliedIndex);
   });
 
   it('restores the same rows, history and state hash into another cluster, far above the old indexes', async () => {
     const { backup, snapshot } = await unpack(zipped(lines));
     expect(backup).toMatchObject({ clusterId: 'cluster', nodeId: 'node-1', index: source.index });
     expect(snapshot.index).toBe(startIndexOf(owner.clusterId, source.index));
-    const target = await PersistedNode.boot(await aSource());
+    const target = await PersistedNode.boot(await openDataSource());
     target.change({ put: [['projects', aProjectRow('project-2')]] });
     await target.flush();
     await target.persister.stop();
@@ -145,8 +145,8 @@ describe('backup and restore', () => {
       'unknown to this release',
     ],
   ])('rejects %s', async (_what, text, message) => {
-    const refused = unpack(text());
-    await expect(refused).rejects.toThrow(BackupRefused);
-    await expect(refused).rejects.toThrow(message);
+    const unpacking = unpack(text());
+    await expect(unpacking).rejects.toThrow(InvalidBackupError);
+    await expect(unpacking).rejects.toThrow(message);
   });
 });

@@ -6,23 +6,23 @@ import { projects } from '../projects/projects.table';
 import { schemas } from '../schemas/schemas.table';
 import { users } from '../users/users.table';
 
-const many = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
+const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /**
  * Rejects unless the whole state can be replaced without losing data: the cluster has one node, no projects, schemas or
  * configs, and no user except the first administrator. `members` is the size of the current Raft configuration.
  */
 export function requireEmptyCluster(state: StateView, members: number): void {
-  const wanted = [...state.of(clusterMembers).all()].filter(({ standing }) => standing !== 'removed').length;
-  const found = [
-    [Math.max(members, wanted), 1, 'member'],
+  const recordedMembers = [...state.of(clusterMembers).all()].filter(({ standing }) => standing !== 'removed').length;
+  const counts = [
+    [Math.max(members, recordedMembers), 1, 'member'],
     [state.of(projects).size, 0, 'project'],
     [state.of(schemas).size, 0, 'schema'],
     [state.of(configs).size, 0, 'config'],
     [state.of(users).size, 1, 'user'],
   ] as const;
-  const tooMany = found.filter(([count, allowed]) => count > allowed);
+  const tooMany = counts.filter(([count, allowed]) => count > allowed);
   if (tooMany.length === 0) return;
-  const what = tooMany.map(([count, , thing]) => many(count, thing)).join(', ');
-  reject('cluster-not-empty', `The cluster has ${what}. A backup is restored into a new cluster of one node.`);
+  const summary = tooMany.map(([count, , noun]) => pluralize(count, noun)).join(', ');
+  reject('cluster-not-empty', `The cluster has ${summary}. A backup is restored into a new cluster of one node.`);
 }

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fetchBackup } from './fetch-backup';
 
-const asked: string[] = [];
+const requestedPaths: string[] = [];
 const server = createServer(({ url = '' }, response) => {
-  asked.push(url);
+  requestedPaths.push(url);
   response.writeHead(307, { Location: '/elsewhere', Connection: 'close' }).end();
 });
 beforeAll(() => new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve)));
@@ -18,7 +18,7 @@ afterAll(() => {
 const fetchInto = (file: string): Promise<unknown> => {
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const credentials = { email: 'ada@example.com', password: 'nine purple lanterns', from: 'ADMIN_PASSWORD' };
-  return fetchBackup({ url, credentials, file, mayReplace: true, tables: [] });
+  return fetchBackup({ url, credentials, file, overwrite: true, tables: [] });
 };
 
 it.each([
@@ -30,10 +30,10 @@ it.each([
   ['is a directory', tmpdir(), `${tmpdir()} is a directory. Specify a file name.`],
 ])('sends no request if the output path %s', async (_what, file, message) => {
   await expect(fetchInto(file)).rejects.toThrow(message);
-  expect(asked).toEqual([]);
+  expect(requestedPaths).toEqual([]);
 });
 
 it('does not follow redirects, so the password reaches only the node', async () => {
   await expect(fetchInto(join(tmpdir(), 'never-written.gz'))).rejects.toThrow('cannot be reached');
-  expect(asked).toEqual(['/v1/auth/login']);
+  expect(requestedPaths).toEqual(['/v1/auth/login']);
 });

@@ -3,7 +3,7 @@ import { access, open, rename, rm, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { TableDefinition } from '../consensus/state/table-definition';
 import { checkBackup } from './unpack-backup';
-import type { Unpacked } from './unpack-backup';
+import type { UnpackedBackup } from './unpack-backup';
 
 export interface BackupRequest {
   readonly url: string;
@@ -11,7 +11,7 @@ export interface BackupRequest {
   readonly credentials: { readonly email: string; readonly password: string; readonly from: string };
   readonly file: string;
   /** Whether an existing file may be overwritten. */
-  readonly mayReplace: boolean;
+  readonly overwrite: boolean;
   readonly tables: readonly TableDefinition<object, string>[];
 }
 
@@ -28,10 +28,10 @@ export class BackupFailed extends Error {
 }
 
 /** Streams a backup into a temporary file, and renames it only once it is complete, verified and synced to disk. */
-export async function fetchBackup(request: BackupRequest): Promise<Unpacked & { readonly bytes: number }> {
+export async function fetchBackup(request: BackupRequest): Promise<UnpackedBackup & { readonly bytes: number }> {
   const file = resolve(request.file);
   const part = `${file}.part`;
-  await requirePlace(request, file);
+  await validateOutputPath(request, file);
   const body = await openBackup(request);
   try {
     await write(body, part);
@@ -48,13 +48,13 @@ export async function fetchBackup(request: BackupRequest): Promise<Unpacked & { 
 }
 
 /** Validates the output path before any request is made. */
-async function requirePlace({ file: given, mayReplace }: BackupRequest, file: string): Promise<void> {
+async function validateOutputPath({ file: requestedPath, overwrite }: BackupRequest, file: string): Promise<void> {
   const folder = dirname(file);
-  if (!(await isFolder(folder)))
-    throw new BackupFailed(`Cannot write ${given}: the directory ${folder} does not exist.`);
-  if (await isFolder(file)) throw new BackupFailed(`${given} is a directory. Specify a file name.`);
-  if (!mayReplace && (await exists(file)))
-    throw new BackupFailed(`${given} already exists. Choose another name, or use --force to overwrite it.`);
+  if (!(await isDirectory(folder)))
+    throw new BackupFailed(`Cannot write ${requestedPath}: the directory ${folder} does not exist.`);
+  if (await isDirectory(file)) throw new BackupFailed(`${requestedPath} is a directory. Specify a file name.`);
+  if (!overwrite && (await exists(file)))
+    throw new BackupFailed(`${requestedPath} already exists. Choose another name, or use --force to overwrite it.`);
 }
 
 async function openBackup({ url, credentials }: BackupRequest): Promise<ReadableStream<Uint8Array>> {
@@ -70,7 +70,7 @@ async function logIn(url: string, { email, password, from }: BackupRequest['cred
     headers: { 'Content-Type': 'application/json' },
     body: JSON.stringify({ email, password }),
   };
-  const answer = await send(url, '/v1/auth/login', init).catch((error: unknown) => {
+  const response = await send(url, '/v1/auth/login', init).catch((error: unknown) => {
     if (!(error instanceof BackupFailed) || error.status !== 401) throw error;
     throw new BackupFailed(
       `${error.message} Tried to log in as ${email} (ADMIN_EMAIL) with the password from ${from}. Check that the ` +
@@ -78,14 +78,14 @@ async function logIn(url: string, { email, password, from }: BackupRequest['cred
       error.status,
     );
   });
-  return ((await answer.json()) as { readonly accessToken: string }).accessToken;
+  return ((await response.json()) as { readonly accessToken: string }).accessToken;
 }
 
 async function send(url: string, path: string, init: RequestInit): Promise<Response> {
-  let answer: Response;
+  let response: Response;
   try {
     // Following a redirect could send the password to another host.
-    answer = await fetch(new URL(path, url), { ...init, redirect: 'error' });
+    response = await fetch(new URL(path, url), { ...init, redirect: 'error' });
   } catch (error) {
     const { cause } = error as Error;
     if (url.startsWith('https:') && cause instanceof Error && /wrong version number|packet length/.test(cause.message))
@@ -94,11 +94,11 @@ async function send(url: string, path: string, init: RequestInit): Promise<Respo
       `The node at ${url} cannot be reached: ${cause instanceof Error ? cause.message : String(error)}`,
     );
   }
-  if (answer.ok) return answer;
-  const { code, detail } = (await answer.json().catch(() => ({}))) as { code?: string; detail?: string };
+  if (response.ok) return response;
+  const { code, detail } = (await response.json().catch(() => ({}))) as { code?: string; detail?: string };
   throw new BackupFailed(
-    `The node returned ${answer.status} ${code ?? ''} for ${path}: ${detail ?? ''}`,
-    answer.status,
+    `The node returned ${response.status} ${code ?? ''} for ${path}: ${detail ?? ''}`,
+    response.status,
   );
 }
 
@@ -121,8 +121,8 @@ const exists = (path: string): Promise<boolean> =>
     () => false,
   );
 
-const isFolder = (path: string): Promise<boolean> =>
+const isDirectory = (path: string): Promise<boolean> =>
   stat(path).then(
-    (found) => found.isDirectory(),
+    (stats) => stats.isDirectory(),
     () => false,
   );

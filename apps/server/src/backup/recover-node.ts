@@ -1,5 +1,5 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
-import { loneMember, nodeOf, startIndexOf } from '@config-guardian/raft-node';
+import { singleNodeLog, nodeOf, startIndexOf } from '@config-guardian/raft-node';
 import type { ClusterMemberEntity } from '../cluster/cluster-member.entity';
 import { clusterMembers } from '../cluster/cluster-members.table';
 import { addMember } from '../cluster/commands/add-member.command';
@@ -34,7 +34,7 @@ export class NotRecoverable extends Error {
   override readonly name = 'NotRecoverable';
 }
 
-export async function recoveryOf(node: StoppedNode): Promise<Recovery> {
+export async function planRecovery(node: StoppedNode): Promise<Recovery> {
   const { log } = node;
   if (!log) throw new NotRecoverable('DATA_DIR contains no log: this node has never been a member of a cluster.');
   const { machine, stored } = await node.state();
@@ -60,45 +60,46 @@ export async function recoveryOf(node: StoppedNode): Promise<Recovery> {
 
 /** Makes the node the only member of a new cluster, keeping all of its data. Resolves with the new identity. */
 export async function recover(node: StoppedNode, { identity: former }: Recovery): Promise<NodeIdentity> {
-  const { identity, configuration } = loneMember(node.nodeId);
-  const state = await node.state(isKept);
+  const { identity, configuration } = singleNodeLog(node.nodeId);
+  const state = await node.state(shouldKeep);
   const { index: lastIndex, ...position } = state.machine.position;
   const start = { ...position, index: startIndexOf(identity.clusterId, lastIndex) };
   const succession = { clusterId: former.clusterId, succession: 'recovered', lastIndex } as const;
   const entries = [firstEntry(start, succession)];
   await node.replace({ identity, configuration, after: start, entries }, () =>
-    takeOver(node, state, { identity, start, membership: JSON.stringify(configuration) }),
+    writeRecoveredState(node, state, { identity, start, membership: JSON.stringify(configuration) }),
   );
   return identity;
 }
 
-const ofTheMembers: ReadonlySet<string> = new Set(
+const membershipCommandTypes: ReadonlySet<string> = new Set(
   [addMember, announceMember, demoteMember, promoteMember, removeMember].map(({ type }) => type),
 );
 
 /** Membership commands from the old cluster are dropped. */
-const isKept = ({ data }: CommittedEntry): boolean => data === null || !ofTheMembers.has(decodeEnvelope(data).type);
+const shouldKeep = ({ data }: CommittedEntry): boolean =>
+  data === null || !membershipCommandTypes.has(decodeEnvelope(data).type);
 
 /**
  * Writes three things in one transaction: the log entries that the database lacks, the new owner, and the start
  * position of the new log. Members of the old cluster are deleted and must join again.
  */
-async function takeOver(
+async function writeRecoveredState(
   { dataSource, registry }: StoppedNode,
   { machine, stored, applied }: StoppedState,
   { identity, start, membership }: { identity: NodeIdentity; start: StatePosition; membership: string },
 ): Promise<void> {
   const rows = new PendingRows(dataSource, registry.tables).of(applied);
-  const all = { position: start, membership, entries: applied.length, ...rows };
-  const whose = 'UPDATE raft_meta SET cluster_id = $1, incarnation = $2 WHERE id = 1';
+  const batch = { position: start, membership, entries: applied.length, ...rows };
+  const updateOwner = 'UPDATE raft_meta SET cluster_id = $1, incarnation = $2 WHERE id = 1';
   const extraStatements = [
     { text: 'DELETE FROM cluster_members', values: [] },
-    { text: whose, values: [identity.clusterId, identity.incarnation] },
+    { text: updateOwner, values: [identity.clusterId, identity.incarnation] },
   ];
   const session = await DatabaseSession.open(dataSource, 'config-guardian recover', undefined, { query_timeout: 0 });
   try {
     const options = { durable: true, disableTimeout: true, windowLength: machine.window.length, extraStatements };
-    await writeBatch(session, [all], stored.index, options);
+    await writeBatch(session, [batch], stored.index, options);
   } finally {
     session.close();
   }

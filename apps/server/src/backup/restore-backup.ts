@@ -1,5 +1,5 @@
-import type { FirstLog, LogContinuation } from '@config-guardian/raft-node';
-import { loneMember } from '@config-guardian/raft-node';
+import type { InitialLog, LogContinuation } from '@config-guardian/raft-node';
+import { singleNodeLog } from '@config-guardian/raft-node';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
@@ -7,17 +7,17 @@ import type { DataSource } from 'typeorm';
 import { newestClusterVersion } from '../common/release';
 import type { CommandRegistry } from '../consensus/command.registry';
 import type { NodeIdentity } from '../consensus/persister/meta';
-import { sharedOwner } from '../consensus/shared/shared-state';
-import { installSnapshot, SnapshotRefused } from '../consensus/snapshots/install-snapshot';
+import { sharedOwner } from '../consensus/shared-database/shared-state';
+import { installSnapshot, InvalidSnapshotError } from '../consensus/snapshots/install-snapshot';
 import { firstEntry } from '../consensus/succession/first-entry';
 import type { BackupHeader } from './backup-format';
 import { describeUndecryptable, KeyInventory } from '../encryption/key-inventory';
 import type { Keyring } from '../encryption/keyring';
-import { BackupRefused } from './backup-format';
-import type { Unpacked } from './unpack-backup';
+import { InvalidBackupError } from './backup-format';
+import type { UnpackedBackup } from './unpack-backup';
 import { unpackBackup } from './unpack-backup';
 
-export interface Restored {
+export interface RestoreResult {
   /** The log index of the restored state. It is far above the backup's index; see `startIndexOf`. */
   readonly index: number;
   readonly stateHash: string;
@@ -34,7 +34,7 @@ export interface CheckedBackup {
   readonly rows: number;
   /** The start of the new log. `install` fills the database and must run while nothing else writes to it. */
   readonly begin: LogContinuation;
-  install(dataSource: DataSource, registry: CommandRegistry): Promise<Restored>;
+  install(dataSource: DataSource, registry: CommandRegistry): Promise<RestoreResult>;
 }
 
 export interface RestoringNode {
@@ -57,17 +57,18 @@ export async function withBackup<Result>(
   await mkdir(spool, { recursive: true, mode: 0o700 });
   const directory = await mkdtemp(join(spool, 'restore-'));
   try {
-    const first = loneMember(nodeId);
+    const first = singleNodeLog(nodeId);
     const { clusterId } = first.identity;
     const unpacked = await unpackBackup(source, registry.tables, { directory, clusterId, beyond: appliedIndex });
     const { clusterVersion } = unpacked.backup;
     if (clusterVersion > newestClusterVersion) {
-      const mine = `but this build supports up to ${newestClusterVersion}`;
-      throw new BackupRefused(
-        `the backup requires cluster version ${clusterVersion}, ${mine}: restore it with a newer build`,
+      const supported = `but this build supports up to ${newestClusterVersion}`;
+      throw new InvalidBackupError(
+        `the backup requires cluster version ${clusterVersion}, ${supported}: restore it with a newer build`,
       );
     }
     const owner = sharesDatabase ? sharedOwner(clusterId) : first.identity;
+    // oxlint-disable-next-line react/rules-of-hooks -- `use` is the caller's callback, not a React hook.
     return await use(toCheckedBackup(unpacked, first, owner, directory, keyring));
   } finally {
     await rm(directory, { recursive: true, force: true });
@@ -75,24 +76,24 @@ export async function withBackup<Result>(
 }
 
 function toCheckedBackup(
-  { backup, snapshot, rows }: Unpacked,
-  { identity, configuration }: FirstLog,
+  { backup, snapshot, rows }: UnpackedBackup,
+  { identity, configuration }: InitialLog,
   newOwner: NodeIdentity,
   directory: string,
   keyring: Keyring,
 ): CheckedBackup {
   const { index, term } = snapshot;
-  const whose = { clusterId: backup.clusterId, succession: 'restored', lastIndex: backup.index } as const;
+  const succession = { clusterId: backup.clusterId, succession: 'restored', lastIndex: backup.index } as const;
   return {
     backup,
     rows,
-    begin: { identity, configuration, after: { index, term }, entries: [firstEntry(snapshot, whose)] },
+    begin: { identity, configuration, after: { index, term }, entries: [firstEntry(snapshot, succession)] },
     install: async (dataSource, registry) => {
       const membership = JSON.stringify(configuration);
-      const at = { index, membership };
-      const installing = installSnapshot(dataSource, registry, directory, at, { newOwner });
+      const target = { index, membership };
+      const installing = installSnapshot(dataSource, registry, directory, target, { newOwner });
       const { machine } = await installing.catch((error: unknown) => {
-        throw error instanceof SnapshotRefused ? new BackupRefused(error.message) : error;
+        throw error instanceof InvalidSnapshotError ? new InvalidBackupError(error.message) : error;
       });
       const { undecryptable } = await new KeyInventory(registry.encryptedColumns, keyring).take(machine.state);
       const warning = describeUndecryptable(undecryptable, keyring.keyIds);

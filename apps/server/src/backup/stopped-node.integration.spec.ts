@@ -22,23 +22,29 @@ import { encodeEnvelope } from '../consensus/envelope';
 import { Persister } from '../consensus/persister/persister';
 import { restoreState } from '../consensus/restore-state';
 import { formerClusters } from '../consensus/succession/former-clusters.table';
-import { GivenIndexes } from '../consensus/succession/given-indexes';
+import { IssuedIndexes } from '../consensus/succession/issued-indexes';
 import type { StateMachine } from '../consensus/state-machine';
 import type { NodeDatabase } from '../database/node-database';
-import { createRegistry } from '../every-feature';
+import { createRegistry } from '../features';
 import { createProject } from '../projects/commands/create-project.command';
 import { createFirstAdmin } from '../users/commands/create-first-admin.command';
 import { requireEmptyCluster } from './empty-cluster.rules';
-import { NotRecoverable, recover, recoveryOf } from './recover-node';
+import { NotRecoverable, recover, planRecovery } from './recover-node';
 import { StoppedNode } from './stopped-node';
 
 const members = ['node-1#first', 'node-2#first', 'node-3#first'].map((member) => {
   const [nodeId, incarnation] = member.split('#') as [string, string];
   return memberId(nodeId, incarnation);
 });
-const group = (voters: typeof members) => ({ voters, learners: [], outgoing: [], learnersNext: [], autoLeave: false });
+const toConfiguration = (voters: typeof members) => ({
+  voters,
+  learners: [],
+  outgoing: [],
+  learnersNext: [],
+  autoLeave: false,
+});
 
-const stamped = (data: Uint8Array): Uint8Array => {
+const withHeader = (data: Uint8Array): Uint8Array => {
   const header = Buffer.alloc(20);
   header.writeBigUInt64LE(BigInt(Date.UTC(2026, 0, 1)), 0);
   return Buffer.concat([header, data]);
@@ -55,7 +61,7 @@ class Entries {
     return this.#add('no-op', new Uint8Array(0));
   }
   configuration(voters: typeof members): this {
-    return this.#add('configuration', Buffer.from(JSON.stringify(group(voters))));
+    return this.#add('configuration', Buffer.from(JSON.stringify(toConfiguration(voters))));
   }
   command<Payload extends object>(
     { type, version }: Pick<CommandDefinition<Payload>, 'type' | 'version'>,
@@ -63,8 +69,8 @@ class Entries {
     actor: string | null = null,
   ): this {
     const id = `command-${this.all.length + 1}`;
-    const about = { id, type, version, actor, requestId: id, trace: null, fingerprint: id, birthIndex: 0, payload };
-    return this.#add('command', stamped(encodeEnvelope(about)));
+    const envelope = { id, type, version, actor, requestId: id, trace: null, fingerprint: id, birthIndex: 0, payload };
+    return this.#add('command', withHeader(encodeEnvelope(envelope)));
   }
   admin(): this {
     return this.command(createFirstAdmin, { userId: 'admin', email: 'admin@example.com', passwordHash: 'hash' });
@@ -75,8 +81,8 @@ class Entries {
   }
   announce(nodeId: string): this {
     const [raftAddress, apiAddress] = [`${nodeId}:7400`, `http://${nodeId}:8080`];
-    const of = { nodeId, incarnation: 'first', raftAddress, apiAddress, version: '0.1.0', clusterVersion: 1 };
-    return this.command(announceMember, of);
+    const payload = { nodeId, incarnation: 'first', raftAddress, apiAddress, version: '0.1.0', clusterVersion: 1 };
+    return this.command(announceMember, payload);
   }
 }
 
@@ -97,13 +103,13 @@ describe('StoppedNode', () => {
   });
 
   const open = (nodeId = 'node-1'): Promise<StoppedNode> => {
-    const kept = { start: () => Promise.resolve(source), stop: () => Promise.resolve() };
-    return StoppedNode.open({ nodeId, dataDir }, createRegistry(), kept as unknown as NodeDatabase);
+    const nodeDatabase = { start: () => Promise.resolve(source), stop: () => Promise.resolve() };
+    return StoppedNode.open({ nodeId, dataDir }, createRegistry(), nodeDatabase as unknown as NodeDatabase);
   };
 
   /** Sets up a stopped node with all entries in its log and the first `stored` entries in its database. */
-  async function left({ all }: Entries, stored: number, voters = members): Promise<void> {
-    const configuration = group(voters);
+  async function setUpStoppedNode({ all }: Entries, stored: number, voters = members): Promise<void> {
+    const configuration = toConfiguration(voters);
     writeContinuedLog(join(dataDir, 'log'), { identity, configuration, after: { index: 0, term: 0 }, entries: all });
     const range = { firstIndex: 1, lastIndex: all.length };
     const machine = await restoreState(source, createRegistry(), identity, range);
@@ -127,7 +133,7 @@ describe('StoppedNode', () => {
   }
 
   /** Starts the log as the node would, and returns the state machine once it has caught up. */
-  async function started(): Promise<StateMachine> {
+  async function startNode(): Promise<StateMachine> {
     const log = await openRaftLog<null>({
       directory: join(dataDir, 'log'),
       nodeId: 'node-1',
@@ -151,7 +157,7 @@ describe('StoppedNode', () => {
     return machine;
   }
 
-  const grown = (): Entries =>
+  const sampleEntries = (): Entries =>
     new Entries()
       .noOp()
       .admin()
@@ -163,37 +169,37 @@ describe('StoppedNode', () => {
       .configuration(members);
 
   it('recovers as a single-node cluster with all data from its database and log', async () => {
-    await left(grown(), 5);
+    await setUpStoppedNode(sampleEntries(), 5);
     const node = await open();
-    const recovery = await recoveryOf(node);
+    const recovery = await planRecovery(node);
     expect(recovery).toMatchObject({ identity, lastIndex: 8, lastTerm: 3, stored: { index: 5 } });
     expect(recovery.others.map(({ nodeId, row }) => [nodeId, row?.raftAddress])).toEqual([
       ['node-2', 'node-2:7400'],
       ['node-3', 'node-3:7400'],
     ]);
-    const now = await recover(node, recovery);
+    const newIdentity = await recover(node, recovery);
     await node.close();
-    expect(now.clusterId).not.toBe(identity.clusterId);
-    expect(now.incarnation).not.toBe(identity.incarnation);
+    expect(newIdentity.clusterId).not.toBe(identity.clusterId);
+    expect(newIdentity.incarnation).not.toBe(identity.incarnation);
     expect(readdirSync(dataDir)).toContainEqual(expect.stringMatching(/^log\.before-/));
 
-    const { state, position, membership } = await started();
+    const { state, position, membership } = await startNode();
     expect([...state.tables].find(({ definition }) => definition.name === 'cluster_members')?.size).toBe(0);
     expect([...state.tables].find(({ definition }) => definition.name === 'projects')?.size).toBe(2);
     // Two entries follow: the succession, and the no-op that starts the only voter's term.
-    const startIndex = startIndexOf(now.clusterId, 8);
+    const startIndex = startIndexOf(newIdentity.clusterId, 8);
     expect(position.index).toBe(startIndex + 2);
     expect([...state.of(formerClusters).all()]).toMatchObject([
       { clusterId: identity.clusterId, succession: 'recovered', lastIndex: 8, nextIndex: startIndex + 1 },
     ]);
-    expect(JSON.parse(membership)).toMatchObject({ voters: [memberId('node-1', now.incarnation)] });
+    expect(JSON.parse(membership)).toMatchObject({ voters: [memberId('node-1', newIdentity.incarnation)] });
     expect((await databaseRows(source))['cluster_members']).toEqual([]);
   });
 
   it('writes log-only entries to the database and never reuses an index of the old cluster', async () => {
-    await left(grown(), 2);
+    await setUpStoppedNode(sampleEntries(), 2);
     const node = await open();
-    const { clusterId } = await recover(node, await recoveryOf(node));
+    const { clusterId } = await recover(node, await planRecovery(node));
     await node.close();
     expect((await databaseRows(source))['projects']).toHaveLength(2);
     const log = await StoppedLog.open(join(dataDir, 'log'));
@@ -202,19 +208,19 @@ describe('StoppedNode', () => {
       [start.index + 1, 3, 'command'],
     ]);
     log.close();
-    const machine = await started();
-    const given = new GivenIndexes(clusterId, () => machine);
-    expect(given.ownFrom).toBe(start.index + 1);
-    expect(() => given.refuseForeign(8)).not.toThrow();
-    expect(() => given.refuseForeign(9)).toThrow('former cluster');
-    expect(() => given.refuseForeign(start.index)).toThrow('former cluster');
-    expect(() => given.refuseForeign(start.index + 1)).not.toThrow();
+    const machine = await startNode();
+    const issued = new IssuedIndexes(clusterId, () => machine);
+    expect(issued.firstOwnIndex).toBe(start.index + 1);
+    expect(() => issued.rejectForeignIndex(8)).not.toThrow();
+    expect(() => issued.rejectForeignIndex(9)).toThrow('former cluster');
+    expect(() => issued.rejectForeignIndex(start.index)).toThrow('former cluster');
+    expect(() => issued.rejectForeignIndex(start.index + 1)).not.toThrow();
   });
 
   it('changes nothing when a recovery is only planned', async () => {
-    await left(grown(), 5);
+    await setUpStoppedNode(sampleEntries(), 5);
     const node = await open();
-    await recoveryOf(node);
+    await planRecovery(node);
     await node.close();
     expect(readdirSync(dataDir)).toEqual(['log']);
     const log = await StoppedLog.open(join(dataDir, 'log'));
@@ -223,20 +229,20 @@ describe('StoppedNode', () => {
   });
 
   it("rejects another node's NODE_ID, which would count this node as lost", async () => {
-    await left(grown(), 5);
+    await setUpStoppedNode(sampleEntries(), 5);
     await expect(open('node-2')).rejects.toThrow(/belongs to node node-1, not to node-2.*set NODE_ID=node-1/);
     await (await open()).close();
   });
 
   it('needs no recovery when it is the only member', async () => {
-    await left(new Entries().noOp().admin(), 1, members.slice(0, 1));
+    await setUpStoppedNode(new Entries().noOp().admin(), 1, members.slice(0, 1));
     const node = await open();
-    await expect(recoveryOf(node)).rejects.toThrow(NotRecoverable);
+    await expect(planRecovery(node)).rejects.toThrow(NotRecoverable);
     await node.close();
   });
 
   it('is not empty when a project is in the log but not yet in the database', async () => {
-    await left(new Entries().noOp().admin().project('shop'), 2, members.slice(0, 1));
+    await setUpStoppedNode(new Entries().noOp().admin().project('shop'), 2, members.slice(0, 1));
     const node = await open();
     const { machine, stored } = await node.state();
     expect(stored.index).toBe(2);
@@ -245,7 +251,7 @@ describe('StoppedNode', () => {
   });
 
   it('is empty with only the first administrator, but not with a second member', async () => {
-    await left(new Entries().noOp().admin().announce('node-1'), 1, members.slice(0, 1));
+    await setUpStoppedNode(new Entries().noOp().admin().announce('node-1'), 1, members.slice(0, 1));
     const node = await open();
     const { machine } = await node.state();
     requireEmptyCluster(machine.state, node.membersOf(machine).length);
@@ -254,7 +260,7 @@ describe('StoppedNode', () => {
   });
 
   it('cannot be opened while the node is running', async () => {
-    await left(grown(), 5);
+    await setUpStoppedNode(sampleEntries(), 5);
     const running = await StoppedLog.open(join(dataDir, 'log'));
     await expect(open()).rejects.toThrow(DirectoryInUse);
     running.close();

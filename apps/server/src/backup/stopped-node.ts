@@ -10,7 +10,7 @@ import {
 import { join } from 'node:path';
 import type { DataSource } from 'typeorm';
 import type { CommandRegistry } from '../consensus/command.registry';
-import { settleHeld, swapLog } from '../consensus/log-swap';
+import { recoverLogSwapLocked, swapLog } from '../consensus/log-swap';
 import { RaftMetaEntity } from '../consensus/raft-meta.entity';
 import { restoreState } from '../consensus/restore-state';
 import type { Applied, StatePosition } from '../consensus/state-machine';
@@ -35,7 +35,7 @@ export class StoppedNode {
     readonly logDirectory: string,
     private readonly database: Pick<NodeDatabase, 'stop'>,
     private readonly unlock: () => void,
-    private held: { readonly log?: StoppedLog; release(): void },
+    private locked: { readonly log?: StoppedLog; release(): void },
   ) {}
 
   /** Throws DirectoryInUse if the node is running. Prepares the node as a normal start would, including migrations. */
@@ -49,11 +49,11 @@ export class StoppedNode {
     try {
       // Check the log's lock before touching the database. If the node is running against another database, only this
       // lock reveals it.
-      (await hold(logDirectory, nodeId)).release();
+      (await lockLog(logDirectory, nodeId)).release();
       const dataSource = await database.start([...registry.tables.map(({ entity }) => entity), RaftMetaEntity]);
-      await settleHeld(logDirectory, dataSource);
-      const held = await hold(logDirectory, nodeId);
-      return new StoppedNode(nodeId, registry, dataSource, logDirectory, database, unlock, held);
+      await recoverLogSwapLocked(logDirectory, dataSource);
+      const locked = await lockLog(logDirectory, nodeId);
+      return new StoppedNode(nodeId, registry, dataSource, logDirectory, database, unlock, locked);
     } catch (error) {
       await database.stop();
       unlock();
@@ -63,14 +63,14 @@ export class StoppedNode {
 
   /** Undefined if the node has never been started. */
   get log(): StoppedLog | undefined {
-    return this.held.log;
+    return this.locked.log;
   }
 
   /**
    * Returns the state after applying the whole log, committed or not, on top of the database, plus the database's
    * position.
    */
-  async state(keeps: (entry: CommittedEntry) => boolean = () => true): Promise<StoppedState> {
+  async state(shouldKeep: (entry: CommittedEntry) => boolean = () => true): Promise<StoppedState> {
     const { log } = this;
     const identity = log?.identity ?? (await this.#meta());
     const machine = identity
@@ -80,7 +80,7 @@ export class StoppedNode {
     const applied: Applied[] = [];
     for (const logged of log?.after(stored) ?? []) {
       const entry = asCommitted(logged);
-      applied.push(machine.apply(keeps(entry) ? entry : { ...entry, data: null, membership: null }));
+      applied.push(machine.apply(shouldKeep(entry) ? entry : { ...entry, data: null, membership: null }));
     }
     return { machine, stored, applied };
   }
@@ -96,14 +96,14 @@ export class StoppedNode {
   async replace<Result>(begin: LogContinuation, changeDatabase: () => Promise<Result>): Promise<Result> {
     return swapLog(this.logDirectory, begin, async () => {
       const result = await changeDatabase();
-      this.held.release();
-      this.held = { release: () => undefined };
+      this.locked.release();
+      this.locked = { release: () => undefined };
       return result;
     });
   }
 
   async close(): Promise<void> {
-    this.held.release();
+    this.locked.release();
     await this.database.stop();
     this.unlock();
   }
@@ -130,7 +130,7 @@ interface Membership {
   readonly outgoing: readonly string[];
 }
 
-async function hold(logDirectory: string, nodeId: string): Promise<{ readonly log?: StoppedLog; release(): void }> {
+async function lockLog(logDirectory: string, nodeId: string): Promise<{ readonly log?: StoppedLog; release(): void }> {
   if (logExists(logDirectory)) {
     const log = await StoppedLog.open(logDirectory);
     const { nodeId: owner } = log.identity;

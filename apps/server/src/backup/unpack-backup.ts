@@ -8,12 +8,12 @@ import { createGunzip } from 'node:zlib';
 import { auditHash, firstAuditHead } from '../consensus/audit-chain';
 import type { AuditRecordEntity } from '../consensus/audit-record.entity';
 import { historyFile } from '../consensus/snapshots/install-snapshot';
-import { lineOf, linesIn } from '../consensus/snapshots/snapshot-lines';
+import { toLine, splitLines } from '../consensus/snapshots/snapshot-lines';
 import type { SnapshotHeader, SnapshotRow } from '../consensus/snapshots/snapshot-lines';
 import { currentFile } from '../consensus/snapshots/take-snapshot';
 import type { TableDefinition } from '../consensus/state/table-definition';
 import type { BackupFooter, BackupHeader } from './backup-format';
-import { tablesInBackup, BackupRefused } from './backup-format';
+import { tablesInBackup, InvalidBackupError } from './backup-format';
 
 const flushChars = 1 << 20;
 /** Four times the highest content size limit that a node can be configured with. */
@@ -22,14 +22,14 @@ const maxLineBytes = 256 * 1024 ** 2;
 type Kind = 'current' | 'history';
 type Sink = (kind: Kind, text: string) => Promise<unknown>;
 
-export interface Unpacked {
+export interface UnpackedBackup {
   readonly backup: BackupHeader;
   /** The header of the snapshot that is built from the backup. */
   readonly snapshot: SnapshotHeader;
   readonly rows: number;
 }
 
-export interface UnpackedFor {
+export interface UnpackOptions {
   readonly directory: string;
   readonly clusterId: string;
   /** The restored index must be greater than this, as well as greater than the backup's index. */
@@ -43,14 +43,14 @@ export interface UnpackedFor {
 export async function unpackBackup(
   source: Readable,
   tables: readonly TableDefinition<object, string>[],
-  { directory, clusterId, beyond = 0 }: UnpackedFor,
-): Promise<Unpacked> {
+  { directory, clusterId, beyond = 0 }: UnpackOptions,
+): Promise<UnpackedBackup> {
   const current = await open(join(directory, currentFile), 'w');
   const history = await open(join(directory, historyFile), 'w');
   try {
     const files = { current, history };
-    const unpacking = new Unpacking(tables, (kind, text) => files[kind].appendFile(text), clusterId, beyond);
-    const unpacked = await unpack(source, unpacking);
+    const unpacker = new Unpacker(tables, (kind, text) => files[kind].appendFile(text), clusterId, beyond);
+    const unpacked = await unpack(source, unpacker);
     await Promise.all([current.sync(), history.sync()]);
     return unpacked;
   } finally {
@@ -59,36 +59,38 @@ export async function unpackBackup(
 }
 
 /** Runs the same checks without writing anything. */
-export const checkBackup = (source: Readable, tables: readonly TableDefinition<object, string>[]): Promise<Unpacked> =>
-  unpack(source, new Unpacking(tables, () => Promise.resolve(), '', 0));
+export const checkBackup = (
+  source: Readable,
+  tables: readonly TableDefinition<object, string>[],
+): Promise<UnpackedBackup> => unpack(source, new Unpacker(tables, () => Promise.resolve(), '', 0));
 
-async function unpack(source: Readable, unpacking: Unpacking): Promise<Unpacked> {
+async function unpack(source: Readable, unpacker: Unpacker): Promise<UnpackedBackup> {
   const unzipped = createGunzip();
   // If the source ends early, the reader must fail. If the reader stops early, the source must be closed.
   const piped = pipeline(source, unzipped);
   piped.catch(() => undefined);
   try {
-    for await (const line of linesIn(unzipped, maxLineBytes)) await unpacking.readLine(line);
+    for await (const line of splitLines(unzipped, maxLineBytes)) await unpacker.readLine(line);
     await piped;
-    return await unpacking.end();
+    return await unpacker.end();
   } catch (error) {
-    throw refusalOf(error);
+    throw toBackupError(error);
   } finally {
     unzipped.destroy();
     await piped.catch(() => undefined);
   }
 }
 
-function refusalOf(error: unknown): unknown {
+function toBackupError(error: unknown): unknown {
   const { code, message } = error as NodeJS.ErrnoException;
-  if (code?.startsWith('Z_')) return new BackupRefused(`the backup is damaged or incomplete: ${message}`);
+  if (code?.startsWith('Z_')) return new InvalidBackupError(`the backup is damaged or incomplete: ${message}`);
   if (error instanceof SyntaxError)
-    return new BackupRefused(`the backup has a line that is not valid JSON: ${message}`);
-  if (error instanceof RangeError) return new BackupRefused(`the backup has a line that is too long: ${message}`);
+    return new InvalidBackupError(`the backup has a line that is not valid JSON: ${message}`);
+  if (error instanceof RangeError) return new InvalidBackupError(`the backup has a line that is too long: ${message}`);
   return error;
 }
 
-class Unpacking {
+class Unpacker {
   readonly #kinds: ReadonlyMap<string, Kind>;
   readonly #hash = createHash('sha256');
   readonly #buffers: Record<Kind, string> = { current: '', history: '' };
@@ -108,58 +110,60 @@ class Unpacking {
   }
 
   async readLine(line: string): Promise<void> {
-    if (this.#footer) throw new BackupRefused('the backup has data after its footer');
+    if (this.#footer) throw new InvalidBackupError('the backup has data after its footer');
     const value = JSON.parse(line) as Partial<BackupHeader & BackupFooter & SnapshotRow>;
-    if (!this.#backup) this.#begin(value as BackupHeader);
+    if (!this.#backup) this.#readHeader(value as BackupHeader);
     else if (value.end) this.#footer = value as BackupFooter;
-    else await this.#row(value as SnapshotRow, line);
+    else await this.#readRow(value as SnapshotRow, line);
     if (!this.#footer) this.#hash.update(`${line}\n`);
   }
 
-  async end(): Promise<Unpacked> {
+  async end(): Promise<UnpackedBackup> {
     const [backup, snapshot, footer] = [this.#backup, this.#snapshot, this.#footer];
-    if (!backup || !snapshot) throw new BackupRefused('the backup is empty');
-    if (!footer) throw new BackupRefused(`the backup is truncated after ${this.#rows} rows: the footer is missing`);
+    if (!backup || !snapshot) throw new InvalidBackupError('the backup is empty');
+    if (!footer)
+      throw new InvalidBackupError(`the backup is truncated after ${this.#rows} rows: the footer is missing`);
     if (footer.rows !== this.#rows)
-      throw new BackupRefused(`the backup has ${this.#rows} rows instead of ${footer.rows}`);
-    if (footer.sha256 !== this.#hash.digest('hex')) throw new BackupRefused("the backup's checksum does not match");
+      throw new InvalidBackupError(`the backup has ${this.#rows} rows instead of ${footer.rows}`);
+    if (footer.sha256 !== this.#hash.digest('hex'))
+      throw new InvalidBackupError("the backup's checksum does not match");
     if (this.#auditHead.hash !== backup.auditHead.hash) {
-      throw new BackupRefused("the backup's audit records do not match its audit head");
+      throw new InvalidBackupError("the backup's audit records do not match its audit head");
     }
     await this.#flush('current', 0);
     await this.#flush('history', 0);
     return { backup, snapshot, rows: footer.rows };
   }
 
-  #begin(header: BackupHeader): void {
+  #readHeader(header: BackupHeader): void {
     const { kind, format } = header as Partial<BackupHeader>;
-    if (kind !== 'config-guardian-backup') throw new BackupRefused('this is not a Config Guardian backup');
+    if (kind !== 'config-guardian-backup') throw new InvalidBackupError('this is not a Config Guardian backup');
     if (format !== 1)
-      throw new BackupRefused(`the backup has format ${String(format)}, but this release supports only format 1`);
+      throw new InvalidBackupError(`the backup has format ${String(format)}, but this release supports only format 1`);
     this.#backup = header;
     const { term, lastAtMs, auditHead, clusterVersion, rowHash } = header;
     const index = startIndexOf(this.clusterId, Math.max(header.index, this.beyond));
     this.#snapshot = { format: 1, index, term, lastAtMs, auditHead, clusterVersion, rowHash };
-    this.#buffers.current = lineOf(this.#snapshot);
+    this.#buffers.current = toLine(this.#snapshot);
   }
 
-  async #row({ table, row }: SnapshotRow, line: string): Promise<void> {
+  async #readRow({ table, row }: SnapshotRow, line: string): Promise<void> {
     const kind = this.#kinds.get(table);
-    if (!kind) throw new BackupRefused(`the backup contains table ${table}, which is unknown to this release`);
+    if (!kind) throw new InvalidBackupError(`the backup contains table ${table}, which is unknown to this release`);
     this.#rows += 1;
-    if (table === 'audit_records') this.#chain(row as AuditRecordEntity);
+    if (table === 'audit_records') this.#verifyAuditRecord(row as AuditRecordEntity);
     this.#buffers[kind] += `${line}\n`;
     await this.#flush(kind, flushChars);
   }
 
-  #chain({ hash, previousHash, ...record }: AuditRecordEntity): void {
+  #verifyAuditRecord({ hash, previousHash, ...record }: AuditRecordEntity): void {
     const isNext = previousHash === this.#auditHead.hash && hash === auditHash(record, previousHash);
-    if (!isNext) throw new BackupRefused(`audit record ${record.index} in the backup was modified`);
+    if (!isNext) throw new InvalidBackupError(`audit record ${record.index} in the backup was modified`);
     this.#auditHead = { index: record.index, hash };
   }
 
-  async #flush(kind: Kind, above: number): Promise<void> {
-    if (this.#buffers[kind].length <= above) return;
+  async #flush(kind: Kind, thresholdChars: number): Promise<void> {
+    if (this.#buffers[kind].length <= thresholdChars) return;
     const text = this.#buffers[kind];
     this.#buffers[kind] = '';
     await this.write(kind, text);

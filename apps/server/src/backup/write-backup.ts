@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DataSource } from 'typeorm';
 import { readHistory } from '../consensus/snapshots/read-history';
-import { linesOf } from '../consensus/snapshots/snapshot-lines';
+import { readFileLines } from '../consensus/snapshots/snapshot-lines';
 import { currentFile, takeSnapshot } from '../consensus/snapshots/take-snapshot';
 import { stateHash } from '../consensus/state-hash';
 import type { TableDefinition } from '../consensus/state/table-definition';
@@ -31,7 +31,7 @@ export async function* writeBackup(
   const directory = await mkdtemp(join(spool, 'backup-'));
   try {
     const position = await takeSnapshot(dataSource, tablesInBackup(tables), 0, directory);
-    const counted = new CountedLines();
+    const writer = new ChecksumWriter();
     const header: BackupHeader = {
       kind: 'config-guardian-backup',
       format: 1,
@@ -39,26 +39,26 @@ export async function* writeBackup(
       stateHash: stateHash(position),
       ...position,
     };
-    yield counted.header(JSON.stringify(header));
+    yield writer.header(JSON.stringify(header));
     let isHeader = true;
-    for await (const line of linesOf(join(directory, currentFile))) {
-      if (!isHeader) yield counted.rows(`${line}\n`, 1);
+    for await (const line of readFileLines(join(directory, currentFile))) {
+      if (!isHeader) yield writer.rows(`${line}\n`, 1);
       isHeader = false;
     }
     const range = { after: 0, upTo: position.index };
     for (let cursor: string | null = null; ;) {
       const { lines, next } = await readHistory(dataSource, tablesInBackup(tables), range, cursor);
-      if (lines !== '') yield counted.rows(lines, lines.split('\n').length - 1);
+      if (lines !== '') yield writer.rows(lines, lines.split('\n').length - 1);
       if (next === null) break;
       cursor = next;
     }
-    yield counted.footer();
+    yield writer.footer();
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
 }
 
-class CountedLines {
+class ChecksumWriter {
   readonly #hash = createHash('sha256');
   #rows = 0;
 

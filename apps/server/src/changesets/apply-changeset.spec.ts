@@ -8,23 +8,40 @@ import type { Applied } from '../consensus/state-machine';
 import { grantRole } from '../roles/commands/grant-role.command';
 import { revokeRole } from '../roles/commands/revoke-role.command';
 import type { ChangesetItem } from './changeset.rules';
-import { hashOfProjects, hashOfRows, sealIn } from './changeset.rules';
-import { changesetItems, refusedChangesets } from './changesets.table';
+import { hashProjectIds, hashChangeset, extractSummaryHash } from './changeset.rules';
+import { changesetItems, rejectedChangesets } from './changesets.table';
 import type { ApplyChangeset } from './changeset-payload';
 import { applyChangeset } from './commands/apply-changeset.command';
 
-const checked = { content: '2', schemaId: 's1', closure: [{ schemaId: 's1', version: 1 }] };
+const validated = { content: '2', schemaId: 's1', closure: [{ schemaId: 's1', version: 1 }] };
 const created = (projectId: string, key: string): ChangesetItem => ({
-  ...{ ...checked, operation: 'create', projectId, key, expectedVersion: null },
+  ...validated,
+  operation: 'create',
+  projectId,
+  key,
+  expectedVersion: null,
 });
 const updated = (projectId: string, key: string, expectedVersion = 1): ChangesetItem => ({
-  ...{ ...checked, ...noPrecondition, operation: 'update', projectId, key, expectedVersion, namesSchema: false },
+  ...validated,
+  ...noPrecondition,
+  operation: 'update',
+  projectId,
+  key,
+  expectedVersion,
+  namesSchema: false,
 });
 const deleted = (projectId: string, key: string): ChangesetItem => ({
-  ...{ ...noPrecondition, operation: 'delete', projectId, key },
+  ...noPrecondition,
+  operation: 'delete',
+  projectId,
+  key,
 });
 const changeset = (...items: ChangesetItem[]): ApplyChangeset => ({
-  ...{ changesetId: 'c1', title: 'All', note: 'why', reverts: null, items },
+  changesetId: 'c1',
+  title: 'All',
+  note: 'why',
+  reverts: null,
+  items,
 });
 
 /** Project p1 has configs a and b, and p2 has config c. Only `root` may change both projects. */
@@ -42,7 +59,7 @@ function aMachine(): MachineWithLog {
 
 const rowsOf = <Row>({ changes }: Applied, table: object): readonly Row[] =>
   changes.filter((change) => change.table === table).map(({ after }) => after as Row);
-const refusalOf = (machine: MachineWithLog, actor: string, ...items: ChangesetItem[]) => {
+const rejectionOf = (machine: MachineWithLog, actor: string, ...items: ChangesetItem[]) => {
   const before = machine.machine.position.rowHash;
   const outcome = machine.attempt(applyChangeset, changeset(...items), { actor });
   expect(machine.machine.position.rowHash).toBe(before);
@@ -61,11 +78,11 @@ describe('applyChangeset', () => {
       { key: 'b', version: 2, previousVersion: 1 },
     ]);
     expect(rowsOf(applied, configRevisions)).toMatchObject([{ key: 'b', version: 2 }]);
-    const quiet = machine.append(applyChangeset, { ...changeset(updated('p1', 'a', 2)), changesetId: 'c3' }, root);
-    expect(quiet).toMatchObject({ outcome: { status: 'applied' }, events: [] });
+    const noOp = machine.append(applyChangeset, { ...changeset(updated('p1', 'a', 2)), changesetId: 'c3' }, root);
+    expect(noOp).toMatchObject({ outcome: { status: 'applied' }, events: [] });
     const promoted = { ...updated('p1', 'a', 2), baseVersion: 1 } as ChangesetItem;
-    const based = machine.append(applyChangeset, { ...changeset(promoted), changesetId: 'c4' }, root);
-    expect(rowsOf(based, configRevisions)).toMatchObject([{ key: 'a', version: 3, baseVersion: 1 }]);
+    const rebased = machine.append(applyChangeset, { ...changeset(promoted), changesetId: 'c4' }, root);
+    expect(rowsOf(rebased, configRevisions)).toMatchObject([{ key: 'a', version: 3, baseVersion: 1 }]);
   });
 
   it('applies all items in one log entry, with the same effect as individual commands', () => {
@@ -123,21 +140,24 @@ describe('applyChangeset', () => {
     const [record] = rowsOf<AuditRecordEntity>(applied, auditRecords);
     expect(record).toMatchObject({ projectId: null, subjectType: 'changeset', subjectId: 'c1' });
     expect(record?.summary).toMatch(/^apply changeset "All": why \(sha256 /);
-    const hash = hashOfRows({ id: 'c1', title: 'All', note: 'why', reverts: null }, rowsOf(applied, changesetItems));
-    expect(sealIn(record?.summary ?? '')).toBe(hash);
+    const hash = hashChangeset({ id: 'c1', title: 'All', note: 'why', reverts: null }, rowsOf(applied, changesetItems));
+    expect(extractSummaryHash(record?.summary ?? '')).toBe(hash);
   });
 
   it('records the projects of a rejected changeset and hashes them in the audit record', () => {
     const machine = aMachine();
     const stale = changeset(updated('p2', 'c', 9), updated('p1', 'a'), updated('p1', 'b'));
-    const refused = machine.append(applyChangeset, stale, root);
-    const { index } = refused;
-    expect(rowsOf(refused, refusedChangesets)).toEqual(['p1', 'p2'].map((projectId) => ({ index, projectId })));
-    const [record] = rowsOf<AuditRecordEntity>(refused, auditRecords);
+    const rejected = machine.append(applyChangeset, stale, root);
+    const { index } = rejected;
+    expect(rowsOf(rejected, rejectedChangesets)).toEqual(['p1', 'p2'].map((projectId) => ({ index, projectId })));
+    const [record] = rowsOf<AuditRecordEntity>(rejected, auditRecords);
     expect(record).toMatchObject({ projectId: null, outcome: 'rejected', code: 'version-conflict' });
-    expect(sealIn(record?.summary ?? '')).toBe(hashOfProjects(['p1', 'p2']));
-    expect(refused.changes.map(({ table }) => table.name).sort()).toEqual([
-      ...['audit_records', 'command_outcomes', 'refused_changesets', 'refused_changesets'],
+    expect(extractSummaryHash(record?.summary ?? '')).toBe(hashProjectIds(['p1', 'p2']));
+    expect(rejected.changes.map(({ table }) => table.name).sort()).toEqual([
+      'audit_records',
+      'command_outcomes',
+      'refused_changesets',
+      'refused_changesets',
     ]);
   });
 
@@ -149,7 +169,7 @@ describe('applyChangeset', () => {
   it('reports every version conflict, including deleted configs', () => {
     const machine = aMachine();
     machine.run(deleteConfig, { projectId: 'p2', key: 'c', ...noPrecondition }, root);
-    expect(refusalOf(machine, 'root', updated('p1', 'a', 3), updated('p1', 'b'), updated('p2', 'c'))).toEqual({
+    expect(rejectionOf(machine, 'root', updated('p1', 'a', 3), updated('p1', 'b'), updated('p2', 'c'))).toEqual({
       code: 'version-conflict',
       errors: [
         { pointer: '/items/0', message: 'Expected version 3 of a, but the current version is 1.', currentVersion: 1 },
@@ -176,9 +196,9 @@ describe('applyChangeset', () => {
       'schema-changed',
       ['/items/0', '/items/1'],
     ],
-  ])('rejects the whole changeset when %s', (_what, actor, items, code, pointers) => {
-    const refused = refusalOf(aMachine(), actor, ...items);
-    expect([refused.code, refused.errors?.map(({ pointer }) => pointer)]).toEqual([code, pointers]);
+  ])('rejects the whole changeset when %s', (_name, actor, items, code, pointers) => {
+    const rejected = rejectionOf(aMachine(), actor, ...items);
+    expect([rejected.code, rejected.errors?.map(({ pointer }) => pointer)]).toEqual([code, pointers]);
   });
 
   it('requires access to the source projects at apply time', () => {
@@ -189,11 +209,11 @@ describe('applyChangeset', () => {
     });
     const role = { projectId: 'p2', userId: 'editor' };
     const editor = { actor: 'editor' };
-    expect(machine.refused(applyChangeset, promotion(1), editor)).toBe('project-not-found');
+    expect(machine.expectRejection(applyChangeset, promotion(1), editor)).toBe('project-not-found');
     machine.run(grantRole, { ...role, role: 'viewer' }, root);
     expect(machine.run(applyChangeset, promotion(1), editor).items).toMatchObject([{ version: 2 }]);
     machine.run(revokeRole, { ...role, ifMatch: null }, root);
-    expect(machine.refused(applyChangeset, promotion(2), editor)).toBe('project-not-found');
+    expect(machine.expectRejection(applyChangeset, promotion(2), editor)).toBe('project-not-found');
   });
 
   it('recreates a deleted key only if the expected version matches the deletion', () => {
@@ -201,7 +221,7 @@ describe('applyChangeset', () => {
     machine.run(deleteConfig, { projectId: 'p1', key: 'a', ...noPrecondition }, root);
     const again = (expectedVersion: number): ChangesetItem =>
       ({ ...created('p1', 'a'), expectedVersion }) as ChangesetItem;
-    expect(refusalOf(machine, 'root', again(1)).errors).toMatchObject([{ currentVersion: 2 }]);
+    expect(rejectionOf(machine, 'root', again(1)).errors).toMatchObject([{ currentVersion: 2 }]);
     expect(machine.run(applyChangeset, changeset(again(2)), root).items).toMatchObject([{ version: 3 }]);
   });
 });

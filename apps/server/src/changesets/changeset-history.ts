@@ -3,10 +3,10 @@ import { setImmediate } from 'node:timers/promises';
 import type { EntityManager } from 'typeorm';
 import { In } from 'typeorm';
 import type { Deadline } from '../common/deadline';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { Page } from '../common/http/page';
-import { decodeCursor, refuseCursor, toPage } from '../common/http/page';
+import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
 import type { Caller } from '../common/caller';
 import type { RequestContext } from '../common/http/request-context';
 import type { JsonText } from '@config-guardian/values';
@@ -29,43 +29,43 @@ import type { AppliedChangeset, AppliedItem } from './changeset-payload';
 import type { VisibleProjects } from './visible-projects';
 import { visibleTo } from './visible-projects';
 
-type KeptChangeset<Item = AppliedItem> = Omit<ChangesetEntity, 'reverts'> & {
+type StoredChangeset<Item = AppliedItem> = Omit<ChangesetEntity, 'reverts'> & {
   readonly items: readonly Item[];
   readonly revertedBy: string | null;
 };
 
 /** A changeset as returned by the API. */
-export type ChangesetAnswer<Item = AppliedItem> = KeptChangeset<Item> & { readonly createdByName: string | null };
+export type ChangesetResponse<Item = AppliedItem> = StoredChangeset<Item> & { readonly createdByName: string | null };
 
-interface Made {
+interface AuthoredChangeset {
   readonly createdBy: string | null;
   readonly items: readonly { readonly projectId: string }[];
 }
 
 /** Adds the author's name, if the caller may see it through one of the affected projects. */
-export function withAuthor<Changeset extends Made>(
+export function withAuthor<Changeset extends AuthoredChangeset>(
   state: StateView,
-  reader: Caller,
+  caller: Caller,
   changeset: Changeset,
 ): Changeset & { readonly createdByName: string | null } {
-  const createdByName = actorName(state, reader, changeset.createdBy, projectsOf(changeset.items));
+  const createdByName = actorName(state, caller, changeset.createdBy, projectsOf(changeset.items));
   return { ...changeset, createdByName };
 }
 
 /** Builds the response for a newly applied changeset. Returns undefined if the result contains only the ID. */
-export function answerOf(
+export function toChangesetResponse(
   state: StateView,
   { title, note }: Pick<ChangesetEntity, 'title' | 'note'>,
   { id, index, at: createdAt, items }: AppliedChangeset,
   context: RequestContext,
-): ChangesetAnswer | undefined {
+): ChangesetResponse | undefined {
   if (!items || createdAt === undefined) return undefined;
   const { actorId: createdBy } = context;
   return withAuthor(state, context, { id, index, title, note, revertedBy: null, createdBy, createdAt, items });
 }
 
 /** An item with its diff. */
-interface ShownItem extends AppliedItem {
+interface ItemWithDiff extends AppliedItem {
   readonly previousSchema: NamedSchemaDto | null;
   readonly schema: NamedSchemaDto | null;
   readonly changes: JsonText;
@@ -79,21 +79,21 @@ export interface ItemWithRevisions extends AppliedItem {
   readonly baseBefore: number | null;
 }
 
-export interface FoundChangeset extends KeptChangeset<ItemWithRevisions> {
+export interface FoundChangeset extends StoredChangeset<ItemWithRevisions> {
   /** True if some items were omitted because the caller cannot see their projects. */
   readonly isPartial: boolean;
 }
 
 /** Finds the newest changesets in the given projects, with one index scan per project. */
-const newestOfProjects = `SELECT DISTINCT newest.index FROM unnest($1::text[]) AS project(id), LATERAL (
+const newestByProjectSql = `SELECT DISTINCT newest.index FROM unnest($1::text[]) AS project(id), LATERAL (
     SELECT index FROM changeset_items WHERE project_id = project.id AND index < $2 GROUP BY index ORDER BY index DESC LIMIT $3
   ) AS newest ORDER BY newest.index DESC LIMIT $3`;
-const newestOfAll = 'SELECT index FROM changesets WHERE index < $1 ORDER BY index DESC LIMIT $2';
+const newestOverallSql = 'SELECT index FROM changesets WHERE index < $1 ORDER BY index DESC LIMIT $2';
 
 /**
  * Reads raw rows. A page can have over ten thousand items, and building entities for them would block the event loop.
  */
-const itemsOfAll = `SELECT index, place, project_id AS "projectId", key, operation, version, previous_version AS "previousVersion"
+const itemsSql = `SELECT index, place, project_id AS "projectId", key, operation, version, previous_version AS "previousVersion"
   FROM changeset_items WHERE index = ANY ($1) AND ($2::text[] IS NULL OR project_id = ANY ($2))`;
 type ItemRow = Omit<ChangesetItemEntity, 'index'> & { readonly index: string };
 
@@ -104,30 +104,30 @@ export class ChangesetHistory {
     private readonly consensus: ConsensusService,
     private readonly history: History,
     private readonly configHistory: ConfigHistory,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   /**
    * Lists changesets, newest first. Changesets applied after the first page was fetched do not appear on later pages.
    */
-  async list(query: ListChangesetsQuery, context: RequestContext): Promise<Page<ChangesetAnswer>> {
+  async list(query: ListChangesetsQuery, context: RequestContext): Promise<Page<ChangesetResponse>> {
     const { limit, cursor, projectId } = query;
     const visible = visibleTo(this.consensus.state, context);
     if (projectId !== undefined) requireMember(this.consensus.state, context, projectId);
-    const wanted = projectId === undefined ? visible : new Set([projectId]);
+    const projectIds = projectId === undefined ? visible : new Set([projectId]);
     const { appliedIndex } = this.consensus;
-    const before = Math.min(cursor === undefined ? Infinity : indexIn(cursor), appliedIndex + 1);
+    const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
     const found = await this.history.at(before - 1, context.deadline, async (transaction) => {
-      const rows = await (wanted === null
-        ? transaction.query<{ index: string }[]>(newestOfAll, [before, limit + 1])
-        : transaction.query<{ index: string }[]>(newestOfProjects, [[...wanted], before, limit + 1]));
-      return presentAt(
+      const rows = await (projectIds === null
+        ? transaction.query<{ index: string }[]>(newestOverallSql, [before, limit + 1])
+        : transaction.query<{ index: string }[]>(newestByProjectSql, [[...projectIds], before, limit + 1]));
+      return loadChangesets(
         transaction,
         rows.map(({ index }) => Number(index)),
         visible,
       );
     });
-    const limits = { limit, maxBytes: this.environment.maxResponseBytes };
+    const limits = { limit, maxBytes: this.settings.maxResponseBytes };
     return toPage(
       found,
       limits,
@@ -137,10 +137,10 @@ export class ChangesetHistory {
   }
 
   /** Returns a changeset with the diff of each item. */
-  async get(id: string, context: RequestContext): Promise<ChangesetAnswer<ShownItem>> {
+  async get(id: string, context: RequestContext): Promise<ChangesetResponse<ItemWithDiff>> {
     const { isPartial: _isPartial, ...changeset } = await this.find(id, context);
-    const items: ShownItem[] = [];
-    const budget = new ResponseBudget(this.environment.maxResponseBytes);
+    const items: ItemWithDiff[] = [];
+    const budget = new ResponseBudget(this.settings.maxResponseBytes);
     for (const { before, after, baseBefore: _baseBefore, ...item } of changeset.items) {
       const changes = await this.configHistory.changes(
         before?.content ?? null,
@@ -167,7 +167,7 @@ export class ChangesetHistory {
    * Rebuilds the response for a retried request, whose stored outcome has only the changeset ID. Skips the access
    * check, because the caller may have lost access since the first attempt.
    */
-  async findOutcome(id: string, context: RequestContext): Promise<ChangesetAnswer> {
+  async findOutcome(id: string, context: RequestContext): Promise<ChangesetResponse> {
     const { isPartial: _isPartial, items, ...changeset } = await this.#find(id, null, context);
     return withAuthor(this.consensus.state, context, {
       ...changeset,
@@ -176,7 +176,7 @@ export class ChangesetHistory {
   }
 
   /** Skips the access check. For internal use only. */
-  findWhole(id: string, deadline: Deadline): Promise<FoundChangeset> {
+  findUnfiltered(id: string, deadline: Deadline): Promise<FoundChangeset> {
     return this.#find(id, null, { deadline });
   }
 
@@ -188,8 +188,8 @@ export class ChangesetHistory {
     const found = await this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
       const row = await transaction.findOneBy(ChangesetEntity, { id });
       if (!row) return undefined;
-      const [changeset] = await presentAt(transaction, [row.index], null);
-      const revisions = await revisionsOf(transaction, row.index);
+      const [changeset] = await loadChangesets(transaction, [row.index], null);
+      const revisions = await loadRevisions(transaction, row.index);
       return changeset && { ...changeset, items: changeset.items.map(withRevisions(revisions)) };
     });
     const items = found?.items.filter(({ projectId }) => visible?.has(projectId) ?? true) ?? [];
@@ -199,35 +199,36 @@ export class ChangesetHistory {
 }
 
 /** Loads the changesets at these indexes, newest first, with only the items in visible projects. */
-export async function presentAt(
+export async function loadChangesets(
   transaction: EntityManager,
   indexes: readonly number[],
   visible: VisibleProjects,
-): Promise<readonly KeptChangeset[]> {
+): Promise<readonly StoredChangeset[]> {
   if (indexes.length === 0) return [];
   const rows = await transaction.findBy(ChangesetEntity, { index: In(indexes) });
   if (rows.length === 0) return [];
-  const items = await transaction.query<ItemRow[]>(itemsOfAll, [indexes, visible && [...visible]]);
-  const later = await transaction.findBy(ChangesetEntity, { reverts: In(rows.map(({ id }) => id)) });
-  const itemsOf = new Map<number, AppliedItem[]>(indexes.map((index) => [index, []]));
+  const items = await transaction.query<ItemRow[]>(itemsSql, [indexes, visible && [...visible]]);
+  const revertingChangesets = await transaction.findBy(ChangesetEntity, { reverts: In(rows.map(({ id }) => id)) });
+  const itemsByIndex = new Map<number, AppliedItem[]>(indexes.map((index) => [index, []]));
   for (const { index, place: _place, ...item } of items.sort((a, b) => a.place - b.place))
-    itemsOf.get(Number(index))?.push(item);
-  const revertedBy = new Map(later.map(({ reverts, id }) => [reverts, id]));
+    itemsByIndex.get(Number(index))?.push(item);
+  const revertedBy = new Map(revertingChangesets.map(({ reverts, id }) => [reverts, id]));
   return rows
     .sort((a, b) => b.index - a.index)
     .map(({ reverts: _reverts, ...changeset }) => ({
       ...changeset,
-      items: itemsOf.get(changeset.index) ?? [],
+      items: itemsByIndex.get(changeset.index) ?? [],
       revertedBy: revertedBy.get(changeset.id) ?? null,
     }));
 }
 
-const nameOf = (projectId: string, key: string, version: number | null): string => `${projectId} ${key} ${version}`;
+const revisionKey = (projectId: string, key: string, version: number | null): string =>
+  `${projectId} ${key} ${version}`;
 
 type Revisions = ReadonlyMap<string, ConfigRevisionEntity>;
 
 /** Loads the revisions that the changeset created and their predecessors, including deletions. */
-async function revisionsOf(transaction: EntityManager, index: number): Promise<Revisions> {
+async function loadRevisions(transaction: EntityManager, index: number): Promise<Revisions> {
   const rows = await transaction
     .createQueryBuilder(ConfigRevisionEntity, 'revision')
     .innerJoin(
@@ -237,23 +238,23 @@ async function revisionsOf(transaction: EntityManager, index: number): Promise<R
     )
     .where('item.index = :index', { index })
     .getMany();
-  return new Map(rows.map((row) => [nameOf(row.projectId, row.key, row.version), row]));
+  return new Map(rows.map((row) => [revisionKey(row.projectId, row.key, row.version), row]));
 }
 
 const withRevisions =
   (revisions: Revisions) =>
   (item: AppliedItem): ItemWithRevisions => ({
     ...item,
-    before: revisions.get(nameOf(item.projectId, item.key, item.previousVersion)) ?? null,
-    after: revisions.get(nameOf(item.projectId, item.key, item.version)) ?? null,
-    baseBefore: revisions.get(nameOf(item.projectId, item.key, versionBefore(item)))?.baseVersion ?? null,
+    before: revisions.get(revisionKey(item.projectId, item.key, item.previousVersion)) ?? null,
+    after: revisions.get(revisionKey(item.projectId, item.key, item.version)) ?? null,
+    baseBefore: revisions.get(revisionKey(item.projectId, item.key, versionBefore(item)))?.baseVersion ?? null,
   });
 
 /** Unlike `previousVersion`, this counts a deletion as a version. A no-op item does not create a version. */
 const versionBefore = ({ version, previousVersion }: AppliedItem): number =>
   previousVersion === version ? version : version - 1;
 
-function indexIn(cursor: string): number {
+function parseCursorIndex(cursor: string): number {
   const index = Number(decodeCursor(cursor, 1)[0]);
-  return Number.isSafeInteger(index) && index >= 0 ? index : refuseCursor();
+  return Number.isSafeInteger(index) && index >= 0 ? index : rejectCursor();
 }

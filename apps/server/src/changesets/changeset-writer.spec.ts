@@ -1,11 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
 import { addConfig, addSchema, aConfigMachine } from '../../../../test/support/config-machine';
 import { aConsensus, aContext } from '../../../../test/support/consensus';
-import type { Environment } from '../common/settings/env';
-import type { CheckedChanges, ConfigName, SerializedContent } from '../configs/checked-changes';
+import type { Settings } from '../common/settings/settings';
+import type { ChangeValidator, ConfigName, SerializedContent } from '../configs/change-validator';
 import type { ConfigHistory } from '../configs/config-history';
 import { ChangesetWriter } from './changeset-writer';
-import type { WantedChange } from './wanted-change';
+import type { ChangeInput } from './change-input';
 
 describe('ChangesetWriter', () => {
   afterEach(() => jest.restoreAllMocks());
@@ -19,24 +19,24 @@ describe('ChangesetWriter', () => {
 
     let now = performance.now();
     jest.spyOn(performance, 'now').mockImplementation(() => now);
-    const late = <Value>(value: Value): Value => {
+    const slowly = <Value>(value: Value): Value => {
       now += 10;
       return value;
     };
     const changes = {
-      serialize: (value: unknown) => late({ value, text: JSON.stringify(value) }),
-      update: async ({ projectId, key }: ConfigName, { text: content }: SerializedContent) => {
+      serialize: (value: unknown) => slowly({ value, text: JSON.stringify(value) }),
+      prepareUpdate: async ({ projectId, key }: ConfigName, { text: content }: SerializedContent) => {
         const closure = [{ schemaId: 's1', version: 1 }];
-        return late({ projectId, key, content, schemaId: 's1', closure, namesSchema: false });
+        return slowly({ projectId, key, content, schemaId: 's1', closure, namesSchema: false });
       },
-    } as unknown as CheckedChanges;
-    const writer = new ChangesetWriter(aConsensus(machine).consensus, changes, {} as ConfigHistory, {} as Environment);
+    } as unknown as ChangeValidator;
+    const writer = new ChangesetWriter(aConsensus(machine).consensus, changes, {} as ConfigHistory, {} as Settings);
 
     let [turns, isWritten] = [0, false];
-    const others = (async () => {
+    const ticker = (async () => {
       for (; !isWritten; turns++) await setImmediate();
     })();
-    const items = keys.map((key): WantedChange => {
+    const items = keys.map((key): ChangeInput => {
       return { projectId: 'p1', key, operation: 'update', content: 2, expectedVersion: 1 };
     });
     const written = await writer.write(
@@ -44,7 +44,7 @@ describe('ChangesetWriter', () => {
       aContext({ actorId: 'root' }),
     );
     isWritten = true;
-    await others;
+    await ticker;
     expect(written.result.items).toHaveLength(keys.length);
     expect(turns).toBeGreaterThanOrEqual(2 * keys.length);
   });

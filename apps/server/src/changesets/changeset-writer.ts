@@ -1,37 +1,43 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
-import { requireUrgent } from '../approvals/agreed-changes.rules';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { requireEmergencyAllowed } from '../change-requests/core/enforce-protection.rules';
 import type { RequestContext } from '../common/http/request-context';
 import { JsonText } from '@config-guardian/values';
 import { Rejected, reject } from '../common/problems/rejected';
-import { CheckedChanges } from '../configs/checked-changes';
-import type { SerializedContent } from '../configs/checked-changes';
-import type { MayHaveBase } from '../configs/config-base.rules';
+import { ChangeValidator } from '../configs/change-validator';
+import type { SerializedContent } from '../configs/change-validator';
+import type { BaseVersionField } from '../configs/config-base.rules';
 import { ConfigHistory } from '../configs/config-history';
 import { configs } from '../configs/configs.table';
 import type { Outcome } from '../consensus/outcome-window';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { Executed } from '../consensus/consensus.service';
-import { proposeChecked } from '../schemas/checked-proposal';
+import { validateAndPropose } from '../schemas/validate-and-propose';
 import { protectionOf } from '../projects/protection.rules';
 import { namedSchema } from '../schemas/named-schema';
 import { ResponseBudget } from '../common/http/response-budget';
 import { limitErrors } from '../common/problems/input-errors';
 import type { ChangesetItem } from './changeset.rules';
-import { changesNothing, commandOf, holdLastVersion, lastVersionOf, requireBase } from './changeset.rules';
-import { bytesOf, requireFitting } from './changeset-size';
+import {
+  isNoOpItem,
+  commandByOperation,
+  requireExpectedVersion,
+  lastVersionOf,
+  requireValidBaseVersion,
+} from './changeset.rules';
+import { itemSizeBytes, enforceChangesetLimits } from './changeset-size';
 import type { AppliedChangeset } from './changeset-payload';
 import { applyChangeset } from './commands/apply-changeset.command';
-import { forEachItem, refusalIn } from './each-item';
-import type { AttemptedItem, DryRunItem, DryRunOfItem } from './dry-run-item';
-import { wantedSchema } from './dry-run-item';
-import { errorsAt, tryEach } from './refused-items';
-import type { WantedChange } from './wanted-change';
+import { mapItems, asItemRejection } from './map-items';
+import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item';
+import { targetSchema } from './dry-run-item';
+import { errorsAt, tryEach } from './item-errors';
+import type { ChangeInput } from './change-input';
 
-export interface WantedChangeset {
+export interface ChangesetInput {
   readonly title: string;
   readonly note: string | null;
   /** The ID of the changeset that this one reverts. */
@@ -39,7 +45,7 @@ export interface WantedChangeset {
   /** Other projects that the items were derived from. The caller needs access to them too. */
   readonly reads?: readonly string[];
   /** At most one item per config. */
-  readonly items: readonly WantedChange[];
+  readonly items: readonly ChangeInput[];
   /** The reason for bypassing approval in protected projects. */
   readonly emergency?: string | undefined;
   /** The change request that this changeset publishes. */
@@ -47,7 +53,7 @@ export interface WantedChangeset {
 }
 
 /** A schema can change between validation and the dry run, in which case the item is retried. */
-const mostRounds = 20;
+const maxAttempts = 20;
 
 /**
  * Validates changes to multiple configs and writes them as one log entry. Used by every feature that changes more than
@@ -57,114 +63,124 @@ const mostRounds = 20;
 export class ChangesetWriter {
   constructor(
     private readonly consensus: ConsensusService,
-    private readonly changes: CheckedChanges,
+    private readonly changes: ChangeValidator,
     private readonly history: ConfigHistory,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
-  async write(wanted: WantedChangeset, context: RequestContext): Promise<Executed<AppliedChangeset>> {
-    const { items, emergency, request, ...about } = wanted;
+  async write(input: ChangesetInput, context: RequestContext): Promise<Executed<AppliedChangeset>> {
+    const { items, emergency, request, ...metadata } = input;
     const check = await this.prepare(items, context);
     const changesetId = request?.id ?? randomUUID();
-    const why = emergency && this.#isProtected(items) ? { emergency } : {};
-    const how = request ? { request: request.isDue ? ('due' as const) : ('now' as const) } : {};
-    const prepare = async () => ({ changesetId, ...about, ...why, ...how, items: await check() });
-    return proposeChecked(this.consensus, applyChangeset, prepare, context);
+    const emergencyField = emergency && this.#isProtected(items) ? { emergency } : {};
+    const requestField = request ? { request: request.isDue ? ('due' as const) : ('now' as const) } : {};
+    const prepare = async () => ({
+      changesetId,
+      ...metadata,
+      ...emergencyField,
+      ...requestField,
+      items: await check(),
+    });
+    return validateAndPropose(this.consensus, applyChangeset, prepare, context);
   }
 
   /** Returns a function that validates the items against the current state. It is called again if a schema changes. */
   async prepare(
-    items: readonly WantedChange[],
+    items: readonly ChangeInput[],
     context: RequestContext,
   ): Promise<() => Promise<readonly ChangesetItem[]>> {
-    this.consensus.requireUnderstood(applyChangeset);
-    requireFitting(items.length, 0);
+    this.consensus.requireSupported(applyChangeset);
+    enforceChangesetLimits(items.length, 0);
     // Serialize once, even if validation is repeated.
-    const contents = await forEachItem(items, context, (item) => this.#contentOf(item));
+    const contents = await mapItems(items, context, (item) => this.#serializeContent(item));
     return async () => {
       this.#requireRoles(items, context);
-      tryEach(items, (item) => holdLastVersion(this.consensus.state, expecting(item)));
-      return this.#checkAll(items, contents, context);
+      tryEach(items, (item) => requireExpectedVersion(this.consensus.state, toPrecondition(item)));
+      return this.#validateAll(items, contents, context);
     };
   }
 
-  #isProtected(items: readonly WantedChange[]): boolean {
+  #isProtected(items: readonly ChangeInput[]): boolean {
     return items.some(({ projectId }) => protectionOf(this.consensus.state, projectId) !== undefined);
   }
 
   /** Returns the diff or the errors of each item. Rejects if a role is missing or the changeset is too large. */
   async dryRun(
-    { items, emergency }: Pick<WantedChangeset, 'items' | 'emergency'>,
+    { items, emergency }: Pick<ChangesetInput, 'items' | 'emergency'>,
     context: RequestContext,
   ): Promise<readonly DryRunItem[]> {
-    this.consensus.requireUnderstood(applyChangeset);
-    requireFitting(items.length, 0);
+    this.consensus.requireSupported(applyChangeset);
+    enforceChangesetLimits(items.length, 0);
     this.#requireRoles(items, context);
     const results: DryRunItem[] = [];
     let bytes = 0;
-    const budget = new ResponseBudget(this.environment.maxResponseBytes);
-    for (const [place, item] of items.entries()) {
-      if (context.deadline.isOver) reject('timeout');
+    const budget = new ResponseBudget(this.settings.maxResponseBytes);
+    for (const [position, item] of items.entries()) {
+      if (context.deadline.isExpired) reject('timeout');
       const attempted = this.attempt(item, context, emergency);
-      const one = await this.dryRunOne(item, `/items/${place}`, budget, context, attempted);
-      budget.spend(one.item.changes);
-      requireFitting(items.length, (bytes += one.bytes));
-      results.push(one.item);
+      const result = await this.dryRunOne(item, `/items/${position}`, budget, context, attempted);
+      budget.spend(result.item.changes);
+      enforceChangesetLimits(items.length, (bytes += result.bytes));
+      results.push(result.item);
       await setImmediate();
     }
     return results;
   }
 
-  #requireRoles(items: readonly WantedChange[], context: RequestContext): void {
+  #requireRoles(items: readonly ChangeInput[], context: RequestContext): void {
     tryEach(items, ({ projectId, operation }) =>
-      this.consensus.checkPermission(commandOf[operation].requires, context, { projectId }),
+      this.consensus.checkPermission(commandByOperation[operation].requires, context, { projectId }),
     );
   }
 
-  #contentOf(item: WantedChange): SerializedContent | undefined {
+  #serializeContent(item: ChangeInput): SerializedContent | undefined {
     if (!('content' in item) || item.content === undefined) return undefined;
     return this.changes.serialize(item.content);
   }
 
-  async #checkAll(
-    items: readonly WantedChange[],
+  async #validateAll(
+    items: readonly ChangeInput[],
     contents: readonly (SerializedContent | undefined)[],
     context: RequestContext,
   ): Promise<readonly ChangesetItem[]> {
     let bytes = 0;
-    const checked = await forEachItem(items, context, async (item, place) => {
-      const one = await this.#check(item, contents[place], context);
-      bytes += bytesOf(this.consensus.state, one);
-      return one;
+    const validated = await mapItems(items, context, async (item, position) => {
+      const result = await this.#validate(item, contents[position], context);
+      bytes += itemSizeBytes(this.consensus.state, result);
+      return result;
     });
-    requireFitting(items.length, bytes);
-    return checked;
+    enforceChangesetLimits(items.length, bytes);
+    return validated;
   }
 
-  async #check(
-    item: WantedChange,
+  async #validate(
+    item: ChangeInput,
     content: SerializedContent | undefined,
     context: RequestContext,
   ): Promise<ChangesetItem> {
     const { operation } = item;
-    requireBase(this.consensus.state, item);
+    requireValidBaseVersion(this.consensus.state, item);
     const precondition = { expectedVersion: item.expectedVersion ?? null, ifMatch: null };
-    const origin = originOf(item);
+    const origin = baseVersionField(item);
     switch (operation) {
       case 'create': {
-        const creation = await this.changes.creation(item, item.schemaId, content ?? missingContent());
+        const creation = await this.changes.prepareCreate(item, item.schemaId, content ?? missingContent());
         return { operation, ...creation, expectedVersion: precondition.expectedVersion, ...origin };
       }
       case 'update':
         return {
           operation,
-          ...(await this.changes.update(item, content ?? missingContent(), item.schemaId, context)),
+          ...(await this.changes.prepareUpdate(item, content ?? missingContent(), item.schemaId, context)),
           ...precondition,
           ...origin,
         };
       case 'rollback':
-        return { operation, ...(await this.changes.rollback(item, item.targetVersion, context)), ...precondition };
+        return {
+          operation,
+          ...(await this.changes.prepareRollback(item, item.targetVersion, context)),
+          ...precondition,
+        };
       case 'delete':
         return { operation, projectId: item.projectId, key: item.key, ...precondition, ...origin };
     }
@@ -174,34 +190,40 @@ export class ChangesetWriter {
    * Simulates the item against the current state. Rejects with its errors, or with `schema-changed` if its schema keeps
    * changing.
    */
-  async attempt(item: WantedChange, context: RequestContext, emergency?: string): Promise<AttemptedItem> {
+  async attempt(item: ChangeInput, context: RequestContext, emergency?: string): Promise<SimulatedItem> {
     const { projectId, key, operation } = item;
     // Check the role first. Validation sees resolved secrets, so its errors would let a viewer guess their values.
-    this.consensus.checkPermission(commandOf[operation].requires, context, { projectId });
+    this.consensus.checkPermission(commandByOperation[operation].requires, context, { projectId });
     for (let round = 1; ; round++) {
       const { state } = this.consensus;
-      const held = state.of(configs).get(projectId, key);
+      const current = state.of(configs).get(projectId, key);
       try {
-        holdLastVersion(state, expecting(item));
-        const checked = await this.#check(item, this.#contentOf(item), context);
-        const outcome = this.consensus.dryRun(commandOf[operation] as never, checked, context);
-        const refusal = this.#refusalOf(outcome, item, context, emergency);
-        if (refusal && refusal.code !== 'approval-required') throw refusal;
-        const isResting = state.clusterVersion >= (applyChangeset.since ?? 1) && changesNothing(state, checked);
-        const version = isResting && held ? held.version : lastVersionOf(state, item) + 1;
-        const content = 'content' in checked ? checked.content : null;
-        const bytes = bytesOf(this.consensus.state, checked);
-        return { content, version, replaced: held?.content ?? null, bytes, ...(refusal && !isResting && { refusal }) };
+        requireExpectedVersion(state, toPrecondition(item));
+        const validated = await this.#validate(item, this.#serializeContent(item), context);
+        const outcome = this.consensus.dryRun(commandByOperation[operation] as never, validated, context);
+        const rejection = this.#toRejection(outcome, item, context, emergency);
+        if (rejection && rejection.code !== 'approval-required') throw rejection;
+        const isNoOp = state.clusterVersion >= (applyChangeset.since ?? 1) && isNoOpItem(state, validated);
+        const version = isNoOp && current ? current.version : lastVersionOf(state, item) + 1;
+        const content = 'content' in validated ? validated.content : null;
+        const bytes = itemSizeBytes(this.consensus.state, validated);
+        return {
+          content,
+          version,
+          replaced: current?.content ?? null,
+          bytes,
+          ...(rejection && !isNoOp && { rejection }),
+        };
       } catch (error) {
-        if (!(error instanceof Rejected) || error.code !== 'schema-changed' || round === mostRounds) throw error;
+        if (!(error instanceof Rejected) || error.code !== 'schema-changed' || round === maxAttempts) throw error;
       }
     }
   }
 
   /** An emergency change needs no approval, but the caller must be allowed to make one. */
-  #refusalOf(
+  #toRejection(
     outcome: Outcome,
-    { projectId }: WantedChange,
+    { projectId }: ChangeInput,
     context: RequestContext,
     emergency: string | undefined,
   ): Rejected | undefined {
@@ -210,7 +232,7 @@ export class ChangesetWriter {
     const protection = protectionOf(state, projectId);
     if (outcome.code !== 'approval-required' || emergency === undefined || !protection)
       return new Rejected(outcome.code, outcome.detail);
-    requireUrgent(protection, state, context);
+    requireEmergencyAllowed(protection, state, context);
     return undefined;
   }
 
@@ -219,19 +241,19 @@ export class ChangesetWriter {
    * here; the caller charges the diff.
    */
   async dryRunOne(
-    item: WantedChange,
+    item: ChangeInput,
     pointer: string,
     budget: ResponseBudget,
     context: RequestContext,
-    attempted?: Promise<AttemptedItem>,
-  ): Promise<DryRunOfItem> {
+    attempted?: Promise<SimulatedItem>,
+  ): Promise<SizedDryRunItem> {
     const { projectId, key, operation } = item;
     const { state } = this.consensus;
-    const held = state.of(configs).get(projectId, key);
-    const previousSchema = held ? namedSchema(state, held) : null;
-    const schema = wantedSchema(state, item, held);
-    const previousVersion = held?.version ?? null;
-    const about = { projectId, key, operation, previousVersion, ...originOf(item), previousSchema, schema };
+    const current = state.of(configs).get(projectId, key);
+    const previousSchema = current ? namedSchema(state, current) : null;
+    const schema = targetSchema(state, item, current);
+    const previousVersion = current?.version ?? null;
+    const metadata = { projectId, key, operation, previousVersion, ...baseVersionField(item), previousSchema, schema };
     try {
       const {
         content,
@@ -239,24 +261,25 @@ export class ChangesetWriter {
         replaced,
         bytes,
         newSchema = schema,
-        refusal,
+        rejection,
       } = await (attempted ?? this.attempt(item, context));
       const changes = await this.history.changes(replaced, content, budget.remaining);
-      const errors = refusal ? errorsAt(pointer, refusal) : [];
-      return { bytes, item: { ...about, schema: newSchema, version, changes, errors } };
+      const errors = rejection ? errorsAt(pointer, rejection) : [];
+      return { bytes, item: { ...metadata, schema: newSchema, version, changes, errors } };
     } catch (error) {
-      const refusal = refusalIn(error);
-      if (refusal.code === 'schema-changed') throw refusal;
-      const errors = budget.fitErrors(pointer, limitErrors(errorsAt(pointer, refusal)));
-      return { bytes: 0, item: { ...about, version: null, changes: new JsonText('[]'), errors } };
+      const rejection = asItemRejection(error);
+      if (rejection.code === 'schema-changed') throw rejection;
+      const errors = budget.fitErrors(pointer, limitErrors(errorsAt(pointer, rejection)));
+      return { bytes: 0, item: { ...metadata, version: null, changes: new JsonText('[]'), errors } };
     }
   }
 }
 
 /** If `baseVersion` is omitted, the config keeps its current one. */
-const originOf = ({ baseVersion }: MayHaveBase): MayHaveBase => (baseVersion === undefined ? {} : { baseVersion });
+const baseVersionField = ({ baseVersion }: BaseVersionField): BaseVersionField =>
+  baseVersion === undefined ? {} : { baseVersion };
 
-const expecting = ({ projectId, key, operation, expectedVersion }: WantedChange) => ({
+const toPrecondition = ({ projectId, key, operation, expectedVersion }: ChangeInput) => ({
   projectId,
   key,
   operation,

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { reject } from '../common/problems/rejected';
 import { baseVersionOf } from '../configs/config-base.rules';
-import type { MayHaveBase } from '../configs/config-base.rules';
+import type { BaseVersionField } from '../configs/config-base.rules';
 import type { CreateConfig } from '../configs/commands/create-config.command';
 import { createConfig } from '../configs/commands/create-config.command';
 import type { DeleteConfig } from '../configs/commands/delete-config.command';
@@ -10,8 +10,8 @@ import type { RollbackConfig } from '../configs/commands/rollback-config.command
 import { rollbackConfig } from '../configs/commands/rollback-config.command';
 import type { UpdateConfig } from '../configs/commands/update-config.command';
 import { updateConfig } from '../configs/commands/update-config.command';
-import type { ConfigName } from '../configs/checked-changes';
-import { isStillVersion } from '../configs/config.rules';
+import type { ConfigName } from '../configs/change-validator';
+import { hasSameContentAs } from '../configs/config.rules';
 import { configs, configTombstones } from '../configs/configs.table';
 import type { StateView } from '../consensus/state/state';
 import { environmentOf } from '../projects/environment.rules';
@@ -29,7 +29,7 @@ export type ChangesetItem =
   | (DeleteConfig & { readonly operation: 'delete' });
 
 /** Maps each operation to the command whose rules and permission apply to it. */
-export const commandOf = {
+export const commandByOperation = {
   create: createConfig,
   update: updateConfig,
   rollback: rollbackConfig,
@@ -45,38 +45,46 @@ export const lastVersionOf = (state: StateView, { projectId, key }: ConfigName):
  * new version: a change of `baseVersion` in an environment, and a secret reference that was stored as plain text
  * because the project had no secrets at the time.
  */
-export function changesNothing(state: StateView, item: ChangesetItem): boolean {
+export function isNoOpItem(state: StateView, item: ChangesetItem): boolean {
   if (item.operation !== 'update' && item.operation !== 'rollback') return false;
-  const held = state.of(configs).get(item.projectId, item.key);
-  const movesBase = item.baseVersion !== undefined && item.baseVersion !== baseVersionOf(state, item);
-  const beginsToRefer = item.secrets !== undefined && item.secrets !== '{}' && !held?.secrets;
-  return held?.content === item.content && held.schemaId === item.schemaId && !movesBase && !beginsToRefer;
+  const current = state.of(configs).get(item.projectId, item.key);
+  const changesBaseVersion = item.baseVersion !== undefined && item.baseVersion !== baseVersionOf(state, item);
+  const activatesSecretRefs = item.secrets !== undefined && item.secrets !== '{}' && !current?.secrets;
+  return (
+    current?.content === item.content &&
+    current.schemaId === item.schemaId &&
+    !changesBaseVersion &&
+    !activatesSecretRefs
+  );
 }
 
 /** Returns whether the config is unchanged since the given version. Version 0 means that the key never existed. */
-export function isAsInVersion(state: StateView, item: ConfigName, known: number): boolean {
-  const held = state.of(configs).get(item.projectId, item.key);
-  return held ? isStillVersion(held, known) : lastVersionOf(state, item) === known;
+export function isUnchangedSince(state: StateView, item: ConfigName, version: number): boolean {
+  const current = state.of(configs).get(item.projectId, item.key);
+  return current ? hasSameContentAs(current, version) : lastVersionOf(state, item) === version;
 }
 
 /** Rejects a `baseVersion` that does not exist in the base project, because a later promotion would try to load it. */
-export function requireBase(state: StateView, { projectId, key, baseVersion }: ConfigName & MayHaveBase): void {
+export function requireValidBaseVersion(
+  state: StateView,
+  { projectId, key, baseVersion }: ConfigName & BaseVersionField,
+): void {
   if (baseVersion === undefined || baseVersion === null) return;
   const parentId = environmentOf(state, projectId)?.parentId;
-  const refuse = (message: string): never =>
+  const fail = (message: string): never =>
     reject('validation-failed', { errors: [{ pointer: '/baseVersion', message }] });
-  if (parentId === undefined) refuse('is only taken in an environment');
+  if (parentId === undefined) fail('is only taken in an environment');
   else if (baseVersion > lastVersionOf(state, { projectId: parentId, key }))
-    refuse("is no version of the parent's config");
+    fail("is no version of the parent's config");
 }
 
 /** Rejects unless the key's latest version, counting deletions, is the expected one. */
-export function holdLastVersion(
+export function requireExpectedVersion(
   state: StateView,
   item: ConfigName & { readonly operation: string; readonly expectedVersion: number | null },
 ): void {
   const { expectedVersion, operation, key } = item;
-  if (expectedVersion === null || isAsInVersion(state, item, expectedVersion)) return;
+  if (expectedVersion === null || isUnchangedSince(state, item, expectedVersion)) return;
   const currentVersion = lastVersionOf(state, item);
   if (currentVersion === 0 && operation !== 'create') return;
   const detail = `Expected version ${expectedVersion} of ${key}, but the current version is ${currentVersion}.`;
@@ -84,12 +92,16 @@ export function holdLastVersion(
 }
 
 /** Hashes a changeset and its items for the audit record. */
-export function hashOfRows(
+export function hashChangeset(
   { id, title, note, reverts }: Pick<ChangesetEntity, 'id' | 'title' | 'note' | 'reverts'>,
   items: readonly Omit<ChangesetItemEntity, 'index' | 'place'>[],
 ): string {
   const rows = items.map(({ projectId, key, operation, version, previousVersion }) => [
-    ...[projectId, key, operation, version, previousVersion],
+    projectId,
+    key,
+    operation,
+    version,
+    previousVersion,
   ]);
   return hash('sha256', JSON.stringify([id, title, note, reverts, rows]), 'hex');
 }
@@ -99,11 +111,12 @@ export const projectsOf = (items: readonly Pick<ConfigName, 'projectId'>[]): rea
   [...new Set(items.map(({ projectId }) => projectId))].sort();
 
 /** The hash stored in the audit record of a rejected changeset. */
-export const hashOfProjects = (projectIds: readonly string[]): string =>
+export const hashProjectIds = (projectIds: readonly string[]): string =>
   hash('sha256', JSON.stringify(projectIds), 'hex');
 
 /** Appends the hash to an audit summary, so that the audit log's hash chain also covers the items. */
-export const sealSummary = (summary: string, hashOfAll: string): string => `${summary} (sha256 ${hashOfAll})`;
+export const appendSummaryHash = (summary: string, digest: string): string => `${summary} (sha256 ${digest})`;
 
 /** Extracts the hash that `appendSummaryHash` added. */
-export const sealIn = (summary: string): string | undefined => / \(sha256 ([0-9a-f]{64})\)$/.exec(summary)?.[1];
+export const extractSummaryHash = (summary: string): string | undefined =>
+  / \(sha256 ([0-9a-f]{64})\)$/.exec(summary)?.[1];

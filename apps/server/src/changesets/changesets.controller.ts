@@ -1,14 +1,14 @@
 import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiResponse, ApiTags } from '@nestjs/swagger';
-import { CreatedAt } from '../common/http/answer.interceptor';
+import { CreatedAt } from '../common/http/response.interceptor';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
-import { OptionalBody, TakesOptionalBody } from '../common/http/optional-body';
+import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
 import type { RequestContext } from '../common/http/request-context';
 import type { ProblemCode } from '../common/problems/problems';
-import { Executes, ForPrograms, Requires } from '../consensus/access.decorators';
+import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { anyUser } from '../users/users.permissions';
-import type { ChangesetAnswer } from './changeset-history';
+import type { ChangesetResponse } from './changeset-history';
 import {
   ChangesetDryRunDto,
   ChangesetDto,
@@ -18,13 +18,13 @@ import {
   RevertChangesetDto,
 } from './changesets.dto';
 import { ChangesetsService } from './changesets.service';
-import type { DryRunAnswer } from './changesets.service';
+import type { DryRunResponse } from './changesets.service';
 import { applyChangeset } from './commands/apply-changeset.command';
 
-const placeOf = (made: ChangesetAnswer | DryRunAnswer): string | null =>
-  'id' in made ? `/v1/changesets/${made.id}` : null;
+const locationOf = (changeset: ChangesetResponse | DryRunResponse): string | null =>
+  'id' in changeset ? `/v1/changesets/${changeset.id}` : null;
 
-const writingItems: readonly ProblemCode[] = [
+const writeProblems: readonly ProblemCode[] = [
   'cluster-upgrading',
   'approval-required',
   'too-many-emergencies',
@@ -43,7 +43,7 @@ const writingItems: readonly ProblemCode[] = [
 
 @ApiTags('Changesets')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/changesets')
 export class ChangesetsController {
   constructor(private readonly changesets: ChangesetsService) {}
@@ -63,7 +63,7 @@ export class ChangesetsController {
 
   @Post()
   @Executes(applyChangeset)
-  @CreatedAt(placeOf)
+  @CreatedAt(locationOf)
   @ApiOperation({
     operationId: 'createChangeset',
     summary: 'Apply a changeset',
@@ -73,7 +73,7 @@ export class ChangesetsController {
       'written, and the 200 response lists the diff and any errors.',
   })
   @ApiResponse({ status: 200, type: ChangesetDryRunDto, description: 'The result of a dry run.' })
-  @Writes(ChangesetDto, { status: 201, takesIfMatch: false, problems: writingItems })
+  @Writes(ChangesetDto, { status: 201, takesIfMatch: false, problems: writeProblems })
   create(@Body() dto: CreateChangesetDto, @Ctx() context: RequestContext) {
     return this.changesets.create(dto, context);
   }
@@ -94,8 +94,8 @@ export class ChangesetsController {
 
   @Post(':changesetId/revert')
   @Executes(applyChangeset)
-  @CreatedAt(placeOf)
-  @TakesOptionalBody(RevertChangesetDto)
+  @CreatedAt(locationOf)
+  @ApiOptionalBody(RevertChangesetDto)
   @ApiOperation({
     operationId: 'revertChangeset',
     summary: 'Revert a changeset',
@@ -105,7 +105,7 @@ export class ChangesetsController {
       'reverting any other operation requires `admin`.',
   })
   @ApiResponse({ status: 200, type: ChangesetDryRunDto, description: 'The result of a dry run.' })
-  @Writes(ChangesetDto, { status: 201, takesIfMatch: false, problems: ['changeset-not-found', ...writingItems] })
+  @Writes(ChangesetDto, { status: 201, takesIfMatch: false, problems: ['changeset-not-found', ...writeProblems] })
   revert(
     @Param('changesetId') id: string,
     @OptionalBody(RevertChangesetDto) dto: object,

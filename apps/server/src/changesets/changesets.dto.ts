@@ -14,7 +14,7 @@ import {
   Min,
   ValidateIf,
 } from 'class-validator';
-import { TakesEmergency } from '../approvals/emergency.dto';
+import { EmergencyProperty } from '../change-requests/core/emergency.dto';
 import { IsName, nameSchema } from '../common/http/is-name';
 import { PageQuery } from '../common/http/page';
 import { InputErrorDto } from '../common/http/problem-docs';
@@ -24,9 +24,9 @@ import { keyPattern } from '../configs/config.rules';
 import type { RevisionOperation } from '../configs/config-revision.entity';
 import { ChangeDto } from '../configs/config-revisions.dto';
 import { configContent, key, version } from '../configs/configs.dto';
-import { TakesNote } from '../common/http/note';
+import { NoteProperty } from '../common/http/note';
 import { AnyJson } from '../schemas/any-json';
-import { largestVersion, TakesExpectedVersion } from '../schemas/expected-version';
+import { maxVersion, ExpectedVersionProperty } from '../schemas/expected-version';
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schemas/named-schema';
 import { exampleSchemaId } from '../schemas/schemas.dto';
 
@@ -34,7 +34,7 @@ const operations: readonly RevisionOperation[] = ['create', 'update', 'rollback'
 const projectId = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const operation = { enum: operations, example: 'update' };
 const title = { ...nameSchema, example: 'Move the database' };
-const isWhole = { message: 'must be a positive integer' };
+const positiveInteger = { message: 'must be a positive integer' };
 
 export class ChangesetItemRequestDto {
   @ApiProperty(projectId)
@@ -68,12 +68,12 @@ export class ChangesetItemRequestDto {
 
   @ApiPropertyOptional({ ...version, example: 1, description: 'The version to roll back to. Required for `rollback`.' })
   @IsOptional()
-  @IsInt(isWhole)
-  @Min(1, isWhole)
-  @Max(largestVersion)
+  @IsInt(positiveInteger)
+  @Min(1, positiveInteger)
+  @Max(maxVersion)
   readonly targetVersion?: number;
 
-  @TakesExpectedVersion()
+  @ExpectedVersionProperty()
   readonly expectedVersion?: number;
 
   @ApiPropertyOptional({
@@ -85,9 +85,9 @@ export class ChangesetItemRequestDto {
       'restore preview, or null for none. If omitted, the base version is unchanged.',
   })
   @IsOptional()
-  @IsInt(isWhole)
-  @Min(1, isWhole)
-  @Max(largestVersion)
+  @IsInt(positiveInteger)
+  @Min(1, positiveInteger)
+  @Max(maxVersion)
   readonly baseVersion?: number | null;
 }
 
@@ -101,10 +101,10 @@ export class CreateChangesetDto {
   @IsName()
   readonly title: string;
 
-  @TakesNote()
+  @NoteProperty()
   readonly note?: string | null;
 
-  @TakesEmergency()
+  @EmergencyProperty()
   readonly emergency?: string;
 
   @ApiPropertyOptional(dryRun)
@@ -124,10 +124,10 @@ export class CreateChangesetDto {
 }
 
 export class RevertChangesetDto {
-  @TakesNote()
+  @NoteProperty()
   readonly note?: string | null;
 
-  @TakesEmergency()
+  @EmergencyProperty()
   readonly emergency?: string;
 
   @ApiPropertyOptional(dryRun)

@@ -15,7 +15,7 @@ export const changesetItems = defineHistory<ChangesetItemEntity>({
   key: ['index', 'place'],
 });
 
-export const refusedChangesets = defineHistory<RefusedChangesetEntity>({
+export const rejectedChangesets = defineHistory<RefusedChangesetEntity>({
   name: 'refused_changesets',
   entity: RefusedChangesetEntity,
   key: ['index', 'projectId'],

@@ -5,7 +5,7 @@ import type { StateView } from '../consensus/state/state';
 import type { NamedSchemaDto } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
 import type { AppliedItem } from './changeset-payload';
-import type { WantedChange } from './wanted-change';
+import type { ChangeInput } from './change-input';
 
 export interface DryRunItem extends Omit<AppliedItem, 'version'> {
   readonly version: number | null;
@@ -17,7 +17,7 @@ export interface DryRunItem extends Omit<AppliedItem, 'version'> {
   readonly errors: readonly InputError[];
 }
 
-export interface AttemptedItem {
+export interface SimulatedItem {
   /** The new content as canonical JSON, or null for a deletion. */
   readonly content: string | null;
   /** The version that the config would have. */
@@ -29,22 +29,22 @@ export interface AttemptedItem {
   /** The schema used for validation, if it has not been stored yet. */
   readonly newSchema?: NamedSchemaDto;
   /** Set if the change is valid but needs approval. */
-  readonly refusal?: Rejected;
+  readonly rejection?: Rejected;
 }
 
-export interface DryRunOfItem {
+export interface SizedDryRunItem {
   readonly item: DryRunItem;
   readonly bytes: number;
 }
 
 /** Returns the current version of the schema that the item would be validated against. */
-export function wantedSchema(
+export function targetSchema(
   state: StateView,
-  item: WantedChange,
-  held: ConfigEntity | undefined,
+  item: ChangeInput,
+  current: ConfigEntity | undefined,
 ): NamedSchemaDto | null {
   if (item.operation === 'delete') return null;
-  const schemaId = ('schemaId' in item ? item.schemaId : undefined) ?? held?.schemaId;
+  const schemaId = ('schemaId' in item ? item.schemaId : undefined) ?? current?.schemaId;
   const schema = schemaId === undefined ? undefined : state.of(schemas).get(schemaId);
   return schema ? { id: schema.id, name: schema.name, version: schema.version } : null;
 }

@@ -2,20 +2,20 @@ import { Inject, Injectable } from '@nestjs/common';
 import { jsonText } from '@config-guardian/values';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
 import { ResponseBudget } from '../common/http/response-budget';
-import { limits } from './changeset-size';
+import { changesetLimits } from './changeset-size';
 import { ChangesetWriter } from './changeset-writer';
 import { applyChangeset } from './commands/apply-changeset.command';
 import type { DryRunItem } from './dry-run-item';
-import type { WantedChange } from './wanted-change';
+import type { ChangeInput } from './change-input';
 
 /** A set of changes that has not been applied. */
 export interface Proposal {
   /** In the format that changesets and change requests accept. */
-  readonly items: readonly WantedChange[];
+  readonly items: readonly ChangeInput[];
   /** The diff or errors of each item. */
   readonly preview: readonly DryRunItem[];
   readonly hasMore: boolean;
@@ -27,28 +27,28 @@ export class ProposedChanges {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly writer: ChangesetWriter,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxResponseBytes'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
   /** Returns as many items as fit in one changeset and one response, but at least one. */
-  async of(changes: AsyncIterable<WantedChange>, context: RequestContext): Promise<Proposal> {
-    this.consensus.requireUnderstood(applyChangeset);
-    const { maxResponseBytes } = this.environment;
-    const items: WantedChange[] = [];
+  async propose(changes: AsyncIterable<ChangeInput>, context: RequestContext): Promise<Proposal> {
+    this.consensus.requireSupported(applyChangeset);
+    const { maxResponseBytes } = this.settings;
+    const items: ChangeInput[] = [];
     const preview: DryRunItem[] = [];
-    let [logBytes, answerBytes] = [0, 0];
+    let [logBytes, responseBytes] = [0, 0];
     for await (const item of changes) {
-      if (context.deadline.isOver) reject('timeout');
-      if (items.length === limits.items) return { items, preview, hasMore: true };
-      const budget = new ResponseBudget(Math.max(0, maxResponseBytes - answerBytes));
+      if (context.deadline.isExpired) reject('timeout');
+      if (items.length === changesetLimits.items) return { items, preview, hasMore: true };
+      const budget = new ResponseBudget(Math.max(0, maxResponseBytes - responseBytes));
       budget.spend(item);
-      const one = await this.writer.dryRunOne(item, `/items/${items.length}`, budget, context);
-      logBytes += one.bytes;
-      answerBytes += Buffer.byteLength(jsonText([item, one.item]));
-      const isFull = logBytes > limits.bytes || answerBytes > maxResponseBytes;
+      const result = await this.writer.dryRunOne(item, `/items/${items.length}`, budget, context);
+      logBytes += result.bytes;
+      responseBytes += Buffer.byteLength(jsonText([item, result.item]));
+      const isFull = logBytes > changesetLimits.bytes || responseBytes > maxResponseBytes;
       if (isFull && items.length > 0) return { items, preview, hasMore: true };
       items.push(item);
-      preview.push(one.item);
+      preview.push(result.item);
     }
     return { items, preview, hasMore: false };
   }

@@ -1,18 +1,18 @@
 import { createHash } from 'node:crypto';
-import type { AgreedContext } from '../approvals/agreed-changes.rules';
-import { noteEmergency, requireUrgent } from '../approvals/agreed-changes.rules';
-import { changeRequests, endingChanges } from '../approvals/approvals.table';
-import type { ChangeRequestEntity } from '../approvals/change-request.entity';
+import type { AuthorizedContext } from '../change-requests/core/enforce-protection.rules';
+import { recordEmergency, requireEmergencyAllowed } from '../change-requests/core/enforce-protection.rules';
+import { changeRequests, temporaryChanges } from '../change-requests/core/change-request.table';
+import type { ChangeRequestEntity } from '../change-requests/core/change-request.entity';
 import {
   approvalsNeeded,
-  closeRequest,
-  mayMake,
-  noteEvent,
-  placesOf,
-  requireRequest,
+  closeChangeRequest,
+  hasRequiredRoles,
+  recordEvent,
+  requiredRolesOf,
+  requireChangeRequest,
   validApprovals,
-  wakeAt,
-} from '../approvals/change-request.rules';
+  setTimer,
+} from '../change-requests/core/change-request.rules';
 import { reject } from '../common/problems/rejected';
 import type { ApplyContext } from '../consensus/command';
 import type { StateView } from '../consensus/state/state';
@@ -25,7 +25,7 @@ import { projectsOf } from './changeset.rules';
 import type { AppliedItem, ApplyChangeset } from './changeset-payload';
 
 /** A scheduled change that is later than this is not published automatically and must be rescheduled. */
-const latestMs = 15 * 60_000;
+const maxPublishDelayMs = 15 * 60_000;
 
 /** An item without its schema versions, which may change while the change request is open. */
 type RequestedItem = ChangesetItem extends infer Item ? (Item extends unknown ? Omit<Item, 'closure'> : never) : never;
@@ -37,41 +37,45 @@ export interface RequestedChange extends Pick<ApplyChangeset, 'title' | 'note'> 
 }
 
 /** Hashes everything that an approval covers. Any edit changes the hash and so invalidates the approvals. */
-export function hashOfRequest({ title, note, publishAt, until, items }: RequestedChange): string {
-  const sum = createHash('sha256').update(JSON.stringify([title, note, publishAt, until]));
+export function hashChangeRequest({ title, note, publishAt, until, items }: RequestedChange): string {
+  const hasher = createHash('sha256').update(JSON.stringify([title, note, publishAt, until]));
   for (const item of items) {
     const { projectId, key, operation, expectedVersion, baseVersion = 'kept' } = item;
     const { schemaId = null, content = null } = 'content' in item ? item : {};
     const targetVersion = ('targetVersion' in item && item.targetVersion) || null;
-    const about = [projectId, key, operation, schemaId, expectedVersion ?? 0, targetVersion, baseVersion];
-    sum.update(JSON.stringify([...about, content?.length ?? null])).update(content ?? '');
+    const fields = [projectId, key, operation, schemaId, expectedVersion ?? 0, targetVersion, baseVersion];
+    hasher.update(JSON.stringify([...fields, content?.length ?? null])).update(content ?? '');
   }
-  return sum.digest('hex');
+  return hasher.digest('hex');
 }
 
-interface Agreement {
-  readonly context: AgreedContext;
+interface Authorization {
+  readonly context: AuthorizedContext;
   /** Called after all items are written. */
   readonly close?: (applied: readonly AppliedItem[]) => void;
 }
 
 /** Determines whether a change request or an emergency authorizes the changeset in protected projects. */
-export function agreementOn(state: WritableState, changeset: ApplyChangeset, context: ApplyContext): Agreement {
+export function authorizeChangeset(
+  state: WritableState,
+  changeset: ApplyChangeset,
+  context: ApplyContext,
+): Authorization {
   const { changesetId: id, title, items, request, emergency: reason } = changeset;
   if (request) {
     const published = requirePublishable(state, changeset, context);
     return {
-      context: { ...context, agreedBy: 'request' },
-      close: (applied) => notePublished(state, published, applied, context),
+      context: { ...context, authorization: 'request' },
+      close: (applied) => recordPublished(state, published, applied, context),
     };
   }
   const protections = projectsOf(items).flatMap((projectId) => protectionOf(state, projectId) ?? []);
   if (reason === undefined || protections.length === 0) return { context };
-  for (const protection of protections) requireUrgent(protection, state, context);
+  for (const protection of protections) requireEmergencyAllowed(protection, state, context);
   const projectIds = protections.map(({ projectId }) => projectId);
   return {
-    context: { ...context, agreedBy: 'emergency' },
-    close: () => noteEmergency(state, { id, reason, title, projectIds }, context),
+    context: { ...context, authorization: 'emergency' },
+    close: () => recordEmergency(state, { id, reason, title, projectIds }, context),
   };
 }
 
@@ -80,50 +84,51 @@ function requirePublishable(
   { changesetId, title, note, items, request }: ApplyChangeset,
   context: ApplyContext,
 ): ChangeRequestEntity {
-  const held = requireRequest(state, context, changesetId);
-  const { publishAt, until } = held;
-  if (held.state === 'published') reject('request-closed', 'It is published already.');
-  if (held.state === 'rejected') reject('request-not-ready', 'It was rejected: its author can edit it.');
-  if (hashOfRequest({ title, note, publishAt, until, items }) !== held.hash) reject('request-changed');
+  const changeRequest = requireChangeRequest(state, context, changesetId);
+  const { publishAt, until } = changeRequest;
+  if (changeRequest.state === 'published') reject('request-closed', 'It is published already.');
+  if (changeRequest.state === 'rejected') reject('request-not-ready', 'It was rejected: its author can edit it.');
+  if (hashChangeRequest({ title, note, publishAt, until, items }) !== changeRequest.hash) reject('request-changed');
   if (publishAt !== null && publishAt > context.at)
     reject('request-not-ready', { detail: `It waits until ${publishAt}.`, retryAfterSeconds: 1 });
-  if (request === 'due' && publishAt !== null && context.atMs - Date.parse(publishAt) > latestMs)
+  if (request === 'due' && publishAt !== null && context.atMs - Date.parse(publishAt) > maxPublishDelayMs)
     reject('request-not-ready', `It was to be published at ${publishAt}, and nothing could be done then.`);
   if (until !== null && until <= context.at) reject('request-not-ready', `Its end, ${until}, has passed.`);
-  requirePeople(state, held);
-  if (until !== null) for (const item of items) requireNoOtherEnd(state, item);
-  return held;
+  requireAuthorAndApprovals(state, changeRequest);
+  if (until !== null) for (const item of items) requireNoTemporaryChange(state, item);
+  return changeRequest;
 }
 
 /**
  * Returns why the author can no longer make the change, which blocks publishing regardless of approvals. Returns
  * undefined if the author still can.
  */
-export function withoutAuthor(state: StateView, request: ChangeRequestEntity): string | undefined {
+export function findAuthorProblem(state: StateView, request: ChangeRequestEntity): string | undefined {
   const { tokenId, createdBy } = request;
   if (tokenId !== null && !state.of(tokens).get(tokenId)) return 'The token that left it was revoked.';
   if (createdBy !== null && isSuspended(state, createdBy))
     return 'Its author is suspended until they sign in with SSO again.';
-  if (!mayMake(state, { actorId: createdBy }, placesOf(state, request)))
+  if (!hasRequiredRoles(state, { actorId: createdBy }, requiredRolesOf(state, request)))
     return 'Its author may not change this any more.';
   return undefined;
 }
 
 /** Checks roles again, because the author or an approver may have lost theirs. */
-function requirePeople(state: StateView, request: ChangeRequestEntity): void {
-  const places = placesOf(state, request);
-  const problem = withoutAuthor(state, request);
+function requireAuthorAndApprovals(state: StateView, request: ChangeRequestEntity): void {
+  const requiredRoles = requiredRolesOf(state, request);
+  const problem = findAuthorProblem(state, request);
   if (problem !== undefined) reject('request-not-ready', problem);
-  const [needed, given] = [approvalsNeeded(state, places), validApprovals(state, request).length];
-  if (given < needed) reject('approval-required', `It has ${given} of ${needed} approvals.`);
+  const [needed, received] = [approvalsNeeded(state, requiredRoles), validApprovals(state, request).length];
+  if (received < needed) reject('approval-required', `It has ${received} of ${needed} approvals.`);
 }
 
-function requireNoOtherEnd(state: StateView, { projectId, key }: ChangesetItem): void {
-  const ending = state.of(endingChanges).get(projectId, key);
-  if (ending) reject('request-not-ready', `${key} has a value that ends already, by request ${ending.requestId}.`);
+function requireNoTemporaryChange(state: StateView, { projectId, key }: ChangesetItem): void {
+  const temporaryChange = state.of(temporaryChanges).get(projectId, key);
+  if (temporaryChange)
+    reject('request-not-ready', `${key} has a value that ends already, by request ${temporaryChange.requestId}.`);
 }
 
-function notePublished(
+function recordPublished(
   state: WritableState,
   request: ChangeRequestEntity,
   applied: readonly AppliedItem[],
@@ -131,15 +136,15 @@ function notePublished(
 ): void {
   const { id: requestId, until } = request;
   const { index: modIndex } = context;
-  noteEvent(state, request, placesOf(state, request), { type: 'published' }, context);
-  if (until === null) return closeRequest(state, request, 'published', context);
-  for (const { projectId, key } of applied) state.of(endingChanges).put({ projectId, key, requestId, modIndex });
-  wakeAt(state, requestId, until, context);
+  recordEvent(state, request, requiredRolesOf(state, request), { type: 'published' }, context);
+  if (until === null) return closeChangeRequest(state, request, 'published', context);
+  for (const { projectId, key } of applied) state.of(temporaryChanges).put({ projectId, key, requestId, modIndex });
+  setTimer(state, requestId, until, context);
   state.of(changeRequests).put({ ...request, state: 'published', problem: null, modIndex });
 }
 
 /** Loads a published change request whose expiry time has passed. */
-export function requireOver(state: StateView, id: string, { at }: ApplyContext): ChangeRequestEntity {
+export function requireExpired(state: StateView, id: string, { at }: ApplyContext): ChangeRequestEntity {
   const request = state.of(changeRequests).get(id) ?? reject('request-not-found');
   if (request.state !== 'published' || request.until === null || request.until > at)
     reject('request-not-ready', 'Its values do not end now.');
@@ -147,18 +152,18 @@ export function requireOver(state: StateView, id: string, { at }: ApplyContext):
 }
 
 /** If a temporary change is reverted early, closes its change request: nothing is left to expire. */
-export function closeUndone(state: WritableState, reverts: string | null, context: ApplyContext): void {
+export function closeIfReverted(state: WritableState, reverts: string | null, context: ApplyContext): void {
   const request = reverts === null ? undefined : state.of(changeRequests).get(reverts);
-  if (request?.until && request.state === 'published') closeEnded(state, request, [], context);
+  if (request?.until && request.state === 'published') closeExpired(state, request, [], context);
 }
 
-export function closeEnded(
+export function closeExpired(
   state: WritableState,
   request: ChangeRequestEntity,
-  kept: readonly string[],
+  keptValues: readonly string[],
   context: ApplyContext,
 ): void {
-  const problem = kept.length === 0 ? null : `Changed since, and left as it is: ${kept.join(', ')}`;
-  noteEvent(state, request, placesOf(state, request), { type: 'ended', note: problem }, context);
-  closeRequest(state, { ...request, problem }, 'ended', context);
+  const problem = keptValues.length === 0 ? null : `Changed since, and left as it is: ${keptValues.join(', ')}`;
+  recordEvent(state, request, requiredRolesOf(state, request), { type: 'ended', note: problem }, context);
+  closeChangeRequest(state, { ...request, problem }, 'ended', context);
 }

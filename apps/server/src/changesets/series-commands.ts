@@ -14,18 +14,18 @@ export class SeriesCommands {
   /** Whether an earlier attempt completed the series. */
   readonly isFinished: boolean;
 
-  constructor(consensus: Pick<ConsensusService, 'keptOutcome'>, request: RequestContext) {
+  constructor(consensus: Pick<ConsensusService, 'findStoredOutcome'>, request: RequestContext) {
     this.#request = request;
     const written: string[] = [];
     let isFinished = false;
     // Without an Idempotency-Key the request ID is unique, so there are no earlier attempts.
     while (request.idempotencyKey !== null && !isFinished) {
-      const last = consensus.keptOutcome(this.#identity(true));
-      const kept = last ?? consensus.keptOutcome(this.#identity(false));
-      if (!kept) break;
+      const last = consensus.findStoredOutcome(this.#identity(true));
+      const stored = last ?? consensus.findStoredOutcome(this.#identity(false));
+      if (!stored) break;
       this.#proposed += 1;
-      if (kept.outcome.status === 'rejected') continue;
-      written.push((kept.outcome.result as { readonly id: string }).id);
+      if (stored.outcome.status === 'rejected') continue;
+      written.push((stored.outcome.result as { readonly id: string }).id);
       isFinished = last !== undefined;
     }
     this.written = written;
@@ -40,9 +40,9 @@ export class SeriesCommands {
 
   /** The last command gets a distinct ID, which marks the series as complete. */
   #identity(isLast: boolean): RequestIdentity {
-    const { commandId: requested, idempotencyKey, fingerprint, plainHash, isOfThisRequest } = this.#request;
-    const commandId = hash('sha256', JSON.stringify([requested, this.#proposed, isLast]), 'base64url');
+    const { commandId: requestCommandId, idempotencyKey, fingerprint, plainHash, matchesStored } = this.#request;
+    const commandId = hash('sha256', JSON.stringify([requestCommandId, this.#proposed, isLast]), 'base64url');
     if (idempotencyKey === null) return { commandId, fingerprint: commandId };
-    return { commandId, fingerprint, ...(isOfThisRequest && { plainHash, isOfThisRequest }) };
+    return { commandId, fingerprint, ...(matchesStored && { plainHash, matchesStored }) };
   }
 }

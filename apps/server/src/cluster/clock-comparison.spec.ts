@@ -10,7 +10,7 @@ function aComparison(aheadMs: Readonly<Record<string, number>>): ClockComparison
       ? Promise.resolve({ at: Date.now() + (aheadMs[nodeId] ?? 0) })
       : Promise.reject(new Error('it is down'));
   const node = { log: { status: () => ({ members }) } } as unknown as ConsensusNode;
-  return new ClockComparison(node, { ask, identity: { nodeId: 'node-1' } } as unknown as PeerNetwork);
+  return new ClockComparison(node, { request: ask, identity: { nodeId: 'node-1' } } as unknown as PeerNetwork);
 }
 
 describe('ClockComparison', () => {

@@ -5,10 +5,10 @@ import { PeerNetwork } from '../consensus/peers/peer-network';
 
 const clockMethod = 'cluster/clock';
 const intervalMs = 10_000;
-const askMs = 1_000;
+const requestTimeoutMs = 1_000;
 
 /** Milliseconds since the epoch on the responding node's clock. */
-interface ClockAnswer {
+interface ClockResponse {
   readonly at: number;
 }
 
@@ -33,7 +33,7 @@ export class ClockComparison implements OnModuleInit, OnApplicationBootstrap, On
   }
 
   onModuleInit(): void {
-    this.network.on(clockMethod, (): ClockAnswer => ({ at: Date.now() }));
+    this.network.on(clockMethod, (): ClockResponse => ({ at: Date.now() }));
   }
 
   onApplicationBootstrap(): void {
@@ -52,9 +52,9 @@ export class ClockComparison implements OnModuleInit, OnApplicationBootstrap, On
   /** Queries every other member once. */
   async compare(): Promise<void> {
     const others = this.node.log.status().members.filter(({ nodeId }) => nodeId !== this.network.identity.nodeId);
-    const answers = await Promise.all(others.map(({ nodeId }) => this.#ask(nodeId)));
-    const known = answers.filter((aheadMs) => aheadMs !== undefined);
-    this.#behindMs = known.length === 0 ? undefined : Math.max(0, ...known);
+    const responses = await Promise.all(others.map(({ nodeId }) => this.#measureOffset(nodeId)));
+    const offsets = responses.filter((aheadMs) => aheadMs !== undefined);
+    this.#behindMs = offsets.length === 0 ? undefined : Math.max(0, ...offsets);
   }
 
   async #compareAndSchedule(): Promise<void> {
@@ -65,10 +65,10 @@ export class ClockComparison implements OnModuleInit, OnApplicationBootstrap, On
   }
 
   /** Returns how far the peer's clock is ahead. Older releases do not support this request. */
-  async #ask(nodeId: string): Promise<number | undefined> {
+  async #measureOffset(nodeId: string): Promise<number | undefined> {
     const sentAt = Date.now();
     try {
-      const { at } = await this.network.ask<ClockAnswer>(nodeId, clockMethod, {}, askMs);
+      const { at } = await this.network.request<ClockResponse>(nodeId, clockMethod, {}, requestTimeoutMs);
       return at - (sentAt + Date.now()) / 2;
     } catch {
       return undefined;

@@ -2,7 +2,7 @@ import type { LogMember } from '@config-guardian/raft-node';
 import { memberId } from '@config-guardian/raft-node';
 import { aMachine } from '../../../../test/support/state-machine';
 import { Deadline } from '../common/deadline';
-import type { Environment } from '../common/settings/env';
+import type { Settings } from '../common/settings/settings';
 import type { RequestContext } from '../common/http/request-context';
 import type { CommandDefinition } from '../consensus/command';
 import type { ConsensusNode } from '../consensus/consensus-node';
@@ -16,7 +16,7 @@ import type { ClusterView } from './cluster-view';
 import { clusterFeature } from './cluster.feature';
 import { clusterMembers } from './cluster-members.table';
 import { announceMember } from './commands/announce-member.command';
-import type { LeaderKnowledge } from './leader-knowledge';
+import type { ReplicationProgress } from './replication-progress';
 import { PeerDirectory } from './peer-directory';
 import type { SharedReplicas } from './shared-replicas';
 import type { WaitingNodes } from './waiting-nodes';
@@ -29,12 +29,16 @@ function aClusterWithASilentMember(waiting: object = {}) {
   machine.run(createFirstAdmin, { userId: 'root', email: 'root@example.com', passwordHash: 'hash' });
   for (const nodeId of ['node-1', 'node-2'])
     machine.run(announceMember, {
-      ...{ nodeId, incarnation: 'first', ...addresses(nodeId), version: '1.0.0', clusterVersion: 1 },
+      nodeId,
+      incarnation: 'first',
+      ...addresses(nodeId),
+      version: '1.0.0',
+      clusterVersion: 1,
     });
   const members = ['node-1', 'node-2', 'node-3'].map(
     (nodeId) => ({ nodeId, member: memberId(nodeId, 'first'), role: 'voter' }) as LogMember,
   );
-  const inForce = () =>
+  const currentMembers = () =>
     members.filter(({ nodeId }) => machine.state.of(clusterMembers).get(nodeId)?.standing !== 'removed');
   const run =
     (actor: string | null) =>
@@ -46,19 +50,27 @@ function aClusterWithASilentMember(waiting: object = {}) {
     execute: run('root'),
     executeAsSystem: run(null),
     status: () => {
-      const voters = inForce().map(({ member }) => member);
+      const voters = currentMembers().map(({ member }) => member);
       const configuration = { voters, learners: [], outgoing: [] };
-      return { members: inForce(), voters: inForce().map(({ nodeId }) => nodeId), configuration, commitIndex: 9 };
+      return {
+        members: currentMembers(),
+        voters: currentMembers().map(({ nodeId }) => nodeId),
+        configuration,
+        commitIndex: 9,
+      };
     },
   } as unknown as ConsensusService;
   const alive = ['node-1', 'node-2'].map((nodeId) => ({ member: memberId(nodeId, 'first'), isActive: true }));
-  const knowledge = { ask: () => Promise.resolve([]), assess: () => alive } as unknown as LeaderKnowledge;
+  const knowledge = {
+    fetch: () => Promise.resolve([]),
+    toMemberProgress: () => alive,
+  } as unknown as ReplicationProgress;
   const directory = new PeerDirectory(
     {} as ConsensusNode,
     consensus,
     {} as PeerNetwork,
     {} as DomainEvents,
-    { clusterPeers: new Map([['node-3', 'node-3:7400']]) } as unknown as Environment,
+    { clusterPeers: new Map([['node-3', 'node-3:7400']]) } as unknown as Settings,
   );
   const view = { read: () => Promise.resolve('the cluster') } as unknown as ClusterView;
   return {
@@ -74,7 +86,9 @@ describe('a member that crashed before announcing itself', () => {
     const { machine, changes } = aClusterWithASilentMember();
     await expect(changes.remove('node-3', context())).resolves.toBe('the cluster');
     expect(machine.state.of(clusterMembers).get('node-3')).toMatchObject({
-      ...{ incarnation: 'first', raftAddress: 'node-3:7400', standing: 'removed' },
+      incarnation: 'first',
+      raftAddress: 'node-3:7400',
+      standing: 'removed',
     });
   });
 
@@ -87,8 +101,8 @@ describe('a member that crashed before announcing itself', () => {
       clusterVersion: 1,
     };
     const { machine, changes } = aClusterWithASilentMember({ find: () => Promise.resolve(waiting) });
-    const asked = { id: 'node-3', ...addresses('node-3') };
-    await expect(changes.add(asked, context())).rejects.toThrow('node-id-used');
+    const request = { id: 'node-3', ...addresses('node-3') };
+    await expect(changes.add(request, context())).rejects.toThrow('node-id-used');
     expect(machine.state.of(clusterMembers).get('node-3')).toMatchObject({ incarnation: 'first', standing: 'voter' });
   });
 

@@ -13,17 +13,17 @@ import { demoteMember } from './commands/demote-member.command';
 import { promoteMember } from './commands/promote-member.command';
 import { removeMember } from './commands/remove-member.command';
 import { transferLeadership } from './commands/transfer-leadership.command';
-import { LeaderKnowledge } from './leader-knowledge';
+import { ReplicationProgress } from './replication-progress';
 import { requireMember } from './member.rules';
 import type { MemberView } from './member.rules';
-import { canBeMade, changesDue, endangersQuorum } from './membership.rules';
+import { isSafeChange, pendingChanges, endangersQuorum } from './membership.rules';
 import { PeerDirectory } from './peer-directory';
 import { SharedReplicas } from './shared-replicas';
 import { WaitingNodes } from './waiting-nodes';
 
 const pollIntervalMs = 25;
-const askLeaderMs = 1_000;
-const whole = { level: 'linearizable' } as const;
+const leaderTimeoutMs = 1_000;
+const linearizable = { level: 'linearizable' } as const;
 
 /**
  * Changes membership and leadership. Each change is committed to the log, and the caller then waits for it to take
@@ -34,41 +34,41 @@ export class ClusterChanges {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly view: ClusterView,
-    private readonly knowledge: LeaderKnowledge,
+    private readonly replicationProgress: ReplicationProgress,
     private readonly waiting: WaitingNodes,
     private readonly directory: PeerDirectory,
     private readonly replicas: SharedReplicas,
   ) {}
 
   async add(dto: AddMemberDto, context: RequestContext): Promise<ClusterDto> {
-    this.#requireMembers();
+    this.#requireRaftCluster();
     if (!this.consensus.findRepeated(context)) {
       const member = await this.waiting.find(dto);
-      await this.directory.putOnRecord(dto.id);
-      const known = this.consensus.state.of(clusterMembers).get(dto.id);
-      const isMember = known?.incarnation === member.incarnation && known.standing !== 'removed';
+      await this.directory.ensureRecorded(dto.id);
+      const recorded = this.consensus.state.of(clusterMembers).get(dto.id);
+      const isMember = recorded?.incarnation === member.incarnation && recorded.standing !== 'removed';
       if (!isMember) {
-        await this.#requireNoChange();
+        await this.#requireNoPendingChange();
         await this.consensus.execute(addMember, member, context);
       }
       await this.waiting.invite(member);
     }
-    return this.#inForce(context, `${dto.id} has not joined yet`, ({ members }) =>
+    return this.#waitUntilEffective(context, `${dto.id} has not joined yet`, ({ members }) =>
       members.some(({ nodeId }) => nodeId === dto.id),
     );
   }
 
   async remove(nodeId: string, context: RequestContext): Promise<ClusterDto> {
-    await this.#takeVote(removeMember, nodeId, context);
-    return this.#inForce(context, `${nodeId} has not been removed yet`, ({ members }) =>
+    await this.#removeVoter(removeMember, nodeId, context);
+    return this.#waitUntilEffective(context, `${nodeId} has not been removed yet`, ({ members }) =>
       members.every((member) => member.nodeId !== nodeId),
     );
   }
 
   async promote(nodeId: string, context: RequestContext): Promise<ClusterDto> {
-    this.#requireMembers();
+    this.#requireRaftCluster();
     await this.#change(promoteMember, nodeId, context);
-    return this.#inForce(
+    return this.#waitUntilEffective(
       context,
       `${nodeId} is not a voter yet. It becomes one as soon as it has caught up`,
       ({ members }) => members.some((member) => member.nodeId === nodeId && member.role === 'voter'),
@@ -76,8 +76,8 @@ export class ClusterChanges {
   }
 
   async demote(nodeId: string, context: RequestContext): Promise<ClusterDto> {
-    await this.#takeVote(demoteMember, nodeId, context);
-    return this.#inForce(context, `${nodeId} is still a voter`, ({ members }) =>
+    await this.#removeVoter(demoteMember, nodeId, context);
+    return this.#waitUntilEffective(context, `${nodeId} is still a voter`, ({ members }) =>
       members.every((member) => member.nodeId !== nodeId || member.role === 'learner'),
     );
   }
@@ -86,31 +86,31 @@ export class ClusterChanges {
     const { leaderId, voters, term } = this.consensus.status();
     if (this.consensus.sharesDatabase && to !== null && !voters.includes(to)) reject('member-not-found');
     const isRepeated = this.consensus.findRepeated(context) !== undefined;
-    const isThere = to !== null && leaderId === to;
-    if (!isRepeated && !isThere) {
+    const isAlreadyLeader = to !== null && leaderId === to;
+    if (!isRepeated && !isAlreadyLeader) {
       if (voters.length < 2) reject('last-voter', 'There is no other voter to transfer leadership to.');
       if (to !== null && voters.includes(to)) await this.#requireAlive(to);
       // Replicas that share a database have no member rows, so the command has no target.
       const isShared = this.consensus.sharesDatabase;
       await this.consensus.execute(transferLeadership, { to: isShared ? null : to }, context);
-      if (isShared) await this.replicas.passLease(to);
+      if (isShared) await this.replicas.transferLease(to);
     }
-    return this.#inForce(context, `${to ?? 'another node'} is not the leader yet`, (now) =>
-      to === null ? isRepeated || (now.leaderId !== null && now.term > term) : now.leaderId === to,
+    return this.#waitUntilEffective(context, `${to ?? 'another node'} is not the leader yet`, (status) =>
+      to === null ? isRepeated || (status.leaderId !== null && status.term > term) : status.leaderId === to,
     );
   }
 
-  #requireMembers(): void {
+  #requireRaftCluster(): void {
     if (this.consensus.sharesDatabase) reject('replicas-come-and-go');
   }
 
   /** Removes or demotes a node, provided that enough live voters remain. */
-  async #takeVote(
+  async #removeVoter(
     command: CommandDefinition<{ readonly nodeId: string }, MemberView>,
     nodeId: string,
     context: RequestContext,
   ): Promise<void> {
-    this.#requireMembers();
+    this.#requireRaftCluster();
     if (!this.consensus.findRepeated(context)) await this.#requireQuorumWithout(nodeId);
     await this.#change(command, nodeId, context);
   }
@@ -121,9 +121,9 @@ export class ClusterChanges {
     context: RequestContext,
   ): Promise<void> {
     if (!this.consensus.findRepeated(context)) {
-      await this.directory.putOnRecord(nodeId);
+      await this.directory.ensureRecorded(nodeId);
       requireMember(this.consensus.state, nodeId);
-      await this.#requireNoChange();
+      await this.#requireNoPendingChange();
     }
     await this.consensus.execute(command, { nodeId }, context);
   }
@@ -132,15 +132,17 @@ export class ClusterChanges {
    * A change that is blocked by a lack of live voters does not count as in progress, because the requested change may
    * unblock it.
    */
-  async #requireNoChange(): Promise<void> {
+  async #requireNoPendingChange(): Promise<void> {
     const { configuration, commitIndex } = this.consensus.status();
     const members = [...this.consensus.state.of(clusterMembers).all()];
-    const due = changesDue(members, configuration, [], commitIndex);
+    const due = pendingChanges(members, configuration, [], commitIndex);
     if (configuration.outgoing.length === 0 && due.length === 0) return;
-    const progress = this.knowledge.assess((await this.knowledge.ask(askLeaderMs)) ?? []);
-    const isUnderWay =
-      configuration.outgoing.length > 0 || due.some((change) => canBeMade(change, configuration, progress));
-    if (isUnderWay) reject('membership-change-pending');
+    const progress = this.replicationProgress.toMemberProgress(
+      (await this.replicationProgress.fetch(leaderTimeoutMs)) ?? [],
+    );
+    const isInProgress =
+      configuration.outgoing.length > 0 || due.some((change) => isSafeChange(change, configuration, progress));
+    if (isInProgress) reject('membership-change-pending');
   }
 
   async #requireQuorumWithout(nodeId: string): Promise<void> {
@@ -148,7 +150,7 @@ export class ClusterChanges {
     if (!voters.includes(nodeId)) return;
     // Checked here because the recorded state may include a member that is not a voter yet.
     if (voters.length === 1) reject('last-voter', `${nodeId} is currently the only voter.`);
-    const alive = await this.#nodesAlive();
+    const alive = await this.#findLiveNodes();
     if (!endangersQuorum(voters, nodeId, alive)) return;
     const dead = voters.filter((voter) => voter !== nodeId && !alive.includes(voter));
     reject(
@@ -159,34 +161,34 @@ export class ClusterChanges {
 
   /** An unreachable voter cannot take over, and the leader would reject writes until the transfer timed out. */
   async #requireAlive(nodeId: string): Promise<void> {
-    if ((await this.#nodesAlive()).includes(nodeId)) return;
+    if ((await this.#findLiveNodes()).includes(nodeId)) return;
     reject('not-ready', {
       detail: `${nodeId} cannot be reached, so it cannot become the leader.`,
       retryAfterSeconds: 1,
     });
   }
 
-  async #nodesAlive(): Promise<readonly string[]> {
-    const progress = await this.knowledge.ask(askLeaderMs);
+  async #findLiveNodes(): Promise<readonly string[]> {
+    const progress = await this.replicationProgress.fetch(leaderTimeoutMs);
     if (!progress)
       return reject('no-leader', 'Cannot determine which members are alive: the leader is not responding.');
-    const living = this.knowledge.assess(progress).filter(({ isActive }) => isActive);
+    const active = this.replicationProgress.toMemberProgress(progress).filter(({ isActive }) => isActive);
     const { members } = this.consensus.status();
-    const alive = members.filter(({ member }) => living.some((one) => one.member === member));
+    const alive = members.filter(({ member }) => active.some((peer) => peer.member === member));
     return alive.map(({ nodeId }) => nodeId);
   }
 
-  async #inForce(
+  async #waitUntilEffective(
     { deadline }: RequestContext,
-    what: string,
-    isSo: (status: LogStatus) => boolean,
+    pendingDescription: string,
+    isDone: (status: LogStatus) => boolean,
   ): Promise<ClusterDto> {
     for (;;) {
       const status = this.consensus.status();
-      if (status.configuration.outgoing.length === 0 && isSo(status)) return this.view.read(whole);
+      if (status.configuration.outgoing.length === 0 && isDone(status)) return this.view.read(linearizable);
       if (deadline.remainingMs <= pollIntervalMs)
         reject('outcome-unknown', {
-          detail: `The change was committed, but ${what}.`,
+          detail: `The change was committed, but ${pendingDescription}.`,
           retryAfterSeconds: 1,
         });
       await delay(pollIntervalMs);

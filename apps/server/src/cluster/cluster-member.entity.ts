@@ -2,7 +2,7 @@ import { Column, Entity, PrimaryColumn } from 'typeorm';
 import { StampedEntity } from '../database/stamped.entity';
 
 /** The desired role of a node. The leader changes the Raft configuration to match, one change at a time. */
-export type Standing = 'voter' | 'learner' | 'removed';
+export type DesiredRole = 'voter' | 'learner' | 'removed';
 
 @Entity({
   name: 'cluster_members',
@@ -22,7 +22,7 @@ export class ClusterMemberEntity extends StampedEntity {
   readonly apiAddress: string;
 
   @Column({ type: 'text', comment: 'voter, learner or removed.' })
-  readonly standing: Standing;
+  readonly standing: DesiredRole;
 
   @Column({ type: 'text', comment: 'The release of its build.' })
   readonly version: string;

@@ -1,14 +1,15 @@
 import { aMachine } from '../../../../test/support/state-machine';
 import { newestClusterVersion, release } from '../common/release';
 import type { CommandDefinition } from '../consensus/command';
-import { defineCommand, proposable, theSystem } from '../consensus/command';
+import { defineCommand, selectCommandVersion, theSystem } from '../consensus/command';
 import { clusterFeature } from './cluster.feature';
 import { clusterMembers } from './cluster-members.table';
 import { announceMember } from './commands/announce-member.command';
 import { raiseVersion } from './commands/raise-version.command';
 
 const node = (nodeId: string, clusterVersion: number) => ({
-  ...{ nodeId, clusterVersion },
+  nodeId,
+  clusterVersion,
   incarnation: 'first',
   raftAddress: `${nodeId}:7400`,
   apiAddress: `http://${nodeId}:8080`,
@@ -17,7 +18,7 @@ const node = (nodeId: string, clusterVersion: number) => ({
 
 function aCluster(...versions: readonly number[]) {
   const machine = aMachine(clusterFeature);
-  versions.forEach((version, place) => machine.run(announceMember, node(`node-${place + 1}`, version)));
+  versions.forEach((version, index) => machine.run(announceMember, node(`node-${index + 1}`, version)));
   return machine;
 }
 
@@ -42,7 +43,7 @@ describe('the cluster version', () => {
   it('rejects a node that is too old', () => {
     const machine = aCluster(2);
     machine.run(raiseVersion, { clusterVersion: 2 });
-    expect(machine.refused(announceMember, node('node-2', 1))).toBe('node-not-joinable');
+    expect(machine.expectRejection(announceMember, node('node-2', 1))).toBe('node-not-joinable');
     expect(machine.state.of(clusterMembers).get('node-2')).toBeUndefined();
   });
 
@@ -51,8 +52,15 @@ describe('the cluster version', () => {
     const [id, text] = ['dry-run', 'x'];
     machine.machine.dryRun(
       {
-        ...{ id, type: raiseVersion.type, version: 1, actor: null, requestId: text, trace: null },
-        ...{ fingerprint: text, birthIndex: machine.index, payload: { clusterVersion: 2 } },
+        id,
+        type: raiseVersion.type,
+        version: 1,
+        actor: null,
+        requestId: text,
+        trace: null,
+        fingerprint: text,
+        birthIndex: machine.index,
+        payload: { clusterVersion: 2 },
       },
       Date.UTC(2026, 1, 1),
     );
@@ -79,20 +87,27 @@ describe('a versioned command', () => {
   };
   const first = defineCommand<{ colour: string }, null>({ ...common, version: 1, apply: () => null });
   const second = defineCommand<{ colour: string; gloss: boolean }, null>({
-    ...{ ...common, version: 2, since: 2, apply: () => null },
+    ...common,
+    version: 2,
+    since: 2,
+    apply: () => null,
     before: { command: first, payload: ({ colour }) => ({ colour }) },
   });
 
   it('is proposed in the newest version that the cluster supports', () => {
-    const wish = { colour: 'red', gloss: true };
-    expect(proposable(second, wish, 1)).toEqual({ type: 'lamp.paint', version: 1, payload: { colour: 'red' } });
-    expect(proposable(second, wish, 2)).toEqual({ type: 'lamp.paint', version: 2, payload: wish });
-    expect(proposable(second, wish, 3)).toEqual({ type: 'lamp.paint', version: 2, payload: wish });
+    const input = { colour: 'red', gloss: true };
+    expect(selectCommandVersion(second, input, 1)).toEqual({
+      type: 'lamp.paint',
+      version: 1,
+      payload: { colour: 'red' },
+    });
+    expect(selectCommandVersion(second, input, 2)).toEqual({ type: 'lamp.paint', version: 2, payload: input });
+    expect(selectCommandVersion(second, input, 3)).toEqual({ type: 'lamp.paint', version: 2, payload: input });
   });
 
   it('is rejected if the cluster supports none of its versions', () => {
-    const alone: CommandDefinition<{ colour: string }, null> = { ...first, since: 2 };
-    expect(() => proposable(alone, { colour: 'red' }, 1)).toThrow(
+    const withoutFallback: CommandDefinition<{ colour: string }, null> = { ...first, since: 2 };
+    expect(() => selectCommandVersion(withoutFallback, { colour: 'red' }, 1)).toThrow(
       expect.objectContaining({ code: 'cluster-upgrading' }),
     );
   });

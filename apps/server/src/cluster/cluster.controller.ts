@@ -3,8 +3,8 @@ import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import type { Request } from 'express';
 import { Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
-import { OptionalBody, TakesOptionalBody } from '../common/http/optional-body';
-import { readConsistencyOf } from '../common/http/read-query';
+import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
+import { parseReadConsistency } from '../common/http/read-query';
 import type { RequestContext } from '../common/http/request-context';
 import { Executes, Requires } from '../consensus/access.decorators';
 import { anyUser } from '../users/users.permissions';
@@ -17,7 +17,7 @@ import { promoteMember } from './commands/promote-member.command';
 import { removeMember } from './commands/remove-member.command';
 import { transferLeadership } from './commands/transfer-leadership.command';
 
-const inForce = 'Returns the cluster once the change has taken effect.';
+const returnsCluster = 'Returns the cluster once the change has taken effect.';
 
 @ApiTags('Cluster')
 @ApiBearerAuth()
@@ -39,7 +39,7 @@ export class ClusterController {
   })
   @Reads(ClusterDto, { problems: ['forbidden'] })
   get(@Req() request: Request) {
-    return this.view.read(readConsistencyOf(request));
+    return this.view.read(parseReadConsistency(request));
   }
 
   @Post('members')
@@ -51,7 +51,7 @@ export class ClusterController {
     description:
       'The node must be running with CLUSTER_JOIN and an empty data directory. It joins as a learner and becomes a ' +
       'voter once it has caught up, unless it was started with CLUSTER_ROLE=learner. Requires a system ' +
-      `administrator. ${inForce}`,
+      `administrator. ${returnsCluster}`,
   })
   @Writes(ClusterDto, {
     problems: ['node-not-joinable', 'node-id-used', 'membership-change-pending', 'replicas-come-and-go'],
@@ -65,7 +65,7 @@ export class ClusterController {
   @ApiOperation({
     operationId: 'removeMember',
     summary: 'Remove a node',
-    description: `The node stops serving, and its ID can never be reused. Requires a system administrator. ${inForce}`,
+    description: `The node stops serving, and its ID can never be reused. Requires a system administrator. ${returnsCluster}`,
   })
   @Writes(ClusterDto, {
     problems: ['member-not-found', 'last-voter', 'quorum-at-risk', 'membership-change-pending', 'replicas-come-and-go'],
@@ -80,7 +80,7 @@ export class ClusterController {
   @ApiOperation({
     operationId: 'promoteMember',
     summary: 'Promote a learner to voter',
-    description: `The learner becomes a voter as soon as it has caught up. Requires a system administrator. ${inForce}`,
+    description: `The learner becomes a voter as soon as it has caught up. Requires a system administrator. ${returnsCluster}`,
   })
   @Writes(ClusterDto, { problems: ['member-not-found', 'membership-change-pending', 'replicas-come-and-go'] })
   promote(@Param('nodeId') nodeId: string, @Ctx() context: RequestContext) {
@@ -93,7 +93,7 @@ export class ClusterController {
   @ApiOperation({
     operationId: 'demoteMember',
     summary: 'Demote a voter to learner',
-    description: `The node keeps replicating the log but no longer votes. Requires a system administrator. ${inForce}`,
+    description: `The node keeps replicating the log but no longer votes. Requires a system administrator. ${returnsCluster}`,
   })
   @Writes(ClusterDto, {
     problems: ['member-not-found', 'last-voter', 'quorum-at-risk', 'membership-change-pending', 'replicas-come-and-go'],
@@ -105,11 +105,11 @@ export class ClusterController {
   @Post('leader/transfer')
   @HttpCode(200)
   @Executes(transferLeadership)
-  @TakesOptionalBody(TransferLeadershipDto)
+  @ApiOptionalBody(TransferLeadershipDto)
   @ApiOperation({
     operationId: 'transferLeadership',
     summary: 'Transfer leadership',
-    description: `Transfers leadership to the specified voter, or to the most up-to-date one. Requires a system administrator. ${inForce}`,
+    description: `Transfers leadership to the specified voter, or to the most up-to-date one. Requires a system administrator. ${returnsCluster}`,
   })
   @Writes(ClusterDto, { problems: ['member-not-found', 'last-voter'] })
   transfer(@OptionalBody(TransferLeadershipDto) dto: object, @Ctx() context: RequestContext) {

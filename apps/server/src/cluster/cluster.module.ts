@@ -3,16 +3,16 @@ import { ClockComparison } from './clock-comparison';
 import { ClusterChanges } from './cluster-changes';
 import { ClusterController } from './cluster.controller';
 import { ClusterView } from './cluster-view';
-import { DatabaseWatch } from './database-watch';
-import { ForeignCalls } from './foreign-calls';
-import { JoiningMembers } from './joining-members';
-import { LeaderKnowledge } from './leader-knowledge';
+import { DatabaseMonitor } from './database-monitor';
+import { ForeignClusterGuard } from './foreign-cluster-guard';
+import { JoinHandler } from './join-handler';
+import { ReplicationProgress } from './replication-progress';
 import { OwnMembership } from './own-membership';
 import { PeerDirectory } from './peer-directory';
 import { Reconciler } from './reconciler';
 import { SharedReplicas } from './shared-replicas';
 import { StateComparison } from './state-comparison';
-import { VersionRaise } from './version-raise';
+import { ClusterVersionUpgrader } from './cluster-version-upgrader';
 import { WaitingNodes } from './waiting-nodes';
 
 @Module({
@@ -21,16 +21,16 @@ import { WaitingNodes } from './waiting-nodes';
     ClockComparison,
     ClusterChanges,
     ClusterView,
-    DatabaseWatch,
-    ForeignCalls,
-    JoiningMembers,
-    LeaderKnowledge,
+    DatabaseMonitor,
+    ForeignClusterGuard,
+    JoinHandler,
+    ReplicationProgress,
     OwnMembership,
     PeerDirectory,
     Reconciler,
     SharedReplicas,
     StateComparison,
-    VersionRaise,
+    ClusterVersionUpgrader,
     WaitingNodes,
   ],
   exports: [ClockComparison, StateComparison],

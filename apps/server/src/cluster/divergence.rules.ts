@@ -8,29 +8,32 @@ export type Verdict = 'agreed' | 'unknown' | 'minority' | 'no-majority';
  * - `no-majority`: no state can reach a majority, so the correct one is unknown.
  * - `unknown`: too few voters have responded.
  */
-export function verdictAt(own: string, told: readonly string[], voters: number): Verdict {
+export function verdictAt(own: string, reported: readonly string[], voters: number): Verdict {
   const counts = new Map<string, number>();
-  for (const hash of told) counts.set(hash, (counts.get(hash) ?? 0) + 1);
+  for (const hash of reported) counts.set(hash, (counts.get(hash) ?? 0) + 1);
   const majority = Math.floor(voters / 2) + 1;
   for (const [hash, count] of counts) if (count >= majority) return hash === own ? 'agreed' : 'minority';
-  const silent = voters - told.length;
-  return Math.max(0, ...counts.values()) + silent >= majority ? 'unknown' : 'no-majority';
+  const missing = voters - reported.length;
+  return Math.max(0, ...counts.values()) + missing >= majority ? 'unknown' : 'no-majority';
 }
 
 /**
  * Returns the verdict at the highest index for which enough voters have a hash. A voter that did not respond is null.
  */
-export function verdictOf(own: CheckpointHashes, voters: readonly (CheckpointHashes | null)[]): Verdict {
+export function latestVerdict(own: CheckpointHashes, voters: readonly (CheckpointHashes | null)[]): Verdict {
   for (const index of [...own.keys()].sort((a, b) => b - a)) {
-    const told = voters.flatMap((hashes) => hashes?.get(index) ?? []);
-    const verdict = verdictAt(own.get(index) ?? '', told, voters.length);
+    const reported = voters.flatMap((hashes) => hashes?.get(index) ?? []);
+    const verdict = verdictAt(own.get(index) ?? '', reported, voters.length);
     if (verdict !== 'unknown') return verdict;
   }
   return 'unknown';
 }
 
 /** Returns the nodes whose hash differs from this node's at the highest index that both have recorded. */
-export function apartFrom(own: CheckpointHashes, others: ReadonlyMap<string, CheckpointHashes>): readonly string[] {
+export function findDivergedNodes(
+  own: CheckpointHashes,
+  others: ReadonlyMap<string, CheckpointHashes>,
+): readonly string[] {
   const indexes = [...own.keys()].sort((a, b) => b - a);
   return [...others].flatMap(([nodeId, hashes]) => {
     const common = indexes.find((index) => hashes.has(index));

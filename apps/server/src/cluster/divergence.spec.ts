@@ -1,5 +1,5 @@
 import { HashCheckpoints } from '../consensus/hash-checkpoints';
-import { apartFrom, verdictAt, verdictOf } from './divergence.rules';
+import { findDivergedNodes, verdictAt, latestVerdict } from './divergence.rules';
 
 describe('state hash verdicts', () => {
   it.each([
@@ -14,8 +14,8 @@ describe('state hash verdicts', () => {
     ['no-majority', 'a', ['a', 'b', 'c'], 3],
     ['no-majority', 'a', ['a', 'b'], 2],
     ['no-majority', 'a', ['a', 'a', 'b', 'b', 'c'], 5],
-  ] as const)('returns %s for hash %s when voters report %j (%i voters in total)', (verdict, own, told, voters) => {
-    expect(verdictAt(own, told, voters)).toBe(verdict);
+  ] as const)('returns %s for hash %s when voters report %j (%i voters in total)', (verdict, own, reported, voters) => {
+    expect(verdictAt(own, reported, voters)).toBe(verdict);
   });
 
   it.each([
@@ -26,8 +26,8 @@ describe('state hash verdicts', () => {
     ['no-majority', 'a', ['a', 'b', 'c'], 3],
   ] as const)(
     'returns %s for a learner with hash %s when voters report %j (%i voters in total)',
-    (verdict, own, told, voters) => {
-      expect(verdictAt(own, told, voters)).toBe(verdict);
+    (verdict, own, reported, voters) => {
+      expect(verdictAt(own, reported, voters)).toBe(verdict);
     },
   );
 
@@ -44,9 +44,9 @@ describe('state hash verdicts', () => {
       ]),
       new Map([[128, 'b']]),
     ];
-    expect(verdictOf(own, [own, ...others])).toBe('minority');
-    expect(verdictOf(own, [own, new Map([[64, 'a']]), null])).toBe('agreed');
-    expect(verdictOf(own, [own, null, null])).toBe('unknown');
+    expect(latestVerdict(own, [own, ...others])).toBe('minority');
+    expect(latestVerdict(own, [own, new Map([[64, 'a']]), null])).toBe('agreed');
+    expect(latestVerdict(own, [own, null, null])).toBe('unknown');
   });
 });
 
@@ -64,19 +64,19 @@ describe('findDivergedNodes', () => {
       ['is behind', new Map([[64, 'x']])],
       ['has no index in common', new Map([[192, 'x']])],
     ]);
-    expect(apartFrom(own, others)).toEqual(['differs', 'is behind']);
+    expect(findDivergedNodes(own, others)).toEqual(['differs', 'is behind']);
   });
 });
 
 describe('HashCheckpoints', () => {
   it('computes a hash only at every 64th index and keeps the most recent ones', () => {
-    const notes = new HashCheckpoints();
-    let made = 0;
-    for (let index = 1; index <= 64 * 100; index++) notes.record(index, () => `hash ${++made}`);
-    expect(made).toBe(100);
-    expect([...notes.hashes.keys()].at(0)).toBe(64 * 37);
-    expect(notes.hashes.get(6_400)).toBe('hash 100');
-    notes.forget();
-    expect(notes.hashes.size).toBe(0);
+    const checkpoints = new HashCheckpoints();
+    let computed = 0;
+    for (let index = 1; index <= 64 * 100; index++) checkpoints.record(index, () => `hash ${++computed}`);
+    expect(computed).toBe(100);
+    expect([...checkpoints.hashes.keys()].at(0)).toBe(64 * 37);
+    expect(checkpoints.hashes.get(6_400)).toBe('hash 100');
+    checkpoints.clear();
+    expect(checkpoints.hashes.size).toBe(0);
   });
 });

@@ -4,7 +4,7 @@ import { stampCreation, stampChange } from '../consensus/stamp';
 import type { StateView } from '../consensus/state/state';
 import type { WritableState } from '../consensus/state/transaction';
 import type { ClusterRole } from '../common/settings/cluster-settings';
-import type { ClusterMemberEntity, Standing } from './cluster-member.entity';
+import type { ClusterMemberEntity, DesiredRole } from './cluster-member.entity';
 import { clusterMembers } from './cluster-members.table';
 import { memberChanged } from './member.events';
 
@@ -29,13 +29,13 @@ export const pickIdentity = (identity: MemberIdentity): MemberIdentity => ({
 });
 
 /** A joining node and the role that it requests. Defaults to voter. */
-export interface Newcomer extends MemberIdentity {
+export interface JoiningNode extends MemberIdentity {
   readonly role?: ClusterRole;
 }
 
 export interface MemberView {
   readonly nodeId: string;
-  readonly standing: Standing;
+  readonly standing: DesiredRole;
 }
 
 /** Returns the member, or rejects if it is unknown or was removed. */
@@ -48,9 +48,9 @@ export function requireMember(state: StateView, nodeId: string): ClusterMemberEn
  * Adds a node, or updates its self-reported details. Only an administrator can change its role. A node ID is
  * permanently tied to one disk.
  */
-export function enlist(
+export function upsertMember(
   state: WritableState,
-  { role = 'voter', ...identity }: Newcomer,
+  { role = 'voter', ...identity }: JoiningNode,
   context: ApplyContext,
 ): MemberView {
   const { clusterVersion } = state;
@@ -60,22 +60,23 @@ export function enlist(
       `${identity.nodeId} runs ${identity.version}, which understands cluster version ${identity.clusterVersion}; the ` +
         `cluster runs at ${clusterVersion}. Start a newer build there.`,
     );
-  const known = state.of(clusterMembers).get(identity.nodeId);
-  if (known && (known.standing === 'removed' || known.incarnation !== identity.incarnation)) reject('node-id-used');
-  const stamp = known ? { ...known, ...stampChange(context) } : { standing: role, ...stampCreation(context) };
+  const existing = state.of(clusterMembers).get(identity.nodeId);
+  if (existing && (existing.standing === 'removed' || existing.incarnation !== identity.incarnation))
+    reject('node-id-used');
+  const stamp = existing ? { ...existing, ...stampChange(context) } : { standing: role, ...stampCreation(context) };
   return put(state, { ...stamp, ...identity });
 }
 
 /** Changes a member's desired role. At least one voter must remain. */
-export function setStanding(
+export function setDesiredRole(
   state: WritableState,
   nodeId: string,
-  standing: Standing,
+  standing: DesiredRole,
   context: ApplyContext,
 ): MemberView {
   const member = requireMember(state, nodeId);
-  const isLast = standing !== 'voter' && member.standing === 'voter' && voters(state) === 1;
-  if (isLast) reject('last-voter');
+  const isLastVoter = standing !== 'voter' && member.standing === 'voter' && countVoters(state) === 1;
+  if (isLastVoter) reject('last-voter');
   return put(state, { ...member, standing, ...stampChange(context) });
 }
 
@@ -87,7 +88,7 @@ export function commonClusterVersion(state: StateView): number {
   return members.length === 0 ? 1 : Math.min(...members.map(({ clusterVersion }) => clusterVersion));
 }
 
-function voters(state: StateView): number {
+function countVoters(state: StateView): number {
   return [...state.of(clusterMembers).all()].filter(({ standing }) => standing === 'voter').length;
 }
 

@@ -11,7 +11,9 @@ import { removeMember } from './commands/remove-member.command';
 import { transferLeadership } from './commands/transfer-leadership.command';
 
 const node = (nodeId: string, incarnation = 'first', raftAddress = `${nodeId}:7400`) => ({
-  ...{ nodeId, incarnation, raftAddress },
+  nodeId,
+  incarnation,
+  raftAddress,
   apiAddress: `http://${nodeId}:8080`,
   version: '1.0.0',
   clusterVersion: 1,
@@ -40,11 +42,11 @@ describe('cluster member commands', () => {
     machine.run(announceMember, { ...node('node-3'), role: 'learner' });
     machine.run(addMember, { ...node('node-4'), role: 'learner' }, admin);
     machine.run(announceMember, { ...node('node-2'), role: 'learner' });
-    const standings = () => [...machine.state.of(clusterMembers).all()].map((member) => member.standing);
-    expect(standings()).toEqual(['voter', 'voter', 'learner', 'learner']);
+    const roles = () => [...machine.state.of(clusterMembers).all()].map((member) => member.standing);
+    expect(roles()).toEqual(['voter', 'voter', 'learner', 'learner']);
     machine.run(promoteMember, { nodeId: 'node-3' }, admin);
     machine.run(announceMember, { ...node('node-3'), role: 'learner' });
-    expect(standings()).toEqual(['voter', 'voter', 'voter', 'learner']);
+    expect(roles()).toEqual(['voter', 'voter', 'voter', 'learner']);
     expect(machine.state.of(clusterMembers).get('node-4')).not.toHaveProperty('role');
   });
 
@@ -57,24 +59,24 @@ describe('cluster member commands', () => {
 
   it('rejects a node ID that belongs to another incarnation or to a removed member', () => {
     const machine = aCluster('node-1', 'node-2');
-    expect(machine.refused(addMember, node('node-2', 'second'), admin)).toBe('node-id-used');
+    expect(machine.expectRejection(addMember, node('node-2', 'second'), admin)).toBe('node-id-used');
     machine.run(removeMember, { nodeId: 'node-2' }, admin);
-    expect(machine.refused(addMember, node('node-2', 'second'), admin)).toBe('node-id-used');
-    expect(machine.refused(announceMember, node('node-2'))).toBe('node-id-used');
+    expect(machine.expectRejection(addMember, node('node-2', 'second'), admin)).toBe('node-id-used');
+    expect(machine.expectRejection(announceMember, node('node-2'))).toBe('node-id-used');
   });
 
   it('always keeps at least one voter', () => {
     const machine = aCluster('node-1', 'node-2');
     machine.run(demoteMember, { nodeId: 'node-2' }, admin);
-    expect(machine.refused(demoteMember, { nodeId: 'node-1' }, admin)).toBe('last-voter');
-    expect(machine.refused(removeMember, { nodeId: 'node-1' }, admin)).toBe('last-voter');
+    expect(machine.expectRejection(demoteMember, { nodeId: 'node-1' }, admin)).toBe('last-voter');
+    expect(machine.expectRejection(removeMember, { nodeId: 'node-1' }, admin)).toBe('last-voter');
     machine.run(promoteMember, { nodeId: 'node-2' }, admin);
     machine.run(removeMember, { nodeId: 'node-1' }, admin);
   });
 
   it('requires a system administrator and audits each change', () => {
     const machine = aCluster('node-1', 'node-2');
-    expect(machine.refused(removeMember, { nodeId: 'node-2' }, { actor: 'nobody' })).toBe('unauthenticated');
+    expect(machine.expectRejection(removeMember, { nodeId: 'node-2' }, { actor: 'nobody' })).toBe('unauthenticated');
     const { changes, events } = machine.append(demoteMember, { nodeId: 'node-2' }, admin);
     expect(changes.find(({ table }) => table.name === 'audit_records')?.after).toMatchObject({
       actorId: 'root',
@@ -89,8 +91,8 @@ describe('cluster member commands', () => {
     machine.run(demoteMember, { nodeId: 'node-3' }, admin);
     machine.run(transferLeadership, { to: 'node-2' }, admin);
     machine.run(transferLeadership, { to: null }, admin);
-    expect(machine.refused(transferLeadership, { to: 'node-3' }, admin)).toBe('member-not-found');
-    expect(machine.refused(transferLeadership, { to: 'node-4' }, admin)).toBe('member-not-found');
+    expect(machine.expectRejection(transferLeadership, { to: 'node-3' }, admin)).toBe('member-not-found');
+    expect(machine.expectRejection(transferLeadership, { to: 'node-4' }, admin)).toBe('member-not-found');
   });
 
   it('excludes members from the state hash', () => {

@@ -10,7 +10,7 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { DomainEvents } from '../consensus/domain-events';
 import { LeaderTasks } from '../consensus/leader-tasks';
 import { PeerNetwork } from '../consensus/peers/peer-network';
-import type { ClusterMemberEntity, Standing } from './cluster-member.entity';
+import type { ClusterMemberEntity, DesiredRole } from './cluster-member.entity';
 import { clusterMembers } from './cluster-members.table';
 import { announceMember } from './commands/announce-member.command';
 import { memberChanged } from './member.events';
@@ -18,14 +18,14 @@ import { pickIdentity } from './member.rules';
 import type { MemberIdentity } from './member.rules';
 import { PeerDirectory } from './peer-directory';
 
-export const standingMethod = 'cluster/standing';
+export const desiredRoleMethod = 'cluster/standing';
 
-export interface StandingAnswer {
-  readonly standing: Standing | null;
+export interface DesiredRoleResponse {
+  readonly standing: DesiredRole | null;
 }
 
 const intervalMs = 1_000;
-const askMs = 2_000;
+const requestTimeoutMs = 2_000;
 
 /**
  * Manages this node's own membership: announces its addresses and release, and stops serving once it has been removed.
@@ -35,7 +35,7 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
   #timer: NodeJS.Timeout | undefined;
   #announcing: Promise<void> | undefined;
   #isStopped = false;
-  #isRetired = false;
+  #isRemoved = false;
 
   constructor(
     private readonly node: ConsensusNode,
@@ -50,9 +50,9 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
 
   onModuleInit(): void {
     this.tasks.register({ name: 'announce this node as a member', perform: () => this.#announce() });
-    this.network.on(standingMethod, (_body, from) => this.#standingOf(from));
+    this.network.on(desiredRoleMethod, (_body, from) => this.#desiredRoleOf(from));
     this.events.on(memberChanged, ({ payload: { member } }) => {
-      if (member.standing === 'removed' && member.nodeId === this.network.identity.nodeId) this.#retire();
+      if (member.standing === 'removed' && member.nodeId === this.network.identity.nodeId) this.#stopServing();
     });
   }
 
@@ -75,8 +75,8 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
    */
   async #checkMembership(): Promise<void> {
     const { leaderId, nodeId } = this.consensus.status();
-    if (this.#row?.standing === 'removed') this.#retire();
-    if (this.#isRetired) this.#leave();
+    if (this.#row?.standing === 'removed') this.#stopServing();
+    if (this.#isRemoved) this.#disconnectIfRemoved();
     else if (leaderId === null) await this.#askWhetherRemoved();
     else if (leaderId !== nodeId) await this.#announce().catch(() => undefined);
     if (this.#isStopped) return;
@@ -96,26 +96,31 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
     // Replicas that share a database have no member rows; see SharedReplicas.
     if (this.node.sharesDatabase) return;
     const own = pickIdentity(this.network.identity);
-    if (isSame(this.#row, own)) return;
+    if (matchesIdentity(this.#row, own)) return;
     // The announcement may already be in log entries that this node has not applied yet.
     await this.node.barrier.confirm();
-    if (isSame(this.#row, own) || this.#isStopped) return;
+    if (matchesIdentity(this.#row, own) || this.#isStopped) return;
     try {
       await this.consensus.executeAsSystem(announceMember, own);
     } catch (error) {
       if (!(error instanceof Rejected) || error.code !== 'node-id-used') throw error;
-      this.#retire();
+      this.#stopServing();
     }
   }
 
   async #askWhetherRemoved(): Promise<void> {
-    const asked = this.directory.addresses.map(async (address) => {
-      const { from, answer } = await this.network.askAt<StandingAnswer>(address, standingMethod, {}, askMs);
+    const requests = this.directory.addresses.map(async (address) => {
+      const { from, answer } = await this.network.requestAt<DesiredRoleResponse>(
+        address,
+        desiredRoleMethod,
+        {},
+        requestTimeoutMs,
+      );
       return from.clusterId === this.network.identity.clusterId && answer.standing === 'removed';
     });
-    const answers = await Promise.all(asked.map((answer) => answer.catch(() => false)));
-    if (!answers.includes(true)) return;
-    this.#retire();
+    const results = await Promise.all(requests.map((answer) => answer.catch(() => false)));
+    if (!results.includes(true)) return;
+    this.#stopServing();
     this.directory.leave();
   }
 
@@ -123,20 +128,20 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
    * A removed node keeps participating while it is in the Raft configuration, because its vote may be needed to commit
    * the next one.
    */
-  #leave(): void {
+  #disconnectIfRemoved(): void {
     const { nodeId, incarnation } = this.network.identity;
     const own = memberId(nodeId, incarnation);
     if (this.consensus.status().members.every(({ member }) => member !== own)) this.directory.leave();
   }
 
-  #standingOf(from: PeerIdentity): StandingAnswer {
+  #desiredRoleOf(from: PeerIdentity): DesiredRoleResponse {
     if (!this.node.isStarted) throw new PeerError('not-ready', 'this node is starting');
     const row = this.consensus.state.of(clusterMembers).get(from.nodeId);
     return { standing: row?.incarnation === from.incarnation ? row.standing : null };
   }
 
-  #retire(): void {
-    this.#isRetired = true;
+  #stopServing(): void {
+    this.#isRemoved = true;
     const { nodeId } = this.network.identity;
     const reason = `Node ${nodeId} was removed from its cluster and has stopped serving.`;
     if (!this.readiness.close(reason)) return;
@@ -147,5 +152,5 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 }
 
-const isSame = (row: ClusterMemberEntity | undefined, own: MemberIdentity): boolean =>
+const matchesIdentity = (row: ClusterMemberEntity | undefined, own: MemberIdentity): boolean =>
   row !== undefined && (Object.keys(own) as (keyof MemberIdentity)[]).every((name) => row[name] === own[name]);

@@ -1,22 +1,39 @@
 import type { PeerIdentity } from '@config-guardian/raft-node';
-import type { ClusterMemberEntity, Standing } from './cluster-member.entity';
+import type { ClusterMemberEntity, DesiredRole } from './cluster-member.entity';
 import { removedPeers, peerAddresses } from './peer-addresses.rules';
 
-const row = (nodeId: string, raftAddress: string, standing: Standing = 'voter'): ClusterMemberEntity => ({
-  ...{ nodeId, raftAddress, standing, incarnation: 'a', apiAddress: '', version: '', clusterVersion: 1 },
-  ...{ modIndex: 1, createdAt: '', createdBy: null, updatedAt: '', updatedBy: null },
+const row = (nodeId: string, raftAddress: string, standing: DesiredRole = 'voter'): ClusterMemberEntity => ({
+  nodeId,
+  raftAddress,
+  standing,
+  incarnation: 'a',
+  apiAddress: '',
+  version: '',
+  clusterVersion: 1,
+  modIndex: 1,
+  createdAt: '',
+  createdBy: null,
+  updatedAt: '',
+  updatedBy: null,
 });
 const handshake = (nodeId: string, raftAddress: string, incarnation = 'a'): PeerIdentity => ({
-  ...{ nodeId, raftAddress, incarnation, clusterId: 'c', apiAddress: '', version: '', clusterVersion: 1 },
+  nodeId,
+  raftAddress,
+  incarnation,
+  clusterId: 'c',
+  apiAddress: '',
+  version: '',
+  clusterVersion: 1,
 });
-const nothing = {
+const defaults = {
   members: [],
   currentMembers: [],
   seen: [],
   configured: new Map<string, string>(),
   mayHaveMoved: false,
 };
-const found = (known: Partial<typeof nothing> | object) => Object.fromEntries(peerAddresses({ ...nothing, ...known }));
+const resolveAddresses = (known: Partial<typeof defaults> | object) =>
+  Object.fromEntries(peerAddresses({ ...defaults, ...known }));
 
 describe('peerAddresses', () => {
   it('falls back to the configured address when no other is known', () => {
@@ -24,13 +41,18 @@ describe('peerAddresses', () => {
       ['1', 'env:1'],
       ['2', 'env:2'],
     ]);
-    expect(found({ configured, members: [row('2', 'row:2')] })).toEqual({ '1': 'env:1', '2': 'row:2' });
-    expect(found({ configured, members: [row('2', ''), row('3', '')] })).toEqual({ '1': 'env:1', '2': 'env:2' });
+    expect(resolveAddresses({ configured, members: [row('2', 'row:2')] })).toEqual({ '1': 'env:1', '2': 'row:2' });
+    expect(resolveAddresses({ configured, members: [row('2', ''), row('3', '')] })).toEqual({
+      '1': 'env:1',
+      '2': 'env:2',
+    });
   });
 
   it('prefers the address from the latest handshake', () => {
-    expect(found({ members: [row('2', 'row:2')], seen: [handshake('2', 'new:2')] })).toEqual({ '2': 'new:2' });
-    expect(found({ seen: [handshake('1', 'leader:1')] })).toEqual({ '1': 'leader:1' });
+    expect(resolveAddresses({ members: [row('2', 'row:2')], seen: [handshake('2', 'new:2')] })).toEqual({
+      '2': 'new:2',
+    });
+    expect(resolveAddresses({ seen: [handshake('1', 'leader:1')] })).toEqual({ '1': 'leader:1' });
   });
 
   it('prefers the configured address when members may have moved and have not sent a handshake', () => {
@@ -40,20 +62,26 @@ describe('peerAddresses', () => {
     ]);
     const members = [row('2', 'row:2'), row('3', 'row:3'), row('4', 'row:4'), row('5', 'row:5', 'removed')];
     const known = { members, configured, seen: [handshake('3', 'new:3')], mayHaveMoved: true };
-    expect(found(known)).toEqual({ '2': 'env:2', '3': 'new:3', '4': 'row:4' });
+    expect(resolveAddresses(known)).toEqual({ '2': 'env:2', '3': 'new:3', '4': 'row:4' });
   });
 
   it('ignores a handshake from another incarnation of the node', () => {
-    expect(found({ members: [row('2', 'row:2')], seen: [handshake('2', 'new:2', 'b')] })).toEqual({ '2': 'row:2' });
+    expect(resolveAddresses({ members: [row('2', 'row:2')], seen: [handshake('2', 'new:2', 'b')] })).toEqual({
+      '2': 'row:2',
+    });
   });
 
   it('drops a removed node once it has left the Raft configuration', () => {
     const members = [row('2', 'row:2', 'removed')];
     const configured = new Map([['2', 'env:2']]);
-    expect(found({ members, configured, currentMembers: ['2#a'], seen: [handshake('2', 'row:2')] })).toEqual({
-      '2': 'row:2',
-    });
-    expect(found({ members, configured, currentMembers: ['1#a'], seen: [handshake('2', 'row:2')] })).toEqual({});
+    expect(resolveAddresses({ members, configured, currentMembers: ['2#a'], seen: [handshake('2', 'row:2')] })).toEqual(
+      {
+        '2': 'row:2',
+      },
+    );
+    expect(resolveAddresses({ members, configured, currentMembers: ['1#a'], seen: [handshake('2', 'row:2')] })).toEqual(
+      {},
+    );
     expect(removedPeers({ members, currentMembers: ['1#a'] })).toEqual(['2#a']);
   });
 });

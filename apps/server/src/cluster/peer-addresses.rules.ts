@@ -2,7 +2,7 @@ import type { PeerIdentity } from '@config-guardian/raft-node';
 import { memberId } from '@config-guardian/raft-node';
 import type { ClusterMemberEntity } from './cluster-member.entity';
 
-export interface KnownOfPeers {
+export interface PeerSources {
   readonly members: readonly ClusterMemberEntity[];
   /** The members of the current Raft configuration. */
   readonly currentMembers: readonly string[];
@@ -24,7 +24,7 @@ const idOf = ({ nodeId, incarnation }: Pick<PeerIdentity, 'nodeId' | 'incarnatio
 export function removedPeers({
   members,
   currentMembers,
-}: Pick<KnownOfPeers, 'members' | 'currentMembers'>): readonly string[] {
+}: Pick<PeerSources, 'members' | 'currentMembers'>): readonly string[] {
   return members.flatMap((member) =>
     member.standing === 'removed' && !currentMembers.includes(idOf(member)) ? [idOf(member)] : [],
   );
@@ -35,23 +35,23 @@ export function removedPeers({
  * Configured addresses are used when nothing else is known, or when no member can be reached: all of them may have
  * moved, leaving no node to report the new addresses.
  */
-export function peerAddresses(known: KnownOfPeers): ReadonlyMap<string, string> {
-  const { members, seen, configured, mayHaveMoved } = known;
-  const gone = removedPeers(known);
+export function peerAddresses(sources: PeerSources): ReadonlyMap<string, string> {
+  const { members, seen, configured, mayHaveMoved } = sources;
+  const removed = removedPeers(sources);
   const rows = new Map(members.map((member) => [member.nodeId, member]));
   const addresses = new Map([...configured].filter(([nodeId]) => !rows.has(nodeId)));
   for (const member of members) {
     const { nodeId, raftAddress } = member;
-    if (gone.includes(idOf(member))) continue;
-    const started = configured.get(nodeId);
+    if (removed.includes(idOf(member))) continue;
+    const configuredAddress = configured.get(nodeId);
     // A member that another node recorded on its behalf may have no address.
-    const address = (mayHaveMoved && started) || raftAddress || started;
+    const address = (mayHaveMoved && configuredAddress) || raftAddress || configuredAddress;
     if (address) addresses.set(nodeId, address);
   }
   for (const peer of seen) {
     const row = rows.get(peer.nodeId);
-    const isOther = row !== undefined && row.incarnation !== peer.incarnation;
-    if (!isOther && !gone.includes(idOf(peer))) addresses.set(peer.nodeId, peer.raftAddress);
+    const isOtherIncarnation = row !== undefined && row.incarnation !== peer.incarnation;
+    if (!isOtherIncarnation && !removed.includes(idOf(peer))) addresses.set(peer.nodeId, peer.raftAddress);
   }
   return addresses;
 }

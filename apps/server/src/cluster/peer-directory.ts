@@ -2,8 +2,8 @@ import { memberId } from '@config-guardian/raft-node';
 import type { LogMember, PeerIdentity } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import type { OnApplicationBootstrap, OnModuleDestroy, OnModuleInit } from '@nestjs/common';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { ConsensusService } from '../consensus/consensus.service';
 import { DomainEvents } from '../consensus/domain-events';
@@ -18,7 +18,7 @@ import { removedPeers, peerAddresses } from './peer-addresses.rules';
 /** Polling catches changes that emit no event, such as an installed snapshot or a new configuration. */
 const intervalMs = 500;
 /** Long enough for several connection attempts. */
-const searchMs = 4_000;
+const addressTrialMs = 4_000;
 
 /** Keeps the transport's peer addresses up to date, using every source that this node has. */
 @Injectable()
@@ -33,12 +33,12 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
     private readonly consensus: ConsensusService,
     private readonly network: PeerNetwork,
     private readonly events: DomainEvents,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   onModuleInit(): void {
     this.events.on(memberChanged, () => this.#setTransportPeers());
-    this.network.onPeer((peer) => this.#noteHandshake(peer));
+    this.network.onPeer((peer) => this.#recordHandshake(peer));
   }
 
   onApplicationBootstrap(): void {
@@ -65,20 +65,20 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
    * Announces a founding member on its behalf, in case it crashed before announcing itself. Otherwise it could not be
    * removed, and a node with another disk could take its ID.
    */
-  async putOnRecord(nodeId: string): Promise<void> {
-    const inForce = this.consensus.status().members.find((member) => member.nodeId === nodeId);
-    if (inForce && !this.consensus.state.of(clusterMembers).get(nodeId))
-      await this.consensus.executeAsSystem(announceMember, this.#silent(inForce));
+  async ensureRecorded(nodeId: string): Promise<void> {
+    const logMember = this.consensus.status().members.find((member) => member.nodeId === nodeId);
+    if (logMember && !this.consensus.state.of(clusterMembers).get(nodeId))
+      await this.consensus.executeAsSystem(announceMember, this.#inferIdentity(logMember));
   }
 
   /** Builds the best available identity for a member that has not announced itself. */
-  #silent({ nodeId, member }: LogMember): MemberIdentity {
+  #inferIdentity({ nodeId, member }: LogMember): MemberIdentity {
     const seen = this.#seen.get(nodeId);
     if (seen && memberId(nodeId, seen.incarnation) === member) return pickIdentity(seen);
     return {
       nodeId,
       incarnation: member.slice(memberId(nodeId, '').length),
-      raftAddress: this.environment.clusterPeers?.get(nodeId) ?? '',
+      raftAddress: this.settings.clusterPeers?.get(nodeId) ?? '',
       apiAddress: '',
       version: '',
       clusterVersion: this.consensus.state.clusterVersion,
@@ -91,7 +91,7 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
     this.#setTransportPeers();
   }
 
-  #noteHandshake(peer: PeerIdentity): void {
+  #recordHandshake(peer: PeerIdentity): void {
     const { clusterId, nodeId } = this.network.identity;
     if (clusterId === null || peer.clusterId !== clusterId || peer.nodeId === nodeId) return;
     this.#seen.set(peer.nodeId, peer);
@@ -107,23 +107,23 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
   #setTransportPeers(): void {
     if (!this.node.isStarted || !this.network.transport) return;
     this.network.transport.setPeers(this.#hasLeft ? new Map<string, string>() : this.#addresses());
-    this.network.transport.setRemovedPeers(new Set(removedPeers(this.#gatherKnown())));
+    this.network.transport.setRemovedPeers(new Set(removedPeers(this.#peerSources())));
   }
 
   #addresses(): ReadonlyMap<string, string> {
-    const addresses = new Map(peerAddresses(this.#gatherKnown()));
+    const addresses = new Map(peerAddresses(this.#peerSources()));
     addresses.delete(this.network.identity.nodeId);
     return addresses;
   }
 
-  #gatherKnown() {
+  #peerSources() {
     return {
       members: [...this.consensus.state.of(clusterMembers).all()],
       currentMembers: this.consensus.status().members.map(({ member }) => member),
       seen: [...this.#seen.values()],
-      configured: this.environment.clusterPeers ?? new Map<string, string>(),
+      configured: this.settings.clusterPeers ?? new Map<string, string>(),
       // Alternates between recorded and configured addresses, because either may be outdated.
-      mayHaveMoved: this.#leaderlessMs % (2 * searchMs) >= searchMs,
+      mayHaveMoved: this.#leaderlessMs % (2 * addressTrialMs) >= addressTrialMs,
     };
   }
 }

@@ -5,7 +5,7 @@ import type { ConsensusNode } from '../consensus/consensus-node';
 import type { ConsensusService } from '../consensus/consensus.service';
 import { DomainEvents } from '../consensus/domain-events';
 import { LeaderTasks } from '../consensus/leader-tasks';
-import type { LeaderKnowledge } from './leader-knowledge';
+import type { ReplicationProgress } from './replication-progress';
 import { leadershipTransferRequested } from './member.events';
 import { Reconciler } from './reconciler';
 
@@ -23,14 +23,14 @@ describe('Reconciler: a requested leadership transfer', () => {
     new Reconciler(
       node,
       none as ConsensusService,
-      none as LeaderKnowledge,
+      none as ReplicationProgress,
       new LeaderTasks(log),
       events,
       log,
     ).onModuleInit();
   });
 
-  const applied = (term: number): void =>
+  const applyRequest = (term: number): void =>
     events.publish([
       {
         ...leadershipTransferRequested({ to: 'node-2' }),
@@ -43,25 +43,25 @@ describe('Reconciler: a requested leadership transfer', () => {
 
   it('is performed by the leader of the term in which it was requested', () => {
     status = { role: 'leader', term: 4 };
-    applied(4);
+    applyRequest(4);
     expect(transferLeadership.mock.calls.map(([to]) => to)).toEqual(['node-2']);
   });
 
   it('is not repeated by a later leader that applies the entry, for example after a restart', () => {
     status = { role: 'leader', term: 5 };
-    applied(4);
+    applyRequest(4);
     expect(transferLeadership).not.toHaveBeenCalled();
   });
 
   it('is not performed by a follower', () => {
     status = { role: 'follower', term: 4 };
-    applied(4);
+    applyRequest(4);
     expect(transferLeadership).not.toHaveBeenCalled();
   });
 });
 
 describe('Reconciler: a leader that is being removed', () => {
-  const standings = [
+  const members = [
     { nodeId: '1', incarnation: 'a', standing: 'removed' },
     { nodeId: '2', incarnation: 'a', standing: 'voter' },
   ];
@@ -74,11 +74,11 @@ describe('Reconciler: a leader that is being removed', () => {
     const changeMembership = jest.fn();
     const status = () => ({ configuration, commitIndex: 9, members: [{ nodeId: '1', member: '1#a' }], nodeId: '1' });
     const node = { log: { status, transferLeadership, changeMembership } } as unknown as ConsensusNode;
-    const consensus = { state: { of: () => ({ all: () => standings }) } } as unknown as ConsensusService;
-    const knowledge = { assess: () => progress } as unknown as LeaderKnowledge;
+    const consensus = { state: { of: () => ({ all: () => members }) } } as unknown as ConsensusService;
+    const replicationProgress = { toMemberProgress: () => progress } as unknown as ReplicationProgress;
     const logger = { warn: jest.fn() } as unknown as PinoLogger;
     const tasks = new LeaderTasks(logger);
-    const reconciler = new Reconciler(node, consensus, knowledge, tasks, new DomainEvents(), logger);
+    const reconciler = new Reconciler(node, consensus, replicationProgress, tasks, new DomainEvents(), logger);
 
     await reconciler.perform();
     expect(transferLeadership).toHaveBeenCalledWith(null, expect.anything());

@@ -12,11 +12,13 @@ import { announceMember } from './commands/announce-member.command';
 import { PeerDirectory } from './peer-directory';
 
 /** No real node can have this ID. */
-const all = {
-  ...{ nodeId: 'all replicas', incarnation: 'shared' },
-  ...{ raftAddress: 'the shared database', apiAddress: 'the shared database' },
+const allReplicas = {
+  nodeId: 'all replicas',
+  incarnation: 'shared',
+  raftAddress: 'the shared database',
+  apiAddress: 'the shared database',
 };
-const passMs = 5_000;
+const transferTimeoutMs = 5_000;
 
 /**
  * Maintains one member row for all replicas that share a database, holding the highest cluster version that they all
@@ -43,17 +45,17 @@ export class SharedReplicas implements LeaderTask, OnModuleInit {
     const versions = others.map((other) => this.directory.findSeen(other.nodeId)?.clusterVersion ?? 1);
     const clusterVersion = Math.min(newestClusterVersion, ...versions);
     const { state } = this.consensus;
-    const told = state.of(clusterMembers).get(all.nodeId);
+    const recorded = state.of(clusterMembers).get(allReplicas.nodeId);
     // A replica with an older build cannot load this state, so it is not serving and can be ignored.
     if (clusterVersion < state.clusterVersion) return;
-    if (told?.clusterVersion === clusterVersion && told.version === release) return;
-    await this.consensus.executeAsSystem(announceMember, { ...all, version: release, clusterVersion });
+    if (recorded?.clusterVersion === clusterVersion && recorded.version === release) return;
+    await this.consensus.executeAsSystem(announceMember, { ...allReplicas, version: release, clusterVersion });
   }
 
   /** Transfers the lease to the specified replica, or to the one with the highest applied index. */
-  async passLease(to: string | null): Promise<void> {
+  async transferLease(to: string | null): Promise<void> {
     try {
-      await this.node.log.transferLeadership(to, { deadlineMs: performance.now() + passMs });
+      await this.node.log.transferLeadership(to, { deadlineMs: performance.now() + transferTimeoutMs });
     } catch (error) {
       if (!(error instanceof LogError)) throw error;
       // The replica has left since the caller checked.

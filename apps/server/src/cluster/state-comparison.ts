@@ -5,20 +5,20 @@ import type { OnApplicationBootstrap, OnModuleDestroy, OnModuleInit } from '@nes
 import { PinoLogger } from 'nestjs-pino';
 import { Readiness } from '../common/readiness';
 import { ConsensusNode } from '../consensus/consensus-node';
-import { handOverLeadership } from '../consensus/hand-over';
+import { tryTransferLeadership } from '../consensus/leadership-transfer';
 import type { CheckpointHashes } from '../consensus/hash-checkpoints';
 import { PeerNetwork } from '../consensus/peers/peer-network';
-import { apartFrom, verdictOf } from './divergence.rules';
+import { findDivergedNodes, latestVerdict } from './divergence.rules';
 import type { Verdict } from './divergence.rules';
 
 const hashesMethod = 'cluster/hashes';
 const intervalMs = 2_000;
 /** The shorter interval used while the verdict is `unknown`. */
-const unknownMs = 250;
-const askMs = 1_000;
-const handOverMs = 5_000;
+const retryIntervalMs = 250;
+const requestTimeoutMs = 1_000;
+const transferTimeoutMs = 5_000;
 
-type HashesAnswer = readonly (readonly [index: number, hash: string])[];
+type HashesResponse = readonly (readonly [index: number, hash: string])[];
 
 /**
  * Compares this node's state hash with those of the other members at the same index. Equal logs produce equal states,
@@ -29,7 +29,7 @@ type HashesAnswer = readonly (readonly [index: number, hash: string])[];
 export class StateComparison implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
-  #apart: readonly string[] = [];
+  #diverged: readonly string[] = [];
   #mustNotLead = false;
 
   constructor(
@@ -40,12 +40,12 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
   ) {}
 
   /** The members whose state is known to differ from this node's. */
-  get apart(): readonly string[] {
-    return this.#apart;
+  get divergedNodes(): readonly string[] {
+    return this.#diverged;
   }
 
   onModuleInit(): void {
-    this.network.on(hashesMethod, () => (this.node.isStarted ? [...this.#own()] : []) satisfies HashesAnswer);
+    this.network.on(hashesMethod, () => (this.node.isStarted ? [...this.#ownHashes()] : []) satisfies HashesResponse);
   }
 
   onApplicationBootstrap(): void {
@@ -64,9 +64,12 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
   async #compareAndSchedule(): Promise<void> {
     const verdict = await this.#compare();
     if (this.#isStopped) return;
-    if (verdict === 'minority' || verdict === 'no-majority') this.#close(verdict);
-    if (this.#mustNotLead) await this.#handOver();
-    this.#timer = setTimeout(() => void this.#compareAndSchedule(), verdict === 'unknown' ? unknownMs : intervalMs);
+    if (verdict === 'minority' || verdict === 'no-majority') this.#stopServing(verdict);
+    if (this.#mustNotLead) await this.#transferLeadership();
+    this.#timer = setTimeout(
+      () => void this.#compareAndSchedule(),
+      verdict === 'unknown' ? retryIntervalMs : intervalMs,
+    );
     this.#timer.unref();
   }
 
@@ -76,61 +79,61 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
     const own = memberId(nodeId, incarnation);
     const others = members.filter(({ member }) => member !== own);
     if (others.length === members.length) return 'agreed';
-    const told = new Map<string, CheckpointHashes>();
+    const peerHashes = new Map<string, CheckpointHashes>();
     await Promise.all(
       others.map(async (other) => {
-        const hashes = await this.#ask(other.nodeId);
-        if (hashes) told.set(other.nodeId, hashes);
+        const hashes = await this.#fetchHashes(other.nodeId);
+        if (hashes) peerHashes.set(other.nodeId, hashes);
       }),
     );
-    const noted = this.#own();
-    this.#report(apartFrom(noted, told));
+    const ownHashes = this.#ownHashes();
+    this.#report(findDivergedNodes(ownHashes, peerHashes));
     const voters = members.filter(({ role }) => role === 'voter');
-    const hashesOf = ({ member, nodeId: id }: LogMember) => (member === own ? noted : (told.get(id) ?? null));
-    return verdictOf(noted, voters.map(hashesOf));
+    const hashesOf = ({ member, nodeId: id }: LogMember) => (member === own ? ownHashes : (peerHashes.get(id) ?? null));
+    return latestVerdict(ownHashes, voters.map(hashesOf));
   }
 
-  async #ask(nodeId: string): Promise<CheckpointHashes | null> {
-    const answer = this.network.ask<HashesAnswer>(nodeId, hashesMethod, {}, askMs);
-    return answer.then((hashes) => new Map(hashes)).catch(() => null);
+  async #fetchHashes(nodeId: string): Promise<CheckpointHashes | null> {
+    const response = this.network.request<HashesResponse>(nodeId, hashesMethod, {}, requestTimeoutMs);
+    return response.then((hashes) => new Map(hashes)).catch(() => null);
   }
 
   /** Returns the recorded hashes plus the current one, because in an idle cluster all nodes are at the same index. */
-  #own(): CheckpointHashes {
+  #ownHashes(): CheckpointHashes {
     const { machine, hashCheckpoints } = this.node;
     return new Map([...hashCheckpoints.hashes, [machine.position.index, machine.hash]]);
   }
 
-  #report(apart: readonly string[]): void {
-    const news = apart.filter((nodeId) => !this.#apart.includes(nodeId));
-    this.#apart = apart;
-    for (const nodeId of news)
+  #report(diverged: readonly string[]): void {
+    const newlyDiverged = diverged.filter((nodeId) => !this.#diverged.includes(nodeId));
+    this.#diverged = diverged;
+    for (const nodeId of newlyDiverged)
       this.logger.error(
         `state hash mismatch: ${nodeId} has a different state than this node (${this.network.identity.nodeId})`,
       );
   }
 
-  #close(verdict: 'minority' | 'no-majority'): void {
+  #stopServing(verdict: 'minority' | 'no-majority'): void {
     const { nodeId } = this.network.identity;
-    const found =
+    const problem =
       verdict === 'minority'
         ? `The state hash of ${nodeId} differs from that of the majority`
         : 'No majority of members has the same state hash';
     // Without a majority the correct state is unknown, so another leader would be no better.
     this.#mustNotLead = verdict === 'minority';
-    if (this.readiness.close(`${found}: this node has stopped serving.`))
-      this.logger.error(`${found}: this node has stopped serving. ${ways[verdict]}`);
+    if (this.readiness.close(`${problem}: this node has stopped serving.`))
+      this.logger.error(`${problem}: this node has stopped serving. ${remedies[verdict]}`);
   }
 
   /** Runs after every comparison, because the node is still a voter and may be elected again. */
-  async #handOver(): Promise<void> {
+  async #transferLeadership(): Promise<void> {
     const { log } = this.node;
     if (log.status().role !== 'leader') return;
-    await handOverLeadership(log, { to: null, timeoutMs: handOverMs }, this.logger);
+    await tryTransferLeadership(log, { to: null, timeoutMs: transferTimeoutMs }, this.logger);
   }
 }
 
-const ways = {
+const remedies = {
   minority:
     'Restart it to reload its state from its database. If the database itself has diverged, remove the node and ' +
     'rejoin it with an empty DATA_DIR, an empty database and a new NODE_ID.',

@@ -2,7 +2,9 @@ import type { LogMember } from '@config-guardian/raft-node';
 import { chooseTransferTarget } from './transfer-target.rules';
 
 const member = (nodeId: string, matchIndex: number, role: LogMember['role'] = 'voter'): LogMember => ({
-  ...{ nodeId, matchIndex, role },
+  nodeId,
+  matchIndex,
+  role,
   member: `${nodeId}#1`,
   missingEntries: 0,
   lastContactMs: 10,

@@ -7,8 +7,10 @@ export type StallsByNode = ReadonlyMap<string, number>;
 export function chooseTransferTarget(
   members: readonly LogMember[],
   stalls: StallsByNode,
-  mostMs: number,
+  maxStallMs: number,
 ): string | undefined {
-  const able = members.filter(({ nodeId, role }) => role === 'voter' && (stalls.get(nodeId) ?? Infinity) < mostMs);
-  return able.sort((a, b) => (b.matchIndex ?? 0) - (a.matchIndex ?? 0))[0]?.nodeId;
+  const healthy = members.filter(
+    ({ nodeId, role }) => role === 'voter' && (stalls.get(nodeId) ?? Infinity) < maxStallMs,
+  );
+  return healthy.sort((a, b) => (b.matchIndex ?? 0) - (a.matchIndex ?? 0))[0]?.nodeId;
 }

@@ -2,7 +2,7 @@ import type { Deadline } from './deadline';
 import { reject } from './problems/rejected';
 import { beforeDeadline } from './deadline';
 
-export interface QueueBounds {
+export interface QueueLimits {
   /** Maximum number of concurrent tasks. */
   readonly running: number;
   /** Maximum number of queued tasks. */
@@ -16,10 +16,10 @@ export class BoundedQueue {
   readonly #waiting = new Set<() => void>();
   #running = 0;
 
-  constructor(private readonly bounds: QueueBounds) {}
+  constructor(private readonly bounds: QueueLimits) {}
 
   async run<T>(task: () => Promise<T>, deadline: Deadline): Promise<T> {
-    await this.#waitForTurn(deadline);
+    await this.#acquire(deadline);
     try {
       return await task();
     } finally {
@@ -27,19 +27,19 @@ export class BoundedQueue {
     }
   }
 
-  async #waitForTurn(deadline: Deadline): Promise<void> {
+  async #acquire(deadline: Deadline): Promise<void> {
     if (this.#running < this.bounds.running) {
       this.#running += 1;
       return;
     }
-    if (this.#waiting.size >= this.bounds.waiting) this.#refuse();
+    if (this.#waiting.size >= this.bounds.waiting) this.#rejectOverloaded();
     let startTask = (): void => undefined;
-    const turn = new Promise<void>((resolve) => (startTask = resolve));
+    const slot = new Promise<void>((resolve) => (startTask = resolve));
     this.#waiting.add(startTask);
-    await beforeDeadline(deadline, turn, () => {
+    await beforeDeadline(deadline, slot, () => {
       // Dequeue the task so that it never starts.
       this.#waiting.delete(startTask);
-      return this.#refuse();
+      return this.#rejectOverloaded();
     });
   }
 
@@ -54,7 +54,7 @@ export class BoundedQueue {
     next();
   }
 
-  #refuse(): never {
+  #rejectOverloaded(): never {
     return reject('overloaded', { detail: this.bounds.detail, retryAfterSeconds: 1 });
   }
 }

@@ -18,8 +18,8 @@ export interface Caller {
 }
 
 /** Whether the caller uses a token that is restricted to one project or to a lower role. */
-export const isNarrowed = ({ token }: Caller): boolean =>
+export const hasRestrictedToken = ({ token }: Caller): boolean =>
   token !== undefined && (token.projectIds !== null || token.role !== null);
 
 /** Rejects an API token for an operation that requires a session. */
-export const refuseProgram = (): never => reject('forbidden', 'A token for programs is not enough for this: log in.');
+export const rejectApiToken = (): never => reject('forbidden', 'A token for programs is not enough for this: log in.');

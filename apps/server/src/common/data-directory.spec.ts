@@ -11,10 +11,10 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { itUnless, withoutRoot } from '../../../../test/support/lacking';
+import { itUnless, withoutRoot } from '../../../../test/support/skip-reasons';
 import { prepareDataDirectory } from './data-directory';
-import { explainDenied, ownerBesideRoot } from './directory-owner';
-import { WrongSetting } from './settings/setting';
+import { explainPermissionError, findNonRootOwner } from './directory-owner';
+import { InvalidSettingError } from './settings/setting';
 
 describe('prepareDataDirectory', () => {
   let parent: string;
@@ -29,33 +29,33 @@ describe('prepareDataDirectory', () => {
     expect(statSync(path).mode & 0o777).toBe(0o700);
   });
 
-  const refusals: readonly (readonly [string, (parent: string) => string, string])[] = [
+  const invalidPaths: readonly (readonly [string, (parent: string) => string, string])[] = [
     ['a file', (path) => path, 'ENOTDIR'],
     ['below a file', (path) => join(path, 'data'), 'ENOTDIR'],
     ['a dangling symlink', (path) => `${path}-link`, 'ENOENT'],
   ];
-  it.each(refusals)('reports the reason when the path is %s', (_what, pathOf, code) => {
+  it.each(invalidPaths)('reports the reason when the path is %s', (_what, pathOf, code) => {
     const file = join(parent, 'file');
     writeFileSync(file, '');
     symlinkSync(join(parent, 'nowhere', 'at-all'), `${file}-link`);
     const path = pathOf(file);
-    expect(() => prepareDataDirectory(path)).toThrow(WrongSetting);
+    expect(() => prepareDataDirectory(path)).toThrow(InvalidSettingError);
     expect(() => prepareDataDirectory(path)).toThrow(
       new RegExp(`^DATA_DIR: got "${path}" \\(${code}: .*\\); expected a directory`),
     );
   });
 
   itUnless(withoutRoot, 'detects an owner who would be locked out if root created the node', () => {
-    expect(ownerBesideRoot(join(parent, 'below', 'data'))).toBeUndefined();
+    expect(findNonRootOwner(join(parent, 'below', 'data'))).toBeUndefined();
     chownSync(parent, 54_321, 54_321);
-    expect(ownerBesideRoot(join(parent, 'below', 'data'))).toBe('user 54321');
-    expect(ownerBesideRoot(parent, false)).toBeUndefined();
+    expect(findNonRootOwner(join(parent, 'below', 'data'))).toBe('user 54321');
+    expect(findNonRootOwner(parent, false)).toBeUndefined();
     const secret = join(parent, 'jwt-secret');
     const denied = Object.assign(new Error('EACCES: permission denied'), { code: 'EACCES', path: secret });
-    expect(explainDenied(denied)).toMatch(/^\S+ belongs to user 54321, .* chown -R\.$/);
+    expect(explainPermissionError(denied)).toMatch(/^\S+ belongs to user 54321, .* chown -R\.$/);
     // The directory already holds a node, so root may keep running it.
     mkdirSync(join(parent, 'log'));
-    expect(ownerBesideRoot(parent)).toBeUndefined();
+    expect(findNonRootOwner(parent)).toBeUndefined();
   });
 
   it('fails immediately where no directory can be created, such as /proc', () => {

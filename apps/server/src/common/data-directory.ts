@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { closeSync, existsSync, mkdirSync, openSync, unlinkSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { WrongSetting } from './settings/setting';
+import { InvalidSettingError } from './settings/setting';
 
 /** Creates the data directory if it is missing and checks that it is writable. Runs before anything else starts. */
 export function prepareDataDirectory(path: string): void {
@@ -13,7 +13,7 @@ export function prepareDataDirectory(path: string): void {
     unlinkSync(probe);
   } catch (error) {
     const [reason] = (error as Error).message.split(', ');
-    throw new WrongSetting(
+    throw new InvalidSettingError(
       'DATA_DIR',
       `${JSON.stringify(path)} (${reason})`,
       'a directory that this user can create and write to',

@@ -12,7 +12,7 @@ export class Deadline {
     return Math.max(0, this.endsAt - performance.now());
   }
 
-  get isOver(): boolean {
+  get isExpired(): boolean {
     return performance.now() >= this.endsAt;
   }
 
@@ -30,13 +30,13 @@ export class Deadline {
  * Settles like `promise`, or rejects with the error that `onTimeout` throws at the deadline. Does not cancel the
  * underlying work.
  */
-export function beforeDeadline<T>(deadline: Deadline, promise: Promise<T>, late: () => never): Promise<T> {
+export function beforeDeadline<T>(deadline: Deadline, promise: Promise<T>, onTimeout: () => never): Promise<T> {
   // Called several times per request: this creates one promise and one timer, while `Promise.race` would create five
   // promises and keep them.
   return new Promise<T>((resolve, fail) => {
     const timer = setTimeout(() => {
       try {
-        late();
+        onTimeout();
       } catch (error) {
         fail(error as Error);
       }

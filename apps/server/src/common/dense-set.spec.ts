@@ -6,17 +6,17 @@ describe('DenseSet', () => {
   it('behaves like a Set for any sequence of adds and removes', () => {
     const steps = fc.array(fc.oneof(fc.constant('add' as const), fc.nat(100)), { maxLength: 200 });
     fc.assert(
-      fc.property(steps, (all) => {
-        const [set, model, places] = [new DenseSet<number>(), new Set<number>(), [] as Slot<number>[]];
-        for (const step of all) {
+      fc.property(steps, (operations) => {
+        const [set, model, slots] = [new DenseSet<number>(), new Set<number>(), [] as Slot<number>[]];
+        for (const step of operations) {
           if (step === 'add') {
-            model.add(places.length);
-            places.push(set.add(places.length));
-          } else if (places.length > 0) {
+            model.add(slots.length);
+            slots.push(set.add(slots.length));
+          } else if (slots.length > 0) {
             // Some slots are removed twice.
-            const place = places[step % places.length] as Slot<number>;
-            set.remove(place);
-            model.delete(place.of);
+            const slot = slots[step % slots.length] as Slot<number>;
+            set.remove(slot);
+            model.delete(slot.item);
           }
           expect(set.size).toBe(model.size);
         }

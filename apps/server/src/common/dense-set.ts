@@ -1,6 +1,6 @@
 /** An item and its index, which can change when another item is removed. */
 export interface Slot<T> {
-  readonly of: T;
+  readonly item: T;
   at: number;
 }
 
@@ -16,8 +16,8 @@ export class DenseSet<T> {
     return this.#slots.length;
   }
 
-  add(of: T): Slot<T> {
-    const slot = { of, at: this.#slots.length };
+  add(item: T): Slot<T> {
+    const slot = { item, at: this.#slots.length };
     this.#slots.push(slot);
     return slot;
   }
@@ -33,6 +33,6 @@ export class DenseSet<T> {
 
   /** Returns a copy, so items can be removed during iteration. */
   all(): readonly T[] {
-    return this.#slots.map(({ of }) => of);
+    return this.#slots.map(({ item }) => item);
   }
 }

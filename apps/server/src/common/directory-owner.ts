@@ -3,21 +3,21 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
 /** Returns the directory's non-root owner if starting a new node as root would lock that user out. */
-export function ownerBesideRoot(dataDir: string, isRoot = process.geteuid?.() === 0): string | undefined {
+export function findNonRootOwner(dataDir: string, isRoot = process.geteuid?.() === 0): string | undefined {
   const directory = resolve(dataDir);
   if (!isRoot || existsSync(join(directory, 'log'))) return undefined;
   const { uid } = statSync(nearestExisting(directory));
-  return uid === 0 ? undefined : nameOf(uid);
+  return uid === 0 ? undefined : userNameOf(uid);
 }
 
 /** Turns an EACCES error into advice that names the file's owner. Returns undefined for any other error. */
-export function explainDenied(error: unknown): string | undefined {
+export function explainPermissionError(error: unknown): string | undefined {
   const { code, path } = (error ?? {}) as NodeJS.ErrnoException;
   if (code !== 'EACCES' || path === undefined) return undefined;
-  const found = nearestExisting(resolve(path));
-  const owner = nameOf(statSync(found).uid);
+  const existingPath = nearestExisting(resolve(path));
+  const owner = userNameOf(statSync(existingPath).uid);
   return (
-    `${found} belongs to ${owner}, who ran this node before. Run it as ${owner}, or transfer the directory to this ` +
+    `${existingPath} belongs to ${owner}, who ran this node before. Run it as ${owner}, or transfer the directory to this ` +
     'user with chown -R.'
   );
 }
@@ -25,7 +25,7 @@ export function explainDenied(error: unknown): string | undefined {
 /** Returns the path, or its nearest existing ancestor. */
 const nearestExisting = (path: string): string => (existsSync(path) ? path : nearestExisting(dirname(path)));
 
-function nameOf(uid: number): string {
+function userNameOf(uid: number): string {
   try {
     return execFileSync('id', ['-nu', String(uid)], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();
   } catch {

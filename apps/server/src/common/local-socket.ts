@@ -10,24 +10,24 @@ import { text } from 'node:stream/consumers';
  * directory's mode controls access, because a socket's own mode can only be set after it is already accepting
  * connections.
  */
-const folderOf = (dataDir: string): string => join(dataDir, 'operator');
+const socketDirectory = (dataDir: string): string => join(dataDir, 'operator');
 
 /** Whether a node has ever listened on the local socket in this data directory. */
-export const hasAnswered = (dataDir: string): boolean => existsSync(folderOf(dataDir));
+export const hasLocalSocket = (dataDir: string): boolean => existsSync(socketDirectory(dataDir));
 
 /** Serves the local socket until the returned function is called. */
-export async function answerLocally(
+export async function serveLocalSocket(
   dataDir: string,
-  answer: (request: string) => Promise<string>,
+  handler: (request: string) => Promise<string>,
 ): Promise<() => void> {
-  const folder = folderOf(dataDir);
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const directory = socketDirectory(dataDir);
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
   // Copies and restored backups often lose the mode.
-  chmodSync(folder, 0o700);
-  const { path, close } = shortPath(folder);
+  chmodSync(directory, 0o700);
+  const { path, close } = shortPath(directory);
   try {
-    await removeAbandoned(path);
-    const server = createServer({ allowHalfOpen: true }, (connection) => void converse(connection, answer));
+    await removeStaleSocket(path);
+    const server = createServer({ allowHalfOpen: true }, (connection) => void handleConnection(connection, handler));
     await once(server.listen(path), 'listening');
     server.unref();
     // Closing the server also removes the socket.
@@ -39,8 +39,8 @@ export async function answerLocally(
 }
 
 /** Rejects with ENOENT or ECONNREFUSED if no node is listening, and with EACCES if this user lacks permission. */
-export async function askLocally(dataDir: string, request: string): Promise<string> {
-  const { path, close } = shortPath(folderOf(dataDir));
+export async function callLocalSocket(dataDir: string, request: string): Promise<string> {
+  const { path, close } = shortPath(socketDirectory(dataDir));
   try {
     const connection = connect({ path, allowHalfOpen: true });
     await once(connection, 'connect');
@@ -52,14 +52,14 @@ export async function askLocally(dataDir: string, request: string): Promise<stri
 }
 
 /** Socket paths are limited to about 100 bytes. Going through the directory's file descriptor keeps the path short. */
-function shortPath(folder: string): { readonly path: string; close(): void } {
-  const opened = openSync(folder, 'r');
-  const short = `/proc/self/fd/${opened}`;
-  return { path: join(existsSync(short) ? short : folder, 'socket'), close: () => closeSync(opened) };
+function shortPath(directory: string): { readonly path: string; close(): void } {
+  const fd = openSync(directory, 'r');
+  const short = `/proc/self/fd/${fd}`;
+  return { path: join(existsSync(short) ? short : directory, 'socket'), close: () => closeSync(fd) };
 }
 
 /** A killed node leaves its socket behind. If the socket accepts a connection, its node is still running. */
-async function removeAbandoned(path: string): Promise<void> {
+async function removeStaleSocket(path: string): Promise<void> {
   const connection = connect(path);
   try {
     await once(connection, 'connect');
@@ -71,11 +71,11 @@ async function removeAbandoned(path: string): Promise<void> {
   throw new Error('another node is listening on this socket');
 }
 
-async function converse(connection: Socket, answer: (request: string) => Promise<string>): Promise<void> {
+async function handleConnection(connection: Socket, handler: (request: string) => Promise<string>): Promise<void> {
   try {
     // By default a stream is destroyed once it is fully read, before the response could be sent.
     const request = await text(connection.iterator({ destroyOnReturn: false }));
-    connection.end(await answer(request));
+    connection.end(await handler(request));
   } catch {
     // The client disconnected.
     connection.destroy();

@@ -3,7 +3,7 @@ import { pino } from 'pino';
 import { QueryFailedError } from 'typeorm';
 import { redacted } from './logger';
 
-const marked = 'marked';
+const canary = 'marked';
 
 function lineOf(...logged: readonly [object, string]): Record<string, unknown> {
   let text = '';
@@ -12,30 +12,30 @@ function lineOf(...logged: readonly [object, string]): Record<string, unknown> {
 }
 
 /** An error shaped like those of ioredis. */
-const refusedByRedis = () =>
-  Object.assign(new Error('OOM command not allowed'), { command: { name: 'evalsha', args: ['1', marked] } });
+const redisError = () =>
+  Object.assign(new Error('OOM command not allowed'), { command: { name: 'evalsha', args: ['1', canary] } });
 
-function refusedByPostgres(): Error {
+function postgresError(): Error {
   const error = new DatabaseError('violates a constraint', 1, 'error');
-  return Object.assign(error, { code: '23514', detail: `Failing row contains (${marked}).`, where: marked });
+  return Object.assign(error, { code: '23514', detail: `Failing row contains (${canary}).`, where: canary });
 }
 
 describe('log redaction', () => {
   it.each([
-    ['Redis', refusedByRedis, 'OOM command not allowed'],
-    ['PostgreSQL', refusedByPostgres, 'violates a constraint'],
-    ['a query', () => new QueryFailedError('SELECT $1', [marked], refusedByPostgres()), 'violates a constraint'],
-    ['a batch of calls', () => new AggregateError([refusedByRedis(), refusedByPostgres()], 'all failed'), 'all failed'],
-  ])('logs why %s failed, but not the data that was sent', (_, failed, why) => {
-    const line = lineOf({ err: failed(), reqId: 'r1' }, 'it failed');
-    expect(line).toMatchObject({ err: { message: why, stack: expect.stringContaining(__filename) }, reqId: 'r1' });
-    expect(JSON.stringify(line)).not.toContain(marked);
+    ['Redis', redisError, 'OOM command not allowed'],
+    ['PostgreSQL', postgresError, 'violates a constraint'],
+    ['a query', () => new QueryFailedError('SELECT $1', [canary], postgresError()), 'violates a constraint'],
+    ['a batch of calls', () => new AggregateError([redisError(), postgresError()], 'all failed'), 'all failed'],
+  ])('logs why %s failed, but not the data that was sent', (_, createError, reason) => {
+    const line = lineOf({ err: createError(), reqId: 'r1' }, 'it failed');
+    expect(line).toMatchObject({ err: { message: reason, stack: expect.stringContaining(__filename) }, reqId: 'r1' });
+    expect(JSON.stringify(line)).not.toContain(canary);
   });
 
   it('redacts fields with sensitive names', () => {
-    const secrets = Object.fromEntries(redacted.filter((name) => !name.includes('.')).map((name) => [name, marked]));
+    const secrets = Object.fromEntries(redacted.filter((name) => !name.includes('.')).map((name) => [name, canary]));
     const line = lineOf({ ...secrets, actorId: 'ada' }, 'a line');
     expect(line).toMatchObject({ apiKey: '***', password: '***', headers: '***', actorId: 'ada' });
-    expect(JSON.stringify(line)).not.toContain(marked);
+    expect(JSON.stringify(line)).not.toContain(canary);
   });
 });

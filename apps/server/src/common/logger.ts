@@ -1,23 +1,33 @@
 import type { DynamicModule } from '@nestjs/common';
 import { LoggerModule, Logger } from 'nestjs-pino';
-import type { LogLevel } from './settings/env';
-import { logLines } from './log-lines';
+import type { LogLevel } from './settings/settings';
+import { createLogDestination } from './log-destination';
 import { tracing } from './tracing';
 import { Injectable } from '@nestjs/common';
 
-const asItIs = (value: unknown): unknown => value;
+const identity = (value: unknown): unknown => value;
 
 /** Error fields that echo the data that was sent, such as contents, password hashes and email addresses. */
-const sent = ['command.args', 'parameters', 'driverError', 'detail', 'where'];
+const sensitiveErrorFields = ['command.args', 'parameters', 'driverError', 'detail', 'where'];
 
 /**
  * A safety net: no code logs secrets under these names, but they are redacted anyway. Names are matched only at the top
  * level and in `err`, so other lines pay nothing for the check.
  */
 export const redacted: readonly string[] = [
-  ...['password', 'currentPassword', 'passwordHash', 'apiKey', 'accessToken', 'refreshToken', 'secret'],
-  ...['authorization', 'cookie', 'headers', 'body', 'content'],
-  ...sent.flatMap((name) => [`err.${name}`, `err.aggregateErrors[*].${name}`]),
+  'password',
+  'currentPassword',
+  'passwordHash',
+  'apiKey',
+  'accessToken',
+  'refreshToken',
+  'secret',
+  'authorization',
+  'cookie',
+  'headers',
+  'body',
+  'content',
+  ...sensitiveErrorFields.flatMap((name) => [`err.${name}`, `err.aggregateErrors[*].${name}`]),
 ];
 
 /**
@@ -34,21 +44,21 @@ export function loggerModule(level: LogLevel, isTraced = false): DynamicModule {
       ...(isTraced && { mixin: () => ({ ...tracing()?.active() }) }),
       ...(process.stdout.isTTY
         ? { transport: { target: 'pino-pretty', options: { singleLine: true, ignore: 'pid,hostname' } } }
-        : { stream: logLines() }),
+        : { stream: createLogDestination() }),
       wrapSerializers: false,
-      serializers: { req: asItIs, res: asItIs },
+      serializers: { req: identity, res: identity },
     },
   });
 }
 
 /** Nest's messages about each module and route are demoted to debug level. */
-const framework = new Set(['NestFactory', 'InstanceLoader', 'RoutesResolver', 'RouterExplorer', 'NestApplication']);
+const nestContexts = new Set(['NestFactory', 'InstanceLoader', 'RoutesResolver', 'RouterExplorer', 'NestApplication']);
 
 @Injectable()
 export class QuietLogger extends Logger {
   override log(message: unknown, ...details: unknown[]): void {
     const context = details.at(-1);
-    if (typeof context === 'string' && framework.has(context)) this.debug(message, ...(details as [string]));
+    if (typeof context === 'string' && nestContexts.has(context)) this.debug(message, ...(details as [string]));
     else super.log(message, ...(details as [string]));
   }
 }

@@ -1,20 +1,20 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { holdsNode, requireItsDatabase, requireNodeDirectory, requireRoomForNode } from './node-directory';
+import { containsNode, requireExistingDatabase, requireNodeDirectory, requireUsableForNode } from './node-directory';
 
 describe("a node's data directory", () => {
   let parent: string;
-  const make = (...path: readonly string[]): void => {
+  const touch = (...path: readonly string[]): void => {
     const file = join(parent, ...path);
     mkdirSync(join(file, '..'), { recursive: true });
     writeFileSync(file, '');
   };
   beforeEach(() => {
     parent = mkdtempSync(join(tmpdir(), 'node-directory-'));
-    make('node', 'log', '0000000000000001.wal');
-    make('var', 'log', 'syslog');
-    make('file');
+    touch('node', 'log', '0000000000000001.wal');
+    touch('var', 'log', 'syslog');
+    touch('file');
   });
   afterEach(() => rmSync(parent, { recursive: true }));
 
@@ -31,26 +31,26 @@ describe("a node's data directory", () => {
 
   it('is recognized by its log, or by log.next after an interrupted swap', () => {
     expect(requireNodeDirectory(join(parent, 'node'))).toBe(join(parent, 'node'));
-    make('swapped', 'log.next', '0000000000000001.wal');
-    expect(holdsNode(join(parent, 'swapped'))).toBe(true);
+    touch('swapped', 'log.next', '0000000000000001.wal');
+    expect(containsNode(join(parent, 'swapped'))).toBe(true);
   });
 
   it('is not created where an unrelated log directory exists', () => {
-    expect(() => requireRoomForNode(join(parent, 'var'))).toThrow('contains syslog');
+    expect(() => requireUsableForNode(join(parent, 'var'))).toThrow('contains syslog');
     // Left behind by an interrupted start.
-    make('begun', 'log', 'lock');
-    make('prepared', 'admin-password');
-    make('prepared', 'lost+found');
-    make('mounted', 'log', 'lost+found');
-    for (const name of ['begun', 'missing', 'node', 'prepared', 'mounted']) requireRoomForNode(join(parent, name));
+    touch('begun', 'log', 'lock');
+    touch('prepared', 'admin-password');
+    touch('prepared', 'lost+found');
+    touch('mounted', 'log', 'lost+found');
+    for (const name of ['begun', 'missing', 'node', 'prepared', 'mounted']) requireUsableForNode(join(parent, name));
   });
 
   it('must contain the embedded database unless DATABASE_URL is set', () => {
     const dataDir = join(parent, 'node');
-    expect(() => requireItsDatabase({ dataDir, databaseUrl: null })).toThrow(/^DATABASE_URL: got no value/);
-    requireItsDatabase({ dataDir, databaseUrl: 'postgres://localhost/configs' });
-    requireItsDatabase({ dataDir: join(parent, 'missing'), databaseUrl: null });
+    expect(() => requireExistingDatabase({ dataDir, databaseUrl: null })).toThrow(/^DATABASE_URL: got no value/);
+    requireExistingDatabase({ dataDir, databaseUrl: 'postgres://localhost/configs' });
+    requireExistingDatabase({ dataDir: join(parent, 'missing'), databaseUrl: null });
     mkdirSync(join(dataDir, 'postgres'));
-    requireItsDatabase({ dataDir, databaseUrl: null });
+    requireExistingDatabase({ dataDir, databaseUrl: null });
   });
 });

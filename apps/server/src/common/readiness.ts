@@ -3,31 +3,31 @@ import { Injectable } from '@nestjs/common';
 /** Tracks whether this node may serve API requests, and if not, why. */
 @Injectable()
 export class Readiness {
-  #waiting: string | null = 'The node is starting.';
-  #closed: string | null = null;
-  #doubt: string | null = null;
+  #startupReason: string | null = 'The node is starting.';
+  #closedReason: string | null = null;
+  #suspendedReason: string | null = null;
   readonly #listeners: (() => void)[] = [];
 
   /** Why the node is not serving, or null if it is. */
   get reason(): string | null {
-    return this.#closed ?? this.#waiting ?? this.#doubt;
+    return this.#closedReason ?? this.#startupReason ?? this.#suspendedReason;
   }
 
   /** Reports what startup is waiting for. */
   wait(reason: string): void {
-    this.#waiting = reason;
+    this.#startupReason = reason;
     this.#notify();
   }
 
   open(): void {
-    this.#waiting = null;
+    this.#startupReason = null;
     this.#notify();
   }
 
   /** Suspends serving while this node's data may be wrong. Pass null to resume. */
-  doubt(reason: string | null): void {
-    if (reason === this.#doubt) return;
-    this.#doubt = reason;
+  setSuspended(reason: string | null): void {
+    if (reason === this.#suspendedReason) return;
+    this.#suspendedReason = reason;
     this.#notify();
   }
 
@@ -36,8 +36,8 @@ export class Readiness {
    * first call.
    */
   close(reason: string): boolean {
-    const isFirst = this.#closed === null;
-    this.#closed ??= reason;
+    const isFirst = this.#closedReason === null;
+    this.#closedReason ??= reason;
     this.#notify();
     return isFirst;
   }

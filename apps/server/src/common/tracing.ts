@@ -24,7 +24,7 @@ export interface Tracer {
   /** Records a finished span as a child of the span in `traceparent`. */
   record(name: string, traceparent: string, startedAt: number, endedAt: number, attributes: SpanAttributes): void;
   /** Records a finished span as a child of this response's request span, if there is one. */
-  recordOf(response: ServerResponse, name: string, startedAt: number, attributes: SpanAttributes): void;
+  recordForResponse(response: ServerResponse, name: string, startedAt: number, attributes: SpanAttributes): void;
   active(): TraceIds | undefined;
   of(response: ServerResponse): TraceIds | undefined;
   /** The W3C traceparent of the active span. */
@@ -38,7 +38,7 @@ let tracer: Tracer | undefined;
 /** Undefined if no endpoint is configured, in which case no tracing code is loaded. */
 export const tracing = (): Tracer | undefined => tracer;
 
-export function traceWith(next: Tracer | undefined): void {
+export function setTracer(next: Tracer | undefined): void {
   tracer = next;
 }
 

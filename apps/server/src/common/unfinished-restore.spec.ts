@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beginRestore, endRestore, requireWholeRestore } from './unfinished-restore';
+import { beginRestore, endRestore, requireNoUnfinishedRestore } from './unfinished-restore';
 
 describe('a restore that creates a node', () => {
   let dataDir: string;
@@ -9,13 +9,13 @@ describe('a restore that creates a node', () => {
   afterEach(() => rmSync(dataDir, { recursive: true }));
 
   it('blocks startup if it was interrupted, and leaves no marker once it has finished', () => {
-    requireWholeRestore(dataDir);
+    requireNoUnfinishedRestore(dataDir);
     beginRestore(dataDir, '/backups/of today.gz');
     mkdirSync(join(dataDir, 'log'));
     writeFileSync(join(dataDir, 'log', 'lock'), '');
-    expect(() => requireWholeRestore(dataDir)).toThrow('config-guardian restore /backups/of today.gz\n');
+    expect(() => requireNoUnfinishedRestore(dataDir)).toThrow('config-guardian restore /backups/of today.gz\n');
     endRestore(dataDir);
-    requireWholeRestore(dataDir);
+    requireNoUnfinishedRestore(dataDir);
     expect(readdirSync(dataDir)).toEqual(['log']);
   });
 
@@ -23,6 +23,6 @@ describe('a restore that creates a node', () => {
     beginRestore(dataDir, 'backup.gz');
     mkdirSync(join(dataDir, name));
     writeFileSync(join(dataDir, name, '0000000000000001.wal'), '');
-    requireWholeRestore(dataDir);
+    requireNoUnfinishedRestore(dataDir);
   });
 });

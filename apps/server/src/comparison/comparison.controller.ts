@@ -3,14 +3,14 @@ import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { PageOf, Reads } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
-import { ForPrograms, Requires } from '../consensus/access.decorators';
+import { AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { anyUser } from '../users/users.permissions';
 import { ComparedConfigDto, CompareQuery } from './comparison.dto';
 import { ComparisonService } from './comparison.service';
 
 @ApiTags('Configs')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/compare')
 export class ComparisonController {
   constructor(private readonly comparison: ComparisonService) {}

@@ -8,18 +8,18 @@ import { baseVersion, key, version } from '../configs/configs.dto';
 import { NamedSchemaDto } from '../schemas/named-schema';
 
 const example = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';
-const place = 'a project or environment ID, optionally followed by `@` and a point in time (RFC 3339)';
+const sideFormat = 'a project or environment ID, optionally followed by `@` and a point in time (RFC 3339)';
 
 export class CompareQuery extends PageQuery {
   @ApiProperty({
     example: `${example}@2026-01-31T12:00:00Z`,
-    description: `The left side of the comparison: ${place}.`,
+    description: `The left side of the comparison: ${sideFormat}.`,
   })
   @IsString()
   @Length(1, 300)
   readonly left: string;
 
-  @ApiProperty({ example, description: `The right side of the comparison: ${place}.` })
+  @ApiProperty({ example, description: `The right side of the comparison: ${sideFormat}.` })
   @IsString()
   @Length(1, 300)
   readonly right: string;

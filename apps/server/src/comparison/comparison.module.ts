@@ -7,12 +7,10 @@ import { ComparisonController } from './comparison.controller';
 import { ComparisonService } from './comparison.service';
 import { ReplacementsController } from './replacements.controller';
 import { ReplacementsService } from './replacements.service';
-import { RestorationsController } from './restorations.controller';
-import { RestorationsService } from './restorations.service';
 
 @Module({
   imports: [ConfigsModule, ChangesetsModule, EnvironmentsModule],
-  controllers: [ComparisonController, ReplacementsController, RestorationsController],
-  providers: [ComparedSides, ComparisonService, ReplacementsService, RestorationsService],
+  controllers: [ComparisonController, ReplacementsController],
+  providers: [ComparedSides, ComparisonService, ReplacementsService],
 })
 export class ComparisonModule {}

@@ -1,20 +1,20 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { JsonText } from '@config-guardian/values';
-import { inGroups } from '../common/groups';
+import { inBatches } from '../common/batches';
 import type { Page } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
-import type { Searched } from '../common/http/searched-page';
+import type { SearchResult } from '../common/http/searched-page';
 import { toSearchedPage } from '../common/http/searched-page';
 import { reject } from '../common/problems/rejected';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
-import { Slices } from '../common/slices';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { TimeSlicer } from '../common/time-slicer';
 import { ConfigHistory } from '../configs/config-history';
-import { keyIn } from '../configs/config-list';
-import type { ConfigThen } from '../configs/past/configs-then';
-import { ConfigsThen } from '../configs/past/configs-then';
-import type { KeyThen } from '../configs/past/keys-then';
-import { firstOf, keysThen, sideBySide } from '../configs/past/keys-then';
+import { parseCursorKey } from '../configs/config-list';
+import type { HistoricalConfig } from '../configs/point-in-time/historical-configs';
+import { HistoricalConfigs } from '../configs/point-in-time/historical-configs';
+import type { HistoricalKey } from '../configs/point-in-time/historical-keys';
+import { take, listKeysAt, joinByKey } from '../configs/point-in-time/historical-keys';
 import { ConsensusService } from '../consensus/consensus.service';
 import { ResponseBudget } from '../common/http/response-budget';
 import type { ComparedSide, SideContents } from './compared-sides';
@@ -24,18 +24,18 @@ import type { ComparedConfigDto, CompareQuery } from './comparison.dto';
 type ComparedConfig = Omit<ComparedConfigDto, 'changes'> & { readonly changes: JsonText };
 
 /** The entries for one key on the left and right sides. */
-type Keys = readonly [left: KeyThen | undefined, right: KeyThen | undefined];
+type KeyPair = readonly [left: HistoricalKey | undefined, right: HistoricalKey | undefined];
 
-interface Pair {
+interface ConfigPair {
   readonly key: string;
-  readonly left: ConfigThen | undefined;
-  readonly right: ConfigThen | undefined;
+  readonly left: HistoricalConfig | undefined;
+  readonly right: HistoricalConfig | undefined;
 }
 
 /** Upper limit on keys per batch. Batches start at the page size and double until the page is full. */
-const mostKeys = 1_000;
+const maxKeysPerBatch = 1_000;
 /** Limits how many contents are held in memory at a time. */
-const atOnce = { items: 50, size: 4 * 1024 ** 2 } as const;
+const batchLimits = { items: 50, size: 4 * 1024 ** 2 } as const;
 
 /** Compares the configs of two projects, or of one project at two points in time. */
 @Injectable()
@@ -43,16 +43,16 @@ export class ComparisonService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly sides: ComparedSides,
-    private readonly configsThen: ConfigsThen,
+    private readonly historicalConfigs: HistoricalConfigs,
     private readonly history: ConfigHistory,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxResponseBytes'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
   async compare(query: CompareQuery, context: RequestContext): Promise<Page<ComparedConfig>> {
-    const after = query.cursor === undefined ? undefined : keyIn(query.cursor);
+    const after = query.cursor === undefined ? undefined : parseCursorKey(query.cursor);
     const left = await this.sides.find(query.left, 'left', after, context);
     const right = await this.sides.find(query.right, 'right', after, context);
-    const limits = { limit: query.limit, maxBytes: this.environment.maxResponseBytes };
+    const limits = { limit: query.limit, maxBytes: this.settings.maxResponseBytes };
     return toSearchedPage(this.#search(left, right, { ...query, after }, context), limits);
   }
 
@@ -61,19 +61,19 @@ export class ComparisonService {
     right: ComparedSide,
     { limit, differing = false, ...range }: CompareQuery & { readonly after: string | undefined },
     context: RequestContext,
-  ): AsyncGenerator<Searched<ComparedConfig>, void> {
-    const slices = new Slices();
+  ): AsyncGenerator<SearchResult<ComparedConfig>, void> {
+    const slices = new TimeSlicer();
     let { after } = range;
-    for (let wanted = limit + 1; ; wanted = Math.min(2 * wanted, mostKeys)) {
-      if (context.deadline.isOver) reject('timeout');
+    for (let batchSize = limit + 1; ; batchSize = Math.min(2 * batchSize, maxKeysPerBatch)) {
+      if (context.deadline.isExpired) reject('timeout');
       const { state } = this.consensus;
       const range = { prefix: '', after };
-      const keys = firstOf(sideBySide(keysThen(state, left, range), keysThen(state, right, range)), wanted);
-      const pairs = await this.#find(left, right, differing ? keys.filter(mayDiffer) : keys, context);
-      for (const group of inGroups(pairs, atOnce, (pair) => (pair.left?.bytes ?? 0) + (pair.right?.bytes ?? 0))) {
-        const [ones, others] = [group.map((pair) => pair.left), group.map((pair) => pair.right)];
-        const onLeft = await this.sides.contentsOf(left, ones);
-        const onRight = await this.sides.contentsOf(right, others);
+      const keys = take(joinByKey(listKeysAt(state, left, range), listKeysAt(state, right, range)), batchSize);
+      const pairs = await this.#loadPairs(left, right, differing ? keys.filter(mayDiffer) : keys, context);
+      for (const group of inBatches(pairs, batchLimits, (pair) => (pair.left?.bytes ?? 0) + (pair.right?.bytes ?? 0))) {
+        const [leftEntries, rightEntries] = [group.map((pair) => pair.left), group.map((pair) => pair.right)];
+        const onLeft = await this.sides.contentsOf(left, leftEntries);
+        const onRight = await this.sides.contentsOf(right, rightEntries);
         for (const pair of group) {
           const item = await this.#compare(
             pair,
@@ -85,50 +85,50 @@ export class ComparisonService {
           await slices.next();
         }
       }
-      if (keys.length < wanted) return;
+      if (keys.length < batchSize) return;
       after = keyOf(keys.at(-1));
       await slices.next();
     }
   }
 
   /** Loads both sides of each key, skipping keys that have no config on either side. */
-  async #find(
+  async #loadPairs(
     left: ComparedSide,
     right: ComparedSide,
-    keys: readonly Keys[],
+    keys: readonly KeyPair[],
     context: RequestContext,
-  ): Promise<readonly Pair[]> {
-    const [ones, others] = [keys.flatMap(([one]) => one ?? []), keys.flatMap(([, other]) => other ?? [])];
-    const onLeft = await this.configsThen.find(left, ones, context);
-    const onRight = await this.configsThen.find(right, others, context);
-    return keys.flatMap((both) => {
-      const key = keyOf(both);
+  ): Promise<readonly ConfigPair[]> {
+    const [leftEntries, rightEntries] = [keys.flatMap(([one]) => one ?? []), keys.flatMap(([, other]) => other ?? [])];
+    const onLeft = await this.historicalConfigs.find(left, leftEntries, context);
+    const onRight = await this.historicalConfigs.find(right, rightEntries, context);
+    return keys.flatMap((keyPair) => {
+      const key = keyOf(keyPair);
       const pair = { key, left: onLeft.get(key), right: onRight.get(key) };
       return pair.left || pair.right ? pair : [];
     });
   }
 
   async #compare(
-    { key, left, right }: Pair,
+    { key, left, right }: ConfigPair,
     one: { readonly side: ComparedSide; readonly contents: SideContents },
     other: { readonly side: ComparedSide; readonly contents: SideContents },
     context: RequestContext,
   ): Promise<ComparedConfig> {
     const [before, after] = [one.contents.of(left), other.contents.of(right)];
-    const budget = new ResponseBudget(this.environment.maxResponseBytes);
+    const budget = new ResponseBudget(this.settings.maxResponseBytes);
     const changes = await this.history.changes(before, after, budget.remaining);
     budget.spend(changes);
     const differs = changes.text !== '[]' || left?.schemaId !== right?.schemaId;
-    const present = (config: ConfigThen | undefined, { side, contents }: typeof one) =>
-      config ? this.sides.present(side, config, differs ? contents : undefined, budget, context) : null;
-    return { key, differs, left: await present(left, one), right: await present(right, other), changes };
+    const toSideDto = (config: HistoricalConfig | undefined, { side, contents }: typeof one) =>
+      config ? this.sides.toDto(side, config, differs ? contents : undefined, budget, context) : null;
+    return { key, differs, left: await toSideDto(left, one), right: await toSideDto(right, other), changes };
   }
 }
 
-const keyOf = (both: Keys | undefined): string => (both?.[0] ?? both?.[1])?.key ?? '';
+const keyOf = (keyPair: KeyPair | undefined): string => (keyPair?.[0] ?? keyPair?.[1])?.key ?? '';
 
 /** Returns false if the in-memory state already shows that both sides are equal. */
-function mayDiffer([one, other]: Keys): boolean {
+function mayDiffer([one, other]: KeyPair): boolean {
   if (!one || !other || !('config' in one) || !('config' in other)) return true;
   return one.config.content !== other.config.content || one.config.schemaId !== other.config.schemaId;
 }

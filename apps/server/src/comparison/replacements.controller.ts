@@ -4,7 +4,7 @@ import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
 import { Reads } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
-import { ForPrograms, Requires } from '../consensus/access.decorators';
+import { AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { bodyProblems } from '../schemas/body-problems';
 import { anyUser } from '../users/users.permissions';
 import { ReplaceDto } from './replacements.dto';
@@ -12,7 +12,7 @@ import { ReplacementsService } from './replacements.service';
 
 @ApiTags('Changesets')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/replacements')
 export class ReplacementsController {
   constructor(private readonly replacements: ReplacementsService) {}

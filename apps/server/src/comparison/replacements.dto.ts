@@ -1,8 +1,8 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsString, Length, MaxLength, ValidateIf } from 'class-validator';
 
-const longest = 1_000;
-const mostProjects = 1_000;
+const maxTextLength = 1_000;
+const maxProjects = 1_000;
 
 export class ReplaceDto {
   @ApiProperty({
@@ -10,24 +10,24 @@ export class ReplaceDto {
     description: 'The text to find. Matching is literal and case-sensitive.',
   })
   @IsString()
-  @Length(1, longest)
+  @Length(1, maxTextLength)
   readonly find: string;
 
   @ApiProperty({ example: 'new-host.example.com', description: 'The replacement text. May be empty.' })
   @IsString()
-  @MaxLength(longest)
+  @MaxLength(maxTextLength)
   readonly replace: string;
 
   @ApiPropertyOptional({
     type: [String],
     minItems: 1,
-    maxItems: mostProjects,
+    maxItems: maxProjects,
     description: 'The IDs of the projects and environments to search. Defaults to all where you have a role.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsArray()
   @ArrayNotEmpty({ message: 'must not be empty; omit it to search all projects' })
-  @ArrayMaxSize(mostProjects)
+  @ArrayMaxSize(maxProjects)
   @IsString({ each: true })
   readonly projectIds?: readonly string[];
 }

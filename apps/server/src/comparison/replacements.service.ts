@@ -2,21 +2,21 @@ import { Inject, Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
 import type { Proposal } from '../changesets/proposed-changes';
 import { ProposedChanges } from '../changesets/proposed-changes';
-import type { WantedChange } from '../changesets/wanted-change';
+import type { ChangeInput } from '../changesets/change-input';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
 import type { InputError } from '../common/problems/rejected';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
-import { Slices } from '../common/slices';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { TimeSlicer } from '../common/time-slicer';
 import { ConfigSearch } from '../configs/config-search';
 import { ConsensusService } from '../consensus/consensus.service';
 import { visibleProjects } from '../projects/visible-projects.rules';
-import { replacedText } from './replaced-text';
+import { replaceInJson } from './replace-in-json';
 import type { ReplaceDto } from './replacements.dto';
 
 /** Candidate configs fetched per search. */
-const foundAtOnce = 100;
+const searchBatchSize = 100;
 
 /** Computes the changes for a find-and-replace across configs. */
 @Injectable()
@@ -24,21 +24,21 @@ export class ReplacementsService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly proposals: ProposedChanges,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxContentBytes'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxContentBytes'>,
   ) {}
 
   propose(dto: ReplaceDto, context: RequestContext): Promise<Proposal> {
     if (dto.find === dto.replace)
       reject('validation-failed', { errors: [{ pointer: '/replace', message: 'must be different from find' }] });
-    return this.proposals.of(this.#changes(dto, this.#projectsOf(dto, context), context), context);
+    return this.proposals.propose(this.#changes(dto, this.#resolveProjectIds(dto, context), context), context);
   }
 
-  #projectsOf({ projectIds }: ReplaceDto, context: RequestContext): readonly string[] {
+  #resolveProjectIds({ projectIds }: ReplaceDto, context: RequestContext): readonly string[] {
     const visible = new Set(Array.from(visibleProjects(this.consensus.state, context, undefined), ({ id }) => id));
-    const errors = (projectIds ?? []).flatMap((id, place): readonly InputError[] =>
+    const errors = (projectIds ?? []).flatMap((id, position): readonly InputError[] =>
       visible.has(id)
         ? []
-        : [{ pointer: `/projectIds/${place}`, message: 'must be the ID of a project where you have a role' }],
+        : [{ pointer: `/projectIds/${position}`, message: 'must be the ID of a project where you have a role' }],
     );
     if (errors.length > 0) reject('project-not-found', { errors });
     return [...new Set(projectIds ?? visible)];
@@ -49,14 +49,14 @@ export class ReplacementsService {
     dto: ReplaceDto,
     projectIds: readonly string[],
     { deadline }: RequestContext,
-  ): AsyncGenerator<WantedChange, void> {
-    const slices = new Slices();
+  ): AsyncGenerator<ChangeInput, void> {
+    const slices = new TimeSlicer();
     for (const projectId of projectIds) {
       for (let after: string | undefined; ;) {
-        const search = new ConfigSearch(() => this.consensus.state, { q: dto.find }, foundAtOnce, deadline);
-        await search.lookIn({ projectId, prefix: '', after });
+        const search = new ConfigSearch(() => this.consensus.state, { q: dto.find }, searchBatchSize, deadline);
+        await search.scan({ projectId, prefix: '', after });
         for (const { key, version: expectedVersion, content } of search.found) {
-          const replaced = await replacedText(content, dto, this.environment.maxContentBytes);
+          const replaced = await replaceInJson(content, dto, this.settings.maxContentBytes);
           if (replaced === null)
             reject('payload-too-large', `${key} would exceed MAX_CONTENT_BYTES after the replacement.`);
           if (replaced !== undefined)

@@ -11,16 +11,22 @@ import { updateSchema } from './commands/update-schema.command';
 import { configRevisions, configs, configTombstones } from './configs.table';
 
 const s1: readonly SchemaVersionRef[] = [{ schemaId: 's1', version: 1 }];
-const at = { projectId: 'p1', key: 'app' };
-const checked = { content: '2', schemaId: 's1', closure: s1 };
-const update = (over: Partial<UpdateConfig> = {}): UpdateConfig => ({
-  ...at,
-  ...checked,
+const target = { projectId: 'p1', key: 'app' };
+const validated = { content: '2', schemaId: 's1', closure: s1 };
+const update = (overrides: Partial<UpdateConfig> = {}): UpdateConfig => ({
+  ...target,
+  ...validated,
   namesSchema: false,
   ...noPrecondition,
-  ...over,
+  ...overrides,
 });
-const rollback = (over: object = {}) => ({ ...at, ...checked, targetVersion: 1, ...noPrecondition, ...over });
+const rollback = (overrides: object = {}) => ({
+  ...target,
+  ...validated,
+  targetVersion: 1,
+  ...noPrecondition,
+  ...overrides,
+});
 
 /** Creates schemas s1 and s2, and version 1 of config `app` in project p1. */
 function aMachineWithConfig(): MachineWithLog {
@@ -33,8 +39,8 @@ function aMachineWithConfig(): MachineWithLog {
 
 function changeSchema(machine: MachineWithLog, schemaId: string): void {
   const change = { schemaId, draft: '2020-12', schemaUri: `https://example.com/${schemaId}`, content: '{}' };
-  const found = { references: [], closure: [], checkedIndex: machine.index };
-  machine.run(updateSchema, { ...change, ...found, ...noPrecondition }, root);
+  const validation = { references: [], closure: [], checkedIndex: machine.index };
+  machine.run(updateSchema, { ...change, ...validation, ...noPrecondition }, root);
 }
 
 const current = (machine: MachineWithLog) => machine.state.of(configs).get('p1', 'app');
@@ -45,8 +51,8 @@ describe('createConfig', () => {
   it('stores version 1 with its revision and schema version, and emits an event', () => {
     const machine = aConfigMachine();
     addSchema(machine, 's1');
-    const applied = machine.append(createConfig, { ...at, ...checked }, { actor: 'admin' });
-    expect(applied.outcome).toMatchObject({ status: 'applied', result: { ...at, version: 1, schemaVersion: 1 } });
+    const applied = machine.append(createConfig, { ...target, ...validated }, { actor: 'admin' });
+    expect(applied.outcome).toMatchObject({ status: 'applied', result: { ...target, version: 1, schemaVersion: 1 } });
     expect(applied.outcome).not.toHaveProperty('result.content');
     expect(revisionIn(applied)).toMatchObject({ version: 1, operation: 'create', content: '2', createdBy: 'admin' });
     expect(applied.events).toMatchObject([{ type: 'config.created', payload: { config: { content: '2' } } }]);
@@ -69,14 +75,14 @@ describe('createConfig', () => {
     ['an editor', { key: 'new' }, 'editor', 'forbidden'],
     ['a project where the actor has no role', { projectId: 'p2' }, 'admin', 'project-not-found'],
     ['a project that does not exist', { projectId: 'p3' }, 'root', 'project-not-found'],
-  ])('rejects %s', (_what, over, actor, code) => {
+  ])('rejects %s', (_name, overrides, actor, code) => {
     const machine = aMachineWithConfig();
-    expect(machine.refused(createConfig, { ...at, ...checked, ...over }, { actor })).toBe(code);
+    expect(machine.expectRejection(createConfig, { ...target, ...validated, ...overrides }, { actor })).toBe(code);
   });
 
   it('continues numbering after the deleted version', () => {
     const machine = aMachineWithConfig();
-    expect(machine.run(deleteConfig, { ...at, ...noPrecondition }, root)).toEqual({ version: 2 });
+    expect(machine.run(deleteConfig, { ...target, ...noPrecondition }, root)).toEqual({ version: 2 });
     expect(machine.state.of(configTombstones).get('p1', 'app')).toMatchObject({ lastVersion: 2 });
     expect(addConfig(machine, 'p1', 'app', 's2').version).toBe(3);
     expect(machine.state.of(configTombstones).size).toBe(0);
@@ -88,7 +94,7 @@ describe('updateConfig', () => {
     const machine = aMachineWithConfig();
     changeSchema(machine, 's1');
     expect(current(machine)?.schemaVersion).toBe(1);
-    expect(machine.refused(updateConfig, update(), { actor: 'editor' })).toBe('schema-changed');
+    expect(machine.expectRejection(updateConfig, update(), { actor: 'editor' })).toBe('schema-changed');
     const again = update({ closure: [{ schemaId: 's1', version: 2 }] });
     expect(machine.run(updateConfig, again, { actor: 'editor' })).toMatchObject({ version: 2, schemaVersion: 2 });
     expect(current(machine)).toMatchObject({ content: '2', createdBy: 'root', updatedBy: 'editor' });
@@ -97,7 +103,7 @@ describe('updateConfig', () => {
   it('enforces both expectedVersion and If-Match', () => {
     const machine = aMachineWithConfig();
     const { modIndex = 0 } = current(machine) ?? {};
-    const rejected = (over: object) => machine.attempt(updateConfig, update(over), root);
+    const rejected = (overrides: object) => machine.attempt(updateConfig, update(overrides), root);
     expect(rejected({ expectedVersion: 2 })).toMatchObject({ code: 'version-conflict', detail: { currentVersion: 1 } });
     expect(rejected({ expectedVersion: 2 })).not.toHaveProperty('detail.failedPrecondition');
     expect(rejected({ expectedVersion: 1, ifMatch: modIndex - 1 })).toMatchObject({
@@ -110,7 +116,7 @@ describe('updateConfig', () => {
   it('allows only a project admin to change the schema', () => {
     const machine = aMachineWithConfig();
     const move = update({ schemaId: 's2', closure: [{ schemaId: 's2', version: 1 }], namesSchema: true });
-    expect(machine.refused(updateConfig, move, { actor: 'editor' })).toBe('forbidden');
+    expect(machine.expectRejection(updateConfig, move, { actor: 'editor' })).toBe('forbidden');
     expect(machine.run(updateConfig, update({ namesSchema: true }), { actor: 'editor' })).toMatchObject({ version: 2 });
     expect(machine.run(updateConfig, move, { actor: 'admin' })).toMatchObject({ schemaId: 's2', version: 3 });
   });
@@ -120,13 +126,15 @@ describe('updateConfig', () => {
     const stale = update();
     const move = update({ schemaId: 's2', closure: [{ schemaId: 's2', version: 1 }], namesSchema: true });
     machine.run(updateConfig, move, root);
-    expect(machine.refused(updateConfig, stale, { actor: 'editor' })).toBe('schema-changed');
+    expect(machine.expectRejection(updateConfig, stale, { actor: 'editor' })).toBe('schema-changed');
   });
 
   it('rejects viewers and missing configs', () => {
     const machine = aMachineWithConfig();
-    expect(machine.refused(updateConfig, update(), { actor: 'viewer' })).toBe('forbidden');
-    expect(machine.refused(updateConfig, update({ key: 'none' }), { actor: 'editor' })).toBe('config-not-found');
+    expect(machine.expectRejection(updateConfig, update(), { actor: 'viewer' })).toBe('forbidden');
+    expect(machine.expectRejection(updateConfig, update({ key: 'none' }), { actor: 'editor' })).toBe(
+      'config-not-found',
+    );
   });
 });
 
@@ -152,32 +160,32 @@ describe('rollbackConfig', () => {
     ],
     ['a stale expectedVersion', { expectedVersion: 7 }, 'admin', 'version-conflict'],
     ['a missing config', { key: 'none' }, 'admin', 'config-not-found'],
-  ])('rejects %s', (_what, over, actor, code) => {
-    expect(aMachineWithConfig().refused(rollbackConfig, rollback(over), { actor })).toBe(code);
+  ])('rejects %s', (_name, overrides, actor, code) => {
+    expect(aMachineWithConfig().expectRejection(rollbackConfig, rollback(overrides), { actor })).toBe(code);
   });
 });
 
 describe('deleteConfig', () => {
   it('writes a revision without content', () => {
-    const applied = aMachineWithConfig().append(deleteConfig, { ...at, ...noPrecondition }, { actor: 'admin' });
+    const applied = aMachineWithConfig().append(deleteConfig, { ...target, ...noPrecondition }, { actor: 'admin' });
     expect(revisionIn(applied)).toMatchObject({ version: 2, operation: 'delete', content: null, schemaId: 's1' });
     expect(applied.events).toMatchObject([{ type: 'config.deleted', payload: { version: 2, config: { version: 1 } } }]);
   });
 
   it('enforces preconditions and requires a project admin', () => {
     const machine = aMachineWithConfig();
-    const refused = (over: object, actor = 'admin') =>
-      machine.refused(deleteConfig, { ...at, ...noPrecondition, ...over }, { actor });
-    expect(refused({ expectedVersion: 2 })).toBe('version-conflict');
-    expect(refused({ ifMatch: -1 })).toBe('version-conflict');
-    expect(refused({}, 'editor')).toBe('forbidden');
-    expect(refused({ key: 'none' })).toBe('config-not-found');
+    const rejectionCode = (overrides: object, actor = 'admin') =>
+      machine.expectRejection(deleteConfig, { ...target, ...noPrecondition, ...overrides }, { actor });
+    expect(rejectionCode({ expectedVersion: 2 })).toBe('version-conflict');
+    expect(rejectionCode({ ifMatch: -1 })).toBe('version-conflict');
+    expect(rejectionCode({}, 'editor')).toBe('forbidden');
+    expect(rejectionCode({ key: 'none' })).toBe('config-not-found');
   });
 
   it('removes configs and tombstones when the project is deleted', () => {
     const machine = aMachineWithConfig();
     addConfig(machine, 'p1', 'gone', 's1');
-    machine.run(deleteConfig, { ...at, key: 'gone', ...noPrecondition }, root);
+    machine.run(deleteConfig, { ...target, key: 'gone', ...noPrecondition }, root);
     machine.run(deleteProject, { projectId: 'p1', ifMatch: null }, root);
     expect([machine.state.of(configs).size, machine.state.of(configTombstones).size]).toEqual([0, 0]);
   });

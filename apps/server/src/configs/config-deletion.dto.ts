@@ -1,15 +1,15 @@
-import { TakesEmergency } from '../approvals/emergency.dto';
-import type { AboutDeletion } from '../schemas/expected-version';
+import { EmergencyProperty } from '../change-requests/core/emergency.dto';
+import type { DeletionOptions } from '../schemas/expected-version';
 import { DeletionBody, DeletionQuery } from '../schemas/expected-version';
 
-export type AboutConfigDeletion = AboutDeletion & { readonly emergency?: string };
+export type ConfigDeletionOptions = DeletionOptions & { readonly emergency?: string };
 
 export class ConfigDeletionQuery extends DeletionQuery {
-  @TakesEmergency()
+  @EmergencyProperty()
   readonly emergency?: string;
 }
 
 export class ConfigDeletionBody extends DeletionBody {
-  @TakesEmergency()
+  @EmergencyProperty()
   readonly emergency?: string;
 }

@@ -2,11 +2,11 @@ import { Inject, Injectable, StreamableFile } from '@nestjs/common';
 import type { OnModuleDestroy } from '@nestjs/common';
 import { Between } from 'typeorm';
 import type { Repository } from 'typeorm';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { RequestContext } from '../common/http/request-context';
-import { firstDifferences, longestDifference, mostShown } from './diff/first-differences';
-import { Slices } from '../common/slices';
+import { previewDiff, maxPreviewDiffBytes, maxPreviewChanges } from './diff/diff-preview';
+import { TimeSlicer } from '../common/time-slicer';
 import { TextDiff } from './diff/text-diff';
 import type { JsonText } from '@config-guardian/values';
 import { reject } from '../common/problems/rejected';
@@ -14,14 +14,14 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import { actorName } from '../roles/actor-name.rules';
 import { namedSchema, schemaName } from '../schemas/named-schema';
-import { presentContent, versionPage } from '../schemas/version-page';
+import { toResponseContent, readVersionPage } from '../schemas/version-page';
 import { toPage } from '../common/http/page';
 import { ConfigRevisionEntity } from './config-revision.entity';
 import type { DiffQuery, RevisionItemDto, RevisionsQuery } from './config-revisions.dto';
 import { lastChangeOf } from './config.rules';
 
 /** A page has up to 200 versions, and all of their contents are held in memory to diff them. */
-const longestCompared = 50_000;
+const maxDiffContentBytes = 50_000;
 
 /** Reads the versions of a config, including a deleted one. They are stored only in PostgreSQL. */
 @Injectable()
@@ -31,39 +31,42 @@ export class ConfigHistory implements OnModuleDestroy {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   async list(projectId: string, key: string, query: RevisionsQuery, context: RequestContext) {
     const page = await this.#query(projectId, key, context, (revisions) =>
-      versionPage(revisions, { projectId, key }, query, this.environment.maxResponseBytes, (revision) =>
-        this.#present(revision, context),
+      readVersionPage(revisions, { projectId, key }, query, this.settings.maxResponseBytes, (revision) =>
+        this.#toDto(revision, context),
       ),
     );
     if (query.changes !== 'true') return page;
-    const contents = await this.#shortContents(projectId, key, page.items, context);
+    const contents = await this.#loadSmallContents(projectId, key, page.items, context);
     const items = [];
-    const slices = new Slices();
+    const slices = new TimeSlicer();
     for (const item of page.items) {
-      items.push({ ...item, ...(await this.#changed(contents.get(item.version - 1), contents.get(item.version))) });
+      items.push({
+        ...item,
+        ...(await this.#previewChanges(contents.get(item.version - 1), contents.get(item.version))),
+      });
       await slices.next();
     }
     if (query.content === 'false') return { ...page, items };
     // The page was sized without the diffs, so it may need trimming.
-    const limits = { limit: query.limit, maxBytes: this.environment.maxResponseBytes };
-    const fitting = toPage(
+    const limits = { limit: query.limit, maxBytes: this.settings.maxResponseBytes };
+    const trimmed = toPage(
       items,
       limits,
       (item) => item,
       ({ version }) => [version],
     );
-    return { items: fitting.items, nextCursor: fitting.nextCursor ?? page.nextCursor };
+    return { items: trimmed.items, nextCursor: trimmed.nextCursor ?? page.nextCursor };
   }
 
   /**
    * Loads the contents of these versions and the one before them, skipping any that are too large to diff in a list.
    */
-  async #shortContents(
+  async #loadSmallContents(
     projectId: string,
     key: string,
     versions: readonly { readonly version: number }[],
@@ -75,23 +78,27 @@ export class ConfigHistory implements OnModuleDestroy {
         .createQueryBuilder('row')
         .select(['row.version AS version', 'row.content AS content'])
         .where({ projectId, key, version: Between(oldest - 1, newest) })
-        .andWhere('(row.content IS NULL OR octet_length(row.content) <= :maxBytes)', { maxBytes: longestCompared })
+        .andWhere('(row.content IS NULL OR octet_length(row.content) <= :maxBytes)', { maxBytes: maxDiffContentBytes })
         .getRawMany<{ readonly version: number; readonly content: string | null }>(),
     );
     return new Map([[0, null], ...rows.map(({ version, content }) => [version, content] as const)]);
   }
 
-  async #changed(
+  async #previewChanges(
     before: string | null | undefined,
     after: string | null | undefined,
   ): Promise<Pick<RevisionItemDto, 'changes' | 'hasMoreChanges'>> {
     if (before === undefined || after === undefined) return {};
-    const found = firstDifferences(await this.changes(before, after, longestDifference), [before, after], mostShown);
-    return { changes: found.changes, hasMoreChanges: found.hasMore };
+    const preview = previewDiff(
+      await this.changes(before, after, maxPreviewDiffBytes),
+      [before, after],
+      maxPreviewChanges,
+    );
+    return { changes: preview.changes, hasMoreChanges: preview.hasMore };
   }
 
   async get(projectId: string, key: string, version: number, context: RequestContext) {
-    return this.#present(await this.revision(projectId, key, version, context), context);
+    return this.#toDto(await this.revision(projectId, key, version, context), context);
   }
 
   /**
@@ -102,11 +109,11 @@ export class ConfigHistory implements OnModuleDestroy {
     const before = await this.withContent(projectId, key, from, context);
     const after = await this.withContent(projectId, key, to, context);
     const contents = { before: before.content, after: after.content };
-    const diff = await this.#diff.between({ ...contents, maxBytes: this.environment.maxResponseBytes });
+    const diff = await this.#diff.between({ ...contents, maxBytes: this.settings.maxResponseBytes });
     const [previousSchema, schema] = [before, after].map((revision) => namedSchema(this.consensus.state, revision));
-    const about = JSON.stringify({ from, to, previousSchema, schema });
-    const answer = [`${about.slice(0, -1)},`, diff, '}'].map((part) => Buffer.from(part));
-    return new StreamableFile(Buffer.concat(answer), { type: 'application/json; charset=utf-8' });
+    const header = JSON.stringify({ from, to, previousSchema, schema });
+    const parts = [`${header.slice(0, -1)},`, diff, '}'].map((part) => Buffer.from(part));
+    return new StreamableFile(Buffer.concat(parts), { type: 'application/json; charset=utf-8' });
   }
 
   /** Diffs two canonical JSON texts. `before` is null for a creation, and `after` is null for a deletion. */
@@ -149,7 +156,7 @@ export class ConfigHistory implements OnModuleDestroy {
     return this.history.at(index, deadline, (transaction) => query(transaction.getRepository(ConfigRevisionEntity)));
   }
 
-  #present({ baseVersion, ...revision }: ConfigRevisionEntity, context: RequestContext) {
+  #toDto({ baseVersion, ...revision }: ConfigRevisionEntity, context: RequestContext) {
     const { state } = this.consensus;
     const { projectId, schemaId, createdBy, content } = revision;
     return {
@@ -157,7 +164,7 @@ export class ConfigHistory implements OnModuleDestroy {
       schemaName: schemaName(state, schemaId),
       createdByName: actorName(state, context, createdBy, [projectId]),
       ...(typeof baseVersion === 'number' && { baseVersion }),
-      content: presentContent(content),
+      content: toResponseContent(content),
     };
   }
 }

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { cases } from '../../../../test/support/cases';
 import { aContext } from '../../../../test/support/config-machine';
-import { holds } from '../../../../test/support/plain-search';
-import { parseEnvironment } from '../common/settings/env';
+import { matchesSearch } from '../../../../test/support/plain-search';
+import { parseSettings } from '../common/settings/settings';
 import type { ConsensusService } from '../consensus/consensus.service';
 import { State } from '../consensus/state/state';
 import { encodeKey } from '../consensus/state/table-definition';
@@ -25,10 +25,10 @@ const step = fc.oneof(
   fc.record({ do: fc.constant('search' as const), projectId, q: text(5), prefix: fc.oneof(fc.constant(''), key) }),
 );
 
-function plainly(rows: Iterable<ConfigEntity>, wanted: { projectId: string; q: string; prefix: string }): string[] {
+function fullScan(rows: Iterable<ConfigEntity>, query: { projectId: string; q: string; prefix: string }): string[] {
   return [...rows]
-    .filter((row) => row.projectId === wanted.projectId && row.key.startsWith(wanted.prefix))
-    .filter((row) => holds(row, wanted.q))
+    .filter((row) => row.projectId === query.projectId && row.key.startsWith(query.prefix))
+    .filter((row) => matchesSearch(row, query.q))
     .map((row) => row.key)
     .sort((a, b) => (a < b ? -1 : 1));
 }
@@ -37,27 +37,27 @@ describe('ConfigList', () => {
   it('returns the same keys across pages as a full scan, after any sequence of changes', async () => {
     const property = fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 60 }), async (steps) => {
       const state = new State([configs, schemas] as never, []);
-      const list = new ConfigList({ state } as unknown as ConsensusService, parseEnvironment({}));
+      const list = new ConfigList({ state } as unknown as ConsensusService, parseSettings({}));
       const rows = new Map<string, ConfigEntity>();
       let modIndex = 0;
-      for (const each of steps) {
-        if (each.do === 'put') {
+      for (const action of steps) {
+        if (action.do === 'put') {
           const names = { schemaId: 'any', createdBy: null, updatedBy: null };
-          const row = { ...each, ...names, modIndex: ++modIndex } as unknown as ConfigEntity;
+          const row = { ...action, ...names, modIndex: ++modIndex } as unknown as ConfigEntity;
           state.load('configs', row);
-          rows.set(encodeKey([each.projectId, each.key]), row);
-        } else if (each.do === 'remove') {
-          state.table('configs').remove(encodeKey([each.projectId, each.key]));
-          rows.delete(encodeKey([each.projectId, each.key]));
+          rows.set(encodeKey([action.projectId, action.key]), row);
+        } else if (action.do === 'remove') {
+          state.table('configs').remove(encodeKey([action.projectId, action.key]));
+          rows.delete(encodeKey([action.projectId, action.key]));
         } else {
           const keys: string[] = [];
           for (let cursor: string | null | undefined; cursor !== null;) {
-            const page = await list.list(each.projectId, { ...each, limit: 3, cursor }, aContext());
+            const page = await list.list(action.projectId, { ...action, limit: 3, cursor }, aContext());
             expect(page.items.length).toBeLessThanOrEqual(3);
             keys.push(...page.items.map((item) => item.key));
             cursor = page.nextCursor;
           }
-          expect(keys).toEqual(plainly(rows.values(), each));
+          expect(keys).toEqual(fullScan(rows.values(), action));
         }
       }
     });

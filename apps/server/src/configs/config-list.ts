@@ -1,20 +1,20 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Deadline } from '../common/deadline';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { Page } from '../common/http/page';
-import { decodeCursor, toPage, refuseCursor } from '../common/http/page';
+import { decodeCursor, toPage, rejectCursor } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
 import { JsonText } from '@config-guardian/values';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { ConfigEntity } from './config.entity';
 import { configSummary, keyPattern } from './config.rules';
 import type { ConfigView } from './config-view';
-import { viewOfConfig } from './config-view';
+import { toConfigView } from './config-view';
 import type { ListConfigsQuery } from './configs.dto';
 import { configs } from './configs.table';
 import type { KeyRange } from './config-search';
-import { ConfigSearch, optionsOf } from './config-search';
+import { ConfigSearch, toListOptions } from './config-search';
 
 type ConfigItem = ConfigView & { readonly content?: JsonText };
 
@@ -22,37 +22,37 @@ type ConfigItem = ConfigView & { readonly content?: JsonText };
 export class ConfigList {
   constructor(
     private readonly consensus: ConsensusService,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   async list(projectId: string, query: ListConfigsQuery, context: RequestContext): Promise<Page<ConfigItem>> {
     const { limit, cursor, prefix = '', q = '' } = query;
-    const range = { projectId, prefix, after: cursor === undefined ? undefined : keyIn(cursor) };
+    const range = { projectId, prefix, after: cursor === undefined ? undefined : parseCursorKey(cursor) };
     if (q === '') return this.#page(this.#rows(range), query, context);
     return this.#page(await this.#search(range, q, limit, context.deadline), query, context);
   }
 
   #rows(range: KeyRange): Iterable<ConfigEntity> {
-    return this.consensus.state.of(configs).list('byProject', [range.projectId], optionsOf(range));
+    return this.consensus.state.of(configs).list('byProject', [range.projectId], toListOptions(range));
   }
 
   #page(rows: Iterable<ConfigEntity>, { limit, include }: ListConfigsQuery, context: RequestContext): Page<ConfigItem> {
     const { state } = this.consensus;
-    const present = (config: ConfigEntity): ConfigItem => ({
-      ...viewOfConfig(state, context, configSummary(config)),
+    const toItem = (config: ConfigEntity): ConfigItem => ({
+      ...toConfigView(state, context, configSummary(config)),
       ...(include === 'content' && { content: new JsonText(config.content) }),
     });
-    return toPage(rows, { limit, maxBytes: this.environment.maxResponseBytes }, present, ({ key }) => [key]);
+    return toPage(rows, { limit, maxBytes: this.settings.maxResponseBytes }, toItem, ({ key }) => [key]);
   }
 
   async #search(range: KeyRange, q: string, limit: number, deadline: Deadline): Promise<readonly ConfigEntity[]> {
     const search = new ConfigSearch(() => this.consensus.state, { q }, limit, deadline);
-    await search.lookIn(range);
+    await search.scan(range);
     return search.found;
   }
 }
 
-export function keyIn(cursor: string): string {
+export function parseCursorKey(cursor: string): string {
   const [key = ''] = decodeCursor(cursor, 1);
-  return keyPattern.test(key) ? key : refuseCursor();
+  return keyPattern.test(key) ? key : rejectCursor();
 }

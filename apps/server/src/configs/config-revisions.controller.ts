@@ -1,13 +1,13 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { Tagged } from '../common/http/answer.interceptor';
+import { WithEtag } from '../common/http/response.interceptor';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
-import { Executes, ForPrograms, Requires } from '../consensus/access.decorators';
+import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { ExpectedVersionQuery } from '../schemas/expected-version';
-import { WholeNumberPipe } from '../schemas/whole-number.pipe';
+import { VersionPipe } from '../schemas/version.pipe';
 import { rollbackConfig } from './commands/rollback-config.command';
 import { ConfigHistory } from './config-history';
 import { DiffDto, DiffQuery, RevisionDto, RevisionItemDto, RevisionsQuery, RollbackDto } from './config-revisions.dto';
@@ -16,7 +16,7 @@ import { ConfigsService } from './configs.service';
 
 @ApiTags('Configs')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/projects/:projectId/configs/:key')
 export class ConfigRevisionsController {
   constructor(
@@ -52,7 +52,7 @@ export class ConfigRevisionsController {
   get(
     @Param('projectId') projectId: string,
     @Param('key') key: string,
-    @Param('version', WholeNumberPipe) version: number,
+    @Param('version', VersionPipe) version: number,
     @Ctx() context: RequestContext,
   ) {
     return this.history.get(projectId, key, version, context);
@@ -81,7 +81,7 @@ export class ConfigRevisionsController {
   @Post('rollback')
   @HttpCode(200)
   @Executes(rollbackConfig)
-  @Tagged()
+  @WithEtag()
   @ApiOperation({
     operationId: 'rollbackConfig',
     summary: 'Roll back a config',

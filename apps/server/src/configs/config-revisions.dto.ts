@@ -1,18 +1,18 @@
 import { ApiProperty, ApiPropertyOptional, OmitType } from '@nestjs/swagger';
 import { IsBoolean, IsInt, IsOptional, Max, Min } from 'class-validator';
-import { TakesEmergency } from '../approvals/emergency.dto';
+import { EmergencyProperty } from '../change-requests/core/emergency.dto';
 import { ReadQuery } from '../common/http/read-query';
 import type { JsonValue } from '@config-guardian/values';
-import { TakesNote } from '../common/http/note';
+import { NoteProperty } from '../common/http/note';
 import { nameProperty } from '../common/http/stamped.dto';
 import { AnyJson } from '../schemas/any-json';
-import { largestVersion, TakesExpectedVersion, TakesVersion } from '../schemas/expected-version';
+import { maxVersion, ExpectedVersionProperty, VersionParameter } from '../schemas/expected-version';
 import { NamedSchemaDto, schemaNameProperty } from '../schemas/named-schema';
 import { exampleSchemaId } from '../schemas/schemas.dto';
 import { VersionsQuery } from '../schemas/version-page';
 import type { RevisionOperation } from './config-revision.entity';
-import type { TrueOrFalse } from '../common/http/true-or-false';
-import { TakesTrueOrFalse } from '../common/http/true-or-false';
+import type { BooleanString } from '../common/http/true-or-false';
+import { BooleanStringProperty } from '../common/http/true-or-false';
 import { baseVersion, configContent, key, version } from './configs.dto';
 
 export class RollbackDto {
@@ -23,7 +23,7 @@ export class RollbackDto {
   })
   @IsInt({ message: 'must be a positive integer' })
   @Min(1, { message: 'must be a positive integer' })
-  @Max(largestVersion)
+  @Max(maxVersion)
   readonly targetVersion: number;
 
   @ApiPropertyOptional({
@@ -36,23 +36,23 @@ export class RollbackDto {
   @IsBoolean()
   readonly withSchema?: boolean;
 
-  @TakesExpectedVersion()
+  @ExpectedVersionProperty()
   readonly expectedVersion?: number;
 
-  @TakesNote()
+  @NoteProperty()
   readonly note?: string | null;
 
-  @TakesEmergency()
+  @EmergencyProperty()
   readonly emergency?: string;
 }
 
 export class DiffQuery extends ReadQuery {
   @ApiProperty({ ...version, example: 1, description: 'The version to compare from, usually the older one.' })
-  @TakesVersion()
+  @VersionParameter()
   readonly from: number;
 
   @ApiProperty({ ...version, example: 2, description: 'The version to compare to.' })
-  @TakesVersion()
+  @VersionParameter()
   readonly to: number;
 }
 
@@ -170,11 +170,11 @@ export class ShownChangeDto extends OmitType(ChangeDto, ['isCut']) {
 }
 
 export class RevisionsQuery extends VersionsQuery {
-  @TakesTrueOrFalse(
+  @BooleanStringProperty(
     'false',
     'If true, each item includes `changes`: the first few values that differ from the previous version.',
   )
-  readonly changes?: TrueOrFalse;
+  readonly changes?: BooleanString;
 }
 
 export class RevisionItemDto extends OmitType(RevisionDto, ['content']) {

@@ -3,7 +3,7 @@ import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { PageOf, Reads } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
-import { ForPrograms, Requires } from '../consensus/access.decorators';
+import { AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { anyUser } from '../users/users.permissions';
 import { ConfigSearchService } from './config-search.service';
 import { FoundConfigDto } from './config-search.dto';
@@ -13,7 +13,7 @@ import { LastChangesDto, LastChangesQuery } from './last-changes.dto';
 
 @ApiTags('Configs')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/configs')
 export class ConfigSearchController {
   constructor(
@@ -44,7 +44,7 @@ export class ConfigSearchController {
   })
   @Reads(LastChangesDto, { list: true })
   async lastChangesOf(@Query() { projectIds, environments }: LastChangesQuery, @Ctx() context: RequestContext) {
-    const wanted = { projectIds: projectIds.split(','), withEnvironments: environments === 'true' };
-    return { items: await this.lastChanges.of(wanted, context) };
+    const filter = { projectIds: projectIds.split(','), withEnvironments: environments === 'true' };
+    return { items: await this.lastChanges.find(filter, context) };
   }
 }

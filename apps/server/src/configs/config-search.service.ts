@@ -1,13 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { Caller } from '../common/caller';
 import type { Page } from '../common/http/page';
 import { decodeCursor, toPage } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
-import { Slices } from '../common/slices';
+import { TimeSlicer } from '../common/time-slicer';
 import { ConsensusService } from '../consensus/consensus.service';
-import { placeOf } from '../projects/environment.rules';
+import { parseProjectName } from '../projects/environment.rules';
 import type { ProjectEntity } from '../projects/project.entity';
 import { projects } from '../projects/projects.table';
 import { visibleProjects } from '../projects/visible-projects.rules';
@@ -17,73 +17,74 @@ import type { ConfigEntity } from './config.entity';
 import { configSummary } from './config.rules';
 import { ConfigSearch } from './config-search';
 import type { ConfigView } from './config-view';
-import { viewOfConfig } from './config-view';
+import { toConfigView } from './config-view';
 import type { FindConfigsQuery } from './configs.dto';
-import type { FoundValue } from './found-values';
-import { valuesWith } from './found-values';
+import type { FoundValue } from './search-excerpts';
+import { findMatchingValues } from './search-excerpts';
 import { WordMatcher } from './word-matcher';
 
 export type FoundConfig = ConfigView & { readonly matches?: readonly FoundValue[] };
 
 /** The subset of projects searched in one pass. */
-type Round = 'all' | 'production' | 'others';
+type SearchPass = 'all' | 'production' | 'others';
 
 /** Maximum number of content characters that are rescanned to build excerpts. */
-const mostRead = 4 * 1024 ** 2;
+const maxExcerptScanChars = 4 * 1024 ** 2;
 
 /** The console highlights the same environments in red. */
 const isProduction = (project: Pick<ProjectEntity, 'name'>): boolean =>
-  /prod|live|prd/i.test(placeOf(project).environment ?? '');
+  /prod|live|prd/i.test(parseProjectName(project).environment ?? '');
 
-const isIn = (round: Round, project: ProjectEntity): boolean =>
-  round === 'all' || isProduction(project) === (round === 'production');
+const belongsToPass = (pass: SearchPass, project: ProjectEntity): boolean =>
+  pass === 'all' || isProduction(project) === (pass === 'production');
 
 /** Searches the configs of all projects that the caller can see, one project at a time. */
 @Injectable()
 export class ConfigSearchService {
   constructor(
     private readonly consensus: ConsensusService,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxResponseBytes'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
   async find(query: FindConfigsQuery, context: RequestContext): Promise<Page<FoundConfig>> {
     const { limit, cursor } = query;
     const words = query.match === 'words' ? new WordMatcher(query.q, query.in) : undefined;
     const search = new ConfigSearch(() => this.consensus.state, query, limit, context.deadline, words);
-    const lookIn = (projectId: string, after?: string): Promise<void> => {
-      words?.enter(this.#namesOf(projectId, context));
-      return search.lookIn({ projectId, prefix: '', after });
+    const searchProject = (projectId: string, after?: string): Promise<void> => {
+      words?.setProjectNames(this.#namesOf(projectId, context));
+      return search.scan({ projectId, prefix: '', after });
     };
     const position = cursor === undefined ? [] : decodeCursor(cursor, words ? 3 : 2);
-    const rounds: readonly Round[] = words ? ['production', 'others'] : ['all'];
-    let round = position[2] === 'others' ? 1 : 0;
+    const passes: readonly SearchPass[] = words ? ['production', 'others'] : ['all'];
+    let pass = position[2] === 'others' ? 1 : 0;
     let [projectId] = position;
     // The caller may have lost access to this project since the previous page.
-    if (projectId !== undefined && this.#isVisible(context, projectId)) await lookIn(projectId, position[1]);
+    if (projectId !== undefined && this.#isVisible(context, projectId)) await searchProject(projectId, position[1]);
     while (!search.isFull) {
-      const next = this.#projectAfter(projectId, rounds[round] ?? 'all', context);
-      if (!next && ++round === rounds.length) break;
+      const next = this.#projectAfter(projectId, passes[pass] ?? 'all', context);
+      if (!next && ++pass === passes.length) break;
       projectId = next?.id;
-      if (projectId !== undefined) await lookIn(projectId);
+      if (projectId !== undefined) await searchProject(projectId);
     }
-    const matches = words && (await this.#valuesIn(search.found, words, context));
+    const matches = words && (await this.#findMatchingValues(search.found, words, context));
     return toPage(
       search.found,
-      { limit, maxBytes: this.environment.maxResponseBytes },
+      { limit, maxBytes: this.settings.maxResponseBytes },
       (config) => ({
-        ...viewOfConfig(this.consensus.state, context, configSummary(config)),
+        ...toConfigView(this.consensus.state, context, configSummary(config)),
         ...(matches && { matches: matches.get(config) ?? [] }),
       }),
-      ({ projectId: place, key }) => [place, key, ...(words ? [this.#roundOf(place)] : [])],
+      ({ projectId: id, key }) => [id, key, ...(words ? [this.#passOf(id)] : [])],
     );
   }
 
-  #projectAfter(last: string | undefined, round: Round, caller: Caller): ProjectEntity | undefined {
-    for (const project of visibleProjects(this.consensus.state, caller, last)) if (isIn(round, project)) return project;
+  #projectAfter(last: string | undefined, pass: SearchPass, caller: Caller): ProjectEntity | undefined {
+    for (const project of visibleProjects(this.consensus.state, caller, last))
+      if (belongsToPass(pass, project)) return project;
     return undefined;
   }
 
-  #roundOf(projectId: string): Round {
+  #passOf(projectId: string): SearchPass {
     const project = this.consensus.state.of(projects).get(projectId);
     return project && isProduction(project) ? 'production' : 'others';
   }
@@ -93,24 +94,24 @@ export class ConfigSearchService {
     const rows = this.consensus.state.of(projects);
     const project = rows.get(projectId);
     if (!project) return [];
-    const { name, parentId } = placeOf(project);
+    const { name, parentId } = parseProjectName(project);
     const parent = parentId !== null && this.#isVisible(caller, parentId) ? rows.get(parentId) : undefined;
     return parent ? [name, parent.name] : [name];
   }
 
-  async #valuesIn(
+  async #findMatchingValues(
     found: readonly ConfigEntity[],
     words: WordMatcher,
     context: RequestContext,
   ): Promise<ReadonlyMap<ConfigEntity, readonly FoundValue[]>> {
     const values = new Map<ConfigEntity, readonly FoundValue[]>();
-    const slices = new Slices();
-    let room = mostRead;
+    const slices = new TimeSlicer();
+    let remainingChars = maxExcerptScanChars;
     for (const config of found) {
       const missing = words.missingIn([config.key, ...this.#namesOf(config.projectId, context)]);
-      if (missing.length > 0) room -= config.content.length;
-      if (room < 0) break;
-      values.set(config, await valuesWith(config.content, missing));
+      if (missing.length > 0) remainingChars -= config.content.length;
+      if (remainingChars < 0) break;
+      values.set(config, await findMatchingValues(config.content, missing));
       await slices.next();
     }
     return values;

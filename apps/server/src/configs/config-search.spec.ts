@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import type { PassedRow } from '../consensus/state/row-store';
-import { holds } from '../../../../test/support/plain-search';
+import type { VisitedRow } from '../consensus/state/row-store';
+import { matchesSearch } from '../../../../test/support/plain-search';
 import type { ConfigEntity } from './config.entity';
 import { TextMatcher } from './config-search';
 
@@ -8,9 +8,9 @@ const config = (key: string, content: string): ConfigEntity => ({ key, content }
 
 /** Matches twice, first computing the signature and then using the cached one, and checks that the results agree. */
 function finds(text: string, row: ConfigEntity): boolean {
-  const passed: PassedRow<ConfigEntity> = { row, memo: undefined };
-  const first = new TextMatcher(text).matches(passed);
-  expect(new TextMatcher(text).matches(passed)).toBe(first);
+  const entry: VisitedRow<ConfigEntity> = { row, memo: undefined };
+  const first = new TextMatcher(text).matches(entry);
+  expect(new TextMatcher(text).matches(entry)).toBe(first);
   return first;
 }
 
@@ -24,9 +24,9 @@ describe('TextMatcher', () => {
     ['ASCII next to non-ASCII characters', config('a', '"Grüße aus Köln"'), 'e AUS k'],
     ['the letter K by the Kelvin sign', config('a', '"Ké"'), '\u212aÉ'],
     ['regex metacharacters literally', config('a', '"a.*b[c]"'), '.*B[C'],
-  ])('finds %s', (_what, row, text) => {
+  ])('finds %s', (_name, row, text) => {
     expect(finds(text, row)).toBe(true);
-    expect(holds(row, text)).toBe(true);
+    expect(matchesSearch(row, text)).toBe(true);
   });
 
   it.each([
@@ -40,7 +40,7 @@ describe('TextMatcher', () => {
     ['a YAML string that contains a colon', '{"note":"see: x"}', 'note: see: x'],
     ['a composed accent by its decomposed form', '{"name":"Café"}', 'Cafe\u0301'],
     ['a decomposed accent by its composed form', '{"name":"Cafe\u0301"}', 'café'],
-  ])('finds %s', (_what, content, text) => {
+  ])('finds %s', (_name, content, text) => {
     expect(finds(text, config('a', content))).toBe(true);
   });
 
@@ -66,9 +66,9 @@ describe('TextMatcher', () => {
       text(40).map((part) => part.repeat(60)),
     );
     fc.assert(
-      fc.property(text(5), content, text(6), (key, body, wanted) => {
+      fc.property(text(5), content, text(6), (key, body, query) => {
         const row = config(key, body);
-        expect(finds(wanted, row)).toBe(holds(row, wanted));
+        expect(finds(query, row)).toBe(matchesSearch(row, query));
       }),
       { numRuns: 2_000 },
     );
@@ -80,8 +80,8 @@ describe('TextMatcher', () => {
       for (const other of [unit.toUpperCase(), unit.toLowerCase()]) {
         if (other.length > 1 || other === unit) continue;
         const row = config('a', `..${unit}`);
-        const wanted = `..${other}`;
-        if (holds(row, wanted) !== new TextMatcher(wanted).matches({ row, memo: undefined })) {
+        const query = `..${other}`;
+        if (matchesSearch(row, query) !== new TextMatcher(query).matches({ row, memo: undefined })) {
           throw new Error(`${code.toString(16)} is not found as ${other.charCodeAt(0).toString(16)}`);
         }
       }
@@ -90,9 +90,9 @@ describe('TextMatcher', () => {
 
   it('sizes the signature in proportion to the config, from 8 bytes to 8 KiB', () => {
     const signatureOf = (content: string): string => {
-      const passed: PassedRow<ConfigEntity> = { row: config('key', content), memo: undefined };
-      new TextMatcher('wanted').matches(passed);
-      return passed.memo ?? '';
+      const entry: VisitedRow<ConfigEntity> = { row: config('key', content), memo: undefined };
+      new TextMatcher('wanted').matches(entry);
+      return entry.memo ?? '';
     };
     expect(signatureOf('1')).toHaveLength(8);
     expect(signatureOf('x'.repeat(61))).toHaveLength(8);
@@ -102,19 +102,19 @@ describe('TextMatcher', () => {
   });
 
   it('skips most configs that do not contain the text', () => {
-    const configs = Array.from({ length: 1_000 }, (_, n): PassedRow<ConfigEntity> => {
+    const configs = Array.from({ length: 1_000 }, (_, n): VisitedRow<ConfigEntity> => {
       const content = JSON.stringify({
         host: `${(n * 7_919).toString(36)}.example.com`,
         note: `number ${n} `.repeat(20),
       });
       return { row: config(`service.config-${n}`, content), memo: undefined };
     });
-    for (const passed of configs) new TextMatcher('any').matches(passed);
+    for (const entry of configs) new TextMatcher('any').matches(entry);
     const search = new TextMatcher('nothing like it');
     const before = search.effort;
-    expect(configs.some((passed) => search.matches(passed))).toBe(false);
-    const looks = 32 * configs.length;
+    expect(configs.some((entry) => search.matches(entry))).toBe(false);
+    const visitCost = 32 * configs.length;
     const all = configs.reduce((sum, { row }) => sum + row.key.length + row.content.length, 0);
-    expect(search.effort - before - looks).toBeLessThan(all / 100);
+    expect(search.effort - before - visitCost).toBeLessThan(all / 100);
   });
 });

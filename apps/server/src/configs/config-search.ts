@@ -1,7 +1,7 @@
 import type { Deadline } from '../common/deadline';
 import { reject } from '../common/problems/rejected';
-import { Slices } from '../common/slices';
-import type { PassedRow } from '../consensus/state/row-store';
+import { TimeSlicer } from '../common/time-slicer';
+import type { VisitedRow } from '../consensus/state/row-store';
 import type { StateView } from '../consensus/state/state';
 import { encodeKey } from '../consensus/state/table-definition';
 import type { ConfigEntity } from './config.entity';
@@ -17,9 +17,9 @@ export interface KeyRange {
 }
 
 /** Characters searched between clock checks. This is a small fraction of a time slice. */
-const effortBetweenLooks = 32_768;
+const effortPerClockCheck = 32_768;
 
-export const optionsOf = ({ projectId, prefix, after }: KeyRange) => ({
+export const toListOptions = ({ projectId, prefix, after }: KeyRange) => ({
   prefix,
   after: after === undefined ? undefined : encodeKey([projectId, after]),
 });
@@ -28,7 +28,7 @@ export const optionsOf = ({ projectId, prefix, after }: KeyRange) => ({
 export interface ConfigMatcher {
   /** The work done so far, measured in characters searched. */
   readonly effort: number;
-  matches(passed: PassedRow<ConfigEntity>): boolean;
+  matches(entry: VisitedRow<ConfigEntity>): boolean;
 }
 
 /**
@@ -39,26 +39,26 @@ export class ConfigSearch {
   /** Holds up to `limit + 1` configs. The extra one signals that there is another page. */
   readonly found: ConfigEntity[] = [];
   readonly #matcher: ConfigMatcher;
-  readonly #slices = new Slices();
+  readonly #slices = new TimeSlicer();
 
   constructor(
     private readonly state: () => StateView,
-    { q, in: place }: Pick<FindConfigsQuery, 'q' | 'in'>,
+    { q, in: scope }: Pick<FindConfigsQuery, 'q' | 'in'>,
     private readonly limit: number,
     private readonly deadline: Deadline,
     matcher?: ConfigMatcher,
   ) {
-    this.#matcher = matcher ?? new TextMatcher(q, place);
+    this.#matcher = matcher ?? new TextMatcher(q, scope);
   }
 
   get isFull(): boolean {
     return this.found.length > this.limit;
   }
 
-  async lookIn(range: KeyRange): Promise<void> {
+  async scan(range: KeyRange): Promise<void> {
     for (let after = range.after; ;) {
-      if (this.deadline.isOver) reject('timeout');
-      const last = this.#slice({ ...range, after });
+      if (this.deadline.isExpired) reject('timeout');
+      const last = this.#scanSlice({ ...range, after });
       await this.#slices.next();
       if (last === undefined) return;
       after = last.key;
@@ -66,22 +66,22 @@ export class ConfigSearch {
   }
 
   /** Searches for one time slice. Returns the config to resume after, or undefined when done. */
-  #slice(range: KeyRange): ConfigEntity | undefined {
-    let lookAt = this.#matcher.effort + effortBetweenLooks;
-    for (const passed of this.state().of(configs).walk('byProject', [range.projectId], optionsOf(range))) {
-      if (this.#matcher.matches(passed)) this.found.push(passed.row);
+  #scanSlice(range: KeyRange): ConfigEntity | undefined {
+    let nextCheck = this.#matcher.effort + effortPerClockCheck;
+    for (const entry of this.state().of(configs).walk('byProject', [range.projectId], toListOptions(range))) {
+      if (this.#matcher.matches(entry)) this.found.push(entry.row);
       if (this.isFull) return undefined;
-      if (this.#matcher.effort < lookAt) continue;
-      if (this.#slices.isOver) return passed.row;
-      lookAt = this.#matcher.effort + effortBetweenLooks;
+      if (this.#matcher.effort < nextCheck) continue;
+      if (this.#slices.isOver) return entry.row;
+      nextCheck = this.#matcher.effort + effortPerClockCheck;
     }
     return undefined;
   }
 }
 
 /** The cost of visiting a config and of adding one character to a signature, in the unit of `effort`. */
-const effortOfLook = 32;
-const effortOfSigning = 4;
+const visitCost = 32;
+const signatureCostPerChar = 4;
 
 /**
  * Matches text in a config's key and content, ignoring case. A search index would make every update several times more
@@ -100,32 +100,32 @@ export class TextMatcher implements ConfigMatcher {
 
   constructor(
     text: string,
-    private readonly place?: 'key',
+    private readonly scope?: 'key',
   ) {
-    const written = [...new Set(spellingsOf(text).flatMap(waysToWrite))];
-    this.#patterns = written.map((way) => new RegExp(way.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'), 'i'));
-    this.#grams = written.map(gramsOf);
+    const spellings = [...new Set(unicodeForms(text).flatMap(jsonSpellings))];
+    this.#patterns = spellings.map((spelling) => new RegExp(spelling.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'), 'i'));
+    this.#grams = spellings.map(gramsOf);
   }
 
   get effort(): number {
     return this.#effort;
   }
 
-  matches(passed: PassedRow<ConfigEntity>): boolean {
-    this.#effort += effortOfLook;
+  matches(entry: VisitedRow<ConfigEntity>): boolean {
+    this.#effort += visitCost;
     if (this.#grams.every((grams) => grams.length > 0)) {
-      const signature = passed.memo ?? this.#sign(passed);
+      const signature = entry.memo ?? this.#sign(entry);
       if (!this.#grams.some((grams) => mayContain(signature, grams))) return false;
     }
-    const { key, content } = passed.row;
+    const { key, content } = entry.row;
     this.#effort += key.length + content.length;
-    return this.#patterns.some((pattern) => pattern.test(key) || (this.place !== 'key' && pattern.test(content)));
+    return this.#patterns.some((pattern) => pattern.test(key) || (this.scope !== 'key' && pattern.test(content)));
   }
 
-  #sign(passed: PassedRow<ConfigEntity>): string {
-    const { key, content } = passed.row;
-    this.#effort += effortOfSigning * (key.length + content.length);
-    return (passed.memo = signatureOf(key, content));
+  #sign(entry: VisitedRow<ConfigEntity>): string {
+    const { key, content } = entry.row;
+    this.#effort += signatureCostPerChar * (key.length + content.length);
+    return (entry.memo = signatureOf(key, content));
   }
 }
 
@@ -133,20 +133,22 @@ export class TextMatcher implements ConfigMatcher {
  * An accented letter can be composed or decomposed. Contents are stored as sent, so search for both forms. Only queries
  * with such letters cost more.
  */
-const spellingsOf = (text: string): readonly string[] => [text, text.normalize('NFC'), text.normalize('NFD')];
+const unicodeForms = (text: string): readonly string[] => [text, text.normalize('NFC'), text.normalize('NFD')];
 
 /** Matches `port: 80`, as displayed in YAML and forms. The query may start inside the name and end inside the value. */
-const shownMember = /^([^"\n]*?[^"\s]): +(?=[^"\s][^"\n]*$)/;
+const yamlFieldPattern = /^([^"\n]*?[^"\s]): +(?=[^"\s][^"\n]*$)/;
 
 /**
  * Returns the ways the query could appear in stored JSON: as typed, string-escaped (`C:\\temp` for `C:\temp`), without
  * the whitespace of pretty-printing, and as a quoted field if it looks like `name: value`.
  */
-function waysToWrite(text: string): readonly string[] {
+function jsonSpellings(text: string): readonly string[] {
   const escaped = JSON.stringify(text).slice(1, -1);
   const compact = text.includes('"')
     ? text.replace(/([{[,:])\s+(?=["{[\d-]|true|false|null)|(["}\]\w])\s+(?=[}\]])/g, '$1$2')
     : text;
-  const members = shownMember.test(text) ? ['$1":', '$1":"'].map((begin) => escaped.replace(shownMember, begin)) : [];
-  return [text, escaped, compact, ...members];
+  const quotedFields = yamlFieldPattern.test(text)
+    ? ['$1":', '$1":"'].map((prefix) => escaped.replace(yamlFieldPattern, prefix))
+    : [];
+  return [text, escaped, compact, ...quotedFields];
 }

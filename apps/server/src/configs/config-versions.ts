@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { Deadline } from '../common/deadline';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import { configs } from './configs.table';
@@ -12,19 +12,19 @@ export interface ConfigVersion {
   readonly schemaId: string;
 }
 
-interface Place {
+interface VersionRef {
   readonly projectId: string;
   readonly key: string;
   /** Null if the config did not exist. */
   readonly version: number | null;
 }
 
-export type ReadVersions = (place: Place) => ConfigVersion | null;
-export type VersionsOfProject = (key: string, version: number | null) => ConfigVersion | null;
+export type VersionLookup = (ref: VersionRef) => ConfigVersion | null;
+export type ProjectVersionLookup = (key: string, version: number | null) => ConfigVersion | null;
 
-const nameOf = ({ projectId, key, version }: Place): string => `${version} ${key} ${projectId}`;
+const mapKey = ({ projectId, key, version }: VersionRef): string => `${version} ${key} ${projectId}`;
 
-const revisions = `SELECT project_id AS "projectId", key, version, content, schema_id AS "schemaId" FROM config_revisions
+const revisionsSql = `SELECT project_id AS "projectId", key, version, content, schema_id AS "schemaId" FROM config_revisions
   JOIN unnest($1::text[], $2::text[], $3::integer[]) AS wanted(project_id, key, version) USING (project_id, key, version)`;
 
 /** Reads config versions: current ones from memory, and older ones from PostgreSQL. */
@@ -33,38 +33,42 @@ export class ConfigVersions {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
-    @Inject(ENVIRONMENT) private readonly settings: Pick<Environment, 'requestTimeoutMs'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'requestTimeoutMs'>,
   ) {}
 
   async read(
     projectId: string,
-    wanted: readonly (readonly [key: string, version: number])[],
-  ): Promise<VersionsOfProject> {
-    const versions = await this.readAll(wanted.map(([key, version]) => ({ projectId, key, version })));
+    requested: readonly (readonly [key: string, version: number])[],
+  ): Promise<ProjectVersionLookup> {
+    const versions = await this.readAll(requested.map(([key, version]) => ({ projectId, key, version })));
     return (key, version) => versions({ projectId, key, version });
   }
 
-  async readAll(wanted: readonly Place[]): Promise<ReadVersions> {
+  async readAll(requested: readonly VersionRef[]): Promise<VersionLookup> {
     const found = new Map<string, ConfigVersion>();
-    const older = wanted.filter((place) => {
-      if (place.version === null) return false;
-      const present = this.consensus.state.of(configs).get(place.projectId, place.key);
-      if (present?.version !== place.version) return true;
-      found.set(nameOf(place), present);
+    const older = requested.filter((ref) => {
+      if (ref.version === null) return false;
+      const current = this.consensus.state.of(configs).get(ref.projectId, ref.key);
+      if (current?.version !== ref.version) return true;
+      found.set(mapKey(ref), current);
       return false;
     });
     if (older.length > 0) {
-      const columns = [older.map((one) => one.projectId), older.map((one) => one.key), older.map((one) => one.version)];
+      const columns = [
+        older.map((entry) => entry.projectId),
+        older.map((entry) => entry.key),
+        older.map((entry) => entry.version),
+      ];
       const deadline = Deadline.after(this.settings.requestTimeoutMs);
       const rows = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
-        transaction.query<(ConfigVersion & Place)[]>(revisions, columns),
+        transaction.query<(ConfigVersion & VersionRef)[]>(revisionsSql, columns),
       );
-      for (const row of rows) found.set(nameOf(row), row);
+      for (const row of rows) found.set(mapKey(row), row);
     }
-    return (place) => (place.version === null ? null : (found.get(nameOf(place)) ?? missing(place)));
+    return (ref) => (ref.version === null ? null : (found.get(mapKey(ref)) ?? throwMissingVersion(ref)));
   }
 }
 
-function missing({ key, version }: Place): never {
+function throwMissingVersion({ key, version }: VersionRef): never {
   throw new Error(`version ${version} of ${key} is missing from the history`);
 }

@@ -14,16 +14,16 @@ export interface ConfigNames {
 export type ConfigView = ConfigSummary & ConfigNames;
 
 /** Adds the names of the config's schema and authors, as visible to the caller. */
-export function viewOfConfig<Config extends ConfigSummary>(
+export function toConfigView<Config extends ConfigSummary>(
   state: StateView,
-  reader: Caller,
+  caller: Caller,
   config: Config,
 ): Config & ConfigNames {
   const { projectId, schemaId, createdBy, updatedBy } = config;
   return {
     ...config,
     schemaName: schemaName(state, schemaId),
-    createdByName: actorName(state, reader, createdBy, [projectId]),
-    updatedByName: actorName(state, reader, updatedBy, [projectId]),
+    createdByName: actorName(state, caller, createdBy, [projectId]),
+    updatedByName: actorName(state, caller, updatedBy, [projectId]),
   };
 }

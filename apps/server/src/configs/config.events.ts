@@ -40,7 +40,7 @@ export interface ConfigChange {
 }
 
 /** All changes that one log entry made in one project. */
-export interface ChangesOfIndex {
+export interface LogEntryChanges {
   readonly index: number;
   readonly changes: readonly ConfigChange[];
 }
@@ -48,20 +48,20 @@ export interface ChangesOfIndex {
 /** Calls the listener once per log entry and project, for config changes made by any command. */
 export function onConfigChanges(
   events: DomainEvents,
-  listener: (projectId: string, changed: ChangesOfIndex) => void,
+  listener: (projectId: string, changed: LogEntryChanges) => void,
 ): void {
-  const one = ({ index, payload }: Published<ConfigEvent>): void =>
-    listener(payload.config.projectId, { index, changes: [changeOf({ payload })] });
-  events.on(configCreated, one);
-  events.on(configUpdated, one);
-  events.on(configRolledBack, one);
-  events.on(configDeleted, one);
+  const onSingleChange = ({ index, payload }: Published<ConfigEvent>): void =>
+    listener(payload.config.projectId, { index, changes: [toConfigChange({ payload })] });
+  events.on(configCreated, onSingleChange);
+  events.on(configUpdated, onSingleChange);
+  events.on(configRolledBack, onSingleChange);
+  events.on(configDeleted, onSingleChange);
   events.on(configsChanged, ({ index, payload: { projectId, changes } }) =>
-    listener(projectId, { index, changes: changes.map(changeOf) }),
+    listener(projectId, { index, changes: changes.map(toConfigChange) }),
   );
 }
 
-function changeOf({ payload }: Pick<ConfigEvent, 'payload'>): ConfigChange {
+function toConfigChange({ payload }: Pick<ConfigEvent, 'payload'>): ConfigChange {
   const { config } = payload;
   const { key, version, content } = config;
   if ('version' in payload) return { key, version: payload.version, content: null };

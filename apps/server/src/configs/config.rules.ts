@@ -1,19 +1,19 @@
-import type { AgreedContext, MayBeUrgent } from '../approvals/agreed-changes.rules';
-import { requireAgreed } from '../approvals/agreed-changes.rules';
+import type { AuthorizedContext, EmergencyFields } from '../change-requests/core/enforce-protection.rules';
+import { enforceProtection } from '../change-requests/core/enforce-protection.rules';
 import type { Precondition } from '../common/http/precondition';
 import { checkPrecondition } from '../common/http/precondition';
 import { reject } from '../common/problems/rejected';
 import type { ApplyContext } from '../consensus/command';
-import type { MayHaveNote } from '../consensus/command-note';
+import type { OptionalNote } from '../consensus/command-note';
 import { noteOf } from '../consensus/command-note';
 import type { WritableState } from '../consensus/state/transaction';
 import type { StateView } from '../consensus/state/state';
 import { stampChange } from '../consensus/stamp';
 import type { SchemaVersionRef } from '../schemas/schema.rules';
 import { requireSchema, requireUnchanged } from '../schemas/schema.rules';
-import { requireCurrentSecrets } from '../secrets/secret.rules';
-import type { MayHaveBase } from './config-base.rules';
-import { keepBase } from './config-base.rules';
+import { requireCurrentSecrets } from '../secrets/core/secret.rules';
+import type { BaseVersionField } from './config-base.rules';
+import { storeBaseVersion } from './config-base.rules';
 import type { ConfigRevisionEntity } from './config-revision.entity';
 import type { ConfigEntity } from './config.entity';
 import { configRevisions, configs, configTombstones } from './configs.table';
@@ -22,7 +22,7 @@ import { configRevisions, configs, configTombstones } from './configs.table';
 export type ConfigSummary = Omit<ConfigEntity, 'content' | 'secrets' | 'sameSince'>;
 
 /** Content that was validated before proposing, with the schema versions used. */
-export interface CheckedContent extends MayHaveNote, MayHaveBase, MayBeUrgent {
+export interface ValidatedContent extends OptionalNote, BaseVersionField, EmergencyFields {
   readonly content: string;
   readonly schemaId: string;
   /** The versions of the schema, and of all schemas it references, that were used for validation. */
@@ -51,14 +51,14 @@ export function firstVersionOf(state: StateView, projectId: string, key: string)
 /**
  * Rejects if a schema or secret has changed since validation. Otherwise returns the config's schema and secret columns.
  */
-export function requireStillChecked(
+export function requireStillValid(
   state: StateView,
   projectId: string,
-  checked: CheckedContent,
+  validated: ValidatedContent,
 ): Pick<ConfigEntity, 'schemaVersion' | 'secrets'> {
-  const { schemaId, closure, secrets } = checked;
+  const { schemaId, closure, secrets } = validated;
   requireUnchanged(state, closure);
-  requireCurrentSecrets(state, projectId, checked);
+  requireCurrentSecrets(state, projectId, validated);
   const { version: schemaVersion } = requireSchema(state, schemaId);
   return { schemaVersion, secrets: secrets === undefined || secrets === '{}' ? null : secrets };
 }
@@ -67,25 +67,25 @@ export function requireStillChecked(
  * Returns whether the config still has the content of version `known`, meaning that any later versions are only secret
  * rotations.
  */
-export const isStillVersion = (
+export const hasSameContentAs = (
   { version, sameSince }: Pick<ConfigEntity, 'version' | 'sameSince'>,
   known: number,
 ): boolean => known === version || (typeof sameSince === 'number' && known >= sameSince && known < version);
 
 export const requireKnownVersion = (config: ConfigEntity, precondition: Precondition): void =>
-  checkPrecondition(config, precondition, (known) => isStillVersion(config, known));
+  checkPrecondition(config, precondition, (known) => hasSameContentAs(config, known));
 
 /** Stores validated content as the next version of an existing config. */
 export function putNextVersion(
   state: WritableState,
   config: ConfigEntity,
-  checked: CheckedContent,
+  validated: ValidatedContent,
   context: ApplyContext,
 ): ConfigEntity {
-  const found = requireStillChecked(state, config.projectId, checked);
-  const { content, schemaId } = checked;
+  const validation = requireStillValid(state, config.projectId, validated);
+  const { content, schemaId } = validated;
   const version = config.version + 1;
-  const row = { ...config, content, schemaId, ...found, version, sameSince: null };
+  const row = { ...config, content, schemaId, ...validation, version, sameSince: null };
   return state.of(configs).put({ ...row, ...stampChange(context) });
 }
 
@@ -97,16 +97,16 @@ export function appendRevision(
   state: WritableState,
   config: Pick<ConfigEntity, 'projectId' | 'key' | 'version' | 'schemaId' | 'schemaVersion'>,
   change: Pick<ConfigRevisionEntity, 'operation' | 'content'> &
-    MayHaveNote &
-    MayHaveBase &
-    MayBeUrgent & { readonly before: ConfigEntity | undefined; readonly targetVersion?: number },
-  context: AgreedContext,
+    OptionalNote &
+    BaseVersionField &
+    EmergencyFields & { readonly before: ConfigEntity | undefined; readonly targetVersion?: number },
+  context: AuthorizedContext,
 ): void {
   const { index, at, actorId } = context;
   const { projectId, key, version, schemaId, schemaVersion } = config;
   const { operation, content, before, emergency, targetVersion = null } = change;
   const after = content === null ? undefined : { schemaId, content };
-  requireAgreed(state, { projectId, key, version, before, after, ...(emergency && { emergency }) }, context);
+  enforceProtection(state, { projectId, key, version, before, after, ...(emergency && { emergency }) }, context);
   const stamp = { modIndex: index, createdAt: at, createdBy: actorId };
   state.append(configRevisions, {
     projectId,
@@ -119,16 +119,16 @@ export function appendRevision(
     targetVersion,
     ...stamp,
     ...noteOf(change),
-    ...keepBase(state, config, change, index),
+    ...storeBaseVersion(state, config, change, index),
   });
 }
 
 /** Marks an emergency change in its audit summary. */
-export const withUrgency = (summary: string, { emergency }: MayBeUrgent): string =>
+export const withEmergencyNote = (summary: string, { emergency }: EmergencyFields): string =>
   emergency ? `${summary} in an emergency (${emergency.reason})` : summary;
 
 /** Removes the internal columns. */
-export function shownRow({
+export function toPublicConfig({
   secrets: _secrets,
   sameSince: _since,
   ...config
@@ -137,7 +137,7 @@ export function shownRow({
 }
 
 export function configSummary(row: ConfigEntity): ConfigSummary {
-  const { content: _content, ...config } = shownRow(row);
+  const { content: _content, ...config } = toPublicConfig(row);
   return config;
 }
 

@@ -1,10 +1,10 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Put, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { Created, Tagged } from '../common/http/answer.interceptor';
+import { Created, WithEtag } from '../common/http/response.interceptor';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
-import { Executes, ForPrograms, CheckedAgainOnApply, Requires } from '../consensus/access.decorators';
+import { Executes, AllowApiTokens, CheckedAgainOnApply, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { bodyProblems } from '../schemas/body-problems';
 import { ExpectedVersionQuery } from '../schemas/expected-version';
@@ -22,17 +22,17 @@ import {
 } from './configs.dto';
 import { ConfigsService } from './configs.service';
 import { DeletedConfigs } from './deleted-configs';
-import { PastConfigs } from './past/past-configs';
+import { PointInTimeReadsService } from './point-in-time/point-in-time-reads.service';
 
 @ApiTags('Configs')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/projects/:projectId/configs')
 export class ConfigsController {
   constructor(
     private readonly configs: ConfigsService,
     private readonly configList: ConfigList,
-    private readonly past: PastConfigs,
+    private readonly past: PointInTimeReadsService,
     private readonly deleted: DeletedConfigs,
   ) {}
 
@@ -86,7 +86,7 @@ export class ConfigsController {
 
   @Get(':key')
   @Requires(projectRole('viewer'))
-  @Tagged()
+  @WithEtag()
   @ApiOperation({
     operationId: 'getConfig',
     summary: 'Get a config',
@@ -105,7 +105,7 @@ export class ConfigsController {
   @Put(':key')
   @Executes(updateConfig)
   @CheckedAgainOnApply()
-  @Tagged()
+  @WithEtag()
   @ApiOperation({
     operationId: 'updateConfig',
     summary: 'Update a config',

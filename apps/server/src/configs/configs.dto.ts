@@ -1,15 +1,15 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, IsOptional, IsString, Length, Matches, MaxLength, ValidateIf } from 'class-validator';
-import { TakesEmergency } from '../approvals/emergency.dto';
-import { IsMoment } from '../audit/is-moment';
-import { TakesDeleted } from '../common/http/deleted-items';
+import { EmergencyProperty } from '../change-requests/core/emergency.dto';
+import { IsTimestamp } from '../audit/is-timestamp';
+import { DeletedFlag } from '../common/http/deleted-items';
 import { PageQuery } from '../common/http/page';
 import { ReadQuery } from '../common/http/read-query';
 import { nameProperty, StampedDto } from '../common/http/stamped.dto';
 import type { JsonValue } from '@config-guardian/values';
-import { TakesNote } from '../common/http/note';
-import { AnyJson, TakesAnyJson } from '../schemas/any-json';
-import { TakesExpectedVersion } from '../schemas/expected-version';
+import { NoteProperty } from '../common/http/note';
+import { AnyJson, AnyJsonInput } from '../schemas/any-json';
+import { ExpectedVersionProperty } from '../schemas/expected-version';
 import { schemaNameProperty } from '../schemas/named-schema';
 import { exampleContent, exampleSchemaId } from '../schemas/schemas.dto';
 import { keyPattern } from './config.rules';
@@ -41,18 +41,18 @@ export class CreateConfigDto {
   @Length(1, 200)
   readonly schemaId: string;
 
-  @TakesAnyJson(configContent)
+  @AnyJsonInput(configContent)
   readonly content: JsonValue;
 
-  @TakesNote()
+  @NoteProperty()
   readonly note?: string | null;
 
-  @TakesEmergency()
+  @EmergencyProperty()
   readonly emergency?: string;
 }
 
 export class UpdateConfigDto {
-  @TakesAnyJson(configContent)
+  @AnyJsonInput(configContent)
   readonly content: JsonValue;
 
   @ApiPropertyOptional({
@@ -64,13 +64,13 @@ export class UpdateConfigDto {
   @Length(1, 200)
   readonly schemaId?: string;
 
-  @TakesExpectedVersion()
+  @ExpectedVersionProperty()
   readonly expectedVersion?: number;
 
-  @TakesNote()
+  @NoteProperty()
   readonly note?: string | null;
 
-  @TakesEmergency()
+  @EmergencyProperty()
   readonly emergency?: string;
 }
 
@@ -109,7 +109,7 @@ const at = { format: 'date-time', example: '2026-01-31T12:00:00Z' };
 export class ConfigQuery extends ReadQuery {
   @ApiPropertyOptional({ ...at, description: 'Returns the config as it was at this time (RFC 3339).' })
   @IsOptional()
-  @IsMoment()
+  @IsTimestamp()
   readonly at?: string;
 }
 
@@ -120,7 +120,7 @@ export class ListConfigsQuery extends PageQuery {
       'Returns the configs as they were at this time (RFC 3339), with current schema names. Cannot be combined with `q`.',
   })
   @IsOptional()
-  @IsMoment()
+  @IsTimestamp()
   readonly at?: string;
 
   @ApiPropertyOptional({
@@ -148,7 +148,7 @@ export class ListConfigsQuery extends PageQuery {
   @IsIn(['content'])
   readonly include?: 'content';
 
-  @TakesDeleted(
+  @DeletedFlag(
     'Lists only deleted configs, in their last state, most recently deleted first. To restore one, create it ' +
       'again with the content of its last revision.',
   )

@@ -4,18 +4,18 @@ import type { TestProject, TestSchema, World } from '../../../../test/support/wo
 
 let world: World;
 let project: TestProject;
-let anything: TestSchema;
+let anySchema: TestSchema;
 beforeAll(async () => {
   world = await aWorld({ MAX_RESPONSE_BYTES: '64KiB' });
   project = await world.aProject();
-  anything = await world.aSchema({});
+  anySchema = await world.aSchema({});
 });
 afterAll(() => world?.close());
 
-const at = (path = '') => `/v1/projects/${project.id}/configs${path}`;
-const add = (key: string, content: unknown = 1) => world.aConfig(project, anything, key, content);
+const configsUrl = (path = '') => `/v1/projects/${project.id}/configs${path}`;
+const add = (key: string, content: unknown = 1) => world.aConfig(project, anySchema, key, content);
 const keys = async (query: string): Promise<string[]> => {
-  const { body } = await world.asAdmin('get', at(`?${query}`)).expect(200);
+  const { body } = await world.asAdmin('get', configsUrl(`?${query}`)).expect(200);
   return (body.items as { key: string }[]).map(({ key }) => key);
 };
 
@@ -39,19 +39,21 @@ describe('listing configs', () => {
   it('reflects creates, updates and deletes immediately', async () => {
     const { version } = await add('fresh', 'needle in a haystack');
     expect(await keys('q=needle')).toEqual(['fresh']);
-    await world.asAdmin('put', at('/fresh')).send({ content: 'nothing', expectedVersion: version }).expect(200);
+    await world.asAdmin('put', configsUrl('/fresh')).send({ content: 'nothing', expectedVersion: version }).expect(200);
     expect(await keys('q=needle')).toEqual([]);
-    await world.asAdmin('delete', at('/fresh')).expect(204);
+    await world.asAdmin('delete', configsUrl('/fresh')).expect(204);
     expect(await keys('q=nothing')).toEqual([]);
   });
 
   it.each(['prefix=page.', 'prefix=page.&q=same', 'prefix=page.&q=ag'])('paginates with %s', async (query) => {
     if ((await keys('prefix=page.')).length === 0)
-      for (const each of ['a', 'B', 'c', 'D', 'e']) await add(`page.${each}`, 'the same');
+      for (const suffix of ['a', 'B', 'c', 'D', 'e']) await add(`page.${suffix}`, 'the same');
     const seen: string[] = [];
     let cursor: string | null = '';
     while (cursor !== null) {
-      const { body } = await world.asAdmin('get', at(`?${query}&limit=2${cursor && `&cursor=${cursor}`}`)).expect(200);
+      const { body } = await world
+        .asAdmin('get', configsUrl(`?${query}&limit=2${cursor && `&cursor=${cursor}`}`))
+        .expect(200);
       seen.push(...(body.items as { key: string }[]).map(({ key }) => key));
       cursor = body.nextCursor as string | null;
     }
@@ -59,19 +61,19 @@ describe('listing configs', () => {
   });
 
   it('includes contents on request and ends the page at the response size limit', async () => {
-    for (const each of ['a', 'b', 'c']) await add(`large.${each}`, each.repeat(30_000));
-    const first = await world.asAdmin('get', at('?prefix=large.&include=content')).expect(200);
+    for (const suffix of ['a', 'b', 'c']) await add(`large.${suffix}`, suffix.repeat(30_000));
+    const first = await world.asAdmin('get', configsUrl('?prefix=large.&include=content')).expect(200);
     expect((first.body.items as { content: string }[]).map(({ content }) => content[0])).toEqual(['a', 'b']);
     const rest = await world
-      .asAdmin('get', at(`?prefix=large.&include=content&cursor=${first.body.nextCursor}`))
+      .asAdmin('get', configsUrl(`?prefix=large.&include=content&cursor=${first.body.nextCursor}`))
       .expect(200);
     expect(rest.body).toMatchObject({ items: [{ key: 'large.c' }], nextCursor: null });
-    expect((await world.asAdmin('get', at('?prefix=large.'))).body.items[0]).not.toHaveProperty('content');
+    expect((await world.asAdmin('get', configsUrl('?prefix=large.'))).body.items[0]).not.toHaveProperty('content');
   });
 
   it('rejects a malformed cursor', async () => {
     const wrong = Buffer.from(JSON.stringify(['\u0000'])).toString('base64url');
-    const { body } = await world.asAdmin('get', at(`?q=alpha&cursor=${wrong}`)).expect(400);
+    const { body } = await world.asAdmin('get', configsUrl(`?q=alpha&cursor=${wrong}`)).expect(400);
     expect(body).toMatchObject({ code: 'validation-failed', errors: [{ parameter: 'cursor' }] });
   });
 });
@@ -80,27 +82,27 @@ describe('config history', () => {
   it('lists, gets and diffs versions, even after deletion', async () => {
     await add('story', { port: 1 });
     await world
-      .asAdmin('put', at('/story'))
+      .asAdmin('put', configsUrl('/story'))
       .send({ content: { port: 2, host: 'a' }, expectedVersion: 1 })
       .expect(200);
-    const back = await world
-      .asAdmin('post', at('/story/rollback'))
+    const rollback = await world
+      .asAdmin('post', configsUrl('/story/rollback'))
       .send({ targetVersion: 1, expectedVersion: 2 })
       .expect(200);
-    expect(back.body).toMatchObject({ version: 3, content: { port: 1 } });
-    expect(back.headers['etag']).toBe(`"${back.body.modIndex}"`);
-    await world.asAdmin('delete', at('/story?expectedVersion=3')).expect(204);
+    expect(rollback.body).toMatchObject({ version: 3, content: { port: 1 } });
+    expect(rollback.headers['etag']).toBe(`"${rollback.body.modIndex}"`);
+    await world.asAdmin('delete', configsUrl('/story?expectedVersion=3')).expect(204);
 
-    const { body } = await world.asAdmin('get', at('/story/revisions?limit=3')).expect(200);
+    const { body } = await world.asAdmin('get', configsUrl('/story/revisions?limit=3')).expect(200);
     expect(body.items).toMatchObject([
       { version: 4, operation: 'delete', content: null, targetVersion: null },
       { version: 3, operation: 'rollback', content: { port: 1 }, targetVersion: 1 },
       { version: 2, operation: 'update', content: { port: 2, host: 'a' } },
     ]);
-    const rest = await world.asAdmin('get', at(`/story/revisions?cursor=${body.nextCursor}`)).expect(200);
+    const rest = await world.asAdmin('get', configsUrl(`/story/revisions?cursor=${body.nextCursor}`)).expect(200);
     expect(rest.body).toMatchObject({ items: [{ version: 1, operation: 'create' }], nextCursor: null });
 
-    const diff = await world.asAdmin('get', at('/story/diff?from=1&to=2')).expect(200);
+    const diff = await world.asAdmin('get', configsUrl('/story/diff?from=1&to=2')).expect(200);
     expect(diff.body).toMatchObject({ from: 1, to: 2 });
     expect(diff.body.patch).toEqual(
       expect.arrayContaining([
@@ -114,30 +116,30 @@ describe('config history', () => {
         { pointer: '/port', kind: 'changed', before: 1, after: 2 },
       ]),
     );
-    await world.asAdmin('get', at('/story/diff?from=1&to=4')).expect(404);
-    await world.asAdmin('get', at('/story/revisions/5')).expect(404);
-    await world.asAdmin('get', at('/story/revisions/x')).expect(400);
-    await world.asAdmin('get', at('/never/revisions')).expect(404);
-    await world.asAdmin('get', at('/story')).expect(404);
+    await world.asAdmin('get', configsUrl('/story/diff?from=1&to=4')).expect(404);
+    await world.asAdmin('get', configsUrl('/story/revisions/5')).expect(404);
+    await world.asAdmin('get', configsUrl('/story/revisions/x')).expect(400);
+    await world.asAdmin('get', configsUrl('/never/revisions')).expect(404);
+    await world.asAdmin('get', configsUrl('/story')).expect(404);
 
     expect(await add('story', 'again')).toMatchObject({ version: 5 });
-    const refused = await world
-      .asAdmin('post', at('/story/rollback'))
+    const rejected = await world
+      .asAdmin('post', configsUrl('/story/rollback'))
       .send({ targetVersion: 4, expectedVersion: 5 })
       .expect(404);
-    expect(refused.body).toMatchObject({ code: 'revision-not-found' });
+    expect(rejected.body).toMatchObject({ code: 'revision-not-found' });
   });
 
   it('ends a page at the response size limit', async () => {
     await add('long', 'a'.repeat(30_000));
     for (const expectedVersion of [1, 2])
       await world
-        .asAdmin('put', at('/long'))
+        .asAdmin('put', configsUrl('/long'))
         .send({ content: 'b'.repeat(30_000), expectedVersion })
         .expect(200);
-    const { body } = await world.asAdmin('get', at('/long/revisions')).expect(200);
+    const { body } = await world.asAdmin('get', configsUrl('/long/revisions')).expect(200);
     expect((body.items as { version: number }[]).map(({ version }) => version)).toEqual([3, 2]);
-    const rest = await world.asAdmin('get', at(`/long/revisions?cursor=${body.nextCursor}`)).expect(200);
+    const rest = await world.asAdmin('get', configsUrl(`/long/revisions?cursor=${body.nextCursor}`)).expect(200);
     expect(rest.body).toMatchObject({ items: [{ version: 1 }], nextCursor: null });
   });
 
@@ -147,27 +149,27 @@ describe('config history', () => {
     await add('listed', content);
     for (const expectedVersion of [1, 2, 3]) {
       const change = { content, expectedVersion };
-      await world.asAdmin('put', at('/listed')).send(change).expect(200);
+      await world.asAdmin('put', configsUrl('/listed')).send(change).expect(200);
       await world.asAdmin('put', `/v1/schemas/${schema.id}`).send(change).expect(200);
     }
     const queries = jest.spyOn(PostgresQueryRunner.prototype, 'query');
     try {
-      for (const path of [at('/listed/revisions'), `/v1/schemas/${schema.id}/versions`]) {
+      for (const path of [configsUrl('/listed/revisions'), `/v1/schemas/${schema.id}/versions`]) {
         const list = async (query: string) => (await world.asAdmin('get', `${path}?${query}`).expect(200)).body;
-        const [whole, listed] = [await list('content=true'), await list('content=false')];
-        expect(whole.items.map(({ version }: { version: number }) => version)).toEqual([4, 3]);
-        expect(listed).toMatchObject({ items: [4, 3, 2, 1].map((version) => ({ version })), nextCursor: null });
-        expect(listed.items[0]).toEqual({ ...whole.items[0], content: undefined });
-        expect(listed.items[0]).not.toHaveProperty('content');
+        const [withContent, withoutContent] = [await list('content=true'), await list('content=false')];
+        expect(withContent.items.map(({ version }: { version: number }) => version)).toEqual([4, 3]);
+        expect(withoutContent).toMatchObject({ items: [4, 3, 2, 1].map((version) => ({ version })), nextCursor: null });
+        expect(withoutContent.items[0]).toEqual({ ...withContent.items[0], content: undefined });
+        expect(withoutContent.items[0]).not.toHaveProperty('content');
         const first = await list('content=false&limit=3');
         const rest = await list(`content=false&limit=3&cursor=${first.nextCursor}`);
         expect([first.items.length, rest]).toMatchObject([3, { items: [{ version: 1 }], nextCursor: null }]);
         await world.asAdmin('get', `${path}?content=no`).expect(400);
       }
-      const asked = queries.mock.calls.map(([query]) => query).filter((query) => query.includes(' DESC'));
-      const readingContents = asked.filter((query) => query.includes('"content"'));
+      const historyQueries = queries.mock.calls.map(([query]) => query).filter((query) => query.includes(' DESC'));
+      const contentQueries = historyQueries.filter((query) => query.includes('"content"'));
       // Each of the two listings with contents makes two queries: one for sizes and one for rows.
-      expect([asked.length, readingContents.length]).toEqual([10, 4]);
+      expect([historyQueries.length, contentQueries.length]).toEqual([10, 4]);
     } finally {
       queries.mockRestore();
     }
@@ -180,16 +182,18 @@ describe('config history', () => {
     ];
     await add('told', first);
     const put = (content: unknown, expectedVersion: number) =>
-      world.asAdmin('put', at('/told')).send({ content, expectedVersion }).expect(200);
+      world.asAdmin('put', configsUrl('/told')).send({ content, expectedVersion }).expect(200);
     await put(second, 1);
-    await world.asAdmin('delete', at('/told')).expect(204);
+    await world.asAdmin('delete', configsUrl('/told')).expect(204);
     await add('told', Object.fromEntries(Array.from('abcdefg', (name) => [name, 1])));
     await put(Object.fromEntries(Array.from('abcdefg', (name) => [name, 2])), 4);
     await put('x'.repeat(40_000), 5);
     await put('y'.repeat(60_000), 6);
-    const page = await world.asAdmin('get', at('/told/revisions?content=false&changes=true&limit=6')).expect(200);
+    const page = await world
+      .asAdmin('get', configsUrl('/told/revisions?content=false&changes=true&limit=6'))
+      .expect(200);
     const rest = await world
-      .asAdmin('get', at(`/told/revisions?content=false&changes=true&cursor=${page.body.nextCursor}`))
+      .asAdmin('get', configsUrl(`/told/revisions?content=false&changes=true&cursor=${page.body.nextCursor}`))
       .expect(200);
     const [tooLong, cut, many, recreated, deletion, changed, created] = [...page.body.items, ...rest.body.items];
     expect(tooLong).not.toHaveProperty('changes');
@@ -206,7 +210,7 @@ describe('config history', () => {
       hasMoreChanges: false,
     });
     expect(created).toMatchObject({ version: 1, changes: [{ pointer: '', kind: 'added', after: first }] });
-    const { body } = await world.asAdmin('get', at('/told/revisions')).expect(200);
+    const { body } = await world.asAdmin('get', configsUrl('/told/revisions')).expect(200);
     for (const item of body.items) expect(item).not.toHaveProperty('changes');
   });
 
@@ -214,16 +218,16 @@ describe('config history', () => {
     const schema = await world.aSchema({ type: 'object' });
     await world.aConfig(project, schema, 'strict', { a: 1 });
     await world
-      .asAdmin('put', at('/strict'))
+      .asAdmin('put', configsUrl('/strict'))
       .send({ content: { b: 1 }, expectedVersion: 1 })
       .expect(200);
     const content = { type: 'object', required: ['b'] };
     await world.asAdmin('put', `/v1/schemas/${schema.id}`).send({ content, expectedVersion: 1 }).expect(200);
-    const refused = await world
-      .asAdmin('post', at('/strict/rollback'))
+    const rejected = await world
+      .asAdmin('post', configsUrl('/strict/rollback'))
       .send({ targetVersion: 1, expectedVersion: 2 })
       .expect(422);
-    expect(refused.body).toMatchObject({
+    expect(rejected.body).toMatchObject({
       code: 'content-invalid',
       errors: [{ pointer: '/content', keyword: 'required' }],
     });
@@ -240,7 +244,7 @@ describe('preconditions', () => {
   it('are accepted in the body, the query and If-Match, and must all match', async () => {
     const { modIndex } = await add('guarded');
     const put = (body: object, query = '') =>
-      world.asAdmin('put', at(`/guarded${query}`)).send({ content: 2, ...body });
+      world.asAdmin('put', configsUrl(`/guarded${query}`)).send({ content: 2, ...body });
     expect((await put({}).expect(428)).body).toMatchObject({ code: 'version-required' });
     expect((await put({ expectedVersion: 2 }).expect(409)).body).toMatchObject({
       code: 'version-conflict',
@@ -256,7 +260,7 @@ describe('preconditions', () => {
       .set('If-Match', `"${modIndex}"`)
       .expect(200);
     expect(body).toMatchObject({ version: 2, content: 2 });
-    await world.asAdmin('delete', at('/guarded?expectedVersion=1')).expect(409);
-    await world.asAdmin('delete', at('/guarded')).set('If-Match', `"${modIndex}"`).expect(412);
+    await world.asAdmin('delete', configsUrl('/guarded?expectedVersion=1')).expect(409);
+    await world.asAdmin('delete', configsUrl('/guarded')).set('If-Match', `"${modIndex}"`).expect(412);
   });
 });

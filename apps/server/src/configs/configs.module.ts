@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { SchemasModule } from '../schemas/schemas.module';
-import { SecretsModule } from '../secrets/secrets.module';
-import { CheckedChanges } from './checked-changes';
+import { SecretsCoreModule } from '../secrets/core/secrets-core.module';
+import { ChangeValidator } from './change-validator';
 import { ConfigHistory } from './config-history';
 import { ConfigList } from './config-list';
 import { ConfigRevisionsController } from './config-revisions.controller';
@@ -12,27 +12,19 @@ import { ConfigsController } from './configs.controller';
 import { ConfigsService } from './configs.service';
 import { DeletedConfigs } from './deleted-configs';
 import { LastChanges } from './last-changes';
-import { ConfigsThen } from './past/configs-then';
-import { PastConfigs } from './past/past-configs';
-import { PastMoments } from './past/past-moments';
+import { HistoricalConfigs } from './point-in-time/historical-configs';
+import { PointInTimeReadsService } from './point-in-time/point-in-time-reads.service';
+import { PointInTimeResolver } from './point-in-time/point-in-time';
 import { SchemaChangesController } from './schema-changes.controller';
 import { SchemaChangesService } from './schema-changes.service';
 import { SchemaImpact } from './schema-impact';
-import { SecretsController } from './secrets/secrets.controller';
-import { SecretsService } from './secrets/secrets.service';
 
 @Module({
-  imports: [SchemasModule, SecretsModule],
-  controllers: [
-    ConfigsController,
-    ConfigSearchController,
-    ConfigRevisionsController,
-    SchemaChangesController,
-    SecretsController,
-  ],
+  imports: [SchemasModule, SecretsCoreModule],
+  controllers: [ConfigsController, ConfigSearchController, ConfigRevisionsController, SchemaChangesController],
   providers: [
     ConfigsService,
-    CheckedChanges,
+    ChangeValidator,
     ConfigList,
     DeletedConfigs,
     ConfigSearchService,
@@ -41,9 +33,10 @@ import { SecretsService } from './secrets/secrets.service';
     SchemaChangesService,
     SchemaImpact,
     ConfigVersions,
-    ...[ConfigsThen, PastConfigs, PastMoments],
-    SecretsService,
+    HistoricalConfigs,
+    PointInTimeReadsService,
+    PointInTimeResolver,
   ],
-  exports: [CheckedChanges, ConfigHistory, ConfigsService, ConfigsThen, ConfigVersions, PastMoments],
+  exports: [ChangeValidator, ConfigHistory, ConfigsService, HistoricalConfigs, ConfigVersions, PointInTimeResolver],
 })
 export class ConfigsModule {}

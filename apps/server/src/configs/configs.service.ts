@@ -1,21 +1,21 @@
 import { Injectable } from '@nestjs/common';
-import { urgencyOf } from '../approvals/emergency.dto';
-import type { MayEnd } from '../approvals/change-request.rules';
-import { endOf } from '../approvals/change-request.rules';
+import { toEmergencyFields } from '../change-requests/core/emergency.dto';
+import type { ExpiryFields } from '../change-requests/core/change-request.rules';
+import { expiryOf } from '../change-requests/core/change-request.rules';
 import { etagOf } from '../common/http/etag';
 import { requirePrecondition, withEtagInRejection } from '../common/http/precondition';
 import type { RequestContext } from '../common/http/request-context';
 import { JsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import type { MayBeUrgent } from '../approvals/agreed-changes.rules';
-import { requireRoomForEmergency } from '../approvals/change-request.rules';
+import type { EmergencyFields } from '../change-requests/core/enforce-protection.rules';
+import { enforceEmergencyLimit } from '../change-requests/core/change-request.rules';
 import { ConsensusService } from '../consensus/consensus.service';
 import { withNote, noteOf, commandFor } from '../consensus/command-note';
-import { proposeChecked } from '../schemas/checked-proposal';
+import { validateAndPropose } from '../schemas/validate-and-propose';
 import type { ExpectedVersionQuery } from '../schemas/expected-version';
-import type { AboutConfigDeletion } from './config-deletion.dto';
+import type { ConfigDeletionOptions } from './config-deletion.dto';
 import { preconditionFrom } from '../schemas/expected-version';
-import { CheckedChanges } from './checked-changes';
+import { ChangeValidator } from './change-validator';
 import { createConfig } from './commands/create-config.command';
 import { deleteConfig } from './commands/delete-config.command';
 import type { RollbackConfig } from './commands/rollback-config.command';
@@ -25,48 +25,48 @@ import { baseVersionOf } from './config-base.rules';
 import { ConfigHistory } from './config-history';
 import type { RollbackDto } from './config-revisions.dto';
 import type { ConfigSummary } from './config.rules';
-import { requireConfig, shownRow } from './config.rules';
+import { requireConfig, toPublicConfig } from './config.rules';
 import type { ConfigView } from './config-view';
-import { viewOfConfig } from './config-view';
+import { toConfigView } from './config-view';
 import type { CreateConfigDto, UpdateConfigDto } from './configs.dto';
 import { configs } from './configs.table';
 
 /** A config as returned by the API. */
-export type ConfigAnswer = ConfigView & {
+export type ConfigResponse = ConfigView & {
   readonly content: JsonValue | JsonText;
   readonly baseVersion?: number;
-} & MayEnd;
+} & ExpiryFields;
 
 @Injectable()
 export class ConfigsService {
   constructor(
     private readonly consensus: ConsensusService,
-    private readonly changes: CheckedChanges,
+    private readonly changes: ChangeValidator,
     private readonly history: ConfigHistory,
   ) {}
 
-  get(projectId: string, key: string, context: RequestContext): ConfigAnswer {
+  get(projectId: string, key: string, context: RequestContext): ConfigResponse {
     const { state } = this.consensus;
     const config = requireConfig(state, projectId, key);
     const baseVersion = baseVersionOf(state, config);
     return {
-      ...viewOfConfig(state, context, shownRow(config)),
+      ...toConfigView(state, context, toPublicConfig(config)),
       ...(baseVersion !== null && { baseVersion }),
-      ...endOf(state, config),
+      ...expiryOf(state, config),
       content: new JsonText(config.content),
     };
   }
 
-  async create(projectId: string, dto: CreateConfigDto, context: RequestContext): Promise<ConfigAnswer> {
+  async create(projectId: string, dto: CreateConfigDto, context: RequestContext): Promise<ConfigResponse> {
     const content = this.changes.serialize(dto.content);
     const prepare = async () => ({
-      ...(await this.changes.creation({ projectId, key: dto.key }, dto.schemaId, content)),
+      ...(await this.changes.prepareCreate({ projectId, key: dto.key }, dto.schemaId, content)),
       ...noteOf(dto),
-      ...this.#emergencyOf(projectId, dto, context),
+      ...this.#emergencyFields(projectId, dto, context),
     });
-    const { result } = await proposeChecked(this.consensus, commandFor(createConfig, dto), prepare, context);
+    const { result } = await validateAndPropose(this.consensus, commandFor(createConfig, dto), prepare, context);
     // A retried request has the same body, so `dto.content` is also the stored content.
-    return { ...this.#viewOf(result, context), content: dto.content };
+    return { ...this.#toView(result, context), content: dto.content };
   }
 
   async update(
@@ -75,19 +75,19 @@ export class ConfigsService {
     dto: UpdateConfigDto,
     query: ExpectedVersionQuery,
     context: RequestContext,
-  ): Promise<ConfigAnswer> {
+  ): Promise<ConfigResponse> {
     const etag = this.#etag(projectId, key);
     const precondition = requirePrecondition(preconditionFrom(dto, query, context, etag), context);
     const content = this.changes.serialize(dto.content);
     const prepare = async () => ({
-      ...(await this.changes.update({ projectId, key }, content, dto.schemaId, context)),
+      ...(await this.changes.prepareUpdate({ projectId, key }, content, dto.schemaId, context)),
       ...precondition,
       ...noteOf(dto),
-      ...this.#emergencyOf(projectId, dto, context),
+      ...this.#emergencyFields(projectId, dto, context),
     });
-    const write = proposeChecked(this.consensus, commandFor(updateConfig, dto), prepare, context);
+    const write = validateAndPropose(this.consensus, commandFor(updateConfig, dto), prepare, context);
     const { result } = await this.#withEtagInRejection(projectId, key, context, write);
-    return { ...this.#viewOf(result, context), content: dto.content };
+    return { ...this.#toView(result, context), content: dto.content };
   }
 
   async rollback(
@@ -96,61 +96,61 @@ export class ConfigsService {
     dto: RollbackDto,
     query: ExpectedVersionQuery,
     context: RequestContext,
-  ): Promise<ConfigAnswer> {
+  ): Promise<ConfigResponse> {
     const etag = this.#etag(projectId, key);
     const precondition = requirePrecondition(preconditionFrom(dto, query, context, etag), context);
     const prepare = async () => ({
-      ...(await this.changes.rollback({ projectId, key }, dto.targetVersion, context, dto)),
+      ...(await this.changes.prepareRollback({ projectId, key }, dto.targetVersion, context, dto)),
       ...precondition,
       ...noteOf(dto),
-      ...this.#emergencyOf(projectId, dto, context),
+      ...this.#emergencyFields(projectId, dto, context),
     });
     const write = dto.withSchema
       ? this.#rollbackWithSchema(dto, prepare, context)
-      : proposeChecked(this.consensus, commandFor(rollbackConfig, dto), prepare, context);
+      : validateAndPropose(this.consensus, commandFor(rollbackConfig, dto), prepare, context);
     const { result } = await this.#withEtagInRejection(projectId, key, context, write);
-    return { ...this.#viewOf(result, context), content: await this.#contentOf(result, context) };
+    return { ...this.#toView(result, context), content: await this.#contentOf(result, context) };
   }
 
   async delete(
     projectId: string,
     key: string,
-    body: AboutConfigDeletion,
-    query: AboutConfigDeletion,
+    body: ConfigDeletionOptions,
+    query: ConfigDeletionOptions,
     context: RequestContext,
   ): Promise<void> {
-    const why = { note: body.note ?? query.note };
-    const urgency = this.#emergencyOf(projectId, body.emergency ? body : query, context);
+    const noteFields = { note: body.note ?? query.note };
+    const emergencyFields = this.#emergencyFields(projectId, body.emergency ? body : query, context);
     const precondition = preconditionFrom(body, query, context, this.#etag(projectId, key));
-    const payload = { projectId, key, ...precondition, ...noteOf(why), ...urgency };
-    const write = this.consensus.execute(commandFor(deleteConfig, why), payload, context);
+    const payload = { projectId, key, ...precondition, ...noteOf(noteFields), ...emergencyFields };
+    const write = this.consensus.execute(commandFor(deleteConfig, noteFields), payload, context);
     await this.#withEtagInRejection(projectId, key, context, write);
   }
 
   validate(projectId: string, key: string, content: JsonValue) {
-    return this.changes.verdict({ projectId, key }, content);
+    return this.changes.validate({ projectId, key }, content);
   }
 
   /** `config.rollback` cannot change the schema, so this proposes an update that records `targetVersion`. */
   #rollbackWithSchema(dto: RollbackDto, prepare: () => Promise<RollbackConfig>, context: RequestContext) {
     // Nodes that do not support this command version would drop `targetVersion`.
-    this.consensus.requireUnderstood(withNote(updateConfig));
+    this.consensus.requireSupported(withNote(updateConfig));
     const prepareUpdate = async () => ({ ...(await prepare()), namesSchema: true });
-    return proposeChecked(this.consensus, commandFor(updateConfig, dto), prepareUpdate, context);
+    return validateAndPropose(this.consensus, commandFor(updateConfig, dto), prepareUpdate, context);
   }
 
-  #viewOf(config: ConfigSummary, context: RequestContext): ConfigView {
-    return viewOfConfig(this.consensus.state, context, config);
+  #toView(config: ConfigSummary, context: RequestContext): ConfigView {
+    return toConfigView(this.consensus.state, context, config);
   }
 
   #withEtagInRejection<T>(projectId: string, key: string, context: RequestContext, write: Promise<T>): Promise<T> {
     return withEtagInRejection(context, () => this.#etag(projectId, key), write);
   }
 
-  #emergencyOf(projectId: string, dto: { readonly emergency?: string }, context: RequestContext): MayBeUrgent {
+  #emergencyFields(projectId: string, dto: { readonly emergency?: string }, context: RequestContext): EmergencyFields {
     const { state } = this.consensus;
-    if (dto.emergency && !this.consensus.keptOutcome(context)) requireRoomForEmergency(state, context, projectId);
-    return urgencyOf(state, projectId, dto);
+    if (dto.emergency && !this.consensus.findStoredOutcome(context)) enforceEmergencyLimit(state, context, projectId);
+    return toEmergencyFields(state, projectId, dto);
   }
 
   #etag(projectId: string, key: string): string | undefined {

@@ -39,28 +39,28 @@ export const configRevisions = defineHistory<ConfigRevisionEntity>({
   key: ['projectId', 'key', 'version'],
 });
 
-export const configOfProject: ReferenceDefinition<ConfigEntity, ProjectEntity> = {
+export const configProjectRef: ReferenceDefinition<ConfigEntity, ProjectEntity> = {
   from: configs,
   index: 'byProject',
   to: projects,
   onDelete: 'cascade',
 };
 
-export const configOfSchema: ReferenceDefinition<ConfigEntity, SchemaEntity> = {
+export const configSchemaRef: ReferenceDefinition<ConfigEntity, SchemaEntity> = {
   from: configs,
   index: 'bySchema',
   to: schemas,
   onDelete: 'restrict',
 };
 
-export const tombstoneOfProject: ReferenceDefinition<ConfigTombstoneEntity, ProjectEntity> = {
+export const tombstoneProjectRef: ReferenceDefinition<ConfigTombstoneEntity, ProjectEntity> = {
   from: configTombstones,
   index: 'byProject',
   to: projects,
   onDelete: 'cascade',
 };
 
-export const baseOfProject: ReferenceDefinition<ConfigBaseEntity, ProjectEntity> = {
+export const configBaseProjectRef: ReferenceDefinition<ConfigBaseEntity, ProjectEntity> = {
   from: configBases,
   index: 'byProject',
   to: projects,

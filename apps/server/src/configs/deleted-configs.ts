@@ -1,16 +1,16 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Page } from '../common/http/page';
-import { decodeCursor, refuseCursor, toPage } from '../common/http/page';
+import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import { actorName } from '../roles/actor-name.rules';
 import type { ConfigTombstoneEntity } from './config-tombstone.entity';
 import type { ConfigView } from './config-view';
-import { viewOfConfig } from './config-view';
+import { toConfigView } from './config-view';
 import type { ConfigSummary } from './config.rules';
 import type { ListConfigsQuery } from './configs.dto';
 import { configTombstones } from './configs.table';
@@ -31,7 +31,7 @@ interface Row extends Omit<ConfigSummary, 'projectId' | 'modIndex' | 'createdAt'
 }
 
 /** `deleted.version` is the version of the deletion. The version before it is the last one with content. */
-const lastVersions = `
+const lastVersionsSql = `
   SELECT deleted.key, last.*, creation.*, deletion.* FROM unnest($2::text[], $3::integer[]) AS deleted(key, version),
   LATERAL (
     SELECT version, schema_id AS "schemaId", schema_version AS "schemaVersion", mod_index AS "modIndex",
@@ -48,7 +48,7 @@ const lastVersions = `
       WHERE project_id = $1 AND key = deleted.key AND version = deleted.version
   ) AS deletion`;
 
-const isoOf = (time: Date | string): string => new Date(time).toISOString();
+const toIsoString = (time: Date | string): string => new Date(time).toISOString();
 
 /** Lists deleted configs, newest first, so that an accidental deletion is easy to find. */
 @Injectable()
@@ -56,41 +56,47 @@ export class DeletedConfigs {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxResponseBytes'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
   async list(projectId: string, query: ListConfigsQuery, context: RequestContext): Promise<Page<DeletedConfig>> {
-    refuseOthers(query);
+    rejectUnsupportedParameters(query);
     const { limit, cursor, prefix = '' } = query;
     const { state, appliedIndex } = this.consensus;
-    const all = [...state.of(configTombstones).list('byProject', [projectId], { prefix })].sort(byTime);
-    const last = cursor === undefined ? undefined : positionIn(cursor);
-    const begin = last ? all.findIndex((one) => byTime(one, last) > 0) : 0;
-    const some = begin === -1 ? [] : all.slice(begin, begin + limit + 1);
-    const wanted = [projectId, some.map(({ key }) => key), some.map(({ lastVersion }) => lastVersion)];
+    const tombstones = [...state.of(configTombstones).list('byProject', [projectId], { prefix })].sort(newestFirst);
+    const last = cursor === undefined ? undefined : parseCursor(cursor);
+    const start = last ? tombstones.findIndex((one) => newestFirst(one, last) > 0) : 0;
+    const pageTombstones = start === -1 ? [] : tombstones.slice(start, start + limit + 1);
+    const parameters = [
+      projectId,
+      pageTombstones.map(({ key }) => key),
+      pageTombstones.map(({ lastVersion }) => lastVersion),
+    ];
     const rows = await this.history.at(appliedIndex, context.deadline, (transaction) =>
-      transaction.query<Row[]>(lastVersions, wanted),
+      transaction.query<Row[]>(lastVersionsSql, parameters),
     );
-    const found = new Map(rows.map((row) => [row.key, row]));
-    const limits = { limit, maxBytes: this.environment.maxResponseBytes };
+    const rowsByKey = new Map(rows.map((row) => [row.key, row]));
+    const limits = { limit, maxBytes: this.settings.maxResponseBytes };
     return toPage(
-      some.flatMap(({ key, modIndex }) => {
-        const row = found.get(key);
+      pageTombstones.flatMap(({ key, modIndex }) => {
+        const row = rowsByKey.get(key);
         return row ? { key, modIndex, row } : [];
       }),
       limits,
-      ({ row }) => this.#present(projectId, row, context),
+      ({ row }) => this.#toDto(projectId, row, context),
       ({ key, modIndex }) => [modIndex, key],
     );
   }
 
-  #present(projectId: string, row: Row, context: RequestContext): DeletedConfig {
+  #toDto(projectId: string, row: Row, context: RequestContext): DeletedConfig {
     const { state } = this.consensus;
     const { modIndex, createdAt, updatedAt, deletedAt, deletedBy, ...rest } = row;
-    const stamps = { modIndex: Number(modIndex), createdAt: isoOf(createdAt), updatedAt: isoOf(updatedAt) };
+    const stamps = { modIndex: Number(modIndex), createdAt: toIsoString(createdAt), updatedAt: toIsoString(updatedAt) };
     return {
-      ...viewOfConfig(state, context, { projectId, ...rest, ...stamps }),
-      ...{ deletedAt: isoOf(deletedAt), deletedBy, deletedByName: actorName(state, context, deletedBy, [projectId]) },
+      ...toConfigView(state, context, { projectId, ...rest, ...stamps }),
+      deletedAt: toIsoString(deletedAt),
+      deletedBy,
+      deletedByName: actorName(state, context, deletedBy, [projectId]),
     };
   }
 }
@@ -98,16 +104,16 @@ export class DeletedConfigs {
 type Position = Pick<ConfigTombstoneEntity, 'modIndex' | 'key'>;
 
 /** Newest first. Configs deleted by the same log entry are sorted by key. */
-const byTime = (one: Position, other: Position): number =>
+const newestFirst = (one: Position, other: Position): number =>
   other.modIndex - one.modIndex || (one.key < other.key ? -1 : one.key > other.key ? 1 : 0);
 
-function positionIn(cursor: string): Position {
+function parseCursor(cursor: string): Position {
   const [index = '', key = ''] = decodeCursor(cursor, 2);
   const modIndex = Number(index);
-  return Number.isSafeInteger(modIndex) && modIndex > 0 ? { modIndex, key } : refuseCursor();
+  return Number.isSafeInteger(modIndex) && modIndex > 0 ? { modIndex, key } : rejectCursor();
 }
 
-function refuseOthers(query: ListConfigsQuery): void {
+function rejectUnsupportedParameters(query: ListConfigsQuery): void {
   const message = 'cannot be combined with deleted; get a revision to read the content of a deleted config';
   const errors = (['q', 'at', 'include'] as const).flatMap((parameter) =>
     query[parameter] ? [{ parameter, message }] : [],

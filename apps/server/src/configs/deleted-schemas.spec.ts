@@ -1,5 +1,5 @@
 import { addConfig, addSchema, aConfigMachine, noPrecondition, root } from '../../../../test/support/config-machine';
-import { proposable } from '../consensus/command';
+import { selectCommandVersion } from '../consensus/command';
 import { withNote } from '../consensus/command-note';
 import { deletions } from '../consensus/deletions/deletions.table';
 import { createEnvironment } from '../environments/commands/create-environment.command';
@@ -9,7 +9,7 @@ import { restoreSchema } from '../schemas/commands/restore-schema.command';
 import { closureOf, versionOf } from '../schemas/schema.rules';
 import { schemaReferences, schemas } from '../schemas/schemas.table';
 import { deleteSchema } from './commands/delete-schema.command';
-import { deleteSchemaAtOnce } from './commands/delete-schema-at-once.command';
+import { hardDeleteSchema } from './commands/hard-delete-schema.command';
 import { updateSchema } from './commands/update-schema.command';
 
 type Machine = ReturnType<typeof aConfigMachine>;
@@ -22,12 +22,15 @@ function aMachineWithSchemas(): Machine {
   return machine;
 }
 
-const gone = (schemaId: string) => ({ schemaId, ...noPrecondition });
+const target = (schemaId: string) => ({ schemaId, ...noPrecondition });
 const uriOf = (schemaId: string): string => `https://example.com/${schemaId}`;
 /** Builds the restore payload that the service would build from the current state. */
-const back = ({ state }: Machine, schemaId: string, references: readonly string[] = []): RestoreSchema => ({
-  ...{ schemaId, version: state.withDeleted(schemas).get(schemaId)?.version ?? 1, schemaUri: uriOf(schemaId) },
-  ...{ references, closure: references.flatMap((id) => closureOf(state, id).map(versionOf)) },
+const restorePayload = ({ state }: Machine, schemaId: string, references: readonly string[] = []): RestoreSchema => ({
+  schemaId,
+  version: state.withDeleted(schemas).get(schemaId)?.version ?? 1,
+  schemaUri: uriOf(schemaId),
+  references,
+  closure: references.flatMap((id) => closureOf(state, id).map(versionOf)),
 });
 
 describe('a deleted schema', () => {
@@ -40,15 +43,15 @@ describe('a deleted schema', () => {
       references: ['bulb'],
       closure: [],
     };
-    machine.run(updateSchema, { ...gone('lamp'), ...change, checkedIndex: machine.index }, root);
+    machine.run(updateSchema, { ...target('lamp'), ...change, checkedIndex: machine.index }, root);
     const before = machine.state.of(schemas).get('lamp');
-    const { events } = machine.append(deleteSchema, gone('lamp'), root);
+    const { events } = machine.append(deleteSchema, target('lamp'), root);
     expect(events).toMatchObject([{ type: 'schema.deleted', payload: { schemaId: 'lamp' } }]);
     const { state } = machine;
     expect(state.of(schemas).get('lamp')).toBeUndefined();
     expect(Array.from(state.of(schemas).all(), ({ id }) => id)).toEqual(['bulb']);
     expect([...state.of(schemaReferences).all()]).toEqual([]);
-    const { modIndex, updatedAt } = machine.run(restoreSchema, back(machine, 'lamp', ['bulb']), root);
+    const { modIndex, updatedAt } = machine.run(restoreSchema, restorePayload(machine, 'lamp', ['bulb']), root);
     expect(state.of(schemas).get('lamp')).toEqual({ ...before, modIndex, updatedAt });
     expect(Array.from(state.of(schemaReferences).all(), ({ referredId }) => referredId)).toEqual(['bulb']);
     expect([...state.of(deletions).all()]).toEqual([]);
@@ -56,60 +59,61 @@ describe('a deleted schema', () => {
 
   it('releases its name and $id, and reports a conflict on restore if they were reused', () => {
     const machine = aMachineWithSchemas();
-    machine.run(deleteSchema, gone('lamp'), root);
+    machine.run(deleteSchema, target('lamp'), root);
     addSchema(machine, 'other');
     const other = { content: '1', draft: '2020-12', references: [], closure: [], checkedIndex: machine.index };
-    machine.run(updateSchema, { ...gone('other'), ...other, name: 'lamp', schemaUri: null }, root);
-    const detailOf = (payload: RestoreSchema) => machine.attempt(restoreSchema, payload, root);
-    expect(detailOf(back(machine, 'lamp'))).toMatchObject({
-      ...{ code: 'name-taken', detail: { detail: expect.stringContaining('give "name"') } },
+    machine.run(updateSchema, { ...target('other'), ...other, name: 'lamp', schemaUri: null }, root);
+    const tryRestore = (payload: RestoreSchema) => machine.attempt(restoreSchema, payload, root);
+    expect(tryRestore(restorePayload(machine, 'lamp'))).toMatchObject({
+      code: 'name-taken',
+      detail: { detail: expect.stringContaining('give "name"') },
     });
-    const taken = { ...gone('other'), ...other, schemaUri: uriOf('lamp'), checkedIndex: machine.index };
+    const taken = { ...target('other'), ...other, schemaUri: uriOf('lamp'), checkedIndex: machine.index };
     machine.run(updateSchema, taken, root);
-    expect(detailOf({ ...back(machine, 'lamp'), name: 'old' })).toMatchObject({
-      ...{
-        code: 'schema-id-taken',
-        detail: { detail: expect.stringContaining('"lamp" (other) now: change or delete') },
-      },
+    expect(tryRestore({ ...restorePayload(machine, 'lamp'), name: 'old' })).toMatchObject({
+      code: 'schema-id-taken',
+      detail: { detail: expect.stringContaining('"lamp" (other) now: change or delete') },
     });
-    machine.run(deleteSchema, gone('other'), root);
-    expect(machine.run(restoreSchema, back(machine, 'lamp'), root).name).toBe('lamp');
-    expect(machine.refused(restoreSchema, back(machine, 'lamp'), root)).toBe('schema-not-found');
+    machine.run(deleteSchema, target('other'), root);
+    expect(machine.run(restoreSchema, restorePayload(machine, 'lamp'), root).name).toBe('lamp');
+    expect(machine.expectRejection(restoreSchema, restorePayload(machine, 'lamp'), root)).toBe('schema-not-found');
   });
 
   it('gets a placeholder name that is too long for any user to choose', () => {
     const machine = aMachineWithSchemas();
-    machine.run(deleteSchema, gone('lamp'), root);
+    machine.run(deleteSchema, target('lamp'), root);
     const [name] = Array.from(machine.state.withDeleted(schemas).all(), (row) => row.name).filter(
-      (one) => one !== 'bulb',
+      (candidate) => candidate !== 'bulb',
     );
     expect(name?.length).toBeGreaterThan(200);
   });
 
   it('can be restored only after the schemas it references, at the validated versions', () => {
     const machine = aMachineWithSchemas();
-    expect(machine.refused(deleteSchema, gone('bulb'), root)).toBe('schema-in-use');
-    const early = () => back(machine, 'lamp', ['bulb']);
-    const stale = early();
-    machine.run(deleteSchema, gone('lamp'), root);
-    machine.run(deleteSchema, gone('bulb'), root);
-    expect(machine.refused(restoreSchema, stale, root)).toBe('schema-changed');
-    machine.run(restoreSchema, back(machine, 'bulb'), root);
+    expect(machine.expectRejection(deleteSchema, target('bulb'), root)).toBe('schema-in-use');
+    const restoreLamp = () => restorePayload(machine, 'lamp', ['bulb']);
+    const stale = restoreLamp();
+    machine.run(deleteSchema, target('lamp'), root);
+    machine.run(deleteSchema, target('bulb'), root);
+    expect(machine.expectRejection(restoreSchema, stale, root)).toBe('schema-changed');
+    machine.run(restoreSchema, restorePayload(machine, 'bulb'), root);
     const change = { content: '1', draft: '2020-12', schemaUri: uriOf('bulb'), references: [], closure: [] };
-    machine.run(updateSchema, { ...gone('bulb'), ...change, checkedIndex: machine.index }, root);
-    expect(machine.refused(restoreSchema, stale, root)).toBe('schema-changed');
-    machine.run(restoreSchema, early(), root);
-    expect(machine.refused(deleteSchema, gone('bulb'), root)).toBe('schema-in-use');
+    machine.run(updateSchema, { ...target('bulb'), ...change, checkedIndex: machine.index }, root);
+    expect(machine.expectRejection(restoreSchema, stale, root)).toBe('schema-changed');
+    machine.run(restoreSchema, restoreLamp(), root);
+    expect(machine.expectRejection(deleteSchema, target('bulb'), root)).toBe('schema-in-use');
   });
 
   it('is purged after a day, but not before the schemas that reference it', () => {
     const machine = aMachineWithSchemas();
-    machine.run(deleteSchema, gone('lamp'), root);
-    machine.run(deleteSchema, gone('bulb'), root);
-    expect(machine.refused(removeSchema, { schemaId: 'lamp' })).toBe('schema-not-found');
+    machine.run(deleteSchema, target('lamp'), root);
+    machine.run(deleteSchema, target('bulb'), root);
+    expect(machine.expectRejection(removeSchema, { schemaId: 'lamp' })).toBe('schema-not-found');
     const late = { at: Date.UTC(2026, 0, 3) };
-    expect(machine.refused(restoreSchema, back(machine, 'bulb'), { ...root, ...late })).toBe('schema-not-found');
-    expect(machine.refused(removeSchema, { schemaId: 'bulb' })).toBe('schema-in-use');
+    expect(machine.expectRejection(restoreSchema, restorePayload(machine, 'bulb'), { ...root, ...late })).toBe(
+      'schema-not-found',
+    );
+    expect(machine.expectRejection(removeSchema, { schemaId: 'bulb' })).toBe('schema-in-use');
     for (const schemaId of ['lamp', 'bulb']) machine.run(removeSchema, { schemaId });
     const names = [schemas.name, schemaReferences.name, deletions.name];
     expect(names.flatMap((name) => [...machine.state.table(name).rows()])).toEqual([]);
@@ -117,17 +121,17 @@ describe('a deleted schema', () => {
 
   it('protects its references from a hard delete that was in flight during a cluster upgrade', () => {
     const machine = aMachineWithSchemas();
-    machine.run(deleteSchema, gone('lamp'), root);
-    expect(machine.refused(deleteSchemaAtOnce, gone('bulb'), root)).toBe('schema-in-use');
+    machine.run(deleteSchema, target('lamp'), root);
+    expect(machine.expectRejection(hardDeleteSchema, target('bulb'), root)).toBe('schema-in-use');
   });
 
   it('is deleted permanently, with or without a note, until all nodes support restoring', () => {
-    const named = (command: typeof deleteSchema) => {
-      const { type, version } = proposable(command, gone('lamp'), 2);
+    const proposedCommand = (command: typeof deleteSchema) => {
+      const { type, version } = selectCommandVersion(command, target('lamp'), 2);
       return [type, version];
     };
-    expect(named(deleteSchema)).toEqual(['schema.delete', 1]);
-    expect(named(withNote(deleteSchema))).toEqual(['schema.delete', 2]);
+    expect(proposedCommand(deleteSchema)).toEqual(['schema.delete', 1]);
+    expect(proposedCommand(withNote(deleteSchema))).toEqual(['schema.delete', 2]);
   });
 });
 
@@ -140,7 +144,8 @@ it('names the configs and projects that prevent deleting a schema', () => {
     root,
   );
   for (const projectId of ['p1', 'e1']) addConfig(machine, projectId, 'smtp', 'bulb');
-  expect(machine.attempt(deleteSchema, gone('bulb'), root)).toMatchObject({
-    ...{ code: 'schema-in-use', detail: { detail: 'Configs use it: smtp in p1/live, smtp in p1.' } },
+  expect(machine.attempt(deleteSchema, target('bulb'), root)).toMatchObject({
+    code: 'schema-in-use',
+    detail: { detail: 'Configs use it: smtp in p1/live, smtp in p1.' },
   });
 });

@@ -1,8 +1,8 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { Matches } from 'class-validator';
 import { ReadQuery } from '../common/http/read-query';
-import type { TrueOrFalse } from '../common/http/true-or-false';
-import { TakesTrueOrFalse } from '../common/http/true-or-false';
+import type { BooleanString } from '../common/http/true-or-false';
+import { BooleanStringProperty } from '../common/http/true-or-false';
 import { RevisionDto } from './config-revisions.dto';
 
 const exampleId = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';
@@ -12,8 +12,8 @@ export class LastChangesQuery extends ReadQuery {
   @Matches(/^[^,]{1,200}(,[^,]{1,200}){0,199}$/, { message: 'must be a comma-separated list of 1 to 200 IDs' })
   readonly projectIds: string;
 
-  @TakesTrueOrFalse('false', "If true, changes in a project's environments count as changes in that project.")
-  readonly environments?: TrueOrFalse;
+  @BooleanStringProperty('false', "If true, changes in a project's environments count as changes in that project.")
+  readonly environments?: BooleanString;
 }
 
 export class LastChangeDto extends PickType(RevisionDto, [

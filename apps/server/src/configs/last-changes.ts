@@ -13,14 +13,14 @@ import type { LastChangeDto } from './last-changes.dto';
  * Makes one index lookup per project or environment, regardless of the number of revisions, and keeps the newest per
  * project. Results stay in the requested order, because clients of earlier releases received them that way.
  */
-const newestOfEach = `SELECT DISTINCT ON (project) project, project_id AS "placeId", key, version, operation,
+const newestPerProjectSql = `SELECT DISTINCT ON (project) project, project_id AS "placeId", key, version, operation,
     created_at AS "createdAt", created_by AS "createdBy"
   FROM unnest($1::text[], $2::integer[]) AS places(id, project), LATERAL (
     SELECT * FROM config_revisions WHERE project_id = places.id ORDER BY mod_index DESC LIMIT 1
   ) AS newest
   ORDER BY project, mod_index DESC`;
 
-interface Newest extends Pick<ConfigRevisionEntity, 'key' | 'version' | 'operation' | 'createdBy'> {
+interface LastChangeRow extends Pick<ConfigRevisionEntity, 'key' | 'version' | 'operation' | 'createdBy'> {
   /** The project's position in the request. */
   readonly project: number;
   /** The ID of the project or one of its environments. */
@@ -28,7 +28,7 @@ interface Newest extends Pick<ConfigRevisionEntity, 'key' | 'version' | 'operati
   readonly createdAt: Date | string;
 }
 
-export interface LastChangesWanted {
+export interface LastChangesFilter {
   readonly projectIds: readonly string[];
   /** Whether changes in a project's environments count as changes in that project. */
   readonly withEnvironments: boolean;
@@ -42,27 +42,30 @@ export class LastChanges {
     private readonly history: History,
   ) {}
 
-  async of(
-    { projectIds, withEnvironments }: LastChangesWanted,
+  async find(
+    { projectIds, withEnvironments }: LastChangesFilter,
     context: RequestContext,
   ): Promise<readonly LastChangeDto[]> {
     const { state, appliedIndex } = this.consensus;
     const visible = visibleProjectIds(state, context);
-    const seen = visible && new Set(visible);
-    const isShown = (id: string): boolean => (seen?.has(id) ?? true) && state.of(projects).get(id) !== undefined;
-    const shown = [...new Set(projectIds)].filter(isShown);
-    const places = shown.flatMap((projectId, project) => {
-      const environments = withEnvironments ? Array.from(environmentsOf(state, projectId), (one) => one.projectId) : [];
-      return [projectId, ...environments.filter(isShown)].map((id) => ({ id, project }));
+    const visibleSet = visible && new Set(visible);
+    const isVisible = (id: string): boolean =>
+      (visibleSet?.has(id) ?? true) && state.of(projects).get(id) !== undefined;
+    const visibleIds = [...new Set(projectIds)].filter(isVisible);
+    const sources = visibleIds.flatMap((projectId, project) => {
+      const environments = withEnvironments
+        ? Array.from(environmentsOf(state, projectId), (environment) => environment.projectId)
+        : [];
+      return [projectId, ...environments.filter(isVisible)].map((id) => ({ id, project }));
     });
-    const columns = [places.map(({ id }) => id), places.map(({ project }) => project)];
+    const columns = [sources.map(({ id }) => id), sources.map(({ project }) => project)];
     const rows = await this.history.at(appliedIndex, context.deadline, (transaction) =>
-      transaction.query<Newest[]>(newestOfEach, columns),
+      transaction.query<LastChangeRow[]>(newestPerProjectSql, columns),
     );
     return rows.map(({ project, placeId, ...row }) => ({
-      projectId: shown[project] ?? placeId,
+      projectId: visibleIds[project] ?? placeId,
       ...row,
-      ...(placeId !== shown[project] && { environment: environmentOf(state, placeId)?.name }),
+      ...(placeId !== visibleIds[project] && { environment: environmentOf(state, placeId)?.name }),
       createdAt: new Date(row.createdAt).toISOString(),
       createdByName: actorName(state, context, row.createdBy, [placeId]),
     }));

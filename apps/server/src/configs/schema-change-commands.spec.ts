@@ -18,7 +18,7 @@ function aMachineWithSchemas(): MachineWithLog {
   return machine;
 }
 
-const change = (machine: MachineWithLog, schemaId: string, over: Partial<UpdateSchema> = {}): UpdateSchema => ({
+const change = (machine: MachineWithLog, schemaId: string, overrides: Partial<UpdateSchema> = {}): UpdateSchema => ({
   schemaId,
   content: '{"title":"new"}',
   draft: '2020-12',
@@ -27,7 +27,7 @@ const change = (machine: MachineWithLog, schemaId: string, over: Partial<UpdateS
   closure: [],
   checkedIndex: machine.index,
   ...noPrecondition,
-  ...over,
+  ...overrides,
 });
 
 describe('updateSchema', () => {
@@ -62,9 +62,9 @@ describe('updateSchema', () => {
     ['a stale expectedVersion', { expectedVersion: 2 }, 'version-conflict'],
     ['a reference that changed after validation', { closure: [{ schemaId: 'alone', version: 2 }] }, 'schema-changed'],
     ['a missing schema', { schemaId: 'none' }, 'schema-not-found'],
-  ])('rejects %s', (_what, over, code) => {
+  ])('rejects %s', (_name, overrides, code) => {
     const machine = aMachineWithSchemas();
-    expect(machine.refused(updateSchema, change(machine, 'base', over), root)).toBe(code);
+    expect(machine.expectRejection(updateSchema, change(machine, 'base', overrides), root)).toBe(code);
   });
 
   it('allows changing the $id of an unreferenced schema', () => {
@@ -86,11 +86,11 @@ describe('updateSchema', () => {
         'another schema used by the same configs changes',
         (m: MachineWithLog) => m.run(updateSchema, change(m, 'side'), root),
       ],
-    ])('is required when %s', (_what, happens) => {
+    ])('is required when %s', (_name, interfere) => {
       const machine = aMachineWithSchemas();
       const stale = change(machine, 'base');
-      happens(machine);
-      expect(machine.refused(updateSchema, stale, root)).toBe('schema-changed');
+      interfere(machine);
+      expect(machine.expectRejection(updateSchema, stale, root)).toBe('schema-changed');
       expect(machine.run(updateSchema, change(machine, 'base'), root)).toMatchObject({ version: 2 });
     });
 
@@ -106,18 +106,18 @@ describe('updateSchema', () => {
 });
 
 describe('deleteSchema', () => {
-  const refusal = (machine: MachineWithLog, schemaId: string, over: object = {}) =>
-    machine.attempt(deleteSchema, { schemaId, ...noPrecondition, ...over }, root);
+  const tryDelete = (machine: MachineWithLog, schemaId: string, overrides: object = {}) =>
+    machine.attempt(deleteSchema, { schemaId, ...noPrecondition, ...overrides }, root);
 
   it('is rejected while configs use the schema, and names them', () => {
-    expect(refusal(aMachineWithSchemas(), 'top')).toMatchObject({
+    expect(tryDelete(aMachineWithSchemas(), 'top')).toMatchObject({
       code: 'schema-in-use',
       detail: { detail: 'Configs use it: app in p1.' },
     });
   });
 
   it('is rejected while other schemas reference it, and names them', () => {
-    expect(refusal(aMachineWithSchemas(), 'base')).toMatchObject({
+    expect(tryDelete(aMachineWithSchemas(), 'base')).toMatchObject({
       code: 'schema-in-use',
       detail: { detail: 'Other schemas refer to it: "middle" (middle).' },
     });
@@ -133,9 +133,9 @@ describe('deleteSchema', () => {
 
   it('enforces preconditions and requires a system administrator', () => {
     const machine = aMachineWithSchemas();
-    expect(refusal(machine, 'alone', { expectedVersion: 2 })).toMatchObject({ code: 'version-conflict' });
-    expect(refusal(machine, 'none')).toMatchObject({ code: 'schema-not-found' });
+    expect(tryDelete(machine, 'alone', { expectedVersion: 2 })).toMatchObject({ code: 'version-conflict' });
+    expect(tryDelete(machine, 'none')).toMatchObject({ code: 'schema-not-found' });
     const payload = { schemaId: 'alone', ...noPrecondition };
-    expect(machine.refused(deleteSchema, payload, { actor: 'admin' })).toBe('forbidden');
+    expect(machine.expectRejection(deleteSchema, payload, { actor: 'admin' })).toBe('forbidden');
   });
 });

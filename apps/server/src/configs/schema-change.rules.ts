@@ -1,15 +1,15 @@
 import type { Caller } from '../common/caller';
-import { listNames, mostListed } from '../common/problems/list-names';
+import { listNames, maxListedNames } from '../common/problems/list-names';
 import { reject } from '../common/problems/rejected';
 import { restorableUntil } from '../consensus/deletions/deletion.rules';
 import type { StateView } from '../consensus/state/state';
 import { findDeletedProject } from '../projects/deleted-project.rules';
-import { namedPlaceOf } from '../projects/project.rules';
+import { projectNamesOf } from '../projects/project.rules';
 import type { SchemaEntity } from '../schemas/schema.entity';
 import { dependentsOf, referencesOf, requireSchema } from '../schemas/schema.rules';
 import type { ConfigEntity } from './config.entity';
 import { configs } from './configs.table';
-import { roleFinder } from './schema-audience.rules';
+import { roleFinder } from './impact-visibility.rules';
 
 /** Returns the schema and all schemas that depend on it. A change to it affects the configs of all of them. */
 export function schemasAffectedBy(state: StateView, schemaId: string): readonly SchemaEntity[] {
@@ -22,11 +22,11 @@ export function schemasAffectedBy(state: StateView, schemaId: string): readonly 
  * dependent schemas, or the schemas that those reference. Two changes that are each harmless can together break a
  * config. Configs of soft-deleted projects count too, because they can be restored.
  */
-export function requireNothingNewSince(state: StateView, schemaId: string, checkedIndex: number): void {
+export function requireNoChangesSince(state: StateView, schemaId: string, checkedIndex: number): void {
   const affected = schemasAffectedBy(state, schemaId);
   for (const schema of affected) {
-    for (const part of [schema, ...referencesOf(state, schema.id)]) {
-      if (part.id !== schemaId && part.modIndex > checkedIndex) reject('schema-changed');
+    for (const involved of [schema, ...referencesOf(state, schema.id)]) {
+      if (involved.id !== schemaId && involved.modIndex > checkedIndex) reject('schema-changed');
     }
   }
   const ids = new Set(affected.map(({ id }) => id));
@@ -39,7 +39,7 @@ export function requireNothingNewSince(state: StateView, schemaId: string, check
  * IDs.
  */
 export function requireNoConfigs(state: StateView, schemaId: string): void {
-  refuseUse(state, schemaId, ({ projectId, key }) => `${projectId}/${key}`);
+  rejectIfInUse(state, schemaId, ({ projectId, key }) => `${projectId}/${key}`);
 }
 
 /**
@@ -49,25 +49,26 @@ export function requireNoConfigs(state: StateView, schemaId: string): void {
 export function requireUnused(state: StateView, schemaId: string, caller: Caller): void {
   const roleIn = roleFinder(state, caller);
   const nameConfig = ({ projectId, key }: ConfigEntity): string => {
-    const { projectName, parentName } = namedPlaceOf(state, projectId);
+    const { projectName, parentName } = projectNamesOf(state, projectId);
     return `${key} in ${parentName === undefined ? '' : `${parentName}/`}${projectName}`;
   };
-  refuseUse(state, schemaId, nameConfig, ({ projectId }) => roleIn(projectId) !== null);
+  rejectIfInUse(state, schemaId, nameConfig, ({ projectId }) => roleIn(projectId) !== null);
 }
 
-function refuseUse(
+function rejectIfInUse(
   state: StateView,
   schemaId: string,
   nameConfig: (config: ConfigEntity) => string,
   isVisible: (config: ConfigEntity) => boolean = () => true,
 ): void {
-  const using = [...state.of(configs).list('bySchema', [schemaId])];
-  if (using.length > 0) reject('schema-in-use', describeUse(using.filter(isVisible), using.length, nameConfig));
-  const [hidden] = state.withDeleted(configs).list('bySchema', [schemaId]);
-  const deleted = hidden && findDeletedProject(state, hidden.projectId);
+  const dependentConfigs = [...state.of(configs).list('bySchema', [schemaId])];
+  if (dependentConfigs.length > 0)
+    reject('schema-in-use', describeUse(dependentConfigs.filter(isVisible), dependentConfigs.length, nameConfig));
+  const [deletedConfig] = state.withDeleted(configs).list('bySchema', [schemaId]);
+  const deleted = deletedConfig && findDeletedProject(state, deletedConfig.projectId);
   if (!deleted) return;
-  const project = isVisible(hidden)
-    ? `the deleted project ${JSON.stringify(deleted.name)} (${hidden.projectId})`
+  const project = isVisible(deletedConfig)
+    ? `the deleted project ${JSON.stringify(deleted.name)} (${deletedConfig.projectId})`
     : 'a deleted project';
   const until = restorableUntil(state, deleted.deletion);
   reject('schema-in-use', `Configs of ${project} use it. That can be brought back until ${until}.`);
@@ -78,9 +79,9 @@ function describeUse(
   count: number,
   nameConfig: (config: ConfigEntity) => string,
 ): string {
-  const names = listNames(visible.slice(0, mostListed).map(nameConfig), visible.length);
-  const others = count - visible.length;
-  if (others === 0) return `Configs use it: ${names}.`;
-  const unseen = `${others} in projects that you do not see`;
-  return `Configs use it: ${names === '' ? unseen : `${names}, and ${unseen}`}.`;
+  const names = listNames(visible.slice(0, maxListedNames).map(nameConfig), visible.length);
+  const hiddenCount = count - visible.length;
+  if (hiddenCount === 0) return `Configs use it: ${names}.`;
+  const hiddenText = `${hiddenCount} in projects that you do not see`;
+  return `Configs use it: ${names === '' ? hiddenText : `${names}, and ${hiddenText}`}.`;
 }

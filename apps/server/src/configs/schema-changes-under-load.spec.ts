@@ -39,26 +39,28 @@ describe('a schema whose configs are written continuously', () => {
   it('is updated within a few rounds, without redundant validation', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     machine.state.clusterVersion = newestClusterVersion;
-    for (let place = 0; place < count; place++) addConfig(machine, 'p1', `c${place}`, schemaId, '5');
+    for (let index = 0; index < count; index++) addConfig(machine, 'p1', `c${index}`, schemaId, '5');
     const [node, other] = [aNode(machine), aNode(machine)];
-    const judging = jest.spyOn(validator, 'validateMany');
-    let [isOver, written, writtenMeanwhile] = [false, 0, 0];
-    const writers = Array.from({ length: 40 }, async (_, place) => {
-      for (let round = 0; !isOver; round++) {
-        await write(place % 2 ? node : other, `c${(round * 40 + place) % count}`, round % 10);
+    const validateMany = jest.spyOn(validator, 'validateMany');
+    let [isDone, written, writtenMeanwhile] = [false, 0, 0];
+    const writers = Array.from({ length: 40 }, async (_, index) => {
+      for (let round = 0; !isDone; round++) {
+        await write(index % 2 ? node : other, `c${(round * 40 + index) % count}`, round % 10);
         written++;
       }
     });
     const changing = change(node, schemaId, 9).finally(() => {
-      isOver = true;
+      isDone = true;
       writtenMeanwhile = written;
     });
     const [changed] = await Promise.all([changing, ...writers]);
-    const judged = await Promise.all(judging.mock.results.map(({ value }) => value as Promise<readonly unknown[]>));
-    judging.mockRestore();
+    const verdicts = await Promise.all(
+      validateMany.mock.results.map(({ value }) => value as Promise<readonly unknown[]>),
+    );
+    validateMany.mockRestore();
     expect(changed).toMatchObject({ version: 2 });
     expect(writtenMeanwhile).toBeGreaterThan(0);
-    expect(judged.flat().length).toBeLessThanOrEqual(count + written);
+    expect(verdicts.flat().length).toBeLessThanOrEqual(count + written);
     const proposals = machine.log.filter(({ data }) => data && Buffer.from(data).includes('"schema.update"'));
     expect(proposals.length).toBeLessThanOrEqual(4);
   });
@@ -75,46 +77,46 @@ describe('a schema whose configs are written continuously', () => {
   });
 });
 
-type Act = { readonly node: number; readonly after: number; readonly limit?: number; readonly content: number };
+type Action = { readonly node: number; readonly after: number; readonly limit?: number; readonly content: number };
 
 /**
  * Runs the actions concurrently. Asserts that every config is valid after each log entry and that no acknowledged write
  * is lost.
  */
-async function race(acts: readonly Act[]): Promise<void> {
+async function race(actions: readonly Action[]): Promise<void> {
   const { machine, schemaId } = await aMachineWithSchema(maximum(5));
   machine.state.clusterVersion = newestClusterVersion;
   for (const key of ['a', 'b', 'c']) addConfig(machine, 'p1', key, schemaId, '1');
-  const broken: string[] = [];
+  const violations: string[] = [];
   const written = { a: 0, b: 0, c: 0 };
-  const noteBroken = (): void => {
+  const recordViolations = (): void => {
     const { maximum: limit } = parseStored(machine.state.of(schemas).get(schemaId)?.content ?? '') as {
       maximum: number;
     };
     for (const { key, content } of machine.state.of(configs).all())
       if (Number(content) > limit)
-        broken.push(`${key} is ${content} at index ${machine.index}, but the maximum is ${limit}`);
+        violations.push(`${key} is ${content} at index ${machine.index}, but the maximum is ${limit}`);
   };
-  machine.events.on(configUpdated, noteBroken);
+  machine.events.on(configUpdated, recordViolations);
   const nodes = [aNode(machine, 1), aNode(machine, 2), aNode(machine, 5)];
   await Promise.all(
-    acts.map(async ({ node: place, after, limit, content }, number) => {
+    actions.map(async ({ node: index, after, limit, content }, number) => {
       await turns(after);
-      const node = nodes[place] ?? aNode(machine);
+      const node = nodes[index] ?? aNode(machine);
       const key = (['a', 'b', 'c'] as const)[number % 3] ?? 'a';
       const code = await codeOf(limit === undefined ? write(node, key, content) : change(node, schemaId, limit));
       if (limit === undefined && code === 'done') written[key]++;
       else expect(code).toMatch(/^(done|content-invalid|schema-breaks-configs)$/);
-      noteBroken();
+      recordViolations();
     }),
   );
-  expect(broken).toEqual([]);
+  expect(violations).toEqual([]);
   for (const [key, count] of Object.entries(written))
     expect(machine.state.of(configs).get('p1', key)?.version).toBe(1 + count);
 }
 
 it('never leaves an invalid config or loses a write when schema changes race with config updates', async () => {
-  const act = fc.record(
+  const action = fc.record(
     {
       node: fc.nat({ max: 2 }),
       after: fc.nat({ max: 20 }),
@@ -123,5 +125,5 @@ it('never leaves an invalid config or loses a write when schema changes race wit
     },
     { requiredKeys: ['node', 'after', 'content'] },
   );
-  await fc.assert(fc.asyncProperty(fc.array(act, { minLength: 2, maxLength: 25 }), race), { numRuns: cases(15) });
+  await fc.assert(fc.asyncProperty(fc.array(action, { minLength: 2, maxLength: 25 }), race), { numRuns: cases(15) });
 });

@@ -1,16 +1,16 @@
 import { Body, Controller, Delete, HttpCode, Param, Post, Put, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { Tagged } from '../common/http/answer.interceptor';
+import { WithEtag } from '../common/http/response.interceptor';
 import { Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
-import { ShowsDeletion } from '../common/http/deletion-preview';
-import { OptionalBody, TakesOptionalBody } from '../common/http/optional-body';
+import { ApiDeletionPreview } from '../common/http/deletion-preview';
+import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
 import type { RequestContext } from '../common/http/request-context';
-import { Executes, ForPrograms, Requires } from '../consensus/access.decorators';
+import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { restoreSchema } from '../schemas/commands/restore-schema.command';
 import { bodyProblems } from '../schemas/body-problems';
 import { DeletionBody, DeletionQuery, ExpectedVersionQuery } from '../schemas/expected-version';
-import type { AboutDeletion } from '../schemas/expected-version';
+import type { DeletionOptions } from '../schemas/expected-version';
 import { schemaEtag } from '../schemas/schema.rules';
 import { schemaAdmin } from '../schemas/schemas.permissions';
 import { deleteSchema } from './commands/delete-schema.command';
@@ -21,14 +21,14 @@ import { SchemaChangesService } from './schema-changes.service';
 
 @ApiTags('Schemas')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/schemas')
 export class SchemaChangesController {
   constructor(private readonly changes: SchemaChangesService) {}
 
   @Put(':schemaId')
   @Executes(updateSchema)
-  @Tagged(schemaEtag)
+  @WithEtag(schemaEtag)
   @ApiOperation({
     operationId: 'updateSchema',
     summary: 'Update a schema',
@@ -72,7 +72,7 @@ export class SchemaChangesController {
       '24 hours. `expectedVersion` and `note` can also be sent in a JSON body. Available to system ' +
       'administrators and admins of the owning project.',
   })
-  @ShowsDeletion()
+  @ApiDeletionPreview()
   @Writes(null, {
     status: 204,
     problems: ['cluster-upgrading', 'schema-not-found', 'version-conflict', 'schema-in-use'],
@@ -80,7 +80,7 @@ export class SchemaChangesController {
   delete(
     @Param('schemaId') schemaId: string,
     @Query() query: DeletionQuery,
-    @OptionalBody(DeletionBody) body: AboutDeletion,
+    @OptionalBody(DeletionBody) body: DeletionOptions,
     @Ctx() context: RequestContext,
   ) {
     return query.dryRun
@@ -91,7 +91,7 @@ export class SchemaChangesController {
   @Post(':schemaId/restore')
   @HttpCode(200)
   @Executes(restoreSchema)
-  @Tagged(schemaEtag)
+  @WithEtag(schemaEtag)
   @ApiOperation({
     operationId: 'restoreSchema',
     summary: 'Restore a deleted schema',
@@ -100,7 +100,7 @@ export class SchemaChangesController {
       'must exist. Use `GET /v1/schemas?deleted=true` to list restorable schemas. Available to system ' +
       'administrators and admins of the owning project.',
   })
-  @TakesOptionalBody(RestoreSchemaDto)
+  @ApiOptionalBody(RestoreSchemaDto)
   @Writes(SchemaDto, {
     problems: ['cluster-upgrading', 'schema-not-found', 'name-taken', 'schema-id-taken', 'schema-invalid'],
   })

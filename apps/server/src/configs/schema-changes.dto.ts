@@ -2,9 +2,9 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsOptional, IsString, Length, MaxLength, ValidateIf } from 'class-validator';
 import { IsName, nameSchema } from '../common/http/is-name';
 import type { JsonValue } from '@config-guardian/values';
-import { TakesNote } from '../common/http/note';
-import { TakesAnyJson } from '../schemas/any-json';
-import { TakesExpectedVersion } from '../schemas/expected-version';
+import { NoteProperty } from '../common/http/note';
+import { AnyJsonInput } from '../schemas/any-json';
+import { ExpectedVersionProperty } from '../schemas/expected-version';
 import { ContentErrorDto, ownerProperty, schemaContent } from '../schemas/schemas.dto';
 
 export class UpdateSchemaDto {
@@ -19,7 +19,7 @@ export class UpdateSchemaDto {
   @MaxLength(2000)
   readonly description?: string | null;
 
-  @TakesAnyJson(schemaContent)
+  @AnyJsonInput(schemaContent)
   readonly content: JsonValue;
 
   @ApiPropertyOptional({
@@ -33,15 +33,15 @@ export class UpdateSchemaDto {
   @Length(1, 200)
   readonly projectId?: string | null;
 
-  @TakesExpectedVersion()
+  @ExpectedVersionProperty()
   readonly expectedVersion?: number;
 
-  @TakesNote()
+  @NoteProperty()
   readonly note?: string | null;
 }
 
 export class SchemaContentDto {
-  @TakesAnyJson(schemaContent)
+  @AnyJsonInput(schemaContent)
   readonly content: JsonValue;
 }
 

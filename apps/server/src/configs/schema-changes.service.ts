@@ -8,24 +8,24 @@ import type { JsonValue } from '@config-guardian/values';
 import { reject } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
 import { noteOf, commandFor } from '../consensus/command-note';
-import { requireRestorable, restorableAfter } from '../consensus/deletions/deletion.rules';
-import { proposeChecked } from '../schemas/checked-proposal';
+import { requireRestorable, projectedRestoreDeadline } from '../consensus/deletions/deletion.rules';
+import { validateAndPropose } from '../schemas/validate-and-propose';
 import { preconditionFrom } from '../schemas/expected-version';
-import type { AboutDeletion, ExpectedVersionQuery } from '../schemas/expected-version';
+import type { DeletionOptions, ExpectedVersionQuery } from '../schemas/expected-version';
 import { restoreSchema } from '../schemas/commands/restore-schema.command';
-import { HeldSchemas } from '../schemas/held-schemas';
-import { uriStatedIn } from '../schemas/schema-bundle';
+import { SchemaHolds } from '../schemas/schema-holds';
+import { declaredUri } from '../schemas/schema-bundle';
 import { SchemaChecks } from '../schemas/schema-checks';
 import type { InspectedSchema } from '../schemas/schema-checks';
 import {
-  requireNotReferredTo,
-  requireRoomForReturn,
+  requireUnreferenced,
+  requireRestorableNames,
   requireSchema,
   schemaEtag,
   summaryOf,
 } from '../schemas/schema.rules';
 import { ownedSchemas, ownerOf, requireNewOwner, withOwner } from '../schemas/schema-owner.rules';
-import type { SchemaAnswer, WrittenSchema } from '../schemas/schemas.service';
+import type { SchemaResponse, WrittenSchema } from '../schemas/schemas.service';
 import type { SchemaEntity } from '../schemas/schema.entity';
 import { schemas } from '../schemas/schemas.table';
 import type { Draft } from '../schemas/validation/validation.types';
@@ -33,17 +33,17 @@ import { isWiderSchema } from '../schemas/validation/wider-schema';
 import { deleteSchema } from './commands/delete-schema.command';
 import { updateSchema } from './commands/update-schema.command';
 import type { UpdateSchemaDto } from './schema-changes.dto';
-import { audienceOf } from './schema-audience.rules';
+import { impactVisibilityFor } from './impact-visibility.rules';
 import type { AffectedSchema, Impact } from './schema-impact';
 import { SchemaImpact } from './schema-impact';
-import { requireNothingNewSince, requireUnused } from './schema-change.rules';
+import { requireNoChangesSince, requireUnused } from './schema-change.rules';
 
 /**
  * The first round validates all configs and the second those that changed meanwhile. Later rounds briefly pause writes.
  */
-const roundsBesideWrites = 2;
+const maxRoundsWithoutHold = 2;
 
-interface Checked {
+interface ValidationRound {
   readonly inspected: InspectedSchema;
   readonly affected: readonly AffectedSchema[];
   /** Detects deleted schemas, which leave no changed row behind. */
@@ -62,7 +62,7 @@ export class SchemaChangesService {
     private readonly consensus: ConsensusService,
     private readonly checks: SchemaChecks,
     private readonly impacts: SchemaImpact,
-    private readonly held: HeldSchemas,
+    private readonly held: SchemaHolds,
   ) {}
 
   async impact(
@@ -73,10 +73,14 @@ export class SchemaChangesService {
     const schema = requireSchema(this.consensus.state, schemaId);
     const inspected = await this.checks.requireStorable(content, schema);
     const affected = await this.impacts.findAffected(schema, this.checks.schemaText(content), inspected);
-    const audience = this.#audienceOf(context, { content, inspected, affected });
-    const { breaks, brokenCount, checked, hidden } = await this.impacts.checkAll(affected, context.deadline, audience);
-    const more = brokenCount > breaks.length && { hasMoreBreaks: true as const };
-    return { breaks, ...more, checked, hidden, warnings: inspected.warnings };
+    const visibility = this.#visibilityFor(context, { content, inspected, affected });
+    const { breaks, brokenCount, checked, hidden } = await this.impacts.checkAll(
+      affected,
+      context.deadline,
+      visibility,
+    );
+    const moreField = brokenCount > breaks.length && { hasMoreBreaks: true as const };
+    return { breaks, ...moreField, checked, hidden, warnings: inspected.warnings };
   }
 
   async update(
@@ -88,14 +92,14 @@ export class SchemaChangesService {
     const precondition = requirePrecondition(preconditionFrom(dto, query, context, this.#etag(schemaId)), context);
     const { name, description, projectId } = dto;
     const text = this.checks.schemaText(dto.content);
-    let checked: Checked | undefined;
+    let checked: ValidationRound | undefined;
     let round = 0;
     const prepare = async () => {
       const owner = this.#newOwner(schemaId, projectId, context);
-      if (++round > roundsBesideWrites) await this.held.hold(schemaId);
-      checked = await this.#checkNew(schemaId, dto.content, checked, context);
+      if (++round > maxRoundsWithoutHold) await this.held.hold(schemaId);
+      checked = await this.#validateRound(schemaId, dto.content, checked, context);
       // Fail early, without a log entry, if `apply` would reject the command.
-      requireNothingNewSince(this.consensus.state, schemaId, checked.index);
+      requireNoChangesSince(this.consensus.state, schemaId, checked.index);
       const { draft, schemaUri, references, closure } = checked.inspected;
       return {
         schemaId,
@@ -112,7 +116,7 @@ export class SchemaChangesService {
         ...noteOf(dto),
       };
     };
-    const write = proposeChecked(this.consensus, commandFor(updateSchema, dto), prepare, context);
+    const write = validateAndPropose(this.consensus, commandFor(updateSchema, dto), prepare, context);
     // If the release fails, the hold expires on its own.
     write.catch(() => this.held.release(schemaId)).catch(() => undefined);
     const { result } = await withEtagInRejection(context, () => this.#etag(schemaId), write);
@@ -124,7 +128,7 @@ export class SchemaChangesService {
   #newOwner(schemaId: string, projectId: string | null | undefined, context: RequestContext) {
     const { state } = this.consensus;
     if (projectId === undefined || projectId === ownerOf(state, requireSchema(state, schemaId))) return {};
-    this.consensus.requireUnderstood(ownedSchemas);
+    this.consensus.requireSupported(ownedSchemas);
     requireNewOwner(state, context, projectId);
     return { projectId };
   }
@@ -134,30 +138,39 @@ export class SchemaChangesService {
     const { state } = this.consensus;
     const { name } = requireSchema(state, schemaId);
     requireUnused(state, schemaId, context);
-    requireNotReferredTo(state, schemaId);
-    return unusedPreview(name, restorableAfter(state, deleteSchema, this.consensus.now));
+    requireUnreferenced(state, schemaId);
+    return unusedPreview(name, projectedRestoreDeadline(state, deleteSchema, this.consensus.now));
   }
 
-  async delete(schemaId: string, body: AboutDeletion, query: AboutDeletion, context: RequestContext): Promise<void> {
-    const why = { note: body.note ?? query.note };
-    const payload = { schemaId, ...preconditionFrom(body, query, context, this.#etag(schemaId)), ...noteOf(why) };
-    const write = this.consensus.execute(commandFor(deleteSchema, why), payload, context);
+  async delete(
+    schemaId: string,
+    body: DeletionOptions,
+    query: DeletionOptions,
+    context: RequestContext,
+  ): Promise<void> {
+    const noteFields = { note: body.note ?? query.note };
+    const payload = {
+      schemaId,
+      ...preconditionFrom(body, query, context, this.#etag(schemaId)),
+      ...noteOf(noteFields),
+    };
+    const write = this.consensus.execute(commandFor(deleteSchema, noteFields), payload, context);
     await withEtagInRejection(context, () => this.#etag(schemaId), write);
   }
 
   /** Validates the schema as if it were new, because its references may have changed or been deleted. */
-  async restore(schemaId: string, name: string | undefined, context: RequestContext): Promise<SchemaAnswer> {
-    this.consensus.requireUnderstood(restoreSchema);
+  async restore(schemaId: string, name: string | undefined, context: RequestContext): Promise<SchemaResponse> {
+    this.consensus.requireSupported(restoreSchema);
     const prepare = async () => {
       const { state, now } = this.consensus;
       const at = new Date(now).toISOString();
       const { deletion, row } = requireRestorable(state, schemas, schemaId, { at, missing: 'schema-not-found' });
       const content = parseStored(row.content);
-      requireRoomForReturn(state, name ?? deletion.name, uriStatedIn(content));
+      requireRestorableNames(state, name ?? deletion.name, declaredUri(content));
       const { schemaUri, references, closure } = await this.checks.requireStorable(content, null);
       return { schemaId, ...(name !== undefined && { name }), version: row.version, schemaUri, references, closure };
     };
-    const { result } = await proposeChecked(this.consensus, restoreSchema, prepare, context);
+    const { result } = await validateAndPropose(this.consensus, restoreSchema, prepare, context);
     const { state } = this.consensus;
     const { content } = state.withDeleted(schemas).get(schemaId) ?? reject('schema-not-found');
     return { ...withOwner(state, result), content: new JsonText(content) };
@@ -167,39 +180,47 @@ export class SchemaChangesService {
    * Validates all affected configs in the first round. Later rounds validate only the changed configs, unless the
    * schemas have changed too.
    */
-  async #checkNew(schemaId: string, content: JsonValue, before: Checked | undefined, context: RequestContext) {
+  async #validateRound(
+    schemaId: string,
+    content: JsonValue,
+    before: ValidationRound | undefined,
+    context: RequestContext,
+  ) {
     const { state, appliedIndex: index } = this.consensus;
     const schema = requireSchema(state, schemaId);
     const schemaCount = state.of(schemas).size;
     let checked = before;
-    if (!checked || checked.schemaCount !== schemaCount || isAny(state.of(schemas).changedAfter(checked.index))) {
+    if (!checked || checked.schemaCount !== schemaCount || isNonEmpty(state.of(schemas).changedAfter(checked.index))) {
       const inspected = await this.checks.requireStorable(content, schema);
       const affected = await this.impacts.findAffected(schema, this.checks.schemaText(content), inspected);
       checked = { inspected, affected, schemaCount, index };
     }
     const { affected, inspected } = checked;
     const { deadline } = context;
-    const audience = this.#audienceOf(context, { content, inspected, affected });
-    const isOnlyNew = before !== undefined && fingerprintOf(before.affected) === fingerprintOf(affected);
-    refuseBreaks(
-      await (isOnlyNew
-        ? this.impacts.checkNew(affected, before.index, deadline, audience)
-        : this.impacts.checkAll(affected, deadline, audience)),
+    const visibility = this.#visibilityFor(context, { content, inspected, affected });
+    const isIncremental = before !== undefined && fingerprintOf(before.affected) === fingerprintOf(affected);
+    rejectIfBreaking(
+      await (isIncremental
+        ? this.impacts.checkChangedSince(affected, before.index, deadline, visibility)
+        : this.impacts.checkAll(affected, deadline, visibility)),
     );
     // Configs written during this validation have a later index, so `apply` will request another round.
     return { ...checked, index };
   }
 
-  #audienceOf(context: RequestContext, change: Pick<Checked, 'inspected' | 'affected'> & { content: JsonValue }) {
+  #visibilityFor(
+    context: RequestContext,
+    change: Pick<ValidationRound, 'inspected' | 'affected'> & { content: JsonValue },
+  ) {
     const { state } = this.consensus;
     const ids = change.affected.map(({ schemaId }) => schemaId);
-    return audienceOf(state, context, ids, () => {
+    return impactVisibilityFor(state, context, ids, () => {
       // A schema may have been deleted concurrently.
       const stored = ids.flatMap((id) => state.withDeleted(schemas).get(id) ?? []);
-      const [held, ...dependents] = stored.map(draftedSchema);
+      const [held, ...dependents] = stored.map(withDraft);
       const next = { draft: change.inspected.draft as Draft, content: change.content };
       if (held === undefined || stored.length < ids.length) return false;
-      return isWiderSchema(held, next) && dependents.every((one) => isWiderSchema(one, one));
+      return isWiderSchema(held, next) && dependents.every((dependent) => isWiderSchema(dependent, dependent));
     });
   }
 
@@ -210,7 +231,7 @@ export class SchemaChangesService {
   }
 }
 
-const isAny = (rows: Iterable<unknown>): boolean => rows[Symbol.iterator]().next().done !== true;
+const isNonEmpty = (rows: Iterable<unknown>): boolean => rows[Symbol.iterator]().next().done !== true;
 
 /** Equal fingerprints mean that the same schema sources are used for validation. */
 const fingerprintOf = (affected: readonly AffectedSchema[]): string =>
@@ -218,9 +239,9 @@ const fingerprintOf = (affected: readonly AffectedSchema[]): string =>
     affected.map(({ schemaId, bundle }) => [schemaId, bundle.root.key, bundle.references.map(({ key }) => key).sort()]),
   );
 
-const draftedSchema = ({ draft, content }: SchemaEntity) => ({ draft: draft as Draft, content: parseStored(content) });
+const withDraft = ({ draft, content }: SchemaEntity) => ({ draft: draft as Draft, content: parseStored(content) });
 
-function refuseBreaks({ breaks, brokenCount, hidden }: Impact): void {
+function rejectIfBreaking({ breaks, brokenCount, hidden }: Impact): void {
   if (brokenCount + hidden === 0) return;
   const sentences = [...(brokenCount > 0 ? describeBreaks(breaks, brokenCount) : []), ...describeHidden(hidden)];
   reject('schema-breaks-configs', { detail: sentences.join(' '), breaks, ...(hidden > 0 && { hidden }) });
@@ -229,10 +250,13 @@ function refuseBreaks({ breaks, brokenCount, hidden }: Impact): void {
 const countConfigs = (count: number): string => (count === 1 ? '1 config' : `${count} configs`);
 
 function describeBreaks(breaks: Impact['breaks'], count: number): readonly string[] {
-  const shown = breaks.length < count ? `; "breaks" lists the first ${breaks.length}` : '';
+  const truncationNote = breaks.length < count ? `; "breaks" lists the first ${breaks.length}` : '';
   const [deleted] = breaks.flatMap(({ deletedProject }) => deletedProject ?? []);
-  const why = `Configs of deleted projects, such as ${JSON.stringify(deleted)}, count for as long as those projects can be restored.`;
-  return [`${countConfigs(count)} would no longer be valid${shown}.`, ...(deleted === undefined ? [] : [why])];
+  const noteFields = `Configs of deleted projects, such as ${JSON.stringify(deleted)}, count for as long as those projects can be restored.`;
+  return [
+    `${countConfigs(count)} would no longer be valid${truncationNote}.`,
+    ...(deleted === undefined ? [] : [noteFields]),
+  ];
 }
 
 const describeHidden = (count: number): readonly string[] =>

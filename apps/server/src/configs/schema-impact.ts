@@ -12,15 +12,15 @@ import type { InspectedSchema } from '../schemas/schema-checks';
 import { candidateOf, inContent, SchemaChecks } from '../schemas/schema-checks';
 import type { SchemaEntity } from '../schemas/schema.entity';
 import { SchemaValidator } from '../schemas/validation/schema-validator';
-import { withoutValues } from '../secrets/checked-secrets';
-import { SecretValues } from '../secrets/secret-values';
+import { redactSecretErrors } from '../secrets/core/secret-validation';
+import { SecretValues } from '../secrets/core/secret-values';
 import type { SchemaBundle, ValidationError } from '../schemas/validation/validation.types';
 import type { ConfigEntity } from './config.entity';
 import { configs } from './configs.table';
-import type { FilledConfig } from './filled-configs';
-import { FilledConfigs } from './filled-configs';
-import type { Audience } from './schema-audience.rules';
-import { wholeAudience } from './schema-audience.rules';
+import type { ResolvedConfig } from './resolved-configs';
+import { ConfigResolver } from './resolved-configs';
+import type { ImpactVisibility } from './impact-visibility.rules';
+import { fullVisibility } from './impact-visibility.rules';
 import { schemasAffectedBy } from './schema-change.rules';
 
 export interface BrokenConfig {
@@ -41,7 +41,7 @@ export interface Impact {
   readonly checked: number;
 }
 
-interface Found {
+interface MutableImpact {
   readonly breaks: BrokenConfig[];
   brokenCount: number;
   hidden: number;
@@ -54,9 +54,9 @@ export interface AffectedSchema {
   readonly bundle: SchemaBundle;
 }
 
-const bounds = { running: 2, waiting: 16 };
-const mostBreaks = 100;
-const mostErrorsEach = 10;
+const queueLimits = { running: 2, waiting: 16 };
+const maxBreaks = 100;
+const maxErrorsPerConfig = 10;
 /** The maximum number of configs, and of their characters, to validate before yielding to other requests. */
 const chunkRows = 256;
 const chunkCharacters = 1 << 20;
@@ -65,10 +65,10 @@ const chunkCharacters = 1 << 20;
 @Injectable()
 export class SchemaImpact {
   readonly #queue = new BoundedQueue({
-    ...bounds,
+    ...queueLimits,
     detail: 'Too many schema changes are being validated. Try again shortly.',
   });
-  readonly #filled: FilledConfigs;
+  readonly #resolver: ConfigResolver;
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -76,7 +76,7 @@ export class SchemaImpact {
     private readonly validator: SchemaValidator,
     private readonly secrets: SecretValues,
   ) {
-    this.#filled = new FilledConfigs(consensus, secrets);
+    this.#resolver = new ConfigResolver(consensus, secrets);
   }
 
   /** Rejects if a dependent schema would no longer compile. */
@@ -106,78 +106,83 @@ export class SchemaImpact {
   async checkAll(
     affected: readonly AffectedSchema[],
     deadline: Deadline,
-    audience: Audience = wholeAudience,
+    visibility: ImpactVisibility = fullVisibility,
   ): Promise<Impact> {
-    return this.#queue.run(() => this.#check(affected, 0, deadline, audience), deadline);
+    return this.#queue.run(() => this.#check(affected, 0, deadline, visibility), deadline);
   }
 
   /**
    * Validates only the configs that changed after `since`. Bypasses the queue, because there are few of them and their
    * writers may be paused.
    */
-  async checkNew(
+  async checkChangedSince(
     affected: readonly AffectedSchema[],
     since: number,
     deadline: Deadline,
-    audience: Audience = wholeAudience,
+    visibility: ImpactVisibility = fullVisibility,
   ): Promise<Impact> {
-    return this.#check(affected, since, deadline, audience);
+    return this.#check(affected, since, deadline, visibility);
   }
 
   async #check(
     affected: readonly AffectedSchema[],
     since: number,
     deadline: Deadline,
-    audience: Audience,
+    visibility: ImpactVisibility,
   ): Promise<Impact> {
-    const found: Found = { breaks: [], brokenCount: 0, hidden: audience.hidden, checked: 0 };
+    const impact: MutableImpact = { breaks: [], brokenCount: 0, hidden: visibility.hidden, checked: 0 };
     for (const { schemaId, bundle } of affected) {
       for (const all of this.#chunks(schemaId, since)) {
-        const chunk = all.filter(audience.isChecked);
+        const chunk = all.filter(visibility.mayValidate);
         // Sizing the chunk has resolved its secrets once already.
         await setImmediate();
-        for (const part of this.#filled.partsOf(chunk, { schemaId, bundle }, audience)) {
-          let at = 0;
-          while (at < part.configs.length) {
-            if (deadline.isOver)
+        for (const part of this.#resolver.toValidationGroups(chunk, { schemaId, bundle }, visibility)) {
+          let offset = 0;
+          while (offset < part.configs.length) {
+            if (deadline.isExpired)
               reject(
                 'timeout',
-                `Only ${found.checked} configs could be validated before the timeout. Nothing was changed.`,
+                `Only ${impact.checked} configs could be validated before the timeout. Nothing was changed.`,
               );
-            at += await this.#validateSome(part.bundle, part.configs.slice(at), found, audience);
+            offset += await this.#validateBatch(part.bundle, part.configs.slice(offset), impact, visibility);
             await setImmediate();
           }
         }
       }
     }
-    return found;
+    return impact;
   }
 
   /** Validates as many leading configs as fit in one worker call, and returns how many that was. */
-  async #validateSome(
+  async #validateBatch(
     bundle: SchemaBundle,
-    some: readonly FilledConfig[],
-    found: Found,
-    { mayBeNamed }: Audience,
+    batch: readonly ResolvedConfig[],
+    impact: MutableImpact,
+    { mayBeNamed }: ImpactVisibility,
   ): Promise<number> {
     const verdicts = await this.validator.validateMany(
       bundle,
-      some.map(({ content }) => content),
-      found.brokenCount < mostBreaks ? mostErrorsEach : 0,
+      batch.map(({ content }) => content),
+      impact.brokenCount < maxBreaks ? maxErrorsPerConfig : 0,
     );
-    for (const [place, { config }] of some.slice(0, verdicts.length).entries()) {
+    for (const [position, { config }] of batch.slice(0, verdicts.length).entries()) {
       const { projectId, key } = config;
-      const { valid = false, errors = [] } = verdicts[place] ?? {};
+      const { valid = false, errors = [] } = verdicts[position] ?? {};
       if (valid) continue;
-      if (!mayBeNamed(config)) found.hidden += 1;
-      else if (++found.brokenCount <= mostBreaks)
-        found.breaks.push({ projectId, key, errors: errorsOf(config, errors), ...this.#ofDeleted(projectId) });
+      if (!mayBeNamed(config)) impact.hidden += 1;
+      else if (++impact.brokenCount <= maxBreaks)
+        impact.breaks.push({
+          projectId,
+          key,
+          errors: toContentErrors(config, errors),
+          ...this.#deletedProjectField(projectId),
+        });
     }
-    found.checked += verdicts.length;
+    impact.checked += verdicts.length;
     return verdicts.length;
   }
 
-  #ofDeleted(projectId: string): Pick<BrokenConfig, 'deletedProject'> {
+  #deletedProjectField(projectId: string): Pick<BrokenConfig, 'deletedProject'> {
     const deleted = findDeletedProject(this.consensus.state, projectId);
     return deleted ? { deletedProject: deleted.name } : {};
   }
@@ -204,7 +209,7 @@ export class SchemaImpact {
     let characters = 0;
     for (const config of rows) {
       chunk.push(config);
-      characters += (this.secrets.tryFill(config) ?? config).content.length;
+      characters += (this.secrets.tryResolve(config) ?? config).content.length;
       if (chunk.length < chunkRows && characters <= chunkCharacters) continue;
       yield chunk;
       [chunk, characters] = [[], 0];
@@ -227,7 +232,10 @@ export class SchemaImpact {
 }
 
 /** Converts validation errors, redacting secret values. */
-function errorsOf({ content, secrets }: ConfigEntity, errors: readonly ValidationError[]): readonly ValidationError[] {
+function toContentErrors(
+  { content, secrets }: ConfigEntity,
+  errors: readonly ValidationError[],
+): readonly ValidationError[] {
   const all = errors.map(inContent);
-  return secrets ? withoutValues(content, all) : all;
+  return secrets ? redactSecretErrors(content, all) : all;
 }

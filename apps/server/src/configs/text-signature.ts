@@ -1,13 +1,13 @@
 /** A signature's size in bits is a power of two within these bounds, and at least the config's length in characters. */
-const smallest = 64;
-const largest = 65_536;
-const scratch = Buffer.alloc(largest / 8);
+const minBits = 64;
+const maxBits = 65_536;
+const scratch = Buffer.alloc(maxBits / 8);
 
 /** Maps each UTF-16 code unit to its case-insensitive form (ECMA-262, Canonicalize). */
 const canonical = Uint16Array.from({ length: 65_536 }, (_, code) => {
   const upper = String.fromCharCode(code).toUpperCase();
-  const isOther = upper.length > 1 || (code >= 128 && upper.charCodeAt(0) < 128);
-  return isOther ? code : upper.charCodeAt(0);
+  const keepsOwnForm = upper.length > 1 || (code >= 128 && upper.charCodeAt(0) < 128);
+  return keepsOwnForm ? code : upper.charCodeAt(0);
 });
 
 /** A case-insensitive trigram, represented by its bit position in the largest signature. */
@@ -19,8 +19,8 @@ export type Gram = number;
  * 24 bytes of overhead.
  */
 export function signatureOf(key: string, content: string): string {
-  let bits = smallest;
-  while (bits < key.length + content.length && bits < largest) bits *= 2;
+  let bits = minBits;
+  while (bits < key.length + content.length && bits < maxBits) bits *= 2;
   scratch.fill(0, 0, bits / 8);
   addGrams(key, scratch, bits);
   addGrams(content, scratch, bits);
@@ -30,13 +30,13 @@ export function signatureOf(key: string, content: string): string {
 /** Returns the trigrams of a search query. */
 export function gramsOf(text: string): Gram[] {
   scratch.fill(0);
-  addGrams(text, scratch, largest);
+  addGrams(text, scratch, maxBits);
   const grams: Gram[] = [];
-  for (let gram = 0; gram < largest; gram++) {
+  for (let gram = 0; gram < maxBits; gram++) {
     const byte = scratch[gram >>> 3] ?? 0;
     // Skip the other seven bits of an empty byte.
     if (byte === 0) gram += 7;
-    else if (holdsBit(byte, gram)) grams.push(gram);
+    else if (hasBit(byte, gram)) grams.push(gram);
   }
   return grams;
 }
@@ -46,24 +46,24 @@ export function mayContain(signature: string, grams: readonly Gram[]): boolean {
   const shift = shiftTo(signature.length * 8);
   for (const gram of grams) {
     const bit = gram >>> shift;
-    if (!holdsBit(signature.charCodeAt(bit >>> 3), bit)) return false;
+    if (!hasBit(signature.charCodeAt(bit >>> 3), bit)) return false;
   }
   return true;
 }
 
-const holdsBit = (byte: number, bit: number): boolean => (byte & (1 << (bit & 7))) !== 0;
+const hasBit = (byte: number, bit: number): boolean => (byte & (1 << (bit & 7))) !== 0;
 
 /** A trigram's high bits give its position in a smaller signature. */
-const shiftTo = (bits: number): number => Math.clz32(bits) - Math.clz32(largest);
+const shiftTo = (bits: number): number => Math.clz32(bits) - Math.clz32(maxBits);
 
 function addGrams(text: string, signature: Uint8Array, bits: number): void {
   const shift = 16 + shiftTo(bits);
-  let three = 0;
-  for (let at = 0; at < text.length; at++) {
+  let trigram = 0;
+  for (let index = 0; index < text.length; index++) {
     // Seven bits per character, so that only the last three characters remain.
-    three = ((three << 7) ^ (canonical[text.charCodeAt(at)] ?? 0)) & 0x1fffff;
-    if (at < 2) continue;
-    const bit = Math.imul(three, 0x9e3779b1) >>> shift;
+    trigram = ((trigram << 7) ^ (canonical[text.charCodeAt(index)] ?? 0)) & 0x1fffff;
+    if (index < 2) continue;
+    const bit = Math.imul(trigram, 0x9e3779b1) >>> shift;
     signature[bit >>> 3] = (signature[bit >>> 3] ?? 0) | (1 << (bit & 7));
   }
 }

@@ -26,15 +26,15 @@ function run(steps: readonly Step[]) {
   addSchema(machine, 's2');
   const revisions: ConfigRevisionEntity[] = [];
   for (const { kind, projectId, key, schemaId, expectedVersion, targetVersion } of steps) {
-    const at = { projectId, key, expectedVersion, ifMatch: null };
+    const target = { projectId, key, expectedVersion, ifMatch: null };
     const closure = closureOf(machine.state, schemaId).map(versionOf);
-    const checked = { ...at, schemaId, closure, content: `"${machine.index}"` };
+    const validated = { ...target, schemaId, closure, content: `"${machine.index}"` };
     const change = { schemaId, content: '{}', draft: '2020-12', schemaUri: null, references: [], closure: [] };
     const { changes } = {
-      create: () => machine.append(createConfig, checked, root),
-      update: () => machine.append(updateConfig, { ...checked, namesSchema: true }, root),
-      rollback: () => machine.append(rollbackConfig, { ...checked, targetVersion }, root),
-      delete: () => machine.append(deleteConfig, at, root),
+      create: () => machine.append(createConfig, validated, root),
+      update: () => machine.append(updateConfig, { ...validated, namesSchema: true }, root),
+      rollback: () => machine.append(rollbackConfig, { ...validated, targetVersion }, root),
+      delete: () => machine.append(deleteConfig, target, root),
       schema: () => machine.append(updateSchema, { ...change, checkedIndex: machine.index, ...noPrecondition }, root),
     }[kind]();
     for (const { table, after } of changes)

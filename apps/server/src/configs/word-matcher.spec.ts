@@ -1,5 +1,5 @@
 import type { ConfigEntity } from './config.entity';
-import { valuesWith } from './found-values';
+import { findMatchingValues } from './search-excerpts';
 import { WordMatcher } from './word-matcher';
 
 const config = (key: string, content: string) => ({ row: { key, content } as ConfigEntity, memo: undefined });
@@ -14,9 +14,9 @@ describe('WordMatcher', () => {
     ['a word that does not occur', 'checkout missing', ['production'], false],
     ['only project names', 'shop production', ['shop', 'production'], false],
     ['only whitespace', '  ', [], false],
-  ])('handles %s: "%s" in %j', (_what, text, names, isFound) => {
+  ])('handles %s: "%s" in %j', (_name, text, names, isFound) => {
     const matcher = new WordMatcher(text);
-    matcher.enter(names);
+    matcher.setProjectNames(names);
     expect(matcher.matches(checkout)).toBe(isFound);
   });
 
@@ -27,15 +27,15 @@ describe('WordMatcher', () => {
 
   it('lists the matching values, preferring a match in the value to one in the path', async () => {
     const content = '{"db":{"host":"a","pool":1},"texts":["Café","db"],"long":"' + 'x'.repeat(500) + 'needle"}';
-    expect(await valuesWith(content, ['POOL', 'db'])).toEqual([{ pointer: '/db/pool', text: '1' }]);
-    expect(await valuesWith(content, ['db'])).toEqual([{ pointer: '/texts/1', text: 'db' }]);
-    expect(await valuesWith(content, ['cafe\u0301', '1'])).toEqual([
+    expect(await findMatchingValues(content, ['POOL', 'db'])).toEqual([{ pointer: '/db/pool', text: '1' }]);
+    expect(await findMatchingValues(content, ['db'])).toEqual([{ pointer: '/texts/1', text: 'db' }]);
+    expect(await findMatchingValues(content, ['cafe\u0301', '1'])).toEqual([
       { pointer: '/db/pool', text: '1' },
       { pointer: '/texts/0', text: 'Café' },
     ]);
-    const text = (await valuesWith(content, ['needle']))[0]?.text ?? '';
+    const text = (await findMatchingValues(content, ['needle']))[0]?.text ?? '';
     expect(text).toMatch(/^…x+needle$/);
     expect(text.length).toBeLessThan(202);
-    expect(await valuesWith(content, ['nowhere'])).toEqual([]);
+    expect(await findMatchingValues(content, ['nowhere'])).toEqual([]);
   });
 });

@@ -1,20 +1,20 @@
-import type { PassedRow } from '../consensus/state/row-store';
+import type { VisitedRow } from '../consensus/state/row-store';
 import type { ConfigEntity } from './config.entity';
 import type { ConfigMatcher } from './config-search';
 import { TextMatcher } from './config-search';
-import { withoutCase } from './found-values';
+import { foldCase } from './search-excerpts';
 
 interface Word {
   readonly text: string;
   readonly matcher: TextMatcher;
 }
 
-const mostWords = 12;
+const maxWords = 12;
 
 /** Splits a query into words, dropping trailing colons and commas that come with text copied from a file. */
-const wordsIn = (text: string): readonly string[] => {
+const splitWords = (text: string): readonly string[] => {
   const words = text.split(/\s+/).map((word) => word.replace(/(.)[:,]$/, '$1'));
-  return [...new Set(words.filter(Boolean))].slice(0, mostWords);
+  return [...new Set(words.filter(Boolean))].slice(0, maxWords);
 };
 
 /**
@@ -23,15 +23,15 @@ const wordsIn = (text: string): readonly string[] => {
  */
 export class WordMatcher implements ConfigMatcher {
   readonly #words: readonly Word[];
-  #wanted: readonly Word[];
+  #required: readonly Word[];
 
-  constructor(text: string, place?: 'key') {
-    const words = wordsIn(text);
+  constructor(text: string, scope?: 'key') {
+    const words = splitWords(text);
     this.#words = (words.length > 0 ? words : [text]).map((word) => ({
       text: word,
-      matcher: new TextMatcher(word, place),
+      matcher: new TextMatcher(word, scope),
     }));
-    this.#wanted = this.#words;
+    this.#required = this.#words;
   }
 
   get effort(): number {
@@ -39,22 +39,22 @@ export class WordMatcher implements ConfigMatcher {
   }
 
   /** Call this with a project's names before matching its configs. */
-  enter(names: readonly string[]): void {
-    const others = this.#beside(names);
-    this.#wanted = others.length > 0 ? others : this.#words;
+  setProjectNames(names: readonly string[]): void {
+    const remaining = this.#wordsNotIn(names);
+    this.#required = remaining.length > 0 ? remaining : this.#words;
   }
 
-  matches(passed: PassedRow<ConfigEntity>): boolean {
-    return this.#wanted.every(({ matcher }) => matcher.matches(passed));
+  matches(entry: VisitedRow<ConfigEntity>): boolean {
+    return this.#required.every(({ matcher }) => matcher.matches(entry));
   }
 
   /** Returns the words that occur in none of these names. */
   missingIn(names: readonly string[]): readonly string[] {
-    return this.#beside(names).map(({ text }) => text);
+    return this.#wordsNotIn(names).map(({ text }) => text);
   }
 
-  #beside(names: readonly string[]): readonly Word[] {
-    const known = names.map(withoutCase);
-    return this.#words.filter(({ text }) => !known.some((name) => name.includes(withoutCase(text))));
+  #wordsNotIn(names: readonly string[]): readonly Word[] {
+    const folded = names.map(foldCase);
+    return this.#words.filter(({ text }) => !folded.some((name) => name.includes(foldCase(text))));
   }
 }

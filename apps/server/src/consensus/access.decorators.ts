@@ -19,14 +19,14 @@ export const checkedAgainOnApply = Symbol('checked again on apply');
 
 /**
  * Declares that `apply` repeats all of the route's checks, so a recent state is enough and the write skips the read
- * barrier. A rejected request never reaches `apply`, so `proposeChecked` passes the barrier before confirming a
+ * barrier. A rejected request never reaches `apply`, so `validateAndPropose` passes the barrier before confirming a
  * rejection.
  */
 export const CheckedAgainOnApply = () => SetMetadata(checkedAgainOnApply, true);
 
-export const openToPrograms = Symbol('allows API tokens');
+export const allowsApiTokens = Symbol('allows API tokens');
 
 /** Allows API tokens on this route; other routes require a session. `apply` makes the same check for the command. */
-export const ForPrograms = () => SetMetadata(openToPrograms, true);
+export const AllowApiTokens = () => SetMetadata(allowsApiTokens, true);
 
 export { Public, publicRoute } from '../common/http/decorators';

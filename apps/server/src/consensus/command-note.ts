@@ -1,19 +1,19 @@
 import type { CommandDefinition, CommandResult } from './command';
 
 /** A payload with an optional note that gives the reason for the change. */
-export interface MayHaveNote {
+export interface OptionalNote {
   readonly note?: string | null;
 }
 
 /** Returns `{ note }`, or `{}` if there is no note, for spreading into a payload. */
-export const noteOf = ({ note }: MayHaveNote): { readonly note?: string } => (note ? { note } : {});
+export const noteOf = ({ note }: OptionalNote): { readonly note?: string } => (note ? { note } : {});
 
 /**
  * Derives the next version of a command, which accepts a note. It shares the original `apply`, which stores the note if
  * there is one. Requests without a note keep using the original version, so they are executed, audited and deduplicated
  * as before.
  */
-export function withNote<Payload extends MayHaveNote, Result extends CommandResult>(
+export function withNote<Payload extends OptionalNote, Result extends CommandResult>(
   command: CommandDefinition<Payload, Result>,
 ): CommandDefinition<Payload, Result> {
   return {
@@ -29,7 +29,7 @@ export function withNote<Payload extends MayHaveNote, Result extends CommandResu
 }
 
 /** Selects the command version for a request: the next version if it has a note, otherwise the original. */
-export const commandFor = <Payload extends MayHaveNote, Result extends CommandResult>(
+export const commandFor = <Payload extends OptionalNote, Result extends CommandResult>(
   command: CommandDefinition<Payload, Result>,
-  request: MayHaveNote,
+  request: OptionalNote,
 ): CommandDefinition<Payload, Result> => (request.note ? withNote(command) : command);

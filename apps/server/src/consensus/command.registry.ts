@@ -5,7 +5,7 @@ import type { CommandDefinition, Permission, PermissionRule, PermissionSubject }
 import { commandName } from './command';
 import { consensusFeature } from './consensus.feature';
 import type { EncryptedColumn } from './encrypted-column';
-import type { SealedHistory } from './sealed-history';
+import type { HashedHistory } from './hashed-history';
 import type { ReferenceDefinition, TableDefinition } from './state/table-definition';
 import type { StateView } from './state/state';
 
@@ -27,14 +27,14 @@ export interface TokenDirectory {
 }
 
 /** The names of a project and its environment. */
-export interface NamedPlace {
+export interface ProjectScope {
   readonly projectName: string;
   /** Null if the project is not an environment. */
   readonly environment: string | null;
 }
 
 /** A lookup by ID that returns undefined for a deleted item. */
-type ById<Result> = (state: StateView, id: string) => Result | undefined;
+type LookupById<Result> = (state: StateView, id: string) => Result | undefined;
 
 /** Everything that a feature registers with the rest of the server. */
 export interface Feature {
@@ -46,10 +46,10 @@ export interface Feature {
   readonly encrypted?: readonly EncryptedColumn[];
   readonly actors?: ActorDirectory;
   readonly tokens?: TokenDirectory;
-  readonly sealedHistory?: SealedHistory;
+  readonly hashedHistory?: HashedHistory;
   /** Display name lookups for audit subjects, by subject type. Types that have only an ID are omitted. */
-  readonly subjects?: Readonly<Record<string, ById<string>>>;
-  readonly placeOfProject?: ById<NamedPlace>;
+  readonly subjects?: Readonly<Record<string, LookupById<string>>>;
+  readonly scopeOfProject?: LookupById<ProjectScope>;
   readonly environmentIdsOf?: (state: StateView, projectId: string) => readonly string[];
   /** The feature's OpenAPI tags, each with a description. */
   readonly tags?: Readonly<Record<string, string>>;
@@ -82,11 +82,11 @@ export class CommandRegistry {
     nameOf: () => undefined,
   };
   /** Undefined if no feature has history rows that the audit chain covers. */
-  sealedHistory: SealedHistory | undefined;
+  hashedHistory: HashedHistory | undefined;
   /** Finds no projects until a feature provides them. */
-  placeOfProject: ById<NamedPlace> = () => undefined;
+  scopeOfProject: LookupById<ProjectScope> = () => undefined;
   environmentIdsOf: (state: StateView, projectId: string) => readonly string[] = () => [];
-  readonly #subjects = new Map<string, ById<string>>();
+  readonly #subjects = new Map<string, LookupById<string>>();
   readonly #rules = new Map<string, PermissionRule>(builtIn.map((rule) => [rule.rule, rule]));
 
   constructor(...features: readonly Feature[]) {
@@ -121,8 +121,8 @@ export class CommandRegistry {
     this.encryptedColumns.push(...(feature.encrypted ?? []));
     if (feature.actors) this.actors = feature.actors;
     if (feature.tokens) this.tokens = feature.tokens;
-    if (feature.sealedHistory) this.sealedHistory = feature.sealedHistory;
-    if (feature.placeOfProject) this.placeOfProject = feature.placeOfProject;
+    if (feature.hashedHistory) this.hashedHistory = feature.hashedHistory;
+    if (feature.scopeOfProject) this.scopeOfProject = feature.scopeOfProject;
     if (feature.environmentIdsOf) this.environmentIdsOf = feature.environmentIdsOf;
     for (const [type, nameOf] of Object.entries(feature.subjects ?? {})) this.#subjects.set(type, nameOf);
     for (const rule of feature.permissions ?? []) {

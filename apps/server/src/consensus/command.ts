@@ -60,9 +60,9 @@ export interface Predecessor<Payload, Result extends CommandResult> {
 }
 
 /** A command and its fallbacks for older cluster versions. */
-export interface Succeeding {
+export interface VersionChain {
   readonly since?: number;
-  readonly before?: { readonly command: Succeeding };
+  readonly before?: { readonly command: VersionChain };
 }
 
 export interface CommandDefinition<Payload extends object = object, Result extends CommandResult = CommandResult> {
@@ -75,7 +75,7 @@ export interface CommandDefinition<Payload extends object = object, Result exten
   readonly before?: Predecessor<Payload, Result>;
   readonly requires: Permission;
   /** Allows API tokens to execute this command. Other commands require a session. */
-  readonly isForPrograms?: true;
+  readonly allowsApiTokens?: true;
   /**
    * Must be deterministic: load, check, write, return. Rejects for an expected failure; any other exception halts the
    * node.
@@ -89,9 +89,9 @@ export interface CommandDefinition<Payload extends object = object, Result exten
    * Records extra data about a rejected command, in addition to its audit record. It may only append to a history
    * table.
    */
-  noteRefusal?(state: Pick<WritableState, 'append'>, payload: Payload, context: ApplyContext): void;
+  recordRejection?(state: Pick<WritableState, 'append'>, payload: Payload, context: ApplyContext): void;
   /** Reduces a large result to the part that the exactly-once window stores for replaying to a retried command. */
-  keep?(result: Result): CommandResult;
+  trimResult?(result: Result): CommandResult;
 }
 
 export function defineCommand<Payload extends object, Result extends CommandResult>(
@@ -104,7 +104,7 @@ export function defineCommand<Payload extends object, Result extends CommandResu
  * Returns the newest version of the command that this cluster version supports. Rejects if there is none, because a
  * release's new features are unavailable until every member runs it.
  */
-export function proposable<Payload extends object, Result extends CommandResult>(
+export function selectCommandVersion<Payload extends object, Result extends CommandResult>(
   definition: CommandDefinition<Payload, Result>,
   payload: Payload,
   clusterVersion: number,
@@ -114,11 +114,15 @@ export function proposable<Payload extends object, Result extends CommandResult>
   if (!before) {
     return reject('cluster-upgrading', { retryAfterSeconds: 5 });
   }
-  return proposable(before.command as CommandDefinition<object, Result>, before.payload(payload), clusterVersion);
+  return selectCommandVersion(
+    before.command as CommandDefinition<object, Result>,
+    before.payload(payload),
+    clusterVersion,
+  );
 }
 
 /** Returns the lowest cluster version at which the command, or one of its fallbacks, may be proposed. */
-export const understoodSince = ({ since = 1, before }: Succeeding): number =>
-  before ? understoodSince(before.command) : since;
+export const minClusterVersion = ({ since = 1, before }: VersionChain): number =>
+  before ? minClusterVersion(before.command) : since;
 
 export const commandName = (type: string, version: number): string => `${type}@${version}`;

@@ -6,7 +6,7 @@ import { PinoLogger } from 'nestjs-pino';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
 import { Readiness } from '../common/readiness';
-import { WrongSetting } from '../common/settings/setting';
+import { InvalidSettingError } from '../common/settings/setting';
 import { Watermark } from '@config-guardian/raft-node';
 import { NodeDatabase } from '../database/node-database';
 import { CommandRegistry } from './command.registry';
@@ -19,22 +19,22 @@ import type { LogEngine, NodeParts, OpenedNode } from './log-engine';
 import { NodeState } from './node-state';
 import { LogClock } from './log-clock';
 import { NodeObservation } from './node-observation';
-import { OwnLog } from './own-log';
+import { RaftLogEngine } from './raft-log-engine';
 import { PeerNetwork } from './peers/peer-network';
 import { RaftMetaEntity } from './raft-meta.entity';
 import { ReadBarrier } from './read-barrier';
 import type { Applied, StateMachine } from './state-machine';
-import { SharedLog } from './shared/shared-log';
-import { GivenIndexes } from './succession/given-indexes';
+import { DatabaseLogEngine } from './shared-database/database-log-engine';
+import { IssuedIndexes } from './succession/issued-indexes';
 
 /**
  * How often the state is confirmed with the leader. While there is a leader, local reads are at most about this stale.
  */
-const confirmEveryMs = 100;
+const confirmIntervalMs = 100;
 /** How long shutdown waits for a startup that is still in progress. */
-const abandonMs = 500;
+const startupGraceMs = 500;
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
 /** Connects the log, the state machine and the persister, and starts and stops them in the right order. */
 @Injectable()
@@ -49,12 +49,12 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     ),
   );
   readonly #listeners: ((applied: Applied) => void)[] = [];
-  #started: (Pick<OpenedNode, 'log' | 'state'> & { barrier: ReadBarrier; givenIndexes: GivenIndexes }) | undefined;
-  #confirming: NodeJS.Timeout | undefined;
+  #started: (Pick<OpenedNode, 'log' | 'state'> & { barrier: ReadBarrier; issuedIndexes: IssuedIndexes }) | undefined;
+  #confirmTimer: NodeJS.Timeout | undefined;
   readonly #stopping = new AbortController();
   #start: Promise<void> | undefined;
   /** Set while a replica is reloading its state, to the reason for the reload. */
-  #behind: string | undefined;
+  #reloadReason: string | undefined;
 
   constructor(
     @Inject(CONSENSUS_OPTIONS) private readonly options: ConsensusOptions,
@@ -63,8 +63,8 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     private readonly events: DomainEvents,
     private readonly tasks: LeaderTasks,
     private readonly network: PeerNetwork,
-    private readonly ownLog: OwnLog,
-    private readonly sharedLog: SharedLog,
+    private readonly raftEngine: RaftLogEngine,
+    private readonly databaseEngine: DatabaseLogEngine,
     private readonly readiness: Readiness,
     private readonly logger: PinoLogger,
   ) {}
@@ -81,8 +81,8 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     return this.#running.barrier;
   }
 
-  get givenIndexes(): GivenIndexes {
-    return this.#running.givenIndexes;
+  get issuedIndexes(): IssuedIndexes {
+    return this.#running.issuedIndexes;
   }
 
   get persister(): OpenedNode['state']['persister'] {
@@ -128,7 +128,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
 
   async onModuleDestroy(): Promise<void> {
     this.#stopping.abort();
-    await Promise.race([this.#start?.catch(() => undefined), delay(abandonMs, undefined, { ref: false })]);
+    await Promise.race([this.#start?.catch(() => undefined), delay(startupGraceMs, undefined, { ref: false })]);
     await this.#pause();
     await this.network.stop();
     await this.database.stop();
@@ -146,9 +146,14 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
 
   async #run(dataSource: DataSource, signal: AbortSignal): Promise<void> {
     const { log, state, onStarted } = await this.#engine.open(dataSource, this.#parts(), signal);
-    const givenIndexes = new GivenIndexes(log.identity.clusterId, () => state.machine);
-    const barrier = new ReadBarrier(log, this.applied, (index) => givenIndexes.refuseForeign(index), this.observed);
-    this.#started = { log, state, barrier, givenIndexes };
+    const issuedIndexes = new IssuedIndexes(log.identity.clusterId, () => state.machine);
+    const barrier = new ReadBarrier(
+      log,
+      this.applied,
+      (index) => issuedIndexes.rejectForeignIndex(index),
+      this.observed,
+    );
+    this.#started = { log, state, barrier, issuedIndexes };
     this.applied.raise(state.appliedIndex);
     this.clock.follow(state.machine.position.lastAtMs);
     this.events.emitReplaced(state.appliedIndex);
@@ -163,20 +168,20 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     const { clock, hashCheckpoints, observed, applied } = this;
     const onReplaced = (index: number): void => this.#onStateReplaced(index);
     const onBehind = (reason: string): void => this.#reload(reason);
-    return { clock, hashCheckpoints, observed, shownIndex: applied.value, onReplaced, onBehind };
+    return { clock, hashCheckpoints, observed, exposedIndex: applied.value, onReplaced, onBehind };
   }
 
   /** Reloads the state from the tables, because the log no longer continues from this replica's applied index. */
   #reload(reason: string): void {
-    if (this.#behind !== undefined || this.#stopping.signal.aborted) return;
-    this.#behind = reason;
+    if (this.#reloadReason !== undefined || this.#stopping.signal.aborted) return;
+    this.#reloadReason = reason;
     this.logger.warn(`reloading state: ${reason}`);
     this.readiness.wait('The state is being reloaded.');
-    const before = this.#start;
+    const previousStart = this.#start;
     this.#start = (async () => {
-      await before?.catch(nothing);
+      await previousStart?.catch(noop);
       await this.#pause();
-      this.#behind = undefined;
+      this.#reloadReason = undefined;
       await this.#run(this.database.dataSource, this.#stopping.signal);
     })();
     this.#start.catch(this.options.onFatal);
@@ -184,7 +189,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
 
   /** Stops everything that uses the log or the state. */
   async #pause(): Promise<void> {
-    clearInterval(this.#confirming);
+    clearInterval(this.#confirmTimer);
     await this.tasks.stop();
     await this.#started?.log.stop();
     await this.#started?.state.persister.stop();
@@ -202,14 +207,14 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     this.readiness.wait(reason);
     await this.#pause();
     const changed = change(this.#engine, dataSource);
-    const ended = changed.then(nothing, nothing);
-    this.#start = ended.then(() => this.#run(dataSource, this.#stopping.signal));
+    const settled = changed.then(noop, noop);
+    this.#start = settled.then(() => this.#run(dataSource, this.#stopping.signal));
     await this.#start.catch(this.options.onFatal);
     return changed;
   }
 
   get #engine(): LogEngine {
-    return this.sharesDatabase ? this.sharedLog : this.ownLog;
+    return this.sharesDatabase ? this.databaseEngine : this.raftEngine;
   }
 
   #onStateReplaced(appliedIndex: number): void {
@@ -223,7 +228,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     const { members } = log.status();
     const isAlone = members.length === 1;
     if (!isAlone && !this.network.hasPeers)
-      throw new WrongSetting(
+      throw new InvalidSettingError(
         'CLUSTER_SECRET',
         'no value',
         `the cluster secret, because the log in DATA_DIR belongs to a cluster with ${members.length} members`,
@@ -241,8 +246,8 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
       await this.tasks.start(leads, () => barrier.confirm());
     }
     this.readiness.open();
-    this.#confirming = setInterval(() => void this.#confirm(barrier), confirmEveryMs);
-    this.#confirming.unref();
+    this.#confirmTimer = setInterval(() => void this.#confirm(barrier), confirmIntervalMs);
+    this.#confirmTimer.unref();
     if (!isAlone) void this.tasks.start(leads, () => barrier.confirm());
   }
 
@@ -265,7 +270,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   apply(entries: readonly CommittedEntry[]): readonly Applied[] {
     const { state, log } = this.#running;
     const leads = (): boolean => log.status().role === 'leader';
-    const results = this.observed.traces.applying(entries, leads, () => state.apply(entries));
+    const results = this.observed.traces.traceApply(entries, leads, () => state.apply(entries));
     for (const applied of results) {
       this.events.publish(applied.events);
       for (const listener of this.#listeners) listener(applied);

@@ -10,10 +10,10 @@ import { ConsensusService } from './consensus.service';
 import { DomainEvents } from './domain-events';
 import { History } from './history';
 import { LeaderTasks } from './leader-tasks';
-import { OwnLog } from './own-log';
+import { RaftLogEngine } from './raft-log-engine';
 import { LogBootstrap } from './peers/log-bootstrap';
 import { PeerNetwork } from './peers/peer-network';
-import { SharedLog } from './shared/shared-log';
+import { DatabaseLogEngine } from './shared-database/database-log-engine';
 import { Spool } from './spool';
 
 @Global()
@@ -34,8 +34,8 @@ export class ConsensusModule {
         ConsensusNode,
         ConsensusService,
         History,
-        OwnLog,
-        SharedLog,
+        RaftLogEngine,
+        DatabaseLogEngine,
         Spool,
       ],
       exports: [

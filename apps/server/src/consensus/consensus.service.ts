@@ -9,18 +9,18 @@ import type { ReadConsistency, RequestContext, RequestIdentity } from '../common
 import { reject, Rejected } from '../common/problems/rejected';
 import { inSpan, tracing } from '../common/tracing';
 import type { CommandDefinition, CommandResult, Permission, PermissionSubject } from './command';
-import type { Succeeding } from './command';
-import { proposable, understoodSince } from './command';
+import type { VersionChain } from './command';
+import { selectCommandVersion, minClusterVersion } from './command';
 import { observedBarrier } from './observed-barrier';
 import { ConsensusNode } from './consensus-node';
 import type { Envelope } from './envelope';
-import { writeEnvelope } from './envelope';
-import type { KeptOutcome, Outcome } from './outcome-window';
-import { markedSince } from './outcome-window';
+import { serializeEnvelope } from './envelope';
+import type { StoredOutcome, Outcome } from './outcome-window';
+import { keyedFingerprintsSince } from './outcome-window';
 import type { Applied } from './state-machine';
 import { requireStorable } from './persister/storable';
 import type { StateView } from './state/state';
-import { refuse } from './succession/given-indexes';
+import { rejectIndex } from './succession/issued-indexes';
 
 /** The outcome of an applied command. */
 export interface Executed<Result> {
@@ -86,7 +86,7 @@ export class ConsensusService {
   }
 
   /** Returns the caller for the API token with this hash. Rejects with `unauthenticated` or `token-expired`. */
-  callerWith(tokenHash: string): Caller {
+  callerForToken(tokenHash: string): Caller {
     const { tokens } = this.node.machine.registry;
     const tokenId =
       tokens.idOf(this.state, tokenHash) ?? reject('unauthenticated', 'This API token is invalid or has been revoked.');
@@ -109,11 +109,11 @@ export class ConsensusService {
   }
 
   /** Rejects with `index-not-reached` if this cluster cannot have issued the index. */
-  async requireGiven(index: number, deadline: Deadline): Promise<void> {
-    this.node.givenIndexes.refuseForeign(index);
-    const late = (): never => reject('index-not-reached', `This node is at index ${this.appliedIndex}.`);
-    const isForeign = await beforeDeadline(deadline, this.isAheadOfAll(index), late);
-    if (isForeign) refuse(`${index} was issued by another cluster: this cluster is at index ${this.appliedIndex}`);
+  async requireIssuedIndex(index: number, deadline: Deadline): Promise<void> {
+    this.node.issuedIndexes.rejectForeignIndex(index);
+    const onTimeout = (): never => reject('index-not-reached', `This node is at index ${this.appliedIndex}.`);
+    const isForeign = await beforeDeadline(deadline, this.isAheadOfAll(index), onTimeout);
+    if (isForeign) rejectIndex(`${index} was issued by another cluster: this cluster is at index ${this.appliedIndex}`);
   }
 
   /** Waits until PostgreSQL contains all changes up to the index, which defaults to the applied index. */
@@ -125,21 +125,21 @@ export class ConsensusService {
 
   /** Returns the result of this request's command if it was already applied. Throws `Rejected` if it was rejected. */
   findRepeated<Result extends CommandResult>(context: RequestIdentity): Executed<Result> | undefined {
-    const kept = this.keptOutcome(context);
-    return kept && toExecuted<Result>(kept.index, kept.outcome, true);
+    const stored = this.findStoredOutcome(context);
+    return stored && toExecuted<Result>(stored.index, stored.outcome, true);
   }
 
   /** Returns the stored outcome of this request's command, if it was already applied. */
-  keptOutcome({ commandId, fingerprint, isOfThisRequest }: RequestIdentity): KeptOutcome | undefined {
-    const kept = this.node.machine.window.find(commandId);
-    if (kept && kept.fingerprint !== fingerprint && !isOfThisRequest?.(kept.fingerprint))
+  findStoredOutcome({ commandId, fingerprint, matchesStored }: RequestIdentity): StoredOutcome | undefined {
+    const stored = this.node.machine.window.find(commandId);
+    if (stored && stored.fingerprint !== fingerprint && !matchesStored?.(stored.fingerprint))
       reject('idempotency-mismatch');
-    return kept;
+    return stored;
   }
 
   /** Rejects with `cluster-upgrading` until every member of the cluster supports the command. */
-  requireUnderstood(command: Succeeding): void {
-    if (this.state.clusterVersion < understoodSince(command)) reject('cluster-upgrading', { retryAfterSeconds: 5 });
+  requireSupported(command: VersionChain): void {
+    if (this.state.clusterVersion < minClusterVersion(command)) reject('cluster-upgrading', { retryAfterSeconds: 5 });
   }
 
   /** Returns the outcome that the command would have in the current state, without proposing or changing anything. */
@@ -148,8 +148,8 @@ export class ConsensusService {
     payload: Payload,
     { commandId: id, actorId: actor, token, requestId, fingerprint }: RequestContext,
   ): Outcome<Result> {
-    const by = { actor, token: token?.tokenId };
-    const envelope = { id, type, version, ...by, requestId, trace: null, fingerprint, birthIndex: 0, payload };
+    const caller = { actor, token: token?.tokenId };
+    const envelope = { id, type, version, ...caller, requestId, trace: null, fingerprint, birthIndex: 0, payload };
     return this.node.machine.dryRun(envelope, this.now).outcome as Outcome<Result>;
   }
 
@@ -167,9 +167,9 @@ export class ConsensusService {
     const { commandId: id, actorId: actor, token, requestId, trace, plainHash } = context;
     // Nodes on an older release can recognize a retried request only by its plain hash.
     const fingerprint =
-      this.state.clusterVersion < markedSince ? (plainHash ?? context.fingerprint) : context.fingerprint;
+      this.state.clusterVersion < keyedFingerprintsSince ? (plainHash ?? context.fingerprint) : context.fingerprint;
     const envelope: Envelope = {
-      ...proposable(command, payload, this.state.clusterVersion),
+      ...selectCommandVersion(command, payload, this.state.clusterVersion),
       id,
       actor,
       token: token?.tokenId,
@@ -185,9 +185,9 @@ export class ConsensusService {
     } catch (error) {
       // Another node may have proposed the same request with a different kind of fingerprint.
       if (!(error instanceof Rejected && error.code === 'idempotency-mismatch')) throw error;
-      const known = this.findRepeated<Result>(context);
-      if (!known) throw error;
-      return known;
+      const earlier = this.findRepeated<Result>(context);
+      if (!earlier) throw error;
+      return earlier;
     }
   }
 
@@ -198,7 +198,7 @@ export class ConsensusService {
   ): Promise<Executed<Result>> {
     const id = randomUUID();
     const envelope: Envelope = {
-      ...proposable(command, payload, this.state.clusterVersion),
+      ...selectCommandVersion(command, payload, this.state.clusterVersion),
       id,
       actor: null,
       requestId: `system-${id}`,
@@ -210,22 +210,22 @@ export class ConsensusService {
   }
 
   async #propose<Result extends CommandResult>(envelope: Envelope, deadline: Deadline): Promise<Executed<Result>> {
-    if (deadline.isOver) reject('timeout');
+    if (deadline.isExpired) reject('timeout');
     if (this.node.persister.isBlocked) {
       const detail = "This node's database is unavailable, and its write buffer is full.";
       reject('overloaded', { detail, retryAfterSeconds: 1 });
     }
     requireStorable(envelope);
     // An exception in `apply` would halt every node. With a dry run first, it fails only this request.
-    const refusal = this.node.persister.refusal(this.node.machine.dryRun(envelope, this.now).changes);
-    if (refusal !== undefined)
-      throw new Error(`the command would write a value that the database cannot store: ${refusal}`);
+    const unstorableReason = this.node.persister.findUnstorable(this.node.machine.dryRun(envelope, this.now).changes);
+    if (unstorableReason !== undefined)
+      throw new Error(`the command would write a value that the database cannot store: ${unstorableReason}`);
     const encoded = encode(envelope);
     deadline.markProposed();
     const data = encoded instanceof Uint8Array ? encoded : await encoded;
     const proposed = this.node.log.propose(data, { deadlineMs: deadline.endsAt });
     const { index, result } = await translateErrors(
-      proposed.catch((error: unknown) => this.#findInstalled(envelope, error)),
+      proposed.catch((error: unknown) => this.#findOutcomeAfterSnapshot(envelope, error)),
     );
     if (!result.outcome) throw new Error('a command was applied without an outcome');
     return toExecuted<Result>(index, result.outcome, result.duplicate);
@@ -236,26 +236,26 @@ export class ConsensusService {
    * Idempotency-Key, the entry may belong to an earlier request. The command then counts as repeated, because this node
    * lacks any secret that only the first response contains.
    */
-  #findInstalled(
+  #findOutcomeAfterSnapshot(
     { id, fingerprint }: Envelope,
     error: unknown,
   ): { index: number; result: Pick<Applied, 'outcome' | 'duplicate'> } {
-    const kept = this.node.machine.window.find(id);
-    if (kept?.fingerprint !== fingerprint) throw error;
-    return { index: kept.index, result: { outcome: kept.outcome, duplicate: fingerprint !== id } };
+    const stored = this.node.machine.window.find(id);
+    if (stored?.fingerprint !== fingerprint) throw error;
+    return { index: stored.index, result: { outcome: stored.outcome, duplicate: fingerprint !== id } };
   }
 }
 
 const systemTimeoutMs = 10_000;
 /** A command of at least this length is encoded in one event loop turn and proposed in another. */
-const longText = 512 * 1024;
+const largeCommandChars = 512 * 1024;
 
 function encode(envelope: Envelope): Uint8Array | Promise<Uint8Array> {
-  const text = writeEnvelope(envelope);
-  return text.length < longText ? Buffer.from(text, 'utf8') : encodeLong(text);
+  const text = serializeEnvelope(envelope);
+  return text.length < largeCommandChars ? Buffer.from(text, 'utf8') : encodeLarge(text);
 }
 
-async function encodeLong(text: string): Promise<Uint8Array> {
+async function encodeLarge(text: string): Promise<Uint8Array> {
   await setImmediate();
   const data = proposalMemory(Buffer.byteLength(text));
   data.write(text, 'utf8');

@@ -7,12 +7,12 @@ type TracedEntry = Pick<CommittedEntry, 'index' | 'data'>;
 /**
  * Bounds the tracked entries, because some never complete: after a leader change, or while a database is unavailable.
  */
-const mostKept = 1_000;
+const maxTrackedEntries = 1_000;
 
 const marker = Buffer.from('"trace":');
 const traceparentLength = 55;
 const quote = 0x22;
-const one = 0x31;
+const digitOne = 0x31;
 
 /**
  * Returns the envelope's traceparent if it is sampled, without parsing the JSON. The first match is always correct:
@@ -25,7 +25,7 @@ export function sampledTraceOf(data: Uint8Array | null): string | undefined {
   const from = start + marker.length + 1;
   const end = from + traceparentLength;
   // A sampled traceparent ends in 01, because no other flag is in use.
-  if (start < 0 || bytes[from - 1] !== quote || bytes[end - 1] !== one || bytes[end] !== quote) return undefined;
+  if (start < 0 || bytes[from - 1] !== quote || bytes[end - 1] !== digitOne || bytes[end] !== quote) return undefined;
   return bytes.toString('latin1', from, end);
 }
 
@@ -37,9 +37,9 @@ export class EntryTraces {
   readonly #writing = new Map<number, number>();
   readonly #applied = new Map<number, string>();
 
-  writing(entries: readonly TracedEntry[], startedAt: number): void {
+  recordWriteStart(entries: readonly TracedEntry[], startedAt: number): void {
     if (!tracing()) return;
-    for (const { index, data } of entries) if (sampledTraceOf(data)) keep(this.#writing, index, startedAt);
+    for (const { index, data } of entries) if (sampledTraceOf(data)) setBounded(this.#writing, index, startedAt);
   }
 
   recordWrite(entries: readonly TracedEntry[], startedAt: number): void {
@@ -48,14 +48,18 @@ export class EntryTraces {
     const now = performance.now();
     for (const { index, data } of entries) {
       const trace = sampledTraceOf(data);
-      if (trace) tracer.record('sync', trace, startedAt, now, { ...at(index), [entriesOf]: entries.length });
+      if (trace)
+        tracer.record('sync', trace, startedAt, now, {
+          ...indexAttribute(index),
+          [batchEntriesAttribute]: entries.length,
+        });
     }
   }
 
   /**
    * Only the leader (`leads`) records a `replicate` span, which runs from its own write until a quorum has the entry.
    */
-  applying<T>(entries: readonly CommittedEntry[], leads: () => boolean, apply: () => T): T {
+  traceApply<T>(entries: readonly CommittedEntry[], leads: () => boolean, apply: () => T): T {
     const tracer = tracing();
     if (!tracer) return apply();
     const startedAt = performance.now();
@@ -67,9 +71,12 @@ export class EntryTraces {
       const replicatedFrom = this.#writing.get(index);
       this.#writing.delete(index);
       if (replicatedFrom !== undefined && leads())
-        tracer.record('replicate', trace, replicatedFrom, startedAt, at(index));
-      tracer.record('apply', trace, startedAt, endedAt, { ...at(index), [entriesOf]: entries.length });
-      keep(this.#applied, index, trace);
+        tracer.record('replicate', trace, replicatedFrom, startedAt, indexAttribute(index));
+      tracer.record('apply', trace, startedAt, endedAt, {
+        ...indexAttribute(index),
+        [batchEntriesAttribute]: entries.length,
+      });
+      setBounded(this.#applied, index, trace);
     }
     return result;
   }
@@ -78,21 +85,21 @@ export class EntryTraces {
     const tracer = tracing();
     if (!tracer || this.#applied.size === 0) return;
     const now = performance.now();
-    const attributes = { [entriesOf]: to - from, 'config_guardian.durable': durable };
+    const attributes = { [batchEntriesAttribute]: to - from, 'config_guardian.durable': durable };
     for (const [index, trace] of this.#applied) {
       if (index > to) continue;
       this.#applied.delete(index);
-      tracer.record('persist', trace, startedAt, now, { ...at(index), ...attributes });
+      tracer.record('persist', trace, startedAt, now, { ...indexAttribute(index), ...attributes });
     }
   }
 }
 
-const entriesOf = 'config_guardian.batch.entries';
-const at = (index: number) => ({ 'config_guardian.log.index': index });
+const batchEntriesAttribute = 'config_guardian.batch.entries';
+const indexAttribute = (index: number) => ({ 'config_guardian.log.index': index });
 
-function keep<Value>(kept: Map<number, Value>, index: number, value: Value): void {
-  kept.set(index, value);
-  if (kept.size <= mostKept) return;
-  const [oldest] = kept.keys();
-  if (oldest !== undefined) kept.delete(oldest);
+function setBounded<Value>(map: Map<number, Value>, index: number, value: Value): void {
+  map.set(index, value);
+  if (map.size <= maxTrackedEntries) return;
+  const [oldest] = map.keys();
+  if (oldest !== undefined) map.delete(oldest);
 }

@@ -19,12 +19,12 @@ export interface Envelope<Payload extends object = object> {
 }
 
 /** Serializes an envelope as JSON with a fixed field order. The log stores it as UTF-8. */
-export function writeEnvelope(envelope: Envelope): string {
+export function serializeEnvelope(envelope: Envelope): string {
   const { id, type, version, actor, token, requestId, trace, fingerprint, birthIndex, payload } = envelope;
   return JSON.stringify({ id, type, version, actor, token, requestId, trace, fingerprint, birthIndex, payload });
 }
 
-export const encodeEnvelope = (envelope: Envelope): Uint8Array => Buffer.from(writeEnvelope(envelope), 'utf8');
+export const encodeEnvelope = (envelope: Envelope): Uint8Array => Buffer.from(serializeEnvelope(envelope), 'utf8');
 
 export function decodeEnvelope(data: Uint8Array): Envelope {
   return JSON.parse(Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8')) as Envelope;

@@ -2,8 +2,8 @@
 export type CheckpointHashes = ReadonlyMap<number, string>;
 
 /** Every node records its hash at each index that is a multiple of this, and keeps the most recent hashes. */
-const everyEntries = 64;
-const kept = 64;
+const checkpointInterval = 64;
+const maxCheckpoints = 64;
 
 /** This node's state hashes at the checkpoint indexes that all nodes share. */
 export class HashCheckpoints {
@@ -11,9 +11,9 @@ export class HashCheckpoints {
 
   /** Call this after each applied entry. The hash is computed only at checkpoint indexes. */
   record(index: number, hash: () => string): void {
-    if (index % everyEntries !== 0) return;
+    if (index % checkpointInterval !== 0) return;
     this.#hashes.set(index, hash());
-    if (this.#hashes.size <= kept) return;
+    if (this.#hashes.size <= maxCheckpoints) return;
     const [oldest] = this.#hashes.keys();
     if (oldest !== undefined) this.#hashes.delete(oldest);
   }
@@ -23,7 +23,7 @@ export class HashCheckpoints {
   }
 
   /** Discards all hashes. Call this when the state is replaced. */
-  forget(): void {
+  clear(): void {
     this.#hashes.clear();
   }
 }

@@ -32,23 +32,23 @@ describe('History', () => {
     await database.drop();
   });
 
-  const standAt = (index: number) => dataSource.query('UPDATE raft_meta SET applied_index = $1', [index]);
+  const setAppliedIndex = (index: number) => dataSource.query('UPDATE raft_meta SET applied_index = $1', [index]);
   const recordsAt = (index: number, milliseconds = 10_000) =>
     history.at(index, Deadline.after(milliseconds), (transaction) => transaction.count(AuditRecordEntity));
 
   it('waits until the transaction sees the index, without holding a connection', async () => {
-    await standAt(2);
+    await setAppliedIndex(2);
     const records = recordsAt(3);
     expect(await recordsAt(2)).toBe(3);
-    await standAt(3);
+    await setAppliedIndex(3);
     expect(await records).toBe(3);
   });
 
   it('rejects with not-ready at the deadline', async () => {
-    await standAt(2);
+    await setAppliedIndex(2);
     const outcome = { code: 'not-ready', detail: { retryAfterSeconds: 1 } };
     await expect(recordsAt(3, 60)).rejects.toMatchObject(outcome);
-    await standAt(3);
+    await setAppliedIndex(3);
   });
 
   it('runs all queries in one read-only snapshot and always ends the transaction', async () => {

@@ -9,7 +9,7 @@ import { withSettings } from '../database/session-settings';
 import { ConsensusService } from './consensus.service';
 
 /** The delay between attempts. After a PostgreSQL crash, the persister soon rewrites the lost rows. */
-const pauseMs = 25;
+const retryDelayMs = 25;
 
 type Query<T> = (transaction: EntityManager) => Promise<T>;
 
@@ -18,7 +18,7 @@ type Query<T> = (transaction: EntityManager) => Promise<T>;
  * query has an index in the right order. With outdated statistics, PostgreSQL would otherwise scan and sort the whole
  * table.
  */
-const beginAndAskIndex = `BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY;
+const beginAndSelectIndex = `BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY;
   SET LOCAL enable_sort = off;
   SELECT applied_index FROM raft_meta WHERE id = 1`;
 
@@ -39,9 +39,9 @@ export class History {
       await this.consensus.waitForFlush(deadline, index);
       const found = await this.#readAt(index, query);
       if (found) return found.result;
-      if (deadline.remainingMs <= pauseMs)
+      if (deadline.remainingMs <= retryDelayMs)
         reject('not-ready', { detail: "This node's database is catching up.", retryAfterSeconds: 1 });
-      await delay(pauseMs);
+      await delay(retryDelayMs);
     }
   }
 
@@ -52,17 +52,17 @@ export class History {
   async #readAt<T>(index: number, query: Query<T>): Promise<{ readonly result: T } | undefined> {
     const runner = this.database.dataSource.createQueryRunner();
     const client = (await runner.connect()) as PoolClient;
-    const begun = client.query(withSettings(client, beginAndAskIndex));
-    const asked = query(runner.manager);
+    const begun = client.query(withSettings(client, beginAndSelectIndex));
+    const pendingResult = query(runner.manager);
     // Nothing was written, so roll back. If that fails, the connection is broken and the pool discards it.
-    const over = async (): Promise<void> => {
+    const finish = async (): Promise<void> => {
       await client.query('ROLLBACK').catch(() => undefined);
       await runner.release();
     };
-    void Promise.allSettled([begun, asked]).then(over);
+    void Promise.allSettled([begun, pendingResult]).then(finish);
     // The driver's types do not reflect that a multi-statement query returns one result per statement.
     const meta = ((await begun) as unknown as QueryResult<{ applied_index: string }>[]).at(-1);
     const appliedIndex = Number(meta?.rows[0]?.applied_index ?? 0);
-    return appliedIndex < index ? undefined : { result: await asked };
+    return appliedIndex < index ? undefined : { result: await pendingResult };
   }
 }

@@ -16,24 +16,24 @@ const intervalMs = 500;
  * A state that is not confirmed within this time is not keeping up with the log, for example because its database is
  * unavailable.
  */
-const confirmMs = 5_000;
+const confirmTimeoutMs = 5_000;
 /**
  * How long shutdown waits for a running task. The task may be blocked on the log, which is closed only after the tasks
  * stop, and closing it unblocks the task.
  */
-const stopMs = 1_000;
+const stopTimeoutMs = 1_000;
 
 @Injectable()
 export class LeaderTasks {
   readonly #tasks: LeaderTask[] = [];
   #timer: NodeJS.Timeout | undefined;
   #round: Promise<void> | undefined;
-  #isWanted = false;
+  #isRoundRequested = false;
   #isStopped = true;
   #isLeader: () => boolean = () => false;
   #confirm: () => Promise<unknown> = () => Promise.resolve();
   /** Cancels the wait for a confirmation. */
-  #giveUp: () => void = () => undefined;
+  #cancelConfirmation: () => void = () => undefined;
 
   constructor(private readonly logger: PinoLogger) {}
 
@@ -55,10 +55,10 @@ export class LeaderTasks {
 
   /** Starts a round immediately, because there may be work to do. */
   wake(): void {
-    this.#isWanted = true;
+    this.#isRoundRequested = true;
     if (this.#isStopped || this.#round) return;
     clearTimeout(this.#timer);
-    this.#round = this.#rounds().then(() => {
+    this.#round = this.#runRounds().then(() => {
       this.#round = undefined;
       if (this.#isStopped) return;
       this.#timer = setTimeout(() => this.wake(), intervalMs);
@@ -70,14 +70,14 @@ export class LeaderTasks {
   async stop(): Promise<void> {
     this.#isStopped = true;
     clearTimeout(this.#timer);
-    this.#giveUp();
-    const late = new Promise<void>((resolve) => setTimeout(resolve, stopMs).unref());
-    await Promise.race([this.#round, late]);
+    this.#cancelConfirmation();
+    const timeout = new Promise<void>((resolve) => setTimeout(resolve, stopTimeoutMs).unref());
+    await Promise.race([this.#round, timeout]);
   }
 
-  async #rounds(): Promise<void> {
-    while (this.#isWanted && !this.#isStopped) {
-      this.#isWanted = false;
+  async #runRounds(): Promise<void> {
+    while (this.#isRoundRequested && !this.#isStopped) {
+      this.#isRoundRequested = false;
       await this.#perform();
     }
   }
@@ -99,12 +99,12 @@ export class LeaderTasks {
 
   #isConfirmed(): Promise<boolean> {
     return new Promise((resolve) => {
-      const timer = setTimeout(() => resolve(false), confirmMs);
+      const timer = setTimeout(() => resolve(false), confirmTimeoutMs);
       const settle = (isConfirmed: boolean) => (): void => {
         clearTimeout(timer);
         resolve(isConfirmed);
       };
-      this.#giveUp = settle(false);
+      this.#cancelConfirmation = settle(false);
       this.#confirm().then(settle(true), settle(false));
     });
   }

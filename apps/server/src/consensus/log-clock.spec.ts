@@ -68,11 +68,11 @@ describe('LogClock', () => {
     jest.advanceTimersByTime(10_000);
     clock.follow(ahead);
     expect(clock.now).toBe(ahead + 9_000);
-    const right = new LogClock(() => undefined);
-    right.follow(Date.now());
-    const before = right.now;
+    const correctClock = new LogClock(() => undefined);
+    correctClock.follow(Date.now());
+    const before = correctClock.now;
     jest.setSystemTime(Date.now() - 60 * minute);
     jest.advanceTimersByTime(10_000);
-    expect(right.now).toBe(before + 9_000);
+    expect(correctClock.now).toBe(before + 9_000);
   });
 });

@@ -1,16 +1,16 @@
 import { uptime } from 'node:os';
 
 /** Clocks synchronized by NTP differ by much less than this. */
-const toleratedMs = 2_000;
-const toldEveryMs = 600_000;
+const toleranceMs = 2_000;
+const warnIntervalMs = 600_000;
 /**
  * The rate at which log time advances while it is ahead of the system clock. A one-minute lead is gone after ten
  * minutes.
  */
-const slowed = 0.9;
+const slewRate = 0.9;
 /** A forward clock jump larger than this is accepted only after it has persisted for a minute. */
-const largestJumpMs = 3_600_000;
-const lastingMs = 60_000;
+const maxJumpMs = 3_600_000;
+const jumpConfirmationMs = 60_000;
 
 /**
  * How long this machine has been suspended. Linux counts that time in its uptime but not in the monotonic clock. On
@@ -28,7 +28,7 @@ const suspendedMs = (): number => (process.platform === 'linux' ? uptime() * 1_0
  */
 export class LogClock {
   #newest = { at: 0, seenAtMs: 0 };
-  #toldAt = -Infinity;
+  #warnedAt = -Infinity;
   /** The accepted offset between the wall clock and the monotonic clock. */
   #epoch = Date.now() - performance.now();
   #suspendedMs = suspendedMs();
@@ -39,16 +39,16 @@ export class LogClock {
 
   /** `at` is the timestamp of an applied entry, in milliseconds since the epoch. */
   follow(at: number): void {
-    if (at >= this.#slowed) this.#newest = { at, seenAtMs: performance.now() };
+    if (at >= this.#slewedTime) this.#newest = { at, seenAtMs: performance.now() };
     const { aheadMs } = this;
-    if (aheadMs <= toleratedMs || performance.now() - this.#toldAt < toldEveryMs) return;
-    this.#toldAt = performance.now();
+    if (aheadMs <= toleranceMs || performance.now() - this.#warnedAt < warnIntervalMs) return;
+    this.#warnedAt = performance.now();
     this.warn(aheadMs);
   }
 
   /** The timestamp for a new entry, in milliseconds since the epoch. */
   get now(): number {
-    return Math.max(this.#believed, Math.floor(this.#slowed));
+    return Math.max(this.#acceptedTime, Math.floor(this.#slewedTime));
   }
 
   /** How far log time is ahead of this machine's clock, or 0 if it is not ahead. */
@@ -56,13 +56,13 @@ export class LogClock {
     return Math.max(0, this.now - Date.now());
   }
 
-  get #believed(): number {
-    const [clock, steady] = [Date.now(), performance.now()];
-    const epoch = clock - steady;
+  get #acceptedTime(): number {
+    const [clock, monotonic] = [Date.now(), performance.now()];
+    const epoch = clock - monotonic;
     const jumpMs = epoch - this.#epoch;
-    if (jumpMs > largestJumpMs && !this.#hasSleptFor(jumpMs - largestJumpMs)) {
-      this.#jumpedAt ??= steady;
-      if (steady - this.#jumpedAt < lastingMs) return Math.round(this.#epoch + steady);
+    if (jumpMs > maxJumpMs && !this.#hasSleptFor(jumpMs - maxJumpMs)) {
+      this.#jumpedAt ??= monotonic;
+      if (monotonic - this.#jumpedAt < jumpConfirmationMs) return Math.round(this.#epoch + monotonic);
     }
     this.#jumpedAt = undefined;
     this.#epoch = epoch;
@@ -77,8 +77,8 @@ export class LogClock {
     return hasSlept;
   }
 
-  get #slowed(): number {
+  get #slewedTime(): number {
     const { at, seenAtMs } = this.#newest;
-    return at + (performance.now() - seenAtMs) * slowed;
+    return at + (performance.now() - seenAtMs) * slewRate;
   }
 }

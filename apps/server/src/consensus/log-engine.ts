@@ -4,13 +4,13 @@ import type { HashCheckpoints } from './hash-checkpoints';
 import type { LogClock } from './log-clock';
 import type { NodeObservation } from './node-observation';
 import type { NodeState } from './node-state';
-import type { SharedState } from './shared/shared-state';
+import type { SharedState } from './shared-database/shared-state';
 import type { Applied } from './state-machine';
 
 /** The parts of a node that its log and state need. */
 export interface NodeParts {
   /** The highest index that this process has exposed to clients. */
-  readonly shownIndex: number;
+  readonly exposedIndex: number;
   readonly clock: LogClock;
   readonly hashCheckpoints: HashCheckpoints;
   readonly observed: NodeObservation;

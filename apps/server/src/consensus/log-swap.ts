@@ -8,9 +8,9 @@ import type { NodeIdentity } from './persister/meta';
 import { readMeta } from './stored-rows';
 
 /** The staging directory that holds a new log until the database has been switched to it. */
-const nextTo = (logDirectory: string): string => `${logDirectory}.next`;
+const stagingDirectoryOf = (logDirectory: string): string => `${logDirectory}.next`;
 
-export type SettledSwap = 'none' | 'finished' | 'undone';
+export type SwapRecovery = 'none' | 'finished' | 'undone';
 
 /**
  * Replaces the log and the database together, in three steps: write the new log, let `changeDatabase` change the
@@ -24,10 +24,10 @@ export async function swapLog<Result>(
   changeDatabase: () => Promise<Result>,
   fileSystem: FileSystem = new RealFileSystem(),
 ): Promise<Result> {
-  removeNext(logDirectory, fileSystem);
-  writeContinuedLog(nextTo(logDirectory), begin, fileSystem);
+  removeStagedLog(logDirectory, fileSystem);
+  writeContinuedLog(stagingDirectoryOf(logDirectory), begin, fileSystem);
   const result = await changeDatabase();
-  moveIn(logDirectory, fileSystem);
+  activateStagedLog(logDirectory, fileSystem);
   return result;
 }
 
@@ -35,36 +35,36 @@ export async function swapLog<Result>(
  * Completes or reverts an interrupted swap, depending on which log the database belongs to. Call this before opening
  * the log.
  */
-export async function settleLogSwap(
+export async function recoverLogSwap(
   logDirectory: string,
   dataSource: DataSource,
   fileSystem: FileSystem = new RealFileSystem(),
-): Promise<SettledSwap> {
-  if (!existsSync(nextTo(logDirectory))) return 'none';
+): Promise<SwapRecovery> {
+  if (!existsSync(stagingDirectoryOf(logDirectory))) return 'none';
   const unlock = await fileSystem.lock(dirname(logDirectory));
   try {
-    return await settleHeld(logDirectory, dataSource, fileSystem);
+    return await recoverLogSwapLocked(logDirectory, dataSource, fileSystem);
   } finally {
     unlock();
   }
 }
 
 /** Like `recoverLogSwap`, for a caller that already holds the directory lock. */
-export async function settleHeld(
+export async function recoverLogSwapLocked(
   logDirectory: string,
   dataSource: DataSource,
   fileSystem: FileSystem = new RealFileSystem(),
-): Promise<SettledSwap> {
-  const next = nextTo(logDirectory);
-  if (!existsSync(next)) return 'none';
+): Promise<SwapRecovery> {
+  const staged = stagingDirectoryOf(logDirectory);
+  if (!existsSync(staged)) return 'none';
   const owner = await ownerOf(dataSource);
-  if (owner && (await isOf(next, owner, fileSystem))) {
-    moveIn(logDirectory, fileSystem);
+  if (owner && (await belongsTo(staged, owner, fileSystem))) {
+    activateStagedLog(logDirectory, fileSystem);
     return 'finished';
   }
-  if (owner && (await isOf(logDirectory, owner, fileSystem))) removeNext(logDirectory, fileSystem);
+  if (owner && (await belongsTo(logDirectory, owner, fileSystem))) removeStagedLog(logDirectory, fileSystem);
   // The empty database may be the wrong one, so keep the staged log: it could be the only copy.
-  else if (!owner) moveAside(logDirectory, next, 'unused', fileSystem);
+  else if (!owner) moveAside(logDirectory, staged, 'unused', fileSystem);
   // The database belongs to neither log. Leave both untouched; opening the database will fail.
   else return 'none';
   return 'undone';
@@ -85,7 +85,7 @@ async function ownerOf(dataSource: DataSource): Promise<NodeIdentity | undefined
  * An incomplete staged log is unreadable. That is safe to treat as no match, because the database is changed only after
  * the log is complete.
  */
-async function isOf(directory: string, owner: NodeIdentity, fileSystem: FileSystem): Promise<boolean> {
+async function belongsTo(directory: string, owner: NodeIdentity, fileSystem: FileSystem): Promise<boolean> {
   if (!logExists(directory, fileSystem)) return false;
   const log = await StoppedLog.open(directory, fileSystem).catch(() => undefined);
   if (log === undefined) return false;
@@ -94,20 +94,20 @@ async function isOf(directory: string, owner: NodeIdentity, fileSystem: FileSyst
   return owner.clusterId === clusterId && owner.nodeId === nodeId && owner.incarnation === incarnation;
 }
 
-function moveIn(logDirectory: string, fileSystem: FileSystem): void {
+function activateStagedLog(logDirectory: string, fileSystem: FileSystem): void {
   if (logExists(logDirectory, fileSystem)) moveAside(logDirectory, logDirectory, 'before', fileSystem);
   else rmSync(logDirectory, { recursive: true, force: true });
-  fileSystem.rename(nextTo(logDirectory), logDirectory);
+  fileSystem.rename(stagingDirectoryOf(logDirectory), logDirectory);
   fileSystem.syncDirectory(dirname(logDirectory));
 }
 
-function moveAside(logDirectory: string, directory: string, what: 'before' | 'unused', fileSystem: FileSystem): void {
+function moveAside(logDirectory: string, directory: string, suffix: 'before' | 'unused', fileSystem: FileSystem): void {
   const time = new Date().toISOString().replaceAll(':', '-');
-  fileSystem.rename(directory, `${logDirectory}.${what}-${time}`);
+  fileSystem.rename(directory, `${logDirectory}.${suffix}-${time}`);
   fileSystem.syncDirectory(dirname(logDirectory));
 }
 
-function removeNext(logDirectory: string, fileSystem: FileSystem): void {
-  rmSync(nextTo(logDirectory), { recursive: true, force: true });
+function removeStagedLog(logDirectory: string, fileSystem: FileSystem): void {
+  rmSync(stagingDirectoryOf(logDirectory), { recursive: true, force: true });
   fileSystem.syncDirectory(dirname(logDirectory));
 }

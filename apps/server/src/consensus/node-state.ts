@@ -6,7 +6,7 @@ import type { NodeObservation } from './node-observation';
 import { Persister } from './persister/persister';
 import type { PersisterOptions } from './persister/options';
 import { restoreState } from './restore-state';
-import type { Installed } from './snapshots/install-snapshot';
+import type { InstalledSnapshot } from './snapshots/install-snapshot';
 import { NodeSnapshots } from './snapshots/node-snapshots';
 import type { Applied, StateMachine } from './state-machine';
 
@@ -40,9 +40,9 @@ export class NodeState implements LogConsumer<Applied> {
     private readonly options: NodeStateOptions,
   ) {
     this.#machine = machine;
-    this.#persister = this.#persist(machine);
-    options.hashCheckpoints.forget();
-    const replace = (install: () => Promise<Installed>): Promise<void> => this.#replace(install);
+    this.#persister = this.#startPersister(machine);
+    options.hashCheckpoints.clear();
+    const replace = (install: () => Promise<InstalledSnapshot>): Promise<void> => this.#replace(install);
     this.snapshots = new NodeSnapshots(dataSource, machine.registry, machine.window.length, replace, options.observed);
   }
 
@@ -102,7 +102,7 @@ export class NodeState implements LogConsumer<Applied> {
     }
   }
 
-  #persist(machine: StateMachine): Persister {
+  #startPersister(machine: StateMachine): Persister {
     const { onFatal, log } = this.options;
     const persister = new Persister(this.dataSource, machine.registry.tables, {
       ...this.options.persister,
@@ -117,13 +117,13 @@ export class NodeState implements LogConsumer<Applied> {
   }
 
   /** Called by the log between two applied entries. Later entries apply to the new state. */
-  async #replace(install: () => Promise<Installed>): Promise<void> {
+  async #replace(install: () => Promise<InstalledSnapshot>): Promise<void> {
     this.#replacing = (async () => {
       await this.#persister.stop();
       const { machine } = await install();
       this.#machine = machine;
-      this.#persister = this.#persist(machine);
-      this.options.hashCheckpoints.forget();
+      this.#persister = this.#startPersister(machine);
+      this.options.hashCheckpoints.clear();
       this.options.onReplaced(machine.position.index);
     })();
     try {

@@ -1,9 +1,9 @@
 import { observedBarrier, observedRound } from './observed-barrier';
 
-const told: (readonly [level: string, outcome: string, seconds: number])[] = [];
-const observed = { onBarrier: (...one: (typeof told)[number]) => void told.push(one) };
-const counted = () => told.map(([level, outcome]) => `${level} ${outcome}`);
-beforeEach(() => told.splice(0));
+const recorded: (readonly [level: string, outcome: string, seconds: number])[] = [];
+const observed = { onBarrier: (...call: (typeof recorded)[number]) => void recorded.push(call) };
+const counted = () => recorded.map(([level, outcome]) => `${level} ${outcome}`);
+beforeEach(() => recorded.splice(0));
 
 it('records each read that waits on its own, with its outcome', async () => {
   await observedBarrier(observed, 'local', () => Promise.resolve('value'));
@@ -11,7 +11,7 @@ it('records each read that waits on its own, with its outcome', async () => {
     'no leader',
   );
   expect(counted()).toEqual(['local passed', 'linearizable refused']);
-  expect(told.every(([, , seconds]) => seconds >= 0 && seconds < 10)).toBe(true);
+  expect(recorded.every(([, , seconds]) => seconds >= 0 && seconds < 10)).toBe(true);
 });
 
 it('records a round once, no matter how many reads wait for it', async () => {

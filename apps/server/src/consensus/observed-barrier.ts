@@ -9,21 +9,21 @@ export function observedBarrier<T>(
   wait: () => Promise<T>,
 ): Promise<T> {
   const passed = inSpan('read barrier', { 'config_guardian.level': level }, wait);
-  tellOf(observed, level, passed);
+  recordWait(observed, level, passed);
   return passed;
 }
 
-const known = new WeakSet<Promise<unknown>>();
+const recordedRounds = new WeakSet<Promise<unknown>>();
 
 /** Records a round once, even though many reads wait for it. Returns the same promise. */
 export function observedRound<T>(observed: Pick<NodeObservation, 'onBarrier'>, round: Promise<T>): Promise<T> {
-  if (known.has(round)) return round;
-  known.add(round);
-  tellOf(observed, 'linearizable', round);
+  if (recordedRounds.has(round)) return round;
+  recordedRounds.add(round);
+  recordWait(observed, 'linearizable', round);
   return round;
 }
 
-function tellOf(observed: Pick<NodeObservation, 'onBarrier'>, level: ReadLevel, passed: Promise<unknown>): void {
+function recordWait(observed: Pick<NodeObservation, 'onBarrier'>, level: ReadLevel, passed: Promise<unknown>): void {
   const startedAt = performance.now();
   const recordOutcome = (outcome: 'passed' | 'refused') => (): void =>
     observed.onBarrier(level, outcome, (performance.now() - startedAt) / 1000);

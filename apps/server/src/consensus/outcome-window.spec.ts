@@ -6,12 +6,12 @@ describe('OutcomeWindow', () => {
   it('returns stored outcomes until they leave the window', () => {
     const window = new OutcomeWindow(3);
     for (let index = 1; index <= 20; index++) {
-      window.keep(`command ${index}`, index, `fingerprint ${index}`, applied(index));
-      window.forget(index);
+      window.add(`command ${index}`, index, `fingerprint ${index}`, applied(index));
+      window.evict(index);
       for (let other = 1; other <= index; other++) {
         const outcome = { status: 'applied', result: { n: other } };
-        const kept = { index: other, fingerprint: `fingerprint ${other}`, outcome };
-        expect(window.find(`command ${other}`)).toEqual(other > index - 3 ? kept : undefined);
+        const stored = { index: other, fingerprint: `fingerprint ${other}`, outcome };
+        expect(window.find(`command ${other}`)).toEqual(other > index - 3 ? stored : undefined);
       }
       expect(window.size).toBe(Math.min(3, index));
     }
@@ -19,12 +19,12 @@ describe('OutcomeWindow', () => {
 
   it('handles indexes that have no outcome', () => {
     const window = new OutcomeWindow(10);
-    window.keep('a', 1, 'f', applied(1));
-    window.keep('b', 8, 'f', applied(8));
-    window.forget(15);
+    window.add('a', 1, 'f', applied(1));
+    window.add('b', 8, 'f', applied(8));
+    window.evict(15);
     expect(window.find('a')).toBeUndefined();
     expect(window.find('b')?.index).toBe(8);
-    window.forget(100);
+    window.evict(100);
     expect(window.size).toBe(0);
   });
 });

@@ -13,7 +13,7 @@ export type Outcome<Result extends CommandResult = CommandResult> =
   | { readonly status: 'applied'; readonly result: Result }
   | { readonly status: 'rejected'; readonly code: RejectionCode; readonly detail: RejectionDetail };
 
-export interface KeptOutcome {
+export interface StoredOutcome {
   readonly index: number;
   readonly fingerprint: string;
   readonly outcome: Outcome;
@@ -23,7 +23,7 @@ export interface KeptOutcome {
 export const windowLength = 65_536;
 
 /** From this cluster version on, fingerprints are keyed hashes that only the nodes can compute. */
-export const markedSince = 3;
+export const keyedFingerprintsSince = 3;
 
 /** Returns true for a base64url SHA-256, as older releases store. Keyed fingerprints contain a colon. */
 export const isPlainHash = (fingerprint: string): boolean => /^[\w-]{43}$/.test(fingerprint);
@@ -36,7 +36,7 @@ export const outcomesInWindow = (index: number, length: number): string =>
  * Outcomes are stored as JSON strings, because there are many of them, they live long, and the garbage collector would
  * keep visiting every object.
  */
-interface KeptText {
+interface SerializedOutcome {
   readonly commandId: string;
   readonly index: number;
   fingerprint: string;
@@ -48,57 +48,59 @@ interface KeptText {
  * that every node evicts the same ones.
  */
 export class OutcomeWindow {
-  readonly #kept = new Map<string, KeptText>();
+  readonly #byCommandId = new Map<string, SerializedOutcome>();
   /**
    * Outcomes in log order. Iterating the map would be too slow, because finding its first entry means skipping all
    * deleted ones.
    */
-  #order: KeptText[] = [];
-  #forgotten = 0;
+  #order: SerializedOutcome[] = [];
+  #evictedCount = 0;
 
   constructor(readonly length: number = windowLength) {}
 
   get size(): number {
-    return this.#kept.size;
+    return this.#byCommandId.size;
   }
 
-  find(commandId: string): KeptOutcome | undefined {
-    const kept = this.#kept.get(commandId);
-    return kept && { index: kept.index, fingerprint: kept.fingerprint, outcome: JSON.parse(kept.text) as Outcome };
+  find(commandId: string): StoredOutcome | undefined {
+    const stored = this.#byCommandId.get(commandId);
+    return (
+      stored && { index: stored.index, fingerprint: stored.fingerprint, outcome: JSON.parse(stored.text) as Outcome }
+    );
   }
 
   /** Returns true if, at `index`, the outcome of a command proposed at `birthIndex` may already have been evicted. */
-  mayHaveForgotten(birthIndex: number, index: number): boolean {
+  mayHaveEvicted(birthIndex: number, index: number): boolean {
     return birthIndex <= index - this.length;
   }
 
   /** `text` is the outcome as JSON, as stored in `command_outcomes`. Must be called in log order. */
-  keep(commandId: string, index: number, fingerprint: string, text: string): void {
-    const kept = { commandId, index, fingerprint, text };
-    this.#kept.set(commandId, kept);
-    this.#order.push(kept);
+  add(commandId: string, index: number, fingerprint: string, text: string): void {
+    const stored = { commandId, index, fingerprint, text };
+    this.#byCommandId.set(commandId, stored);
+    this.#order.push(stored);
   }
 
   /** Replaces the fingerprints for which `matches` returns true, and returns how many were replaced. */
-  replaceFingerprints(isMeant: (fingerprint: string) => boolean, replace: (fingerprint: string) => string): number {
+  replaceFingerprints(matches: (fingerprint: string) => boolean, replace: (fingerprint: string) => string): number {
     let count = 0;
-    for (const kept of this.#kept.values()) {
-      if (kept.fingerprint === kept.commandId || !isMeant(kept.fingerprint)) continue;
-      kept.fingerprint = replace(kept.fingerprint);
+    for (const stored of this.#byCommandId.values()) {
+      if (stored.fingerprint === stored.commandId || !matches(stored.fingerprint)) continue;
+      stored.fingerprint = replace(stored.fingerprint);
       count += 1;
     }
     return count;
   }
 
   /** Evicts the outcomes that have left the window at this index. */
-  forget(index: number): void {
-    for (let oldest = this.#order[this.#forgotten]; oldest; oldest = this.#order[this.#forgotten]) {
+  evict(index: number): void {
+    for (let oldest = this.#order[this.#evictedCount]; oldest; oldest = this.#order[this.#evictedCount]) {
       if (oldest.index > index - this.length) break;
-      this.#kept.delete(oldest.commandId);
-      this.#forgotten += 1;
+      this.#byCommandId.delete(oldest.commandId);
+      this.#evictedCount += 1;
     }
-    if (this.#forgotten < this.length) return;
-    this.#order = this.#order.slice(this.#forgotten);
-    this.#forgotten = 0;
+    if (this.#evictedCount < this.length) return;
+    this.#order = this.#order.slice(this.#evictedCount);
+    this.#evictedCount = 0;
   }
 }

@@ -13,7 +13,7 @@ interface Round {
 }
 
 /** A log whose ReadIndex rounds are completed by the test. */
-class HandDrivenLog implements BarrierLog {
+class ManualLog implements BarrierLog {
   readonly rounds: Round[] = [];
   leaderId: string | null = 'node-1';
   gatherMs = 0;
@@ -30,10 +30,14 @@ class HandDrivenLog implements BarrierLog {
 /** Waits for all pending promise callbacks. */
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 const aDeadline = (): Deadline => Deadline.after(10_000);
-const local = (more: Partial<ReadConsistency> = {}): ReadConsistency => ({ ...linearizable, level: 'local', ...more });
+const local = (overrides: Partial<ReadConsistency> = {}): ReadConsistency => ({
+  ...linearizable,
+  level: 'local',
+  ...overrides,
+});
 
 describe('ReadBarrier', () => {
-  let log: HandDrivenLog;
+  let log: ManualLog;
   let applied: Watermark;
   let clock: number;
   let barrier: ReadBarrier;
@@ -41,7 +45,7 @@ describe('ReadBarrier', () => {
   const seconds: number[] = [];
 
   beforeEach(() => {
-    log = new HandDrivenLog();
+    log = new ManualLog();
     applied = new Watermark(100);
     clock = 1_000;
     done = new Map();
@@ -57,7 +61,7 @@ describe('ReadBarrier', () => {
       (error: Error) => done.set(name, error.message),
     );
   }
-  const shown = async (): Promise<Record<string, string>> => {
+  const results = async (): Promise<Record<string, string>> => {
     await settled();
     return Object.fromEntries(done);
   };
@@ -67,11 +71,11 @@ describe('ReadBarrier', () => {
     read('after');
     expect(log.rounds).toHaveLength(1);
     log.rounds[0]?.confirm(100);
-    expect(await shown()).toEqual({ before: 'at 100' });
+    expect(await results()).toEqual({ before: 'at 100' });
     expect(log.rounds).toHaveLength(2);
     applied.raise(101);
     log.rounds[1]?.confirm(101);
-    expect(await shown()).toEqual({ before: 'at 100', after: 'at 101' });
+    expect(await results()).toEqual({ before: 'at 100', after: 'at 101' });
   });
 
   it('batches reads for `gatherMs`, and starts no round before the previous one has finished', async () => {
@@ -80,13 +84,13 @@ describe('ReadBarrier', () => {
     read('with it');
     await eventually('a round is sent', () => log.rounds[0]);
     read('after');
-    expect(await shown()).toEqual({});
+    expect(await results()).toEqual({});
     expect(log.rounds).toHaveLength(1);
     log.rounds[0]?.confirm(100);
-    expect(await shown()).toEqual({ first: 'at 100', 'with it': 'at 100' });
+    expect(await results()).toEqual({ first: 'at 100', 'with it': 'at 100' });
     await eventually('the next round is sent', () => log.rounds[1]);
     log.rounds[1]?.confirm(100);
-    expect(Object.keys(await shown())).toEqual(['first', 'with it', 'after']);
+    expect(Object.keys(await results())).toEqual(['first', 'with it', 'after']);
   });
 
   it('uses one round for 50 waiting reads, and another for a read that arrives later', async () => {
@@ -94,15 +98,15 @@ describe('ReadBarrier', () => {
     for (let n = 0; n < 50; n += 1) read(`waiting ${n}`);
     expect(log.rounds).toHaveLength(1);
     log.rounds[0]?.confirm(100);
-    expect(Object.keys(await shown())).toEqual(['first']);
+    expect(Object.keys(await results())).toEqual(['first']);
     expect(log.rounds).toHaveLength(2);
     read('last');
     log.rounds[1]?.confirm(100);
-    expect(Object.keys(await shown())).toHaveLength(51);
+    expect(Object.keys(await results())).toHaveLength(51);
     expect(done.has('last')).toBe(false);
     expect(log.rounds).toHaveLength(3);
     log.rounds[2]?.confirm(100);
-    expect(await shown()).toHaveProperty('last');
+    expect(await results()).toHaveProperty('last');
     expect(log.rounds).toHaveLength(3);
   });
 
@@ -121,9 +125,9 @@ describe('ReadBarrier', () => {
     read('one');
     log.rounds[0]?.confirm(105);
     applied.raise(104);
-    expect(await shown()).toEqual({});
+    expect(await results()).toEqual({});
     applied.raise(106);
-    expect(await shown()).toEqual({ one: 'at 106' });
+    expect(await results()).toEqual({ one: 'at 106' });
   });
 
   it("measures the state's age from when the latest completed round was sent", async () => {
@@ -150,10 +154,10 @@ describe('ReadBarrier', () => {
     read('one');
     read('another');
     log.rounds[0]?.fail(new Error('no answer'));
-    expect(await shown()).toEqual({ one: 'no answer' });
+    expect(await results()).toEqual({ one: 'no answer' });
     expect([barrier.wasConfirmed, seconds]).toEqual([false, []]);
     log.rounds[1]?.confirm(100);
-    expect(await shown()).toEqual({ one: 'no answer', another: 'at 100' });
+    expect(await results()).toEqual({ one: 'no answer', another: 'at 100' });
   });
 
   it('rejects all reads that share a failed round, and starts a new round for later reads', async () => {
@@ -161,11 +165,11 @@ describe('ReadBarrier', () => {
     log.rounds[0]?.confirm(100);
     await settled();
     log.rounds[1]?.fail(new Error('no answer'));
-    expect(await shown()).toEqual({ sent: 'at 100', waiting: 'no answer', 'waiting too': 'no answer' });
+    expect(await results()).toEqual({ sent: 'at 100', waiting: 'no answer', 'waiting too': 'no answer' });
     read('afterwards');
     expect(log.rounds).toHaveLength(3);
     log.rounds[2]?.confirm(100);
-    expect(await shown()).toMatchObject({ afterwards: 'at 100' });
+    expect(await results()).toMatchObject({ afterwards: 'at 100' });
   });
 
   it.each([

@@ -33,7 +33,7 @@ export class ReadBarrier {
     private readonly log: BarrierLog,
     private readonly applied: Watermark,
     /** Rejects an index that was issued by another cluster, or by a predecessor cluster after the point of takeover. */
-    private readonly refuseForeign: (index: number) => void = () => undefined,
+    private readonly rejectForeignIndex: (index: number) => void = () => undefined,
     private readonly observed: BarrierObservation = { onRound: () => undefined },
     private readonly now: () => number = () => performance.now(),
   ) {}
@@ -53,14 +53,14 @@ export class ReadBarrier {
 
   /** Resolves with an index that the state has reached. */
   async waitForIndex(read: ReadConsistency, deadline: Deadline): Promise<number> {
-    if (read.level === 'linearizable') await beforeDeadline(deadline, this.confirm(), () => this.#rejectLate());
-    else this.#refuseStale(read.maxStalenessMs);
+    if (read.level === 'linearizable') await beforeDeadline(deadline, this.confirm(), () => this.#rejectTimedOut());
+    else this.#rejectIfStale(read.maxStalenessMs);
     if (read.minIndex !== null) {
-      this.refuseForeign(read.minIndex);
+      this.rejectForeignIndex(read.minIndex);
       const reached = this.applied.untilReached(read.minIndex);
       if (reached)
         await beforeDeadline(deadline, reached, () => {
-          this.applied.forget(reached);
+          this.applied.cancel(reached);
           return reject('index-not-reached', `This node is at index ${this.applied.value}.`);
         });
     }
@@ -69,9 +69,9 @@ export class ReadBarrier {
 
   /** Completes one round, after which the state reflects every write that was acknowledged before the call. */
   confirm(): Promise<number> {
-    const isFree = this.#next === undefined && this.#sent === undefined && this.#gatherMs === 0;
+    const isIdle = this.#next === undefined && this.#sent === undefined && this.#gatherMs === 0;
     // The round in flight may have been sent before this read arrived, so the read waits for the next one.
-    return isFree ? this.#send() : (this.#next ??= this.#later());
+    return isIdle ? this.#send() : (this.#next ??= this.#sendNext());
   }
 
   /**
@@ -87,7 +87,7 @@ export class ReadBarrier {
     return this.log.gatherMs ?? 0;
   }
 
-  async #later(): Promise<number> {
+  async #sendNext(): Promise<number> {
     // Always yields at least once, so that `confirm` sets `#next` before it is cleared below.
     await this.#sent?.catch(() => undefined);
     const pauseMs = this.#gatherMs === 0 ? 0 : this.#endedAt + this.#gatherMs - this.now();
@@ -112,12 +112,12 @@ export class ReadBarrier {
     return index;
   }
 
-  #rejectLate(): never {
+  #rejectTimedOut(): never {
     if (this.log.status().leaderId !== null) reject('timeout');
     return reject('no-leader', { detail: 'There is no known leader to confirm the read.', retryAfterSeconds: 1 });
   }
 
-  #refuseStale(maxStalenessMs: number | null): void {
+  #rejectIfStale(maxStalenessMs: number | null): void {
     if (!this.wasConfirmed) reject('too-stale', 'No leader has confirmed this state since the node started.');
     if (maxStalenessMs !== null && this.ageMs > maxStalenessMs)
       reject('too-stale', `The state may be ${Math.ceil(this.ageMs)} ms old.`);

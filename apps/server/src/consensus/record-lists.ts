@@ -46,7 +46,7 @@ async function newestOfEach(
   const [found] = await transaction.query<{ newest: string[] }[]>(`SELECT ARRAY[${newest.join()}]::text[] AS newest`, [
     ...parameters,
   ]);
-  return new Map(lists.map((list, place) => [list, Number(found?.newest[place] ?? 0)]));
+  return new Map(lists.map((list, position) => [list, Number(found?.newest[position] ?? 0)]));
 }
 
 /** Intersects the lists. PostgreSQL does this from their indexes alone, without reading any records. */
@@ -58,11 +58,11 @@ async function newestInAll(
 ): Promise<readonly number[]> {
   const { parameters, bind } = queryWith(after, below, limit);
   const rows = lists.map(
-    ({ table, column, where }, place) =>
-      `(SELECT ${column} AS index FROM ${table} WHERE ${where(bind)} AND ${column} > $1 AND ${column} < $2) AS list${place}`,
+    ({ table, column, where }, position) =>
+      `(SELECT ${column} AS index FROM ${table} WHERE ${where(bind)} AND ${column} > $1 AND ${column} < $2) AS list${position}`,
   );
   const [first = '', ...others] = rows;
-  const joined = others.map((other, place) => `JOIN ${other} ON list${place + 1}.index = list0.index`);
+  const joined = others.map((other, position) => `JOIN ${other} ON list${position + 1}.index = list0.index`);
   const found = await transaction.query<{ index: string }[]>(
     `SELECT DISTINCT list0.index FROM ${first} ${joined.join(' ')} ORDER BY list0.index DESC LIMIT $3`,
     [...parameters],

@@ -19,7 +19,7 @@ export interface LogRange {
 }
 
 /** Makes this node the owner of an empty database. Throws a DatabaseError if it is not empty. */
-export async function insertMeta(
+export async function claimEmptyDatabase(
   session: DatabaseSession,
   identity: NodeIdentity,
   machine: StateMachine,
@@ -40,22 +40,23 @@ export async function insertMeta(
   throw new DatabaseError('Another node claimed this database at the same time. Give every node its own database.');
 }
 
-export function refuseForeign(found: NodeIdentity & RaftMetaEntity, identity: NodeIdentity): void {
-  const same = (name: keyof NodeIdentity): boolean => found[name] === identity[name];
+export function requireSameOwner(stored: NodeIdentity & RaftMetaEntity, identity: NodeIdentity): void {
+  const same = (name: keyof NodeIdentity): boolean => stored[name] === identity[name];
   if (same('clusterId') && same('nodeId') && same('incarnation')) return;
-  const whose = (of: NodeIdentity): string => `node ${of.nodeId} (${of.incarnation}) of cluster ${of.clusterId}`;
-  const ways =
+  const describeOwner = (owner: NodeIdentity): string =>
+    `node ${owner.nodeId} (${owner.incarnation}) of cluster ${owner.clusterId}`;
+  const remedy =
     same('clusterId') && same('nodeId')
       ? 'The data directory was emptied or replaced, but the database was not. Put the old data directory back, or ' +
         'empty both and rejoin the cluster.'
       : 'Correct DATABASE_URL or DATA_DIR: each node needs its own matching pair. If DATA_DIR/log was missing, a ' +
         'new one has been created: replace it with the old one, or restore a backup.';
   throw new DatabaseError(
-    `The database belongs to ${whose(found)}, but the data directory belongs to ${whose(identity)}. ${ways}`,
+    `The database belongs to ${describeOwner(stored)}, but the data directory belongs to ${describeOwner(identity)}. ${remedy}`,
   );
 }
 
-export function refuseMisplaced(appliedIndex: number, { firstIndex, lastIndex, installingIndex }: LogRange): void {
+export function requireIndexInLog(appliedIndex: number, { firstIndex, lastIndex, installingIndex }: LogRange): void {
   if (appliedIndex === installingIndex) return;
   if (appliedIndex > lastIndex) {
     throw new DatabaseError(

@@ -3,16 +3,16 @@ import type { DataSource } from 'typeorm';
 import { DatabaseSession } from '../database/database-session';
 import { DatabaseError } from '../database/open-database';
 import type { CommandRegistry } from './command.registry';
-import { writeThrough } from './persister/batch';
+import { forceDurable } from './persister/batch';
 import type { CommandOutcomeEntity } from './command-outcome.entity';
 import type { NodeIdentity } from './persister/meta';
 import { readAppliedIndex } from './persister/meta';
 import type { RaftMetaEntity } from './raft-meta.entity';
-import { insertMeta, refuseForeign, refuseMisplaced } from './restore-state.checks';
+import { claimEmptyDatabase, requireSameOwner, requireIndexInLog } from './restore-state.checks';
 import type { LogRange } from './restore-state.checks';
 import { StateMachine } from './state-machine';
 import { outcomesInWindow } from './outcome-window';
-import { eachChunk, positionOf, readMeta } from './stored-rows';
+import { forEachChunk, positionOf, readMeta } from './stored-rows';
 import type { TableDefinition, VersionedRow } from './state/table-definition';
 
 /**
@@ -32,16 +32,16 @@ export async function restoreState(
     // The previous process may have died during a commit. Wait for that commit, so that it is not mistaken for another
     // writer's.
     await readAppliedIndex(session);
-    const found = await readMeta(session, dataSource);
-    if (found) refuseForeign(found, identity);
+    const meta = await readMeta(session, dataSource);
+    if (meta) requireSameOwner(meta, identity);
     const startIndex = startIndexOf(identity.clusterId);
-    if (!found && log.firstIndex === startIndex + 1) machine.restore({ ...machine.position, index: startIndex }, '');
-    refuseMisplaced(found?.appliedIndex ?? machine.position.index, log);
+    if (!meta && log.firstIndex === startIndex + 1) machine.restore({ ...machine.position, index: startIndex }, '');
+    requireIndexInLog(meta?.appliedIndex ?? machine.position.index, log);
     // This connection may be seeing an asynchronous commit. The log relies on this position from now on, so it must
     // survive a PostgreSQL crash.
-    if (found) await writeThrough(session, found.appliedIndex);
-    if (found) await load(session, dataSource, machine, registry.tables);
-    else await insertMeta(session, identity, machine, registry.tables);
+    if (meta) await forceDurable(session, meta.appliedIndex);
+    if (meta) await load(session, dataSource, machine, registry.tables);
+    else await claimEmptyDatabase(session, identity, machine, registry.tables);
     return machine;
   } finally {
     session.close();
@@ -60,26 +60,26 @@ async function load(
   if (!meta) throw new DatabaseError('The raft_meta row disappeared while this node was starting. Restart the node.');
   for (const table of tables) {
     if (table.kind === 'history') continue;
-    await eachChunk(session, dataSource, table, '', (rows) => {
+    await forEachChunk(session, dataSource, table, '', (rows) => {
       for (const row of rows) machine.state.load(table.name, row as VersionedRow);
     });
   }
   const outcomes = tables.find(({ name }) => name === 'command_outcomes');
   const window = outcomesInWindow(meta.appliedIndex, machine.window.length);
   if (outcomes) {
-    await eachChunk(session, dataSource, outcomes, window, (rows) => {
+    await forEachChunk(session, dataSource, outcomes, window, (rows) => {
       for (const row of rows) {
         const { index, commandId, fingerprint, outcome } = row as CommandOutcomeEntity;
-        machine.window.keep(commandId, index, fingerprint, outcome);
+        machine.window.add(commandId, index, fingerprint, outcome);
       }
     });
   }
   await session.query('COMMIT');
   machine.restore(positionOf(meta), meta.membership);
-  refuseChanged(machine, meta);
+  verifyRowHash(machine, meta);
 }
 
-function refuseChanged(machine: StateMachine, meta: RaftMetaEntity): void {
+function verifyRowHash(machine: StateMachine, meta: RaftMetaEntity): void {
   const { rowHash } = machine.position;
   if (rowHash === meta.rowHash) return;
   throw new DatabaseError(

@@ -17,10 +17,10 @@ describe('Spool', () => {
     await expect(spool.directory()).rejects.toMatchObject({ code: 'ENOTDIR' });
     rmSync(dataDir);
     mkdirSync(join(dataDir, 'spool'), { recursive: true });
-    const ofTheLastProcess = join(dataDir, 'spool', 'left');
-    writeFileSync(ofTheLastProcess, '');
+    const leftover = join(dataDir, 'spool', 'left');
+    writeFileSync(leftover, '');
     const path = await spool.directory();
-    expect(existsSync(ofTheLastProcess)).toBe(false);
+    expect(existsSync(leftover)).toBe(false);
     writeFileSync(join(path, 'backup'), '');
     expect(await spool.directory()).toBe(path);
     expect(existsSync(join(path, 'backup'))).toBe(true);

@@ -2,8 +2,8 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { OnApplicationBootstrap } from '@nestjs/common';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { ConsensusNode } from './consensus-node';
 
 /** The temporary directory for backups and imports in progress. Files left by an earlier process are deleted. */
@@ -12,7 +12,7 @@ export class Spool implements OnApplicationBootstrap {
   #emptied: Promise<unknown> | undefined;
 
   constructor(
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'dataDir'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'dataDir'>,
     private readonly node: ConsensusNode,
   ) {}
 
@@ -22,7 +22,7 @@ export class Spool implements OnApplicationBootstrap {
   }
 
   async directory(): Promise<string> {
-    const path = join(this.environment.dataDir, 'spool');
+    const path = join(this.settings.dataDir, 'spool');
     this.#emptied ??= rm(path, { recursive: true, force: true }).catch((error: unknown) => {
       // The next use retries and reports the error.
       this.#emptied = undefined;

@@ -73,8 +73,8 @@ describe('StateMachine', () => {
     const machine = aMachineWithAdmin();
     const first = machine.append(createUser, ada, { ...asRoot, id: 'once' });
     const audit = machine.machine.position.auditHead;
-    const again = machine.append(createUser, ada, { ...asRoot, id: 'once' });
-    expect(again).toMatchObject({ duplicate: true, changes: [], events: [], outcome: first.outcome });
+    const repeated = machine.append(createUser, ada, { ...asRoot, id: 'once' });
+    expect(repeated).toMatchObject({ duplicate: true, changes: [], events: [], outcome: first.outcome });
     expect(machine.machine.position.auditHead).toEqual(audit);
   });
 
@@ -82,7 +82,11 @@ describe('StateMachine', () => {
     const machine = aMachineWithAdmin();
     machine.append(createUser, ada, { ...asRoot, id: 'once', fingerprint: 'one' });
     expect(
-      machine.refused(createUser, { ...ada, email: 'b@example.com' }, { ...asRoot, id: 'once', fingerprint: 'two' }),
+      machine.expectRejection(
+        createUser,
+        { ...ada, email: 'b@example.com' },
+        { ...asRoot, id: 'once', fingerprint: 'two' },
+      ),
     ).toBe('idempotency-mismatch');
   });
 
@@ -115,11 +119,11 @@ describe('StateMachine', () => {
     const machine = aMachineWithAdmin();
     machine.run(createUser, { ...ada, isAdmin: true }, asRoot);
     machine.run(updateUser, { userId: 'ada', isAdmin: false, ifMatch: null }, asRoot);
-    expect(machine.refused(createUser, { ...ada, userId: 'bob', email: 'b@example.com' }, { actor: 'ada' })).toBe(
-      'forbidden',
-    );
+    expect(
+      machine.expectRejection(createUser, { ...ada, userId: 'bob', email: 'b@example.com' }, { actor: 'ada' }),
+    ).toBe('forbidden');
     machine.run(deleteUser, { userId: 'ada', ifMatch: null }, asRoot);
-    expect(machine.refused(updateUser, { userId: 'ada', name: 'x', ifMatch: null }, { actor: 'ada' })).toBe(
+    expect(machine.expectRejection(updateUser, { userId: 'ada', name: 'x', ifMatch: null }, { actor: 'ada' })).toBe(
       'unauthenticated',
     );
   });

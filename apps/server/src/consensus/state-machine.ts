@@ -1,5 +1,5 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
-import { refuseProgram } from '../common/caller';
+import { rejectApiToken } from '../common/caller';
 import { Rejected } from '../common/problems/rejected';
 import type { UnchainedAuditRecord } from './audit-chain';
 import { auditRecords, chainAuditRecord, firstAuditHead } from './audit-chain';
@@ -34,7 +34,7 @@ export interface Applied {
 }
 
 /** Outcomes that are not recorded, because the proposer will retry or has made a mistake. */
-const unrecorded = new Set<string>(['schema-changed', 'idempotency-mismatch', 'outcome-unknown']);
+const unrecordedCodes = new Set<string>(['schema-changed', 'idempotency-mismatch', 'outcome-unknown']);
 
 /**
  * The service's state, as a pure function of the log. It is synchronous and has no input except the entries, so two
@@ -101,13 +101,12 @@ export class StateMachine {
     // Time must not go backward, but a new leader's clock may be behind its predecessor's, and only commands carry a
     // timestamp.
     const entry = at < this.#lastAtMs ? { ...committed, at: this.#lastAtMs } : committed;
-    const applied =
-      entry.data === null ? nothing(entry.index) : this.#applyCommand(entry, this.#envelopeIn(entry.data));
+    const applied = entry.data === null ? noEffect(entry.index) : this.#applyCommand(entry, this.#decode(entry.data));
     this.#index = entry.index;
     this.#term = entry.term;
     this.#lastAtMs = entry.at;
     this.#membership = membership ?? this.#membership;
-    this.window.forget(entry.index);
+    this.window.evict(entry.index);
     return applied;
   }
 
@@ -133,7 +132,7 @@ export class StateMachine {
     }
   }
 
-  #envelopeIn(data: Uint8Array): Envelope {
+  #decode(data: Uint8Array): Envelope {
     const prepared = this.#prepared;
     this.#prepared = undefined;
     return prepared?.data === data ? prepared.envelope : decodeEnvelope(data);
@@ -141,13 +140,14 @@ export class StateMachine {
 
   #applyCommand(entry: CommittedEntry, envelope: Envelope): Applied {
     const { index, term } = entry;
-    const kept = this.window.find(envelope.id);
-    if (kept) {
-      const outcome = kept.fingerprint === envelope.fingerprint ? kept.outcome : refuse('idempotency-mismatch');
-      return { ...nothing(index), commandId: envelope.id, outcome, duplicate: true };
+    const stored = this.window.find(envelope.id);
+    if (stored) {
+      const outcome =
+        stored.fingerprint === envelope.fingerprint ? stored.outcome : rejectedOutcome('idempotency-mismatch');
+      return { ...noEffect(index), commandId: envelope.id, outcome, duplicate: true };
     }
-    if (this.window.mayHaveForgotten(envelope.birthIndex, index)) {
-      return { ...nothing(index), commandId: envelope.id, outcome: refuse('outcome-unknown') };
+    if (this.window.mayHaveEvicted(envelope.birthIndex, index)) {
+      return { ...noEffect(index), commandId: envelope.id, outcome: rejectedOutcome('outcome-unknown') };
     }
     const transaction = new Transaction(this.state);
     const { definition, outcome, tokenName } = this.#run(envelope, entry, transaction);
@@ -158,7 +158,7 @@ export class StateMachine {
       at: timeOf(entry),
       actorId: envelope.actor,
     }));
-    if (outcome.status === 'applied' || !unrecorded.has(outcome.code))
+    if (outcome.status === 'applied' || !unrecordedCodes.has(outcome.code))
       this.#record(definition, envelope, entry, outcome, tokenName, transaction);
     transaction.commit();
     return { index, commandId: envelope.id, outcome, duplicate: false, changes: transaction.changes, events };
@@ -183,14 +183,14 @@ export class StateMachine {
     let context: ApplyContext = { index: entry.index, atMs: entry.at, at: timeOf(entry), actorId: envelope.actor };
     try {
       if (token !== undefined) context = { ...context, ...tokens.callerOf(this.state, token, entry.at) };
-      if (context.token && !definition.isForPrograms) refuseProgram();
+      if (context.token && !definition.allowsApiTokens) rejectApiToken();
       this.registry.checkPermission(this.state, definition.requires, context, { ...envelope.payload });
       const result = definition.apply(transaction, envelope.payload, context);
       return { definition, tokenName, outcome: { status: 'applied', result } };
     } catch (error) {
       if (!(error instanceof Rejected)) throw error;
       transaction.discard();
-      if (!unrecorded.has(error.code)) definition.noteRefusal?.(transaction, envelope.payload, context);
+      if (!unrecordedCodes.has(error.code)) definition.recordRejection?.(transaction, envelope.payload, context);
       return { definition, tokenName, outcome: { status: 'rejected', code: error.code, detail: error.detail } };
     }
   }
@@ -215,12 +215,12 @@ export class StateMachine {
     }
     const { id: commandId, fingerprint } = envelope;
     const text = JSON.stringify(
-      outcome.status === 'applied' && definition.keep
-        ? { ...outcome, result: definition.keep(outcome.result) }
+      outcome.status === 'applied' && definition.trimResult
+        ? { ...outcome, result: definition.trimResult(outcome.result) }
         : outcome,
     );
     transaction.append(commandOutcomes, { index, commandId, fingerprint, outcome: text });
-    this.window.keep(commandId, index, fingerprint, text);
+    this.window.add(commandId, index, fingerprint, text);
   }
 }
 
@@ -250,7 +250,7 @@ function auditRecordOf(
   };
 }
 
-const nothing = (index: number): Applied => ({
+const noEffect = (index: number): Applied => ({
   index,
   commandId: null,
   outcome: null,
@@ -260,14 +260,14 @@ const nothing = (index: number): Applied => ({
 });
 
 /** Cached, because each entry needs it several times and entries in a batch often share a timestamp. */
-let written = { at: Number.NaN, text: '' };
+let cachedTime = { at: Number.NaN, text: '' };
 
 function timeOf({ at }: CommittedEntry): string {
-  if (written.at !== at) written = { at, text: new Date(at).toISOString() };
-  return written.text;
+  if (cachedTime.at !== at) cachedTime = { at, text: new Date(at).toISOString() };
+  return cachedTime.text;
 }
 
-const refuse = (code: 'idempotency-mismatch' | 'outcome-unknown'): Outcome & { result?: CommandResult } => ({
+const rejectedOutcome = (code: 'idempotency-mismatch' | 'outcome-unknown'): Outcome & { result?: CommandResult } => ({
   status: 'rejected',
   code,
   detail: {},

@@ -6,7 +6,7 @@ import { aConfigRow, aProjectRow, aSchemaRow } from '../../../../test/support/ro
 import { aRowRegistry } from '../../../../test/support/state-rows';
 import { DatabaseSession } from '../database/database-session';
 import type { ConfigEntity } from '../configs/config.entity';
-import { eachChunk } from './stored-rows';
+import { forEachChunk } from './stored-rows';
 
 describe('forEachChunk', () => {
   let database: TestDatabase;
@@ -42,7 +42,7 @@ describe('forEachChunk', () => {
     const session = await DatabaseSession.open(dataSource, 'test');
     const chunks: (readonly ConfigEntity[])[] = [];
     await session.query('BEGIN');
-    await eachChunk(session, dataSource, table, '', (rows) => void chunks.push(rows as readonly ConfigEntity[]));
+    await forEachChunk(session, dataSource, table, '', (rows) => void chunks.push(rows as readonly ConfigEntity[]));
     await session.query('COMMIT');
     session.close();
     expect(chunks.flat().map(({ key }) => key)).toEqual(keys);

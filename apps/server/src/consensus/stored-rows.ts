@@ -6,8 +6,8 @@ import type { StatePosition } from './state-hash';
 import type { TableDefinition } from './state/table-definition';
 
 /** The first round trip fetches only a few rows, because their size is not known yet. */
-const firstRows = 8;
-const mostRows = 400;
+const initialChunkRows = 8;
+const maxChunkRows = 400;
 /** The target size of one fetch: large enough to be efficient, but small enough for memory and the event loop. */
 export const chunkChars = 512 * 1024;
 
@@ -22,7 +22,7 @@ export async function readMeta(session: DatabaseSession, dataSource: DataSource)
  * Reads a table through a cursor in the session's current transaction. The size of each chunk determines the row count
  * of the next, which can at most double.
  */
-export async function eachChunk(
+export async function forEachChunk(
   session: DatabaseSession,
   dataSource: DataSource,
   table: TableDefinition<object, string>,
@@ -34,19 +34,19 @@ export async function eachChunk(
   await session.query(
     `DECLARE rows NO SCROLL CURSOR FOR SELECT ${selectList(layout)} FROM ${quote(layout.name)} ${condition}`,
   );
-  for (let [wanted, isLast] = [firstRows, false]; !isLast;) {
-    const { rows } = await session.query(`FETCH ${wanted} FROM rows`);
-    isLast = rows.length < wanted;
-    wanted = rowsOfNext(rows);
+  for (let [rowCount, isLast] = [initialChunkRows, false]; !isLast;) {
+    const { rows } = await session.query(`FETCH ${rowCount} FROM rows`);
+    isLast = rows.length < rowCount;
+    rowCount = nextChunkRows(rows);
     await onRows(rows.map(read));
   }
   await session.query('CLOSE rows');
 }
 
-function rowsOfNext(rows: readonly Readonly<Record<string, unknown>>[]): number {
+function nextChunkRows(rows: readonly Readonly<Record<string, unknown>>[]): number {
   const chars = rows.reduce((sum, row) => sum + charsOf(row), 0);
   const fitting = Math.floor((chunkChars * rows.length) / Math.max(1, chars));
-  return Math.max(1, Math.min(fitting, 2 * rows.length, mostRows));
+  return Math.max(1, Math.min(fitting, 2 * rows.length, maxChunkRows));
 }
 
 const charsOf = (row: Readonly<Record<string, unknown>>): number =>

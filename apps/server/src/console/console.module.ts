@@ -1,14 +1,13 @@
 import { Module } from '@nestjs/common';
-import { AccountsModule } from '../accounts/accounts.module';
+import { SsoModule } from '../sso/sso.module';
 import { AuthModule } from '../auth/auth.module';
-import { PageSessionController } from './page-session.controller';
-import { PageSessions } from './page-sessions';
-import { ProviderSessionController } from './provider-session.controller';
-import { ProviderSessions } from './provider-sessions';
+import { ConsoleSessionController } from './console-session.controller';
+import { ConsoleSessionService } from './console-session.service';
 
 @Module({
-  imports: [AccountsModule, AuthModule],
-  controllers: [PageSessionController, ProviderSessionController],
-  providers: [PageSessions, ProviderSessions],
+  imports: [SsoModule, AuthModule],
+  controllers: [ConsoleSessionController],
+  providers: [ConsoleSessionService],
+  exports: [ConsoleSessionService],
 })
 export class ConsoleModule {}

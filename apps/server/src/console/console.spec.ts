@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import express from 'express';
 import request from 'supertest';
-import { requireOwnPage } from './own-page';
-import { pageFiles } from './page-files';
+import { requireSameOrigin } from './same-origin';
+import { serveConsoleFiles } from './console-files';
 import { SessionCookie } from './session-cookie';
 
 describe('console static files', () => {
   const folder = mkdtempSync(join(tmpdir(), 'config-guardian-pages-'));
-  const app = express().use(pageFiles(folder));
+  const app = express().use(serveConsoleFiles(folder));
   app.use((_request, response) => void response.status(200).send('went on'));
   const script = 'console.log("a page"); '.repeat(100);
 
@@ -42,13 +42,13 @@ describe('console static files', () => {
     writeFileSync(join(folder, 'index.html'), '<script src="./assets/page-1a2b.js"></script>');
     const { text } = await request(app).get(path).expect(200);
     expect(text).toBe(`<script src="${file}"></script>`);
-    const seen = new URL(file, `https://example.com/settings${path}`).pathname;
-    expect(seen).toBe('/settings/console/assets/page-1a2b.js');
+    const resolved = new URL(file, `https://example.com/settings${path}`).pathname;
+    expect(resolved).toBe('/settings/console/assets/page-1a2b.js');
   });
 
   it.each(['gzip', 'br', 'identity'])('serves a script with encoding %s as immutable', async (coding) => {
-    const asked = request(app).get('/console/assets/page-1a2b.js').set('Accept-Encoding', coding).buffer();
-    const { text, headers } = await asked.expect(200);
+    const pending = request(app).get('/console/assets/page-1a2b.js').set('Accept-Encoding', coding).buffer();
+    const { text, headers } = await pending.expect(200);
     expect(headers['content-encoding'] ?? 'identity').toBe(coding);
     expect(headers['cache-control']).toContain('immutable');
     expect(headers['content-type']).toBe('text/javascript; charset=utf-8');
@@ -73,7 +73,7 @@ describe('console static files', () => {
   );
 
   it('explains how to build the console if it is missing', async () => {
-    const { body } = await request(express().use(pageFiles(join(folder, 'nowhere'))))
+    const { body } = await request(express().use(serveConsoleFiles(join(folder, 'nowhere'))))
       .get('/console')
       .expect(404);
     expect(body.detail).toContain('npm run build');
@@ -83,7 +83,7 @@ describe('console static files', () => {
 describe('the console session cookie', () => {
   const cookieOf = (cookie = '', protocol = 'https:', clusterId = 'c1') =>
     new SessionCookie(clusterId, { headers: { cookie, 'x-page-protocol': protocol } });
-  const writtenBy = (cookie: SessionCookie): readonly string[] => {
+  const setCookieHeadersOf = (cookie: SessionCookie): readonly string[] => {
     const written: string[] = [];
     const response = { append: (_name: string, value: string) => void written.push(value) };
     cookie.write(response as never, 'family.secret', 90_500);
@@ -92,7 +92,7 @@ describe('the console session cookie', () => {
   };
 
   it('is named per cluster and hidden from scripts and other sites', () => {
-    expect(writtenBy(cookieOf())).toEqual([
+    expect(setCookieHeadersOf(cookieOf())).toEqual([
       '__Host-config-guardian-c1=family.secret; Path=/; Max-Age=90; Secure; HttpOnly; SameSite=Strict',
       '__Host-config-guardian-c1=; Path=/; Max-Age=0; Secure; HttpOnly; SameSite=Strict',
     ]);
@@ -102,7 +102,7 @@ describe('the console session cookie', () => {
   });
 
   it('omits Secure over plain HTTP for Safari, and is then ignored over HTTPS', () => {
-    expect(writtenBy(cookieOf('', 'http:'))).toEqual([
+    expect(setCookieHeadersOf(cookieOf('', 'http:'))).toEqual([
       'config-guardian-c1=family.secret; Path=/; Max-Age=90; HttpOnly; SameSite=Strict',
       'config-guardian-c1=; Path=/; Max-Age=0; HttpOnly; SameSite=Strict',
     ]);
@@ -118,8 +118,8 @@ describe('the console session cookie', () => {
     ['none', 'forbidden'],
     [undefined, 'https-required'],
   ])('handles Sec-Fetch-Site %s with the error %s', (site, code) => {
-    const ask = () => requireOwnPage({ headers: { 'sec-fetch-site': site } });
-    if (code === undefined) expect(ask).not.toThrow();
-    else expect(ask).toThrow(expect.objectContaining({ code }));
+    const check = () => requireSameOrigin({ headers: { 'sec-fetch-site': site } });
+    if (code === undefined) expect(check).not.toThrow();
+    else expect(check).toThrow(expect.objectContaining({ code }));
   });
 });

@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { anAuthority } from '../../../../libs/raft-node/test/a-certificate';
-import { describeUnless } from '../../../../test/support/lacking';
+import { describeUnless } from '../../../../test/support/skip-reasons';
 import { PgBouncer, withoutPgBouncer } from '../../../../test/support/pgbouncer';
 import { createTestDatabase } from '../../../../test/support/postgres';
 import type { TestDatabase } from '../../../../test/support/postgres';
@@ -29,7 +29,7 @@ describeUnless(withoutPgBouncer, 'a database with a certificate from a private C
   });
 
   /** Returns the connection error, or undefined on success. */
-  async function refusal(query: string, url = server.url, waitMs = 5_000): Promise<string | undefined> {
+  async function connectionError(query: string, url = server.url, waitMs = 5_000): Promise<string | undefined> {
     const limits = { poolMax: 2, connectTimeoutMs: 10_000, statementTimeoutMs: 10_000 };
     const dataSource = createDataSource({ url: `${url}?${query}`, ...limits }, []);
     try {
@@ -43,23 +43,27 @@ describeUnless(withoutPgBouncer, 'a database with a certificate from a private C
 
   it.each(['require', 'verify-ca', 'verify-full'])('is verified with sslmode=%s, without a warning', async (mode) => {
     const warned = jest.spyOn(process, 'emitWarning');
-    expect(await refusal(`sslmode=${mode}`)).toMatch(/is not trusted: .*sslrootcert=FILE/);
-    expect(await refusal(`sslmode=${mode}&sslrootcert=${encodeURIComponent(ca())}`)).toBeUndefined();
-    const elsewhere = server.url.replace('127.0.0.1', 'localhost');
-    expect(await refusal(`sslmode=${mode}&sslrootcert=${ca()}`, elsewhere)).toMatch(/is not trusted: .*localhost/);
+    expect(await connectionError(`sslmode=${mode}`)).toMatch(/is not trusted: .*sslrootcert=FILE/);
+    expect(await connectionError(`sslmode=${mode}&sslrootcert=${encodeURIComponent(ca())}`)).toBeUndefined();
+    const wrongHostUrl = server.url.replace('127.0.0.1', 'localhost');
+    expect(await connectionError(`sslmode=${mode}&sslrootcert=${ca()}`, wrongHostUrl)).toMatch(
+      /is not trusted: .*localhost/,
+    );
     expect(warned).not.toHaveBeenCalled();
     warned.mockRestore();
   });
 
   it('is verified as in libpq with uselibpqcompat=true', async () => {
-    expect(await refusal('sslmode=require&uselibpqcompat=true')).toBeUndefined();
-    const elsewhere = server.url.replace('127.0.0.1', 'localhost');
-    expect(await refusal(`sslmode=require&uselibpqcompat=true&sslrootcert=${ca()}`, elsewhere)).toBeUndefined();
-    expect(await refusal('sslmode=verify-full&uselibpqcompat=true')).toMatch(/is not trusted/);
+    expect(await connectionError('sslmode=require&uselibpqcompat=true')).toBeUndefined();
+    const wrongHostUrl = server.url.replace('127.0.0.1', 'localhost');
+    expect(
+      await connectionError(`sslmode=require&uselibpqcompat=true&sslrootcert=${ca()}`, wrongHostUrl),
+    ).toBeUndefined();
+    expect(await connectionError('sslmode=verify-full&uselibpqcompat=true')).toMatch(/is not trusted/);
   });
 
   it('fails immediately if the CA file is missing', async () => {
     const query = 'sslmode=require&sslrootcert=/nowhere/ca.crt';
-    expect(await refusal(query, server.url, 3_600_000)).toMatch(/no such file.*\/nowhere\/ca.crt/);
+    expect(await connectionError(query, server.url, 3_600_000)).toMatch(/no such file.*\/nowhere\/ca.crt/);
   });
 });

@@ -13,17 +13,17 @@ import { runMigrations } from './run-migrations';
  * both sides are compared at the end.
  */
 export async function copyDatabase(from: ConnectionOptions, to: ConnectionOptions): Promise<void> {
-  const older = await connect(from);
-  const newer = await connect(to);
+  const source = await connect(from);
+  const target = await connect(to);
   try {
-    await runSameMigrations(older, to);
-    await copyRows(newer, from);
-    const [expected, found] = [await contentOf(older), await contentOf(newer)];
-    const lost = expected.filter((table, at) => table !== found[at]);
-    if (lost.length > 0 || expected.length !== found.length)
-      throw new DatabaseError(`the copy differs from the original: ${lost.join(', ')}`);
+    await runSameMigrations(source, to);
+    await copyRows(target, from);
+    const [expected, actual] = [await summarizeTables(source), await summarizeTables(target)];
+    const mismatched = expected.filter((table, index) => table !== actual[index]);
+    if (mismatched.length > 0 || expected.length !== actual.length)
+      throw new DatabaseError(`the copy differs from the original: ${mismatched.join(', ')}`);
   } finally {
-    await Promise.allSettled([older.end(), newer.end()]);
+    await Promise.allSettled([source.end(), target.end()]);
   }
 }
 
@@ -34,10 +34,10 @@ async function connect(options: ConnectionOptions): Promise<Client> {
   return client;
 }
 
-async function runSameMigrations(older: Client, to: ConnectionOptions): Promise<void> {
-  const tables = await tablesOf(older);
+async function runSameMigrations(source: Client, to: ConnectionOptions): Promise<void> {
+  const tables = await tablesOf(source);
   if (!tables.includes('migrations')) return; // The node was killed before its first migration.
-  const { rows } = await older.query<{ name: string }>('SELECT name FROM migrations');
+  const { rows } = await source.query<{ name: string }>('SELECT name FROM migrations');
   const names = new Set(rows.map(({ name }) => name));
   const known = migrations.filter(({ name }) => names.delete(name));
   if (names.size > 0)
@@ -55,29 +55,29 @@ async function runSameMigrations(older: Client, to: ConnectionOptions): Promise<
 }
 
 /** The target server reads the rows from the source through postgres_fdw, in one transaction. */
-async function copyRows(newer: Client, { host, port, user, database }: ConnectionOptions): Promise<void> {
-  const option = (name: string, value: unknown): string => `${name} ${newer.escapeLiteral(String(value))}`;
-  const place = [option('host', host), option('port', port), option('dbname', database)].join(', ');
-  await newer.query('BEGIN');
+async function copyRows(target: Client, { host, port, user, database }: ConnectionOptions): Promise<void> {
+  const option = (name: string, value: unknown): string => `${name} ${target.escapeLiteral(String(value))}`;
+  const serverOptions = [option('host', host), option('port', port), option('dbname', database)].join(', ');
+  await target.query('BEGIN');
   // Foreign keys were valid in the source, so skip checking them.
-  await newer.query('SET LOCAL session_replication_role = replica');
-  await newer.query('CREATE EXTENSION postgres_fdw');
-  await newer.query(`CREATE SERVER older FOREIGN DATA WRAPPER postgres_fdw OPTIONS (${place})`);
-  await newer.query(`CREATE USER MAPPING FOR CURRENT_USER SERVER older OPTIONS (${option('user', user)})`);
-  await newer.query('CREATE SCHEMA older');
-  await newer.query('IMPORT FOREIGN SCHEMA public FROM SERVER older INTO older');
-  const names = await tablesOf(newer, 'older');
-  const tables = names.map((name) => newer.escapeIdentifier(name));
+  await target.query('SET LOCAL session_replication_role = replica');
+  await target.query('CREATE EXTENSION postgres_fdw');
+  await target.query(`CREATE SERVER older FOREIGN DATA WRAPPER postgres_fdw OPTIONS (${serverOptions})`);
+  await target.query(`CREATE USER MAPPING FOR CURRENT_USER SERVER older OPTIONS (${option('user', user)})`);
+  await target.query('CREATE SCHEMA older');
+  await target.query('IMPORT FOREIGN SCHEMA public FROM SERVER older INTO older');
+  const names = await tablesOf(target, 'older');
+  const tables = names.map((name) => target.escapeIdentifier(name));
   // Also copy tables that no migration created, because someone may depend on them.
-  for (const table of tables) await newer.query(`CREATE TABLE IF NOT EXISTS public.${table} (LIKE older.${table})`);
+  for (const table of tables) await target.query(`CREATE TABLE IF NOT EXISTS public.${table} (LIKE older.${table})`);
   // Clear rows written by migrations, since the source has them too. Truncate all tables at once, because they
   // reference each other.
-  if (tables.length > 0) await newer.query(`TRUNCATE ${tables.map((table) => `public.${table}`).join(', ')}`);
-  for (const table of tables) await newer.query(`INSERT INTO public.${table} SELECT * FROM older.${table}`);
-  if (names.includes('migrations')) await newer.query(`SELECT setval('migrations_id_seq', max(id)) FROM migrations`);
-  await newer.query('DROP SCHEMA older CASCADE');
-  await newer.query('DROP EXTENSION postgres_fdw CASCADE');
-  await newer.query('COMMIT');
+  if (tables.length > 0) await target.query(`TRUNCATE ${tables.map((table) => `public.${table}`).join(', ')}`);
+  for (const table of tables) await target.query(`INSERT INTO public.${table} SELECT * FROM older.${table}`);
+  if (names.includes('migrations')) await target.query(`SELECT setval('migrations_id_seq', max(id)) FROM migrations`);
+  await target.query('DROP SCHEMA older CASCADE');
+  await target.query('DROP EXTENSION postgres_fdw CASCADE');
+  await target.query('COMMIT');
 }
 
 async function tablesOf(client: Client, schema = 'public'): Promise<readonly string[]> {
@@ -89,7 +89,7 @@ async function tablesOf(client: Client, schema = 'public'): Promise<readonly str
 }
 
 /** Returns one line per table, with its row count and an order-independent checksum. */
-async function contentOf(client: Client): Promise<readonly string[]> {
+async function summarizeTables(client: Client): Promise<readonly string[]> {
   const lines: string[] = [];
   for (const name of await tablesOf(client)) {
     const { rows } = await client.query<{ count: string; sum: string }>(

@@ -2,7 +2,7 @@ import type { ClientBase } from 'pg';
 import { DataSource, DefaultNamingStrategy, Table } from 'typeorm';
 import type { PostgresDataSourceOptions } from 'typeorm/driver/postgres/PostgresDataSourceOptions.js';
 import { migrations } from './migrations';
-import { settleSession } from './session-settings';
+import { configureSession } from './session-settings';
 
 /**
  * Gives primary keys readable names for error messages, instead of TypeORM's hashes. Other constraints are named in the
@@ -28,7 +28,7 @@ export interface DatabaseOptions {
 }
 
 /** How long after the statement timeout the server is considered unresponsive. */
-const answerGraceMs = 5_000;
+const responseGraceMs = 5_000;
 
 /** The entities are passed in, because this folder must not depend on the features. */
 export function createDataSource(options: DatabaseOptions, entities: readonly (new () => object)[]): DataSource {
@@ -60,8 +60,8 @@ export function dataSourceOptions(
       keepAlive: true,
       // Allows sending several statements without waiting for the results in between.
       pipeline: true,
-      onConnect: (client: ClientBase) => settleSession(client, statementTimeoutMs),
-      query_timeout: statementTimeoutMs === 0 ? 0 : statementTimeoutMs + answerGraceMs,
+      onConnect: (client: ClientBase) => configureSession(client, statementTimeoutMs),
+      query_timeout: statementTimeoutMs === 0 ? 0 : statementTimeoutMs + responseGraceMs,
     },
   };
 }

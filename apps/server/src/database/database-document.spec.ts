@@ -5,14 +5,14 @@ import { getMetadataArgsStorage } from 'typeorm';
 import { databaseDocument } from './database-document';
 
 const entityFiles = join(__dirname, '..', '**', '*.entity.ts');
-const committed = join(__dirname, '../../../../docs/internals/database.md');
+const documentPath = join(__dirname, '../../../../docs/internals/database.md');
 
-const isBelow = (child: unknown, parent: unknown): boolean =>
+const isSubclassOf = (child: unknown, parent: unknown): boolean =>
   typeof child === 'function' && typeof parent === 'function' && child.prototype instanceof parent;
 
 describe('the database document', () => {
-  it('is up to date (regenerate with npm run docs:database)', async () => {
-    expect(await databaseDocument([entityFiles])).toBe(readFileSync(committed, 'utf8'));
+  it('is up to date (regenerate with npm run generate -- database)', async () => {
+    expect(await databaseDocument([entityFiles])).toBe(readFileSync(documentPath, 'utf8'));
   });
 
   it('lists every declared table and column', async () => {
@@ -20,11 +20,11 @@ describe('the database document', () => {
     const { tables, columns } = getMetadataArgsStorage();
     expect(tables.length).toBeGreaterThan(10);
     for (const { name } of tables) expect(document).toContain(`\n| \`${name}\``);
-    const [, , described = ''] = document.split('\n## ');
+    const [, , columnsSection = ''] = document.split('\n## ');
     // Earlier tests in this process may have declared columns on classes that are not tables.
-    const isOfTable = (declaring: unknown) =>
-      tables.some(({ target }) => target === declaring || isBelow(target, declaring));
-    for (const { options, propertyName } of columns.filter(({ target }) => isOfTable(target)))
-      expect(described).toContain(`\`${options.name ?? propertyName}\``);
+    const belongsToTable = (declaring: unknown) =>
+      tables.some(({ target }) => target === declaring || isSubclassOf(target, declaring));
+    for (const { options, propertyName } of columns.filter(({ target }) => belongsToTable(target)))
+      expect(columnsSection).toContain(`\`${options.name ?? propertyName}\``);
   });
 });

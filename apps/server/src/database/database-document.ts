@@ -6,7 +6,7 @@ import { dataSourceOptions } from './data-source';
 
 const introduction = `# The database
 
-<!-- Generated from the entities by \`npm run docs:database\`; a test fails if it is out of date. Change the entities and
+<!-- Generated from the entities by \`npm run generate -- database\`; a test fails if it is out of date. Change the entities and
 write a migration, never this file. -->
 
 Each node has its own PostgreSQL database with these tables. The state machine decides every value: no column has a
@@ -61,11 +61,11 @@ export async function databaseDocument(entities: readonly (string | (new () => o
   return [
     introduction,
     '## Tables\n\nPrimary key columns come first, in bold.\n',
-    `${grid(['Table', 'Each row is', 'Columns'], tables.map(tableRow))}\n`,
+    `${markdownTable(['Table', 'Each row is', 'Columns'], tables.map(tableRow))}\n`,
     '## Columns\n\nColumns are NOT NULL unless marked "or null". Self-explanatory columns come last.\n',
-    `${grid(['Column', 'Type', 'Meaning'], columnRows(tables, dataSource))}\n`,
+    `${markdownTable(['Column', 'Type', 'Meaning'], columnRows(tables, dataSource))}\n`,
     keysIntroduction,
-    `${grid(
+    `${markdownTable(
       ['Table', 'Foreign keys', 'Unique', 'Indexes'],
       tables.map(keyRow).filter(([, ...keys]) => keys.join('') !== ''),
     )}\n`,
@@ -96,12 +96,12 @@ function columnRows(tables: readonly EntityMetadata[], dataSource: DataSource): 
     })),
   );
   const rows = groupBy(columns, ({ name }) => name)
-    .map((same) => [same[0].name, typesOf(same), meaningsOf(same)] as const)
+    .map((group) => [group[0].name, typesOf(group), meaningsOf(group)] as const)
     .sort(([a], [b]) => (a < b ? -1 : 1));
   const others = groupBy(
     rows.filter(([, , meaning]) => meaning === ''),
     ([, type]) => type,
-  ).map((same) => [same.map(([name]) => name).join(', '), same[0][1], '']);
+  ).map((group) => [group.map(([name]) => name).join(', '), group[0][1], '']);
   return [...rows.filter(([, , meaning]) => meaning !== ''), ...others];
 }
 
@@ -109,19 +109,19 @@ function columnRows(tables: readonly EntityMetadata[], dataSource: DataSource): 
 function typesOf(columns: readonly Column[]): string {
   return [...groupBy(columns, ({ type }) => type)]
     .sort((a, b) => b.length - a.length)
-    .map((same, place) => (place === 0 ? same[0].type : `${same[0].type} in ${tablesOf(same)}`))
+    .map((group, index) => (index === 0 ? group[0].type : `${group[0].type} in ${tablesOf(group)}`))
     .join('; ');
 }
 
 /** A column without a comment inherits it from same-named columns, if those agree on one comment and type. */
 function meaningsOf(columns: readonly Column[]): string {
-  const explained = groupBy(
+  const commented = groupBy(
     columns.filter(({ meaning }) => meaning !== ''),
     ({ meaning }) => meaning,
   );
-  const isOneType = columns.every(({ type }) => type === columns[0]?.type);
-  if (explained.length === 1 && isOneType) return explained[0]?.[0].meaning ?? '';
-  return explained.map((same) => `${tablesOf(same)}: ${same[0].meaning}`).join(' ');
+  const hasSingleType = columns.every(({ type }) => type === columns[0]?.type);
+  if (commented.length === 1 && hasSingleType) return commented[0]?.[0].meaning ?? '';
+  return commented.map((group) => `${tablesOf(group)}: ${group[0].meaning}`).join(' ');
 }
 
 const tablesOf = (columns: readonly Column[]): string => columns.map(({ table }) => table).join(', ');
@@ -141,11 +141,11 @@ function keyRow(table: EntityMetadata): readonly string[] {
   return [
     code(table.tableName),
     joinSorted(table.foreignKeys.map(foreignKey)),
-    joinSorted(table.uniques.map(({ columns }) => names(columns))),
+    joinSorted(table.uniques.map(({ columns }) => columnNames(columns))),
     joinSorted(
       table.indices.map(({ columns, synchronize, where }) => {
-        if (!synchronize) return `${names(columns)} (custom index, defined in its migration)`;
-        return `${names(columns)}${where ? ` (where ${where})` : ''}`;
+        if (!synchronize) return `${columnNames(columns)} (custom index, defined in its migration)`;
+        return `${columnNames(columns)}${where ? ` (where ${where})` : ''}`;
       }),
     ),
   ];
@@ -159,18 +159,21 @@ function columnType(dataSource: DataSource, column: ColumnMetadata): string {
 
 function foreignKey({ columns, referencedEntityMetadata, onDelete }: ForeignKeyMetadata): string {
   const target = code(referencedEntityMetadata.tableName);
-  return onDelete === 'CASCADE' ? `${target} (${names(columns)})` : `${target} (${names(columns)}), no cascade`;
+  return onDelete === 'CASCADE'
+    ? `${target} (${columnNames(columns)})`
+    : `${target} (${columnNames(columns)}), no cascade`;
 }
 
 const code = (text: string): string => `\`${text}\``;
-const names = (columns: readonly ColumnMetadata[]): string => columns.map((column) => column.databaseName).join(', ');
+const columnNames = (columns: readonly ColumnMetadata[]): string =>
+  columns.map((column) => column.databaseName).join(', ');
 
 /** Renders a Markdown table, padded the way the repository's formatter does it. */
-function grid(head: readonly string[], body: readonly (readonly string[])[]): string {
+function markdownTable(head: readonly string[], body: readonly (readonly string[])[]): string {
   const escaped = body.map((row) => row.map((cell) => cell.replaceAll('|', '\\|')));
-  const widths = head.map((title, place) => Math.max(title.length, ...escaped.map((row) => (row[place] ?? '').length)));
+  const widths = head.map((title, index) => Math.max(title.length, ...escaped.map((row) => (row[index] ?? '').length)));
   const line = (cells: readonly string[], fill = ' '): string =>
-    `| ${cells.map((cell, place) => cell.padEnd(widths[place] ?? 0, fill)).join(' | ')} |`;
+    `| ${cells.map((cell, index) => cell.padEnd(widths[index] ?? 0, fill)).join(' | ')} |`;
   return [
     line(head),
     line(

@@ -1,8 +1,8 @@
-import { lackOfConnections } from './pool-share';
+import { describeConnectionShortage } from './adaptive-pool';
 import { isTransient } from './transient-error';
 
 /**
  * Describes a transient database failure in terms that are safe to show any caller. Returns undefined for other errors.
  */
 export const databaseFault = (error: unknown): string | undefined =>
-  lackOfConnections(error) ?? (isTransient(error) ? "This node's database is unavailable." : undefined);
+  describeConnectionShortage(error) ?? (isTransient(error) ? "This node's database is unavailable." : undefined);

@@ -2,7 +2,7 @@ import type { Client, ClientBase, ClientConfig, QueryResult } from 'pg';
 import type { DataSource } from 'typeorm';
 import { withSettings } from './session-settings';
 
-interface OurPool {
+interface DriverPool {
   readonly Client: typeof Client;
   readonly options: ClientConfig & { onConnect?(client: ClientBase): Promise<void> };
 }
@@ -23,8 +23,8 @@ export class DatabaseSession {
     private readonly client: Client,
     private readonly onLost: () => void,
   ) {
-    client.on('error', (error) => this.#lose(error));
-    client.on('end', () => this.#lose(new Error('Connection terminated')));
+    client.on('error', (error) => this.#markLost(error));
+    client.on('end', () => this.#markLost(new Error('Connection terminated')));
   }
 
   static async open(
@@ -34,7 +34,7 @@ export class DatabaseSession {
     /** Overrides for the pool's settings. */
     settings: Pick<ClientConfig, 'query_timeout'> = {},
   ): Promise<DatabaseSession> {
-    const { master: pool } = dataSource.driver as unknown as { readonly master: OurPool };
+    const { master: pool } = dataSource.driver as unknown as { readonly master: DriverPool };
     const session = new DatabaseSession(
       new pool.Client({
         ...pool.options,
@@ -78,7 +78,7 @@ export class DatabaseSession {
     this.client.end().catch(() => undefined);
   }
 
-  #lose(error: Error): void {
+  #markLost(error: Error): void {
     if (this.#lost) return;
     this.#lost = error;
     this.onLost();

@@ -3,38 +3,38 @@ import { join } from 'node:path';
 import { PinoLogger } from 'nestjs-pino';
 import type { Pool } from 'pg';
 import type { DataSource } from 'typeorm';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { copyDatabase } from './copy-database';
 import { createDataSource } from './data-source';
 import { openDatabase } from './open-database';
-import { chosenBinaries } from './embedded-postgres/chosen-binaries';
+import { resolveCustomBinaries } from './embedded-postgres/custom-binaries';
 import { startEmbeddedPostgres } from './embedded-postgres/embedded-postgres';
 import type { EmbeddedPostgres } from './embedded-postgres/embedded-postgres';
-import { PoolShare } from './pool-share';
+import { AdaptivePool } from './adaptive-pool';
 import { runMigrations } from './run-migrations';
 import { errorText } from './transient-error';
 
 /** How long to wait for a database that is starting at the same time as the node. */
-const patienceMs = 60_000;
+const startupWaitMs = 60_000;
 /**
  * Connections outside the pool. With Raft: one for the persister and one for snapshots. With a shared database: three
  * for the log, one for the tables, and one spare for reconnecting.
  */
-const besidePool = { raft: 2, database: 5 } as const;
-const leastForQueries = 2;
-const poolStopMs = 500;
-const serverStopMs = 1_500;
+const reservedConnections = { raft: 2, database: 5 } as const;
+const minPoolSize = 2;
+const poolStopTimeoutMs = 500;
+const serverStopTimeoutMs = 1_500;
 
 /** Resolves to false on timeout. A later rejection is ignored, because nothing awaits it any more. */
-async function endsWithin(milliseconds: number, end: Promise<unknown>): Promise<boolean> {
+async function finishesWithin(milliseconds: number, work: Promise<unknown>): Promise<boolean> {
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<false>((resolve) => (timer = setTimeout(() => resolve(false), milliseconds)));
+  const timedOut = new Promise<false>((resolve) => (timer = setTimeout(() => resolve(false), milliseconds)));
   try {
-    return await Promise.race([end.then(() => true), late]);
+    return await Promise.race([work.then(() => true), timedOut]);
   } finally {
     clearTimeout(timer);
-    end.catch(() => undefined);
+    work.catch(() => undefined);
   }
 }
 
@@ -45,11 +45,11 @@ type EntityList = Parameters<typeof createDataSource>[1];
 export class NodeDatabase {
   #embedded: Promise<EmbeddedPostgres> | undefined;
   #dataSource: DataSource | undefined;
-  #share: PoolShare | undefined;
+  #adaptivePool: AdaptivePool | undefined;
   readonly #stopping = new AbortController();
 
   constructor(
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
     private readonly logger: PinoLogger,
   ) {}
 
@@ -61,7 +61,7 @@ export class NodeDatabase {
 
   /** Whether PostgreSQL recently refused this node a connection, so that queries are queuing. */
   get lacksConnections(): boolean {
-    return this.#share?.isShort ?? false;
+    return this.#adaptivePool?.isConstrained ?? false;
   }
 
   /** Connects and runs pending migrations. */
@@ -74,11 +74,11 @@ export class NodeDatabase {
   /** Connects without migrating. */
   async connect(entities: EntityList): Promise<DataSource> {
     const { databaseUrl, consensus, databasePoolMax, databaseConnectTimeoutMs, databaseStatementTimeoutMs } =
-      this.environment;
+      this.settings;
     if (databaseUrl === null) this.#embedded = this.#startServer();
     const url = databaseUrl ?? (await this.#embedded)?.connectionUrl ?? '';
     const limits = {
-      poolMax: Math.max(leastForQueries, databasePoolMax - besidePool[consensus]),
+      poolMax: Math.max(minPoolSize, databasePoolMax - reservedConnections[consensus]),
       connectTimeoutMs: databaseConnectTimeoutMs,
       statementTimeoutMs: databaseStatementTimeoutMs,
     };
@@ -89,17 +89,17 @@ export class NodeDatabase {
     };
     this.#dataSource = createDataSource({ url, ...limits, onIdleConnectionLost }, entities);
     const onRetry = (reason: string) => this.logger.warn(`waiting for the database: ${reason}`);
-    await openDatabase(this.#dataSource, { waitMs: patienceMs, onRetry });
+    await openDatabase(this.#dataSource, { waitMs: startupWaitMs, onRetry });
     const { master: pool } = this.#dataSource.driver as unknown as { readonly master: Pool };
-    this.#share = new PoolShare(pool, databaseConnectTimeoutMs, (message) => this.logger.warn(message));
+    this.#adaptivePool = new AdaptivePool(pool, databaseConnectTimeoutMs, (message) => this.logger.warn(message));
     return this.#dataSource;
   }
 
   async #startServer(): Promise<EmbeddedPostgres> {
-    const { dataDir, postgresDir } = this.environment;
+    const { dataDir, postgresDir } = this.settings;
     return startEmbeddedPostgres({
       dataDirectory: join(dataDir, 'postgres'),
-      binariesDirectory: postgresDir === null ? undefined : await chosenBinaries(postgresDir),
+      binariesDirectory: postgresDir === null ? undefined : await resolveCustomBinaries(postgresDir),
       log: (level, message) => this.logger[level](message),
       copyDatabase,
       signal: this.#stopping.signal,
@@ -115,11 +115,11 @@ export class NodeDatabase {
   /** A hung query or server does not delay shutdown: everything that the node acknowledged is in its log. */
   async stop(): Promise<void> {
     this.#stopping.abort();
-    if (this.#dataSource?.isInitialized && !(await endsWithin(poolStopMs, this.#dataSource.destroy())))
-      this.logger.warn(`database connections did not close within ${poolStopMs} ms; abandoning them`);
-    if (!(await endsWithin(serverStopMs, this.#stopServer())))
+    if (this.#dataSource?.isInitialized && !(await finishesWithin(poolStopTimeoutMs, this.#dataSource.destroy())))
+      this.logger.warn(`database connections did not close within ${poolStopTimeoutMs} ms; abandoning them`);
+    if (!(await finishesWithin(serverStopTimeoutMs, this.#stopServer())))
       this.logger.warn(
-        `embedded PostgreSQL did not stop within ${serverStopMs} ms; it will stop after the node, and any ` +
+        `embedded PostgreSQL did not stop within ${serverStopTimeoutMs} ms; it will stop after the node, and any ` +
           'missing writes will be replayed from the log at the next start',
       );
   }

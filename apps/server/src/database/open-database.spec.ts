@@ -1,4 +1,4 @@
-import { whyUnfit } from './open-database';
+import { findIncompatibility } from './open-database';
 
 describe('findIncompatibility', () => {
   const postgres = { encoding: 'UTF8', version: '130023', product: 'PostgreSQL 13.23 on x86_64-pc-linux-gnu' };
@@ -21,8 +21,8 @@ describe('findIncompatibility', () => {
       { product: 'PostgreSQL 15.12-YB-2025.1.0.0-b0' },
       /^db\/configs is YugabyteDB, which does not support/,
     ],
-  ])('checks a database %s', (_name, found, reason) => {
-    const given = whyUnfit({ ...postgres, ...found }, 'db/configs');
-    expect(given).toEqual(reason && expect.stringMatching(reason));
+  ])('checks a database %s', (_name, overrides, reason) => {
+    const result = findIncompatibility({ ...postgres, ...overrides }, 'db/configs');
+    expect(result).toEqual(reason && expect.stringMatching(reason));
   });
 });

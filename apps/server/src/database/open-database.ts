@@ -16,8 +16,8 @@ export interface OpenOptions {
   readonly onRetry?: (reason: string) => void;
 }
 
-const firstPauseMs = 100;
-const longestPauseMs = 2_000;
+const initialBackoffMs = 100;
+const maxBackoffMs = 2_000;
 
 /** After a failover, the address may still point to the former primary for a while. */
 class StandbyError extends Error {}
@@ -25,16 +25,16 @@ class StandbyError extends Error {}
 /** Connects, retrying for up to `waitMs` in case the database is starting at the same time as this node. */
 export async function openDatabase(dataSource: DataSource, { waitMs, onRetry }: OpenOptions): Promise<void> {
   const deadline = Date.now() + waitMs;
-  for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
+  for (let backoffMs = initialBackoffMs; ; backoffMs = Math.min(2 * backoffMs, maxBackoffMs)) {
     try {
       if (!dataSource.isInitialized) await dataSource.initialize();
-      return await refuseUnfit(dataSource);
+      return await requireCompatible(dataSource);
     } catch (error) {
-      const isPassing = error instanceof StandbyError || (isTransient(error) && !isWithoutTransactions(error));
-      if (!isPassing) throw unusable(dataSource, error);
-      if (Date.now() + pauseMs >= deadline) throw unreachable(dataSource, waitMs, error);
+      const isRetryable = error instanceof StandbyError || (isTransient(error) && !isStatementPooling(error));
+      if (!isRetryable) throw unusableError(dataSource, error);
+      if (Date.now() + backoffMs >= deadline) throw unreachableError(dataSource, waitMs, error);
       onRetry?.(errorText(error));
-      await delay(pauseMs);
+      await delay(backoffMs);
     }
   }
 }
@@ -43,58 +43,58 @@ export async function openDatabase(dataSource: DataSource, { waitMs, onRetry }: 
  * The database needs UTF-8 to store every string in the state machine. The query runs in a transaction to detect a
  * pooler that does not allow them.
  */
-async function refuseUnfit(dataSource: DataSource): Promise<void> {
-  const [found] = await dataSource.transaction((manager) =>
-    manager.query<(FoundDatabase & { isStandby: boolean })[]>(
+async function requireCompatible(dataSource: DataSource): Promise<void> {
+  const [info] = await dataSource.transaction((manager) =>
+    manager.query<(ServerInfo & { isStandby: boolean })[]>(
       `SELECT current_setting('server_encoding') AS encoding, current_setting('server_version_num') AS version,
         version() AS product, pg_is_in_recovery() AS "isStandby"`,
     ),
   );
-  const reason = found && whyUnfit(found, placeOf(dataSource));
+  const reason = info && findIncompatibility(info, formatLocation(dataSource));
   if (reason !== undefined) {
     await dataSource.destroy();
     throw new DatabaseError(reason);
   }
-  if (found?.isStandby) {
+  if (info?.isStandby) {
     // The next attempt opens new connections, which may reach the primary.
     await dataSource.destroy();
-    throw new StandbyError(`${placeOf(dataSource)} is a read-only standby`);
+    throw new StandbyError(`${formatLocation(dataSource)} is a read-only standby`);
   }
 }
 
-export interface FoundDatabase {
+export interface ServerInfo {
   readonly encoding: string;
   readonly version: string;
   /** The server's `version()` string. */
   readonly product: string;
 }
 
-export function whyUnfit({ encoding, version, product }: FoundDatabase, place: string): string | undefined {
+export function findIncompatibility({ encoding, version, product }: ServerInfo, location: string): string | undefined {
   // These databases speak the PostgreSQL protocol but are not compatible enough.
   const [other] = /CockroachDB|(?<=-)YB(?=-)/.exec(product) ?? [];
   if (other !== undefined)
     return (
-      `${place} is ${other === 'YB' ? 'YugabyteDB' : other}, which does not support deferred constraints. Point ` +
+      `${location} is ${other === 'YB' ? 'YugabyteDB' : other}, which does not support deferred constraints. Point ` +
       'DATABASE_URL at a PostgreSQL server.'
     );
   if (encoding !== 'UTF8')
     return (
-      `The database ${place} has the encoding ${encoding}; it must be UTF8. Create a new one with "CREATE ` +
+      `The database ${location} has the encoding ${encoding}; it must be UTF8. Create a new one with "CREATE ` +
       "DATABASE ... ENCODING 'UTF8' TEMPLATE template0\" and point DATABASE_URL at it."
     );
   return Number(version) < 130_000
-    ? `${place} runs PostgreSQL older than 13. Upgrade it to version 13 or later.`
+    ? `${location} runs PostgreSQL older than 13. Upgrade it to version 13 or later.`
     : undefined;
 }
 
 /** PgBouncer's response to BEGIN in statement mode, which does not allow transactions. */
-const isWithoutTransactions = (error: unknown): boolean => errorText(error).includes('statement pooling');
+const isStatementPooling = (error: unknown): boolean => errorText(error).includes('statement pooling');
 
 /** Matches Node's error codes for certificates that OpenSSL rejects. */
-const isOfCertificate = (error: unknown): boolean =>
+const isCertificateError = (error: unknown): boolean =>
   /^(SELF_SIGNED|DEPTH_ZERO|UNABLE_TO|CERT_|ERR_TLS_CERT)/.test(String((error as NodeJS.ErrnoException).code));
 
-function unreachable(dataSource: DataSource, waitMs: number, error: unknown): DatabaseError {
+function unreachableError(dataSource: DataSource, waitMs: number, error: unknown): DatabaseError {
   if (error instanceof StandbyError)
     return new DatabaseError(
       `After ${waitMs / 1000} s, ${error.message}. Point DATABASE_URL at the primary, or at an address that ` +
@@ -102,35 +102,35 @@ function unreachable(dataSource: DataSource, waitMs: number, error: unknown): Da
       error,
     );
   return new DatabaseError(
-    `PostgreSQL at ${placeOf(dataSource)} could not be reached within ${waitMs / 1000} s: ${errorText(error)}. ` +
+    `PostgreSQL at ${formatLocation(dataSource)} could not be reached within ${waitMs / 1000} s: ${errorText(error)}. ` +
       "Start it or correct DATABASE_URL, then restart this node. Acknowledged writes are safe in the node's log.",
     error,
   );
 }
 
-function unusable(dataSource: DataSource, error: unknown): DatabaseError {
+function unusableError(dataSource: DataSource, error: unknown): DatabaseError {
   if (error instanceof DatabaseError) return error;
-  if (isWithoutTransactions(error))
+  if (isStatementPooling(error))
     return new DatabaseError(
-      `The pooler at ${placeOf(dataSource)} does not allow transactions, which a node needs: set pool_mode to ` +
+      `The pooler at ${formatLocation(dataSource)} does not allow transactions, which a node needs: set pool_mode to ` +
         'transaction or session in PgBouncer, or point DATABASE_URL directly at PostgreSQL.',
       error,
     );
-  if (isOfCertificate(error))
+  if (isCertificateError(error))
     return new DatabaseError(
-      `The certificate of PostgreSQL at ${placeOf(dataSource)} is not trusted: ${errorText(error)}. In ` +
+      `The certificate of PostgreSQL at ${formatLocation(dataSource)} is not trusted: ${errorText(error)}. In ` +
         'DATABASE_URL, set its CA with sslrootcert=FILE and use a host name that the certificate covers.',
       error,
     );
   return new DatabaseError(
-    `PostgreSQL at ${placeOf(dataSource)} rejected the connection: ${errorText(error)}. Correct DATABASE_URL or ` +
+    `PostgreSQL at ${formatLocation(dataSource)} rejected the connection: ${errorText(error)}. Correct DATABASE_URL or ` +
       "its user's privileges.",
     error,
   );
 }
 
 /** Formats the host, port and database, never the password. */
-function placeOf(dataSource: DataSource): string {
+function formatLocation(dataSource: DataSource): string {
   const { url } = dataSource.options as { readonly url?: string };
   try {
     const { host, pathname, searchParams } = new URL(url ?? '');

@@ -1,6 +1,6 @@
 import type { DataSource, MigrationInterface, QueryRunner } from 'typeorm';
 import { DatabaseError } from './open-database';
-import { changingSchema } from './run-migrations';
+import { withMigrationLock } from './run-migrations';
 import { quote } from './table-layout';
 
 interface Column {
@@ -13,8 +13,8 @@ interface Column {
  * already using the new schema, and an older build could not continue from it anyway.
  */
 export async function revertMigration(dataSource: DataSource, waitMs = 60_000): Promise<string> {
-  return changingSchema(dataSource, waitMs, async (executor, runner) => {
-    await refuseInUse(runner);
+  return withMigrationLock(dataSource, waitMs, async (executor, runner) => {
+    await requireNotInUse(runner);
     const [newest] = (await runner.hasTable('migrations'))
       ? ((await runner.query('SELECT name FROM migrations ORDER BY id DESC LIMIT 1')) as { name: string }[])
       : [];
@@ -24,13 +24,13 @@ export async function revertMigration(dataSource: DataSource, waitMs = 60_000): 
     if (!migration) {
       throw new DatabaseError(`The migration ${name} belongs to a newer build. Use that build to revert it.`);
     }
-    for (const dropped of await findDroppedColumns(migration, runner)) await refuseFilled(dropped, name, runner);
+    for (const dropped of await findDroppedColumns(migration, runner)) await requireEmpty(dropped, name, runner);
     await executor.undoLastMigration();
     return name;
   });
 }
 
-async function refuseInUse(runner: QueryRunner): Promise<void> {
+async function requireNotInUse(runner: QueryRunner): Promise<void> {
   const nodes = (await runner.query(
     `SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'config-guardian persister'`,
   )) as readonly unknown[];
@@ -42,8 +42,8 @@ async function findDroppedColumns(migration: MigrationInterface, runner: QueryRu
   await runner.startTransaction();
   try {
     await migration.down(runner);
-    const left = new Set((await columns(runner)).map(({ table, column }) => `${table}.${column}`));
-    return before.filter(({ table, column }) => !left.has(`${table}.${column}`));
+    const remaining = new Set((await columns(runner)).map(({ table, column }) => `${table}.${column}`));
+    return before.filter(({ table, column }) => !remaining.has(`${table}.${column}`));
   } finally {
     await runner.rollbackTransaction();
   }
@@ -54,11 +54,11 @@ const columns = (runner: QueryRunner): Promise<readonly Column[]> =>
   runner.query(`SELECT table_name AS "table", column_name AS "column" FROM information_schema.columns
     WHERE table_schema = current_schema() AND table_name <> 'raft_meta' ORDER BY 1, 2`) as Promise<readonly Column[]>;
 
-async function refuseFilled({ table, column }: Column, migration: string, runner: QueryRunner): Promise<void> {
-  const filled = (await runner.query(
+async function requireEmpty({ table, column }: Column, migration: string, runner: QueryRunner): Promise<void> {
+  const rows = (await runner.query(
     `SELECT 1 FROM ${quote(table)} WHERE ${quote(column)} IS NOT NULL LIMIT 1`,
   )) as readonly unknown[];
-  if (filled.length === 0) return;
+  if (rows.length === 0) return;
   throw new DatabaseError(
     `Reverting ${migration} would delete the data in ${table}.${column}. Nothing was changed. To downgrade a ` +
       'cluster that has used the new schema, restore a backup from before the upgrade (docs/operate/upgrade.md).',

@@ -7,7 +7,7 @@ import { createTestDatabase } from '../../../../test/support/postgres';
 import type { TestDatabase } from '../../../../test/support/postgres';
 import { migrations } from './migrations';
 import { revertMigration } from './revert-migration';
-import { changingSchema, runMigrations } from './run-migrations';
+import { withMigrationLock, runMigrations } from './run-migrations';
 
 describe('runMigrations', () => {
   let database: TestDatabase;
@@ -56,7 +56,7 @@ describe('runMigrations', () => {
 
   it('says where to free up space when the disk is full', async () => {
     const fill = `DO $$ BEGIN RAISE disk_full USING MESSAGE = 'could not extend file "base/1/2"'; END $$`;
-    await expect(changingSchema(dataSource, 1_000, (_executor, runner) => runner.query(fill))).rejects.toThrow(
+    await expect(withMigrationLock(dataSource, 1_000, (_executor, runner) => runner.query(fill))).rejects.toThrow(
       /^The database's disk is full: could not extend file "base\/1\/2"\. Free up space \(in DATA_DIR, /,
     );
   });

@@ -9,19 +9,19 @@ import { errorText } from './transient-error';
 /** An arbitrary advisory lock key that nothing else in this database uses. */
 const migrationLock = 7_205_759_403;
 const pollMs = 100;
-const diskFull = '53100';
+const diskFullCode = '53100';
 /**
  * 42501: since PostgreSQL 15, only a database's owner may create tables in it by default. 3F000: no schema in the
  * search path exists.
  */
-const withoutRight: ReadonlySet<unknown> = new Set(['42501', '3F000']);
+const privilegeErrorCodes: ReadonlySet<unknown> = new Set(['42501', '3F000']);
 
 /**
  * Migrates the schema to this build. Newer builds may already have run their migrations; what they added stays empty
  * until the cluster moves to a version that this build rejects (docs/operate/upgrade.md).
  */
 export async function runMigrations(dataSource: DataSource, waitMs = 60_000): Promise<readonly string[]> {
-  return changingSchema(dataSource, waitMs, async (executor) => {
+  return withMigrationLock(dataSource, waitMs, async (executor) => {
     const done = await executor.executePendingMigrations();
     return done.map(({ name }) => name);
   });
@@ -31,17 +31,17 @@ export async function runMigrations(dataSource: DataSource, waitMs = 60_000): Pr
  * Runs a schema change under a lock, so that only one process migrates at a time. Uses a dedicated connection without a
  * statement timeout, because indexing a large table can take a long time.
  */
-export async function changingSchema<Result>(
+export async function withMigrationLock<Result>(
   dataSource: DataSource,
   waitMs: number,
   change: (executor: MigrationExecutor, runner: QueryRunner) => Promise<Result>,
 ): Promise<Result> {
   const options = dataSource.options as PostgresDataSourceOptions;
   const extra = { ...(options.extra as object), query_timeout: 0 };
-  const own = new DataSource({ ...options, entities: [], poolSize: 1, extra });
-  await openDatabase(own, { waitMs });
+  const dedicated = new DataSource({ ...options, entities: [], poolSize: 1, extra });
+  await openDatabase(dedicated, { waitMs });
   try {
-    const runner = own.createQueryRunner();
+    const runner = dedicated.createQueryRunner();
     const client = (await runner.connect()) as object;
     // Use a single transaction: behind a pooler, the next one may run in another session, without the lock and the
     // settings.
@@ -50,19 +50,19 @@ export async function changingSchema<Result>(
     await runner.query('SET LOCAL statement_timeout = 0');
     await runner.query('SET LOCAL idle_in_transaction_session_timeout = 0');
     await lockMigrations(runner, waitMs);
-    const result = await change(new MigrationExecutor(own, runner), runner);
+    const result = await change(new MigrationExecutor(dedicated, runner), runner);
     await runner.commitTransaction();
     return result;
   } catch (error) {
     const { code } = error as { readonly code?: string };
-    if (withoutRight.has(code)) throw notAllowed(error);
-    throw code === diskFull ? withoutRoom(error) : error;
+    if (privilegeErrorCodes.has(code)) throw privilegeError(error);
+    throw code === diskFullCode ? diskFullError(error) : error;
   } finally {
-    await own.destroy(); // Ends the transaction, which releases the lock.
+    await dedicated.destroy(); // Ends the transaction, which releases the lock.
   }
 }
 
-function notAllowed(error: unknown): DatabaseError {
+function privilegeError(error: unknown): DatabaseError {
   return new DatabaseError(
     `The user in DATABASE_URL is not allowed to create tables: ${errorText(error)}. Make it the owner of the ` +
       'database, or run "GRANT USAGE, CREATE ON SCHEMA public TO ...", then restart this node.',
@@ -70,7 +70,7 @@ function notAllowed(error: unknown): DatabaseError {
   );
 }
 
-function withoutRoom(error: unknown): DatabaseError {
+function diskFullError(error: unknown): DatabaseError {
   return new DatabaseError(
     `The database's disk is full: ${errorText(error)}. Free up space (in DATA_DIR, unless DATABASE_URL is set), ` +
       'then restart this node.',
@@ -80,10 +80,10 @@ function withoutRoom(error: unknown): DatabaseError {
 
 async function lockMigrations(runner: QueryRunner, waitMs: number): Promise<void> {
   for (const deadline = Date.now() + waitMs; ; await delay(pollMs)) {
-    const [found] = (await runner.query('SELECT pg_try_advisory_xact_lock($1) AS locked', [migrationLock])) as {
+    const [row] = (await runner.query('SELECT pg_try_advisory_xact_lock($1) AS locked', [migrationLock])) as {
       locked: boolean;
     }[];
-    if (found?.locked) return;
+    if (row?.locked) return;
     if (Date.now() >= deadline) {
       throw new DatabaseError(
         `Another process has been migrating this database for more than ${waitMs / 1000} s. Wait for it to ` +

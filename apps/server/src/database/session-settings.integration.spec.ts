@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import type { DataSource, QueryRunner } from 'typeorm';
 import { setDefaults } from '../../../../test/support/database-defaults';
-import { describeUnless } from '../../../../test/support/lacking';
+import { describeUnless } from '../../../../test/support/skip-reasons';
 import { openedDataSource } from '../../../../test/support/persisted-node';
 import type { PoolMode } from '../../../../test/support/pgbouncer';
 import { PgBouncer, withoutPgBouncer } from '../../../../test/support/pgbouncer';
@@ -18,10 +18,10 @@ class SlowMigration9999999999999 {
     return runner.query('SELECT pg_sleep(0.7)');
   }
 }
-const withASlowOne = ({ options }: DataSource): DataSource =>
+const withSlowMigration = ({ options }: DataSource): DataSource =>
   ({ options: { ...options, migrations: [...migrations, SlowMigration9999999999999] } }) as unknown as DataSource;
 
-const shown = `SELECT current_setting('statement_timeout') AS statement, current_setting('transaction_timeout') AS transaction,
+const currentSettings = `SELECT current_setting('statement_timeout') AS statement, current_setting('transaction_timeout') AS transaction,
   current_setting('default_transaction_isolation') AS isolation, now() AS now`;
 
 describe('a database with non-standard defaults', () => {
@@ -38,18 +38,18 @@ describe('a database with non-standard defaults', () => {
   });
 
   it('is migrated without a statement timeout', async () => {
-    expect(await runMigrations(withASlowOne(dataSource))).toHaveLength(migrations.length + 1);
+    expect(await runMigrations(withSlowMigration(dataSource))).toHaveLength(migrations.length + 1);
   });
 
   it("uses the node's timeouts, isolation level and date format", async () => {
     const session = await DatabaseSession.open(dataSource, 'test');
     try {
-      const ours = { statement: '600ms', transaction: '0', isolation: 'read committed' };
+      const expected = { statement: '600ms', transaction: '0', isolation: 'read committed' };
       for (const [row] of [
-        await dataSource.query<[{ now: Date }]>(shown),
-        (await session.query<{ now: Date }>(shown)).rows,
+        await dataSource.query<[{ now: Date }]>(currentSettings),
+        (await session.query<{ now: Date }>(currentSettings)).rows,
       ]) {
-        expect(row).toMatchObject(ours);
+        expect(row).toMatchObject(expected);
         expect(Math.abs(Date.now() - Number(row?.now))).toBeLessThan(60_000);
       }
       await session.query('BEGIN');
@@ -75,9 +75,9 @@ describeUnless(withoutPgBouncer, 'behind PgBouncer', () => {
       const bouncer = await PgBouncer.before(database.url, mode, { opensSessionEachTime: isNew });
       const dataSource = await openedDataSource(bouncer.url, { statementTimeoutMs: 600 });
       try {
-        expect(await runMigrations(withASlowOne(dataSource))).toHaveLength(migrations.length + 1);
+        expect(await runMigrations(withSlowMigration(dataSource))).toHaveLength(migrations.length + 1);
         // A lock left behind in a pooled session would block this.
-        for (const _start of [1, 2, 3]) expect(await runMigrations(withASlowOne(dataSource), 500)).toEqual([]);
+        for (const _start of [1, 2, 3]) expect(await runMigrations(withSlowMigration(dataSource), 500)).toEqual([]);
       } finally {
         await dataSource.destroy();
         await bouncer.close();
@@ -91,9 +91,9 @@ describeUnless(withoutPgBouncer, 'behind PgBouncer', () => {
     const bouncer = await PgBouncer.before(database.url, 'statement');
     const dataSource = await openedDataSource(bouncer.url);
     try {
-      const said =
+      const message =
         /The pooler at 127\.0\.0\.1:\d+\/test_\w+ does not allow transactions.*set pool_mode to transaction or session/;
-      await expect(openDatabase(dataSource, { waitMs: 60_000 })).rejects.toThrow(said);
+      await expect(openDatabase(dataSource, { waitMs: 60_000 })).rejects.toThrow(message);
     } finally {
       await dataSource.destroy();
       await bouncer.close();

@@ -1,9 +1,9 @@
 import type { ClientBase } from 'pg';
 
-type Settings = Readonly<Record<string, string>>;
+type PostgresSettings = Readonly<Record<string, string>>;
 
 /** The settings that transactions rely on. */
-const ofTransactions = (statementTimeoutMs: number): Settings => ({
+const transactionSettings = (statementTimeoutMs: number): PostgresSettings => ({
   statement_timeout: String(statementTimeoutMs),
   idle_in_transaction_session_timeout: String(statementTimeoutMs),
   // Since PostgreSQL 17.
@@ -15,7 +15,7 @@ const ofTransactions = (statementTimeoutMs: number): Settings => ({
   DateStyle: 'ISO, MDY',
 });
 
-const ofSessions: Settings = {
+const sessionSettings: PostgresSettings = {
   // Since PostgreSQL 14.
   idle_session_timeout: '0',
   default_transaction_isolation: 'read committed',
@@ -23,25 +23,25 @@ const ofSessions: Settings = {
 };
 
 /** For each connection, the SET LOCAL statements that apply its settings to one transaction. */
-const settled = new WeakMap<object, string>();
+const localStatements = new WeakMap<object, string>();
 
 /**
  * Applies our settings to a new connection, overriding the defaults of its role and database. They are sent as a query,
  * because poolers reject them as startup parameters.
  */
-export async function settleSession(client: Pick<ClientBase, 'query'>, statementTimeoutMs: number): Promise<void> {
-  const inside = ofTransactions(statementTimeoutMs);
-  const wanted = Object.entries({ ...inside, ...ofSessions }).map(([name, value]) => `('${name}', '${value}')`);
+export async function configureSession(client: Pick<ClientBase, 'query'>, statementTimeoutMs: number): Promise<void> {
+  const local = transactionSettings(statementTimeoutMs);
+  const values = Object.entries({ ...local, ...sessionSettings }).map(([name, value]) => `('${name}', '${value}')`);
   // Skip settings that an older server does not know.
   const { rows } = await client.query<{ name: string }>(
-    `SELECT name, set_config(name, value, false) FROM (VALUES ${wanted.join(', ')}) AS wanted (name, value)
+    `SELECT name, set_config(name, value, false) FROM (VALUES ${values.join(', ')}) AS wanted (name, value)
       WHERE current_setting(name, true) IS NOT NULL`,
   );
-  const known = rows.flatMap(({ name }) => (name in inside ? [`SET LOCAL ${name} = '${inside[name]}'`] : []));
-  settled.set(client, known.join('; '));
+  const statements = rows.flatMap(({ name }) => (name in local ? [`SET LOCAL ${name} = '${local[name]}'`] : []));
+  localStatements.set(client, statements.join('; '));
 }
 
-const toWrite = 'ISOLATION LEVEL READ COMMITTED, READ WRITE';
+const readWriteMode = 'ISOLATION LEVEL READ COMMITTED, READ WRITE';
 
 /**
  * If the SQL starts with BEGIN, adds our settings to the same message. A pooler may run the transaction in a newly
@@ -50,9 +50,9 @@ const toWrite = 'ISOLATION LEVEL READ COMMITTED, READ WRITE';
 export const withSettings = (client: object, text: string): string =>
   text.replace(
     /^BEGIN( [^;]+)?/,
-    (_begin, mode?: string) => `BEGIN${mode ?? ` ${toWrite}`}; ${settled.get(client) ?? ''}`,
+    (_begin, mode?: string) => `BEGIN${mode ?? ` ${readWriteMode}`}; ${localStatements.get(client) ?? ''}`,
   );
 
 /** The same settings for a transaction that other code has begun. Run this before its first query. */
 export const settingsAfterBegin = (client: object): string =>
-  `SET TRANSACTION ${toWrite}; ${settled.get(client) ?? ''}`;
+  `SET TRANSACTION ${readWriteMode}; ${localStatements.get(client) ?? ''}`;

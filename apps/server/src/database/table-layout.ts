@@ -31,7 +31,7 @@ export function layoutOf(dataSource: DataSource, entity: new () => object): Tabl
     if (!postgresTypes.has(type) || column.isArray) {
       throw new Error(`column ${metadata.tableName}.${column.databaseName} has an unsupported type: ${type}`);
     }
-    const transformer = single(column.transformer, column.databaseName);
+    const transformer = singleTransformer(column.transformer, column.databaseName);
     return {
       property: column.propertyName,
       name: column.databaseName,
@@ -61,7 +61,7 @@ export function rowReader(layout: TableLayout): (record: Record<string, unknown>
   };
 }
 
-function single(
+function singleTransformer(
   transformer: ValueTransformer | ValueTransformer[] | undefined,
   name: string,
 ): ValueTransformer | undefined {

@@ -16,7 +16,7 @@ const transientStates: readonly string[] = [
 ];
 
 /** Permanent errors within those classes: the database was dropped. */
-const lastingStates: readonly string[] = ['57P04'];
+const permanentStates: readonly string[] = ['57P04'];
 
 const transientSystemErrors: ReadonlySet<string> = new Set([
   'ECONNREFUSED',
@@ -50,7 +50,7 @@ export function isTransient(error: unknown): boolean {
   const attempts = attemptsOf(error);
   if (attempts.length > 0) return attempts.every(isTransient);
   const code = codeOf(error);
-  if (lastingStates.includes(code)) return false;
+  if (permanentStates.includes(code)) return false;
   // A missing file named in the URL, such as a CA certificate, is permanent.
   if ('syscall' in error && error.syscall === 'open') return false;
   if (transientSystemErrors.has(code)) return true;
@@ -59,7 +59,7 @@ export function isTransient(error: unknown): boolean {
 }
 
 /** Whether a running server returned the error, as opposed to being unreachable, starting or shutting down. */
-export function isAnswer(error: unknown): boolean {
+export function isServerResponse(error: unknown): boolean {
   return isNativeError(error) && /^(40|55|57014|25P0[34])/.test(codeOf(error));
 }
 

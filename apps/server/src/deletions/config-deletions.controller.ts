@@ -2,19 +2,19 @@ import { Controller, Delete, HttpCode, Param, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
-import { ShowsDeletion } from '../common/http/deletion-preview';
+import { ApiDeletionPreview } from '../common/http/deletion-preview';
 import { OptionalBody } from '../common/http/optional-body';
 import type { RequestContext } from '../common/http/request-context';
 import { deleteConfig } from '../configs/commands/delete-config.command';
-import type { AboutConfigDeletion } from '../configs/config-deletion.dto';
+import type { ConfigDeletionOptions } from '../configs/config-deletion.dto';
 import { ConfigDeletionBody, ConfigDeletionQuery } from '../configs/config-deletion.dto';
 import { ConfigsService } from '../configs/configs.service';
-import { Executes, ForPrograms } from '../consensus/access.decorators';
+import { Executes, AllowApiTokens } from '../consensus/access.decorators';
 import { DeletionPreviews } from './deletion-previews';
 
 @ApiTags('Configs')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/projects/:projectId/configs')
 export class ConfigDeletionsController {
   constructor(
@@ -33,7 +33,7 @@ export class ConfigDeletionsController {
       'from any of them. `expectedVersion`, `note` and `emergency` can also be sent in a JSON body. Requires the ' +
       '`admin` role.',
   })
-  @ShowsDeletion()
+  @ApiDeletionPreview()
   @Writes(null, {
     status: 204,
     problems: [
@@ -49,11 +49,11 @@ export class ConfigDeletionsController {
     @Param('projectId') projectId: string,
     @Param('key') key: string,
     @Query() query: ConfigDeletionQuery,
-    @OptionalBody(ConfigDeletionBody) body: AboutConfigDeletion,
+    @OptionalBody(ConfigDeletionBody) body: ConfigDeletionOptions,
     @Ctx() context: RequestContext,
   ) {
     return query.dryRun
-      ? this.previews.config(projectId, key)
+      ? this.previews.previewConfig(projectId, key)
       : this.configs.delete(projectId, key, body, query, context);
   }
 }

@@ -1,19 +1,19 @@
 import { Injectable } from '@nestjs/common';
 import type { AffectedEnvironmentDto, DeletionPreviewDto } from '../common/http/deletion-preview';
-import { withoutEnd } from '../common/http/deletion-preview';
-import { Slices } from '../common/slices';
+import { restorableForever } from '../common/http/deletion-preview';
+import { TimeSlicer } from '../common/time-slicer';
 import { listNames } from '../common/problems/list-names';
 import { reject } from '../common/problems/rejected';
 import { requireConfig } from '../configs/config.rules';
 import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
-import { restorableAfter } from '../consensus/deletions/deletion.rules';
+import { projectedRestoreDeadline } from '../consensus/deletions/deletion.rules';
 import { InstancesService } from '../instances/instances.service';
 import { deleteProject } from '../projects/commands/delete-project.command';
-import { environmentsOf, placeOf } from '../projects/environment.rules';
-import { namedPlaceOf, requireProject } from '../projects/project.rules';
+import { environmentsOf, parseProjectName } from '../projects/environment.rules';
+import { projectNamesOf, requireProject } from '../projects/project.rules';
 
-interface Use {
+interface InstanceUsage {
   readonly instances: number;
   readonly unreachable: readonly string[];
 }
@@ -26,46 +26,51 @@ export class DeletionPreviews {
     private readonly instances: InstancesService,
   ) {}
 
-  async project(projectId: string): Promise<DeletionPreviewDto> {
+  async previewProject(projectId: string): Promise<DeletionPreviewDto> {
     const { state } = this.consensus;
-    const { name, parentId } = placeOf(requireProject(state, projectId));
-    const taken = [...environmentsOf(state, projectId)];
-    const restorableUntil = restorableAfter(state, deleteProject, this.consensus.now);
-    if (restorableUntil === null && taken.length > 0)
+    const { name, parentId } = parseProjectName(requireProject(state, projectId));
+    const environments = [...environmentsOf(state, projectId)];
+    const restorableUntil = projectedRestoreDeadline(state, deleteProject, this.consensus.now);
+    if (restorableUntil === null && environments.length > 0)
       reject(
         'project-has-environments',
-        `The project has these environments: ${listNames(taken.map((one) => one.name))}.`,
+        `The project has these environments: ${listNames(environments.map((environment) => environment.name))}.`,
       );
     const counts = new Map<string, number>();
-    const slices = new Slices();
-    for (const id of [projectId, ...taken.map((one) => one.projectId)]) {
+    const slices = new TimeSlicer();
+    for (const id of [projectId, ...environments.map((environment) => environment.projectId)]) {
       counts.set(id, this.#countConfigs(id));
       await slices.next();
     }
     return {
       name,
-      ...(parentId !== null && namedPlaceOf(state, parentId)),
+      ...(parentId !== null && projectNamesOf(state, parentId)),
       configs: counts.get(projectId) ?? 0,
-      ...(await this.#usedBy(
+      ...(await this.#summarizeUsage(
         projectId,
-        taken.map((one) => ({ projectId: one.projectId, name: one.name, configs: counts.get(one.projectId) ?? 0 })),
+        environments.map((environment) => ({
+          projectId: environment.projectId,
+          name: environment.name,
+          configs: counts.get(environment.projectId) ?? 0,
+        })),
       )),
       restorableUntil,
     };
   }
 
-  async config(projectId: string, key: string): Promise<DeletionPreviewDto> {
+  async previewConfig(projectId: string, key: string): Promise<DeletionPreviewDto> {
     const { state } = this.consensus;
     requireConfig(state, projectId, key);
-    const holders = Array.from(environmentsOf(state, projectId), (one) => ({ ...one, configs: 1 })).filter(
-      (one) => state.of(configs).get(one.projectId, key) !== undefined,
-    );
+    const environmentsWithKey = Array.from(environmentsOf(state, projectId), (environment) => ({
+      ...environment,
+      configs: 1,
+    })).filter((environment) => state.of(configs).get(environment.projectId, key) !== undefined);
     return {
       name: key,
-      ...namedPlaceOf(state, projectId),
+      ...projectNamesOf(state, projectId),
       configs: 1,
-      ...(await this.#usedBy(projectId, holders)),
-      restorableUntil: withoutEnd,
+      ...(await this.#summarizeUsage(projectId, environmentsWithKey)),
+      restorableUntil: restorableForever,
     };
   }
 
@@ -75,24 +80,27 @@ export class DeletionPreviews {
     return count;
   }
 
-  async #usedBy(
+  async #summarizeUsage(
     projectId: string,
     environments: readonly Omit<AffectedEnvironmentDto, 'instances'>[],
   ): Promise<Pick<DeletionPreviewDto, 'environments' | 'instances' | 'unreachableNodes'>> {
-    const ids = [projectId, ...environments.map((one) => one.projectId)];
-    const uses = await Promise.all(ids.map((id) => this.#useOf(id)));
-    const unreachableNodes = [...new Set(uses.flatMap(({ unreachable }) => unreachable))].sort();
+    const ids = [projectId, ...environments.map((environment) => environment.projectId)];
+    const usages = await Promise.all(ids.map((id) => this.#countInstances(id)));
+    const unreachableNodes = [...new Set(usages.flatMap(({ unreachable }) => unreachable))].sort();
     return {
-      environments: environments.map(({ projectId: id, name, configs: count }, at) => ({
-        ...{ projectId: id, name, configs: count, instances: uses[at + 1]?.instances ?? 0 },
+      environments: environments.map(({ projectId: id, name, configs: count }, index) => ({
+        projectId: id,
+        name,
+        configs: count,
+        instances: usages[index + 1]?.instances ?? 0,
       })),
-      instances: uses.reduce((sum, { instances }) => sum + instances, 0),
+      instances: usages.reduce((sum, { instances }) => sum + instances, 0),
       ...(unreachableNodes.length > 0 && { unreachableNodes }),
     };
   }
 
   /** Lost instances, which disappeared without disconnecting, do not count as running. */
-  async #useOf(projectId: string): Promise<Use> {
+  async #countInstances(projectId: string): Promise<InstanceUsage> {
     const { items, unreachableNodes, startingNodes } = await this.instances.list(projectId);
     return {
       instances: items.filter(({ lost }) => !lost).length,

@@ -5,12 +5,12 @@ import { ProjectsModule } from '../projects/projects.module';
 import { ConfigDeletionsController } from './config-deletions.controller';
 import { DeletionPreviews } from './deletion-previews';
 import { ProjectDeletionsController } from './project-deletions.controller';
-import { Removals } from './removals';
+import { DeletionPurger } from './deletion-purger';
 
 /** Previews deletions and purges expired ones. This is a separate module because it depends on most other features. */
 @Module({
   imports: [ConfigsModule, InstancesModule, ProjectsModule],
   controllers: [ConfigDeletionsController, ProjectDeletionsController],
-  providers: [DeletionPreviews, Removals],
+  providers: [DeletionPreviews, DeletionPurger],
 })
 export class DeletionsModule {}

@@ -1,12 +1,12 @@
 import { Controller, Delete, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiQuery, ApiTags } from '@nestjs/swagger';
-import { Tagged } from '../common/http/answer.interceptor';
+import { WithEtag } from '../common/http/response.interceptor';
 import { Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
-import { ShowsDeletion } from '../common/http/deletion-preview';
-import { OptionalBody, TakesOptionalBody } from '../common/http/optional-body';
+import { ApiDeletionPreview } from '../common/http/deletion-preview';
+import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
 import type { RequestContext } from '../common/http/request-context';
-import { Executes, ForPrograms } from '../consensus/access.decorators';
+import { Executes, AllowApiTokens } from '../consensus/access.decorators';
 import { deleteProject } from '../projects/commands/delete-project.command';
 import { restoreProject } from '../projects/commands/restore-project.command';
 import { projectEtag } from '../projects/project.rules';
@@ -16,7 +16,7 @@ import { DeletionPreviews } from './deletion-previews';
 
 @ApiTags('Projects')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/projects/:projectId')
 export class ProjectDeletionsController {
   constructor(
@@ -36,7 +36,7 @@ export class ProjectDeletionsController {
       'records and revisions are kept. Available to system administrators. An environment can also be deleted by ' +
       'admins of its base project.',
   })
-  @ShowsDeletion()
+  @ApiDeletionPreview()
   @ApiQuery({
     name: 'include',
     required: false,
@@ -52,13 +52,13 @@ export class ProjectDeletionsController {
     @Query() { dryRun, include }: DeleteProjectQuery,
     @Ctx() context: RequestContext,
   ) {
-    return dryRun ? this.previews.project(projectId) : this.projects.delete(projectId, context, include);
+    return dryRun ? this.previews.previewProject(projectId) : this.projects.delete(projectId, context, include);
   }
 
   @Post('restore')
   @HttpCode(200)
   @Executes(restoreProject)
-  @Tagged(projectEtag)
+  @WithEtag(projectEtag)
   @ApiOperation({
     operationId: 'restoreProject',
     summary: 'Restore a deleted project',
@@ -68,7 +68,7 @@ export class ProjectDeletionsController {
       'administrators. An environment can also be restored by the user who deleted it, if they are an admin of ' +
       'its base project.',
   })
-  @TakesOptionalBody(RestoreProjectDto)
+  @ApiOptionalBody(RestoreProjectDto)
   @Writes(ProjectDto, {
     problems: ['cluster-upgrading', 'project-not-found', 'name-taken', 'too-many-environments'],
   })

@@ -31,7 +31,7 @@ export type KeyChoice =
 const noKey =
   'This node has no encryption key. Set SECRETS_KEYS to the same value on all nodes: a name, a colon and at least 32 characters, such as a:$(openssl rand -hex 32).';
 
-export const chooseAlone = ([key]: readonly KeyId[]): KeyChoice => (key ? { key } : { refusal: noKey });
+export const chooseWithoutPeers = ([key]: readonly KeyId[]): KeyChoice => (key ? { key } : { refusal: noKey });
 
 const includes = (keys: readonly KeyId[], { kid, fingerprint }: KeyId): boolean =>
   keys.some((key) => key.kid === kid && key.fingerprint === fingerprint);
@@ -63,7 +63,7 @@ function betterNodes(cluster: ClusterKeys, own: KeyReport): readonly string[] {
  * which node is misconfigured; if they are inconclusive, the majority does. A key that all nodes lack excludes none of
  * them, because no node would be left.
  */
-export function exclusionOf(cluster: ClusterKeys, own: KeyReport): string | undefined {
+export function exclusionReason(cluster: ClusterKeys, own: KeyReport): string | undefined {
   const better = betterNodes(cluster, own);
   if (better.length > 0) return `Stored values need a key that this node lacks and that is on ${listNames(better)}.`;
   const holdersOf = (key: KeyId): readonly string[] =>
@@ -90,34 +90,34 @@ export function exclusionOf(cluster: ClusterKeys, own: KeyReport): string | unde
 export function chooseKey(cluster: ClusterKeys, own: KeyReport): KeyChoice {
   const [preferred] = own.keys;
   if (!preferred) return { refusal: noKey };
-  const exclusion = exclusionOf(cluster, own);
+  const exclusion = exclusionReason(cluster, own);
   if (exclusion !== undefined) return { refusal: `${exclusion} Use another node, and correct SECRETS_KEYS here.` };
-  const silent = silentMembers(cluster);
+  const unresponsive = unresponsiveNodes(cluster);
   const isSafe = (key: KeyId): boolean => {
     const lacking = [...cluster.reports.values()].filter(({ keys }) => !includes(keys, key));
-    if (lacking.length === 0 && silent.length === 0) return true;
-    const serving = lacking.filter((other) => exclusionOf(cluster, other) === undefined);
+    if (lacking.length === 0 && unresponsive.length === 0) return true;
+    const serving = lacking.filter((other) => exclusionReason(cluster, other) === undefined);
     // A node that lacks a key in use but reports no problem is still catching up, and will be excluded.
     if (includes(own.inUse, key)) return serving.every(({ undecryptable }) => undecryptable.length === 0);
     if (own.inUse.length > 0 || serving.length > 0) return false;
     const holders = nodesWhere(cluster, ({ keys }) => includes(keys, key));
     // Older releases cannot confirm a key, and the first secret must not have to wait for the end of an upgrade.
-    const assumed = cluster.isUpgrading && own.undecryptable.length === 0 ? silent : [];
+    const assumed = cluster.isUpgrading && own.undecryptable.length === 0 ? unresponsive : [];
     return isMajority(cluster, [...holders, ...assumed]);
   };
   const key = own.keys.find(isSafe);
   if (key) return { key };
-  const reason = differenceIn(cluster, preferred) ?? describeSilence(cluster, preferred);
+  const reason = describeDifference(cluster, preferred) ?? describeUnconfirmed(cluster, preferred);
   return { refusal: `No key is safe to encrypt with. ${reason}` };
 }
 
-const silentMembers = ({ members, reports }: ClusterKeys): readonly string[] =>
+const unresponsiveNodes = ({ members, reports }: ClusterKeys): readonly string[] =>
   members.map(({ nodeId }) => nodeId).filter((nodeId) => !reports.has(nodeId));
 
-export const describeSilence = (cluster: ClusterKeys, { kid }: KeyId): string =>
-  `Key "${kid}" is not confirmed by ${listNames(silentMembers(cluster))} (unreachable, or not upgraded yet).`;
+export const describeUnconfirmed = (cluster: ClusterKeys, { kid }: KeyId): string =>
+  `Key "${kid}" is not confirmed by ${listNames(unresponsiveNodes(cluster))} (unreachable, or not upgraded yet).`;
 
-function differenceIn(cluster: ClusterKeys, key: KeyId): string | undefined {
+function describeDifference(cluster: ClusterKeys, key: KeyId): string | undefined {
   const different = nodesWhere(cluster, (other) => contradicts(other, key));
   const missing = nodesWhere(cluster, ({ keys }) => keys.every(({ kid }) => kid !== key.kid));
   const parts = [
@@ -132,9 +132,9 @@ function differenceIn(cluster: ClusterKeys, key: KeyId): string | undefined {
  * Describes how a node's keys differ from those of the others. A spare key that only some nodes have is a normal step
  * in a rotation.
  */
-export function mismatchOf(cluster: ClusterKeys, own: KeyReport): string | undefined {
+export function describeMismatch(cluster: ClusterKeys, own: KeyReport): string | undefined {
   const disputed = own.keys.filter(
     (key, index) => index === 0 || nodesWhere(cluster, (other) => contradicts(other, key)).length > 0,
   );
-  return disputed.map((key) => differenceIn(cluster, key)).find((difference) => difference !== undefined);
+  return disputed.map((key) => describeDifference(cluster, key)).find((difference) => difference !== undefined);
 }

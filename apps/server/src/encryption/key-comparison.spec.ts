@@ -1,16 +1,16 @@
 import type { PinoLogger } from 'nestjs-pino';
 import { aConfigMachine, consensusOf, root } from '../../../../test/support/config-machine';
 import { secretsOf } from '../../../../test/support/machine-secrets';
-import { encryptedTokens, tokenPurpose } from '../accounts/encrypted-tokens';
-import type { ProviderSessionEntity } from '../accounts/provider-session.entity';
-import { kidOf, Sealing } from '../common/sealing';
-import { parseEnvironment } from '../common/settings/env';
+import { encryptedTokens, tokenPurpose } from '../sso/encrypted-tokens';
+import type { ProviderSessionEntity } from '../sso/provider-session.entity';
+import { kidOf, StringCipher } from '../common/string-cipher';
+import { parseSettings } from '../common/settings/settings';
 import { sharedSecrets } from '../common/settings/shared-secrets';
-import { putSecret } from '../configs/commands/put-secret.command';
+import { putSecret } from '../secrets/commands/put-secret.command';
 import { CommandRegistry } from '../consensus/command.registry';
 import type { ConsensusNode } from '../consensus/consensus-node';
 import type { PeerNetwork } from '../consensus/peers/peer-network';
-import { encryptedSecrets, purposeOf } from '../secrets/encrypted-secrets';
+import { encryptedSecrets, purposeOf } from '../secrets/core/encrypted-secrets';
 import { KeyComparison } from './key-comparison';
 import { Keyring } from './keyring';
 
@@ -31,26 +31,26 @@ function aCluster(voters = 3) {
   let count = 0;
 
   function startNode(nodeId: string, keys: MemberKeys, members: readonly object[]) {
-    const settings = parseEnvironment({ ...clusterSecret, ...(keys !== '' && { SECRETS_KEYS: keys }) });
+    const settings = parseSettings({ ...clusterSecret, ...(keys !== '' && { SECRETS_KEYS: keys }) });
     const node = { isStarted: true, barrier: { wasConfirmed: true }, log: { status: () => ({ members }) } };
     const network = {
       hasPeers: true,
       identity: { nodeId },
       on: (_method: string, handler: () => Promise<unknown>) => handlers.set(nodeId, handler),
-      ask: async (peer: string): Promise<unknown> => {
+      request: async (peer: string): Promise<unknown> => {
         const handler = handlers.get(peer);
         if (!handler) throw new Error('unreachable');
         return JSON.parse(JSON.stringify(await handler()));
       },
     };
     const log: string[] = [];
-    const at = (level: string) => (_fields: object, message: string) => log.push(`${level} ${message}`);
+    const logAt = (level: string) => (_fields: object, message: string) => log.push(`${level} ${message}`);
     const keyring = new Keyring(settings);
     const comparison = new KeyComparison(
       { ...node, machine: machine.machine } as unknown as ConsensusNode,
       network as unknown as PeerNetwork,
       keyring,
-      { info: at('info'), warn: at('warn'), error: at('error') } as unknown as PinoLogger,
+      { info: logAt('info'), warn: logAt('warn'), error: logAt('error') } as unknown as PinoLogger,
       registry,
       settings,
     );
@@ -62,9 +62,16 @@ function aCluster(voters = 3) {
     tokens,
     disconnect: (nodeId: string) => handlers.delete(nodeId),
     store(keys: string): void {
-      const place = { projectId: 'p1', name: `s${(count += 1)}`, version: 1 };
-      const sealed = secretsOf(consensusOf(machine), machine.events, keys).keyring.encrypt('value', purposeOf(place));
-      machine.run(putSecret, { ...place, sealed, expectedVersion: null, checkedIndex: machine.index }, root);
+      const secret = { projectId: 'p1', name: `s${(count += 1)}`, version: 1 };
+      const ciphertext = secretsOf(consensusOf(machine), machine.events, keys).keyring.encrypt(
+        'value',
+        purposeOf(secret),
+      );
+      machine.run(
+        putSecret,
+        { ...secret, sealed: ciphertext, expectedVersion: null, checkedIndex: machine.index },
+        root,
+      );
     },
     /** Restarts all nodes and returns a lookup by node number. */
     async start(...all: readonly MemberKeys[]) {
@@ -80,7 +87,7 @@ function aCluster(voters = 3) {
   };
 }
 
-const refusal = (text: string): Error =>
+const keyMissingError = (text: string): Error =>
   expect.objectContaining({ code: 'secrets-key-missing', message: expect.stringContaining(text) }) as Error;
 
 describe('a node with a mistyped key', () => {
@@ -92,7 +99,7 @@ describe('a node with a mistyped key', () => {
     if (hasSecrets) cluster.store(a);
     const node = await cluster.start(a, a, typo('a'));
     expect(node(3).comparison.own).toMatchObject({ status, isExcluded: true });
-    expect(node(3).kid).toThrow(refusal('n1, n2'));
+    expect(node(3).kid).toThrow(keyMissingError('n1, n2'));
     expect(node(3).log).toEqual([expect.stringMatching(/^error .*ey "a" has a different value/)]);
     expect(node(1).kid()).toBe('a');
     expect(node(1).comparison.own).toMatchObject({ status: 'ok', isExcluded: false });
@@ -115,19 +122,19 @@ describe('a node with a mistyped key', () => {
     expect([1, 2, 3].map((n) => node(n).comparison.own.isExcluded)).toEqual([false, false, true]);
     expect(node(1).comparison.own.status).toBe('cannot-decrypt');
     expect(node(1).kid()).toBe('a');
-    expect(node(3).kid).toThrow(refusal('different value'));
+    expect(node(3).kid).toThrow(keyMissingError('different value'));
   });
 
   it('blocks the first secret if it is unclear which value is correct', async () => {
     const node = await aCluster().start(a, 'down', typo('a'));
-    expect(node(1).kid).toThrow(refusal('Key "a" has a different value on n3'));
-    expect(node(3).kid).toThrow(refusal('Key "a" has a different value on n1'));
+    expect(node(1).kid).toThrow(keyMissingError('Key "a" has a different value on n3'));
+    expect(node(3).kid).toThrow(keyMissingError('Key "a" has a different value on n1'));
     expect(node(1).comparison.own).toMatchObject({ status: 'mismatch', isExcluded: false });
   });
 
   it('cannot encrypt while it cannot reach any other node', async () => {
     const node = await aCluster().start('down', 'down', typo('a'));
-    expect(node(3).kid).toThrow(refusal('not confirmed by n1, n2'));
+    expect(node(3).kid).toThrow(keyMissingError('not confirmed by n1, n2'));
   });
 
   it('is also excluded if it is a read replica', async () => {
@@ -200,14 +207,14 @@ describe('key rotation', () => {
 describe('the first key of a cluster', () => {
   it('is not used while a running node lacks it', async () => {
     const node = await aCluster().start(a, a, '');
-    expect(node(1).kid).toThrow(refusal('Key "a" is missing on n3'));
-    expect(node(3).kid).toThrow(refusal('Set SECRETS_KEYS'));
+    expect(node(1).kid).toThrow(keyMissingError('Key "a" is missing on n3'));
+    expect(node(3).kid).toThrow(keyMissingError('Set SECRETS_KEYS'));
     expect(node(3).comparison.own).toMatchObject({ status: 'ok', isExcluded: false });
   });
 
   it('is not used before the first comparison', () => {
-    const keyring = new Keyring(parseEnvironment({ ...clusterSecret, SECRETS_KEYS: a }));
-    expect(() => keyring.encrypt('value', 'test')).toThrow(refusal('has not compared'));
+    const keyring = new Keyring(parseSettings({ ...clusterSecret, SECRETS_KEYS: a }));
+    expect(() => keyring.encrypt('value', 'test')).toThrow(keyMissingError('has not compared'));
   });
 });
 
@@ -229,18 +236,18 @@ describe('during a rolling upgrade from a release that does not report its keys'
     cluster.store(a);
     expect((await cluster.start(`${b},${a}`, 'old', 'old'))(1).kid()).toBe('a');
     const mistyped = (await cluster.start(typo('a'), 'old', 'old'))(1);
-    expect(mistyped.kid).toThrow(refusal('No key is safe'));
+    expect(mistyped.kid).toThrow(keyMissingError('No key is safe'));
     expect(mistyped.comparison.own.status).toBe('cannot-decrypt');
   });
 });
 
 describe('SSO refresh tokens', () => {
-  const fallback = new Sealing(sharedSecrets(parseEnvironment(clusterSecret)));
+  const fallback = new StringCipher(sharedSecrets(parseSettings(clusterSecret)));
 
   it('are checked like secrets, unless they are encrypted with the fallback key', async () => {
     const cluster = aCluster();
-    const sealed = new Keyring(parseEnvironment({ SECRETS_KEYS: a })).encrypt('token', tokenPurpose);
-    cluster.tokens.push({ token: sealed }, { token: fallback.seal('token', tokenPurpose) }, { token: '' });
+    const ciphertext = new Keyring(parseSettings({ SECRETS_KEYS: a })).encrypt('token', tokenPurpose);
+    cluster.tokens.push({ token: ciphertext }, { token: fallback.encrypt('token', tokenPurpose) }, { token: '' });
     const node = await cluster.start(a, a, b);
     expect(node(1).comparison.usage?.undecryptable).toEqual([]);
     expect(node(3).comparison.own.detail).toContain('Cannot decrypt 1 SSO refresh token (key "a" is missing)');
@@ -248,7 +255,7 @@ describe('SSO refresh tokens', () => {
 
   it('stay readable on other nodes after a sign-in through a node with a mistyped key', async () => {
     const node = await aCluster().start(a, a, typo('a'));
-    const sealed = node(3).keyring.withFallback(fallback).seal('token', tokenPurpose);
-    expect(node(1).keyring.withFallback(fallback).open(sealed, tokenPurpose)).toBe('token');
+    const ciphertext = node(3).keyring.withFallback(fallback).encrypt('token', tokenPurpose);
+    expect(node(1).keyring.withFallback(fallback).decrypt(ciphertext, tokenPurpose)).toBe('token');
   });
 });

@@ -2,15 +2,15 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { OnApplicationBootstrap, OnModuleDestroy, OnModuleInit } from '@nestjs/common';
 import { PeerError } from '@config-guardian/raft-node';
 import { PinoLogger } from 'nestjs-pino';
-import { Sealing } from '../common/sealing';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { StringCipher } from '../common/string-cipher';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { sharedSecrets } from '../common/settings/shared-secrets';
 import { CommandRegistry } from '../consensus/command.registry';
 import { ConsensusNode } from '../consensus/consensus-node';
-import { handOverLeadership } from '../consensus/hand-over';
+import { tryTransferLeadership } from '../consensus/leadership-transfer';
 import { PeerNetwork } from '../consensus/peers/peer-network';
-import { chooseKey, describeSilence, exclusionOf, mismatchOf } from './key-agreement.rules';
+import { chooseKey, describeUnconfirmed, exclusionReason, describeMismatch } from './key-agreement.rules';
 import type { ClusterKeys, KeyReport } from './key-agreement.rules';
 import { describeUndecryptable, KeyInventory } from './key-inventory';
 import type { KeyUsage } from './key-inventory';
@@ -21,11 +21,11 @@ const intervalMs = 2_000;
 /** Used until the first comparison succeeds, because the node is not ready before then. */
 const startIntervalMs = 50;
 const timeoutMs = 1_000;
-const handOverMs = 5_000;
+const transferTimeoutMs = 5_000;
 /** Long enough to cover a few missed responses, so that readiness does not flap. */
 const reportTtlMs = 10_000;
 /** The first cluster version in which every node reports its keys. */
-const reportedSince = 4;
+const minReportingClusterVersion = 4;
 
 export const keyStates = ['ok', 'mismatch', 'cannot-decrypt', 'unknown'] as const;
 
@@ -59,9 +59,9 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     private readonly keyring: Keyring,
     private readonly logger: PinoLogger,
     registry: CommandRegistry,
-    @Inject(ENVIRONMENT) settings: Pick<Environment, 'jwtSecrets' | 'clusterSecrets' | 'dataDir'>,
+    @Inject(SETTINGS) settings: Pick<Settings, 'jwtSecrets' | 'clusterSecrets' | 'dataDir'>,
   ) {
-    this.#inventory = new KeyInventory(registry.encryptedColumns, keyring, new Sealing(sharedSecrets(settings)));
+    this.#inventory = new KeyInventory(registry.encryptedColumns, keyring, new StringCipher(sharedSecrets(settings)));
   }
 
   /** Undefined until the first inventory of the state. */
@@ -75,7 +75,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   get hasMismatch(): boolean {
-    return this.#cluster !== undefined && mismatchOf(this.#cluster, this.#ownReport()) !== undefined;
+    return this.#cluster !== undefined && describeMismatch(this.#cluster, this.#ownReport()) !== undefined;
   }
 
   onModuleInit(): void {
@@ -107,14 +107,14 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
         : 'The keys have not been checked yet.';
       return { status: 'unknown', detail, keys: [], isExcluded: false };
     }
-    const exclusion = exclusionOf(cluster, report);
+    const exclusion = exclusionReason(cluster, report);
     const common = { keys: report.keys.map(({ kid }) => kid), isExcluded: exclusion !== undefined };
     const failure = describeUndecryptable(report.undecryptable, report.keys);
     if (failure !== undefined) return { ...common, status: 'cannot-decrypt', detail: failure };
-    const mismatch = mismatchOf(cluster, report);
+    const mismatch = describeMismatch(cluster, report);
     // Do not report a mismatch that only an excluded node causes.
-    const serving = [...cluster.reports].filter(([, other]) => exclusionOf(cluster, other) === undefined);
-    const isOwnFault = exclusion !== undefined || mismatchOf({ ...cluster, reports: new Map(serving) }, report);
+    const serving = [...cluster.reports].filter(([, other]) => exclusionReason(cluster, other) === undefined);
+    const isOwnFault = exclusion !== undefined || describeMismatch({ ...cluster, reports: new Map(serving) }, report);
     if (mismatch !== undefined && isOwnFault) return { ...common, status: 'mismatch', detail: mismatch };
     return { ...common, status: 'ok', detail: describeUse(cluster, report) };
   }
@@ -134,7 +134,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
 
   async #compareAndSchedule(): Promise<void> {
     await this.compare();
-    if (this.own.isExcluded && !this.#isStopped) await this.#handOver();
+    if (this.own.isExcluded && !this.#isStopped) await this.#transferLeadership();
     if (this.#isStopped) return;
     this.#timer = setTimeout(() => void this.#compareAndSchedule(), this.#cluster ? intervalMs : startIntervalMs);
     this.#timer.unref();
@@ -146,29 +146,33 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     const { members } = this.node.log.status();
     const { nodeId: ownId } = this.network.identity;
     const others = members.map(({ nodeId }) => nodeId).filter((nodeId) => nodeId !== ownId);
-    await Promise.all(others.map((nodeId) => this.#ask(nodeId)));
+    await Promise.all(others.map((nodeId) => this.#fetchReport(nodeId)));
     await this.#takeInventory();
     for (const [nodeId, { at }] of this.#received)
       if (!others.includes(nodeId) || performance.now() - at > reportTtlMs) this.#received.delete(nodeId);
     const own = this.#ownReport();
     const reports = new Map(Array.from(this.#received, ([nodeId, { report }]) => [nodeId, report])).set(ownId, own);
-    this.#cluster = { reports, members, isUpgrading: this.node.machine.state.clusterVersion < reportedSince };
+    this.#cluster = {
+      reports,
+      members,
+      isUpgrading: this.node.machine.state.clusterVersion < minReportingClusterVersion,
+    };
     this.keyring.choice = chooseKey(this.#cluster, own);
-    this.#log(mismatchOf(this.#cluster, own));
+    this.#log(describeMismatch(this.#cluster, own));
   }
 
   /** The leader sends webhooks and renews SSO sessions, so it must be able to decrypt. */
-  async #handOver(): Promise<void> {
+  async #transferLeadership(): Promise<void> {
     const { role, voters } = this.node.log.status();
     if (role !== 'leader') return;
     const to = voters.find((nodeId) => this.#received.has(nodeId) && !this.statusOf(nodeId).isExcluded);
     if (to === undefined) return;
     this.logger.warn(`encryption keys: transferring leadership to ${to}`);
-    await handOverLeadership(this.node.log, { to, timeoutMs: handOverMs }, this.logger);
+    await tryTransferLeadership(this.node.log, { to, timeoutMs: transferTimeoutMs }, this.logger);
   }
 
-  async #ask(nodeId: string): Promise<void> {
-    const report = await this.network.ask<KeyReport>(nodeId, keysMethod, {}, timeoutMs).catch(() => undefined);
+  async #fetchReport(nodeId: string): Promise<void> {
+    const report = await this.network.request<KeyReport>(nodeId, keysMethod, {}, timeoutMs).catch(() => undefined);
     if (report) this.#received.set(nodeId, { report, at: performance.now() });
   }
 
@@ -201,5 +205,5 @@ function describeUse(cluster: ClusterKeys, report: KeyReport): string {
   const names = report.inUse.map(({ kid }) => `"${kid}"`).sort();
   const use = names.length === 0 ? 'No stored value is encrypted.' : `Keys in use: ${names.join(', ')}.`;
   const isWaiting = chooseKey(cluster, report).key !== preferred;
-  return isWaiting ? `${use} ${mismatchOf(cluster, report) ?? describeSilence(cluster, preferred)}` : use;
+  return isWaiting ? `${use} ${describeMismatch(cluster, report) ?? describeUnconfirmed(cluster, preferred)}` : use;
 }

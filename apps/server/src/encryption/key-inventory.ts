@@ -1,7 +1,7 @@
 import { listNames } from '../common/problems/list-names';
-import { kidOf } from '../common/sealing';
-import type { Sealing } from '../common/sealing';
-import { Slices } from '../common/slices';
+import { kidOf } from '../common/string-cipher';
+import type { StringCipher } from '../common/string-cipher';
+import { TimeSlicer } from '../common/time-slicer';
 import type { Ciphertext, EncryptedColumn } from '../consensus/encrypted-column';
 import type { StateView } from '../consensus/state/state';
 import type { Undecryptable } from './key-agreement.rules';
@@ -29,13 +29,13 @@ export class KeyInventory {
   constructor(
     private readonly columns: readonly EncryptedColumn[],
     private readonly keyring: Keyring,
-    private readonly fallback?: Sealing,
+    private readonly fallback?: StringCipher,
   ) {}
 
   async take(state: StateView): Promise<KeyUsage> {
     const decryptable = new Map<KeyId, number>();
     const undecryptable: Undecryptable[] = [];
-    const slices = new Slices();
+    const slices = new TimeSlicer();
     for (const column of this.columns) {
       const missing = new Map<string, number>();
       // Copy the rows, because the state can change between time slices.
@@ -53,9 +53,10 @@ export class KeyInventory {
 
   #keyOf(ciphertext: Ciphertext | undefined): RowKey {
     if (!ciphertext) return null;
-    const { sealed, purpose } = ciphertext;
+    const { sealed: encrypted, purpose } = ciphertext;
     return (
-      this.keyring.keyOf(ciphertext) ?? (this.fallback?.open(sealed, purpose) === undefined ? kidOf(sealed) : null)
+      this.keyring.keyOf(ciphertext) ??
+      (this.fallback?.decrypt(encrypted, purpose) === undefined ? kidOf(encrypted) : null)
     );
   }
 }

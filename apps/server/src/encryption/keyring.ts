@@ -1,9 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { reject } from '../common/problems/rejected';
-import { Sealing } from '../common/sealing';
-import { ENVIRONMENT } from '../common/settings/env';
+import { StringCipher } from '../common/string-cipher';
+import { SETTINGS } from '../common/settings/settings';
 import type { Ciphertext } from '../consensus/encrypted-column';
-import { chooseAlone } from './key-agreement.rules';
+import { chooseWithoutPeers } from './key-agreement.rules';
 import type { KeyChoice } from './key-agreement.rules';
 import { isSingleNode, keyIdOf, loadKeys } from './node-keys';
 import type { KeyId, KeySettings } from './node-keys';
@@ -15,14 +15,14 @@ export class Keyring {
   readonly keyIds: readonly KeyId[];
   /** The key to encrypt with, or the reason why there is none. `KeyComparison` keeps this up to date. */
   choice: KeyChoice;
-  readonly #sealings: ReadonlyMap<KeyId, Sealing>;
+  readonly #ciphers: ReadonlyMap<KeyId, StringCipher>;
 
-  constructor(@Inject(ENVIRONMENT) settings: KeySettings) {
-    this.#sealings = new Map(loadKeys(settings).map((key) => [keyIdOf(key), new Sealing([key])]));
-    this.keyIds = [...this.#sealings.keys()];
+  constructor(@Inject(SETTINGS) settings: KeySettings) {
+    this.#ciphers = new Map(loadKeys(settings).map((key) => [keyIdOf(key), new StringCipher([key])]));
+    this.keyIds = [...this.#ciphers.keys()];
     this.choice =
       isSingleNode(settings) || !this.hasKeys
-        ? chooseAlone(this.keyIds)
+        ? chooseWithoutPeers(this.keyIds)
         : { refusal: 'This node has not compared its SECRETS_KEYS with the other nodes yet. Try again.' };
   }
 
@@ -45,30 +45,30 @@ export class Keyring {
   /** Returns undefined if this node has no usable encryption key. */
   tryEncrypt(text: string, purpose: string): string | undefined {
     const { key } = this.choice;
-    return key && this.#sealings.get(key)?.seal(text, purpose);
+    return key && this.#ciphers.get(key)?.encrypt(text, purpose);
   }
 
   /** Returns undefined if this node lacks the key or has a different value for it. */
-  decrypt(sealed: string, purpose: string): string | undefined {
-    return this.#open({ sealed, purpose })?.text;
+  decrypt(encrypted: string, purpose: string): string | undefined {
+    return this.#tryDecrypt({ sealed: encrypted, purpose })?.text;
   }
 
   /** Returns the key that decrypts the value. */
   keyOf(ciphertext: Ciphertext): KeyId | undefined {
-    return this.#open(ciphertext)?.key;
+    return this.#tryDecrypt(ciphertext)?.key;
   }
 
   /** Returns a cipher that uses `fallback` whenever there is no usable key. All nodes must have the fallback. */
-  withFallback(fallback: Sealing): Pick<Sealing, 'seal' | 'open'> {
+  withFallback(fallback: StringCipher): Pick<StringCipher, 'encrypt' | 'decrypt'> {
     return {
-      seal: (text, purpose) => this.tryEncrypt(text, purpose) ?? fallback.seal(text, purpose),
-      open: (sealed, purpose) => this.decrypt(sealed, purpose) ?? fallback.open(sealed, purpose),
+      encrypt: (text, purpose) => this.tryEncrypt(text, purpose) ?? fallback.encrypt(text, purpose),
+      decrypt: (encrypted, purpose) => this.decrypt(encrypted, purpose) ?? fallback.decrypt(encrypted, purpose),
     };
   }
 
-  #open({ sealed, purpose }: Ciphertext): { readonly key: KeyId; readonly text: string } | undefined {
-    for (const [key, sealing] of this.#sealings) {
-      const text = sealed.startsWith(`${key.kid}~`) ? sealing.open(sealed, purpose) : undefined;
+  #tryDecrypt({ sealed: encrypted, purpose }: Ciphertext): { readonly key: KeyId; readonly text: string } | undefined {
+    for (const [key, cipher] of this.#ciphers) {
+      const text = encrypted.startsWith(`${key.kid}~`) ? cipher.decrypt(encrypted, purpose) : undefined;
       if (text !== undefined) return { key, text };
     }
     return undefined;

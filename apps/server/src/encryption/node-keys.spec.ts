@@ -1,8 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { kidOf } from '../common/sealing';
-import { parseEnvironment } from '../common/settings/env';
+import { kidOf } from '../common/string-cipher';
+import { parseSettings } from '../common/settings/settings';
 import { Keyring } from './keyring';
 import { generatedKeyPath, generateMissingKey } from './node-keys';
 import type { KeySettings } from './node-keys';
@@ -13,7 +13,7 @@ beforeEach(() => void (dataDir = mkdtempSync(join(tmpdir(), 'node-keys-'))));
 afterEach(() => rmSync(dataDir, { recursive: true }));
 
 const settings = (variables: Record<string, string> = {}): KeySettings =>
-  parseEnvironment({ DATA_DIR: dataDir, ...variables });
+  parseSettings({ DATA_DIR: dataDir, ...variables });
 
 function encryptWithGeneratedKey(): string {
   generateMissingKey(settings());
@@ -37,18 +37,18 @@ describe('the generated key', () => {
   });
 
   it('still decrypts after SECRETS_KEYS is set, which becomes the rotation target', () => {
-    const sealed = encryptWithGeneratedKey();
+    const ciphertext = encryptWithGeneratedKey();
     const keyring = new Keyring(settings({ SECRETS_KEYS: configured }));
-    expect(keyring.decrypt(sealed, 'test')).toBe('value');
+    expect(keyring.decrypt(ciphertext, 'test')).toBe('value');
     expect([keyring.rotationTarget, kidOf(keyring.encrypt('value', 'test'))]).toEqual(['a', 'a']);
   });
 
   it('works as SECRETS_KEYS_FILE, on this node and on another', () => {
-    const sealed = encryptWithGeneratedKey();
+    const ciphertext = encryptWithGeneratedKey();
     const copy = { SECRETS_KEYS_FILE: generatedKeyPath(dataDir) };
     expect(new Keyring(settings(copy)).keyIds).toHaveLength(1);
     const elsewhere = settings({ ...copy, DATA_DIR: join(dataDir, 'other') });
-    expect(new Keyring(elsewhere).decrypt(sealed, 'test')).toBe('value');
+    expect(new Keyring(elsewhere).decrypt(ciphertext, 'test')).toBe('value');
   });
 
   it.each([0, 30])('fails startup, and is not regenerated, if its file was truncated to %i characters', (length) => {

@@ -1,12 +1,12 @@
 import { hkdfSync, randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
-import type { Environment } from '../common/settings/env';
-import { namedSecrets, parseNamedSecrets } from '../common/settings/login-settings';
+import type { Settings } from '../common/settings/settings';
+import { namedSecretsFormat, parseNamedSecrets } from '../common/settings/login-settings';
 import type { NamedSecret } from '../common/settings/login-settings';
 import { readSecret, secretFile } from '../common/settings/secret-file';
-import { WrongSetting } from '../common/settings/setting';
+import { InvalidSettingError } from '../common/settings/setting';
 
-export type KeySettings = Pick<Environment, 'secretsKeys' | 'dataDir' | 'clusterSecrets' | 'consensus'>;
+export type KeySettings = Pick<Settings, 'secretsKeys' | 'dataDir' | 'clusterSecrets' | 'consensus'>;
 
 /** Identifies a key to other nodes without revealing it. */
 export interface KeyId {
@@ -53,5 +53,5 @@ function readGeneratedKeys(dataDir: string): readonly NamedSecret[] {
   const text = readSecret(path, 0);
   const keys = text === undefined ? [] : parseNamedSecrets(text);
   if (keys) return keys;
-  throw new WrongSetting(path, 'a damaged key', `${namedSecrets}; restore the file from your backup`);
+  throw new InvalidSettingError(path, 'a damaged key', `${namedSecretsFormat}; restore the file from your backup`);
 }

@@ -2,7 +2,7 @@ import { aMachineWithMembers, aProject, asRoot } from '../../../../test/support/
 import type { MachineWithLog } from '../../../../test/support/state-machine';
 import { deleteProject } from '../projects/commands/delete-project.command';
 import { updateProject } from '../projects/commands/update-project.command';
-import { mostEnvironments, placeOf } from '../projects/environment.rules';
+import { maxEnvironments, parseProjectName } from '../projects/environment.rules';
 import { apiKeys, environments, projects } from '../projects/projects.table';
 import { changeRole } from '../roles/commands/change-role.command';
 import { grantRole } from '../roles/commands/grant-role.command';
@@ -13,7 +13,12 @@ import { environmentsFeature } from './environments.feature';
 
 const asAdam = { actor: 'adam' };
 const environment = (environmentId: string, name = environmentId, projectId = 'shop') => ({
-  ...{ projectId, environmentId, name, description: null, apiKeyHash: `key of ${environmentId}`, apiKeyHint: 'hint' },
+  projectId,
+  environmentId,
+  name,
+  description: null,
+  apiKeyHash: `key of ${environmentId}`,
+  apiKeyHint: 'hint',
 });
 
 function aMachineWithEnvironment(): MachineWithLog {
@@ -34,34 +39,37 @@ describe('an environment', () => {
     expect(outcome).toMatchObject({ status: 'applied', result: { id: 'live', createdBy: 'adam' } });
     expect(events).toMatchObject([{ type: 'project.created', payload: { project: { id: 'live' } } }]);
     const row = machine.state.of(projects).get('live');
-    expect(row && placeOf(row)).toEqual({ name: 'live', parentId: 'shop', environment: 'live' });
+    expect(row && parseProjectName(row)).toEqual({ name: 'live', parentId: 'shop', environment: 'live' });
     expect(machine.state.of(apiKeys).get('key of live')).toMatchObject({ projectId: 'live', expiresAt: null });
     expect(rolesIn(machine, 'live')).toEqual({ adam: 'admin', edith: 'editor', vic: 'viewer' });
   });
 
   it('requires a project admin and a unique name, and cannot be nested', () => {
     const machine = aMachineWithEnvironment();
-    expect(machine.refused(createEnvironment, environment('x'), { actor: 'edith' })).toBe('forbidden');
-    expect(machine.refused(createEnvironment, environment('x'), { actor: 'stan' })).toBe('project-not-found');
-    expect(machine.refused(createEnvironment, environment('x', 'live'), asAdam)).toBe('name-taken');
-    expect(machine.refused(createEnvironment, environment('x', 'x', 'live'), asAdam)).toBe('nested-environment');
+    expect(machine.expectRejection(createEnvironment, environment('x'), { actor: 'edith' })).toBe('forbidden');
+    expect(machine.expectRejection(createEnvironment, environment('x'), { actor: 'stan' })).toBe('project-not-found');
+    expect(machine.expectRejection(createEnvironment, environment('x', 'live'), asAdam)).toBe('name-taken');
+    expect(machine.expectRejection(createEnvironment, environment('x', 'x', 'live'), asAdam)).toBe(
+      'nested-environment',
+    );
     aProject(machine, 'bank');
     machine.run(createEnvironment, environment('other-live', 'live', 'bank'), asRoot);
   });
 
   it('cannot be created beyond the limit per project', () => {
     const machine = aMachineWithMembers(environmentsFeature);
-    for (let n = 0; n < mostEnvironments; n++) machine.run(createEnvironment, environment(`e${n}`), asAdam);
-    expect(machine.refused(createEnvironment, environment('more'), asAdam)).toBe('too-many-environments');
+    for (let n = 0; n < maxEnvironments; n++) machine.run(createEnvironment, environment(`e${n}`), asAdam);
+    expect(machine.expectRejection(createEnvironment, environment('more'), asAdam)).toBe('too-many-environments');
   });
 
   it('can be renamed to a name that no sibling uses', () => {
     const machine = aMachineWithEnvironment();
     machine.run(createEnvironment, environment('test'), asAdam);
     const rename = (name: string) => ({ projectId: 'test', name, ifMatch: null });
-    expect(machine.refused(updateProject, rename('live'), asAdam)).toBe('name-taken');
-    expect(placeOf(machine.run(updateProject, rename('stage two'), asAdam))).toMatchObject({
-      ...{ name: 'stage two', parentId: 'shop' },
+    expect(machine.expectRejection(updateProject, rename('live'), asAdam)).toBe('name-taken');
+    expect(parseProjectName(machine.run(updateProject, rename('stage two'), asAdam))).toMatchObject({
+      name: 'stage two',
+      parentId: 'shop',
     });
     expect(machine.state.of(environments).find('name', 'shop', 'stage two')).toMatchObject({ projectId: 'test' });
     machine.run(createEnvironment, environment('next', 'test'), asAdam);
@@ -84,8 +92,8 @@ describe('an environment', () => {
   it('can be deleted by an admin of the base project, and is deleted with that project', () => {
     const machine = aMachineWithEnvironment();
     const remove = (projectId: string) => ({ projectId, ifMatch: null });
-    expect(machine.refused(deleteProject, remove('live'), { actor: 'edith' })).toBe('forbidden');
-    expect(machine.refused(deleteProject, remove('live'), { actor: 'stan' })).toBe('project-not-found');
+    expect(machine.expectRejection(deleteProject, remove('live'), { actor: 'edith' })).toBe('forbidden');
+    expect(machine.expectRejection(deleteProject, remove('live'), { actor: 'stan' })).toBe('project-not-found');
     machine.run(revokeRole, { projectId: 'live', userId: 'adam', ifMatch: null }, asRoot);
     const { changes } = machine.append(deleteProject, remove('live'), asAdam);
     const record = changes.find(({ table }) => table.name === 'audit_records')?.after;

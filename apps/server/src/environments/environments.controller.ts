@@ -1,11 +1,11 @@
 import { Body, Controller, Get, Header, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { Created } from '../common/http/answer.interceptor';
+import { Created } from '../common/http/response.interceptor';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import { PageQuery } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
-import { Executes, ForPrograms, Requires } from '../consensus/access.decorators';
+import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { projectEtag } from '../projects/project.rules';
 import { CreatedProjectDto, ProjectDto } from '../projects/projects.dto';
 import { projectRole } from '../roles/roles.permissions';
@@ -15,7 +15,7 @@ import { EnvironmentsService } from './environments.service';
 
 @ApiTags('Environments')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/projects/:projectId/environments')
 export class EnvironmentsController {
   constructor(private readonly environments: EnvironmentsService) {}

@@ -3,13 +3,13 @@ import { randomUUID } from 'node:crypto';
 import type { Page, PageQuery } from '../common/http/page';
 import { decodeCursor, toPage } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
 import { encodeKey } from '../consensus/state/table-definition';
 import { mintApiKey } from '../projects/api-key';
 import type { ProjectView } from '../projects/project.rules';
-import { requireProject, viewOfProject } from '../projects/project.rules';
+import { requireProject, toProjectView } from '../projects/project.rules';
 import type { CreatedProjectDto } from '../projects/projects.dto';
 import { environments } from '../projects/projects.table';
 import { createEnvironment } from './commands/create-environment.command';
@@ -19,17 +19,17 @@ import type { CreateEnvironmentDto } from './environments.dto';
 export class EnvironmentsService {
   constructor(
     private readonly consensus: ConsensusService,
-    @Inject(ENVIRONMENT) private readonly settings: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   list(projectId: string, { limit, cursor }: PageQuery, context: RequestContext): Page<ProjectView> {
-    this.consensus.requireUnderstood(createEnvironment);
+    this.consensus.requireSupported(createEnvironment);
     const { state } = this.consensus;
     const after = cursor === undefined ? undefined : encodeKey(decodeCursor(cursor, 1));
     return toPage(
       state.of(environments).list('byParent', [projectId], { after }),
       { limit, maxBytes: this.settings.maxResponseBytes },
-      (row) => viewOfProject(state, context, requireProject(state, row.projectId)),
+      (row) => toProjectView(state, context, requireProject(state, row.projectId)),
       ({ projectId: id }) => [id],
     );
   }
@@ -38,10 +38,14 @@ export class EnvironmentsService {
     const environmentId = randomUUID();
     const { apiKey, hash: apiKeyHash, hint: apiKeyHint } = mintApiKey(environmentId);
     const payload = {
-      ...{ projectId, environmentId, name: dto.name.trim(), description: dto.description ?? null },
-      ...{ apiKeyHash, apiKeyHint },
+      projectId,
+      environmentId,
+      name: dto.name.trim(),
+      description: dto.description ?? null,
+      apiKeyHash,
+      apiKeyHint,
     };
     const { result, repeated } = await this.consensus.execute(createEnvironment, payload, context);
-    return { ...viewOfProject(this.consensus.state, context, result), ...(!repeated && { apiKey }) };
+    return { ...toProjectView(this.consensus.state, context, result), ...(!repeated && { apiKey }) };
   }
 }

@@ -1,13 +1,13 @@
 import { StrictValidationPipe } from '../common/http/strict-validation.pipe';
 import type { InputError } from '../common/problems/rejected';
 import { reject, Rejected } from '../common/problems/rejected';
-import { Slices } from '../common/slices';
+import { TimeSlicer } from '../common/time-slicer';
 import { baseVersionOf } from '../configs/config-base.rules';
 import type { ConfigEntity } from '../configs/config.entity';
-import { isStillVersion } from '../configs/config.rules';
+import { hasSameContentAs } from '../configs/config.rules';
 import type { StateView } from '../consensus/state/state';
 import { ErrorList } from '../common/problems/input-errors';
-import type { PlannedConfig, WantedPromotion } from './promotion-plan';
+import type { PlannedConfig, PromotionInput } from './promotion-plan';
 import { planPromotion, sourceVersionOf } from './promotion-plan';
 import { ExpectedConfigDto } from './promotions.dto';
 
@@ -16,23 +16,25 @@ const pipe = new StrictValidationPipe();
 /**
  * Parses the `expected` items that a client copied from a dry run. Rejects with all errors, including duplicate keys.
  */
-export async function expectedConfigs(items: readonly unknown[]): Promise<readonly ExpectedConfigDto[]> {
+export async function parseExpectedConfigs(items: readonly unknown[]): Promise<readonly ExpectedConfigDto[]> {
   const errors = new ErrorList();
   const expected: ExpectedConfigDto[] = [];
-  const places = new Map<string, number>();
-  const slices = new Slices();
-  for (const [place, item] of items.entries()) {
+  const positionByKey = new Map<string, number>();
+  const slices = new TimeSlicer();
+  for (const [position, item] of items.entries()) {
     if (errors.isFull) reject('validation-failed', { errors: errors.toUnfinishedArray() });
-    const pointer = `/expected/${place}`;
+    const pointer = `/expected/${position}`;
     try {
       const config = pipe.transform(item, { type: 'body', metatype: ExpectedConfigDto }) as ExpectedConfigDto;
-      const other = places.get(config.key);
+      const other = positionByKey.get(config.key);
       if (other !== undefined) errors.add({ pointer, message: `refers to the same config as /expected/${other}` });
-      places.set(config.key, place);
+      positionByKey.set(config.key, position);
       expected.push(config);
     } catch (error) {
       if (!(error instanceof Rejected) || !error.detail.errors) throw error;
-      errors.addAll(error.detail.errors.map((one) => ({ ...one, pointer: `${pointer}${one.pointer ?? ''}` })));
+      errors.addAll(
+        error.detail.errors.map((itemError) => ({ ...itemError, pointer: `${pointer}${itemError.pointer ?? ''}` })),
+      );
     }
     await slices.next();
   }
@@ -47,19 +49,20 @@ export async function expectedConfigs(items: readonly unknown[]): Promise<readon
  */
 export async function planExpected(
   state: StateView,
-  wanted: WantedPromotion,
+  promotion: PromotionInput,
   expected: readonly ExpectedConfigDto[],
 ): Promise<readonly PlannedConfig[]> {
-  const plan = new Map((await planPromotion(state, wanted)).map((planned) => [planned.key, planned]));
+  const plan = new Map((await planPromotion(state, promotion)).map((planned) => [planned.key, planned]));
   const errors = new ErrorList();
-  const slices = new Slices();
+  const slices = new TimeSlicer();
   const chosen: PlannedConfig[] = [];
-  for (const [place, config] of expected.entries()) {
+  for (const [position, config] of expected.entries()) {
     const { key, baseVersion, previousVersion } = config;
     const planned = plan.get(key);
-    if (planned?.sourceVersion === baseVersion && isStillOwn(planned.own, previousVersion)) chosen.push(planned);
-    else if (planned || baseVersionOf(state, { projectId: wanted.environmentId, key }) !== baseVersion)
-      errors.add({ pointer: `/expected/${place}`, ...differenceOf(state, wanted, config, planned) });
+    if (planned?.sourceVersion === baseVersion && isTargetUnchanged(planned.current, previousVersion))
+      chosen.push(planned);
+    else if (planned || baseVersionOf(state, { projectId: promotion.environmentId, key }) !== baseVersion)
+      errors.add({ pointer: `/expected/${position}`, ...describeConflict(state, promotion, config, planned) });
     await slices.next();
   }
   if (!errors.isEmpty) reject('version-conflict', { errors: errors.toArray() });
@@ -70,19 +73,20 @@ export async function planExpected(
  * Returns whether the environment's config is unchanged since the dry run. Secret rotations are ignored, because
  * promotions do not affect secrets.
  */
-const isStillOwn = (own: ConfigEntity | undefined, known: number | null): boolean =>
-  own ? known !== null && isStillVersion(own, known) : known === null;
+const isTargetUnchanged = (current: ConfigEntity | undefined, expectedVersion: number | null): boolean =>
+  current ? expectedVersion !== null && hasSameContentAs(current, expectedVersion) : expectedVersion === null;
 
-function differenceOf(
+function describeConflict(
   state: StateView,
-  wanted: WantedPromotion,
+  promotion: PromotionInput,
   { key, baseVersion, previousVersion }: ExpectedConfigDto,
   planned: PlannedConfig | undefined,
 ): Pick<InputError, 'message' | 'currentVersion'> {
-  const source = sourceVersionOf(state, wanted, key);
-  const own = planned?.own?.version ?? null;
-  const replaced = previousVersion === null ? `create ${key}` : `replace version ${previousVersion} of ${key}`;
-  const [act, now] = source === baseVersion ? [replaced, own] : [`promote version ${baseVersion} of ${key}`, source];
-  if (now === null) return { message: `Expected to ${act}, but that config does not exist.` };
-  return { message: `Expected to ${act}, but the current version is ${now}.`, currentVersion: now };
+  const source = sourceVersionOf(state, promotion, key);
+  const current = planned?.current?.version ?? null;
+  const targetAction = previousVersion === null ? `create ${key}` : `replace version ${previousVersion} of ${key}`;
+  const [action, actual] =
+    source === baseVersion ? [targetAction, current] : [`promote version ${baseVersion} of ${key}`, source];
+  if (actual === null) return { message: `Expected to ${action}, but that config does not exist.` };
+  return { message: `Expected to ${action}, but the current version is ${actual}.`, currentVersion: actual };
 }

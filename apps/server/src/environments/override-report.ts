@@ -1,16 +1,16 @@
 import type { ResponseBudget } from '../common/http/response-budget';
 import { bytesOf } from '../common/http/response-budget';
-import { mapInSlices } from '../common/slices';
+import { mapInSlices } from '../common/time-slicer';
 import { toBatches } from './merge/merge-reply';
 import type { OverrideText, OverrideView } from './merge/merge-texts';
-import { viewOf } from './merge/merge-texts';
+import { toOverrideView } from './merge/merge-texts';
 
-export type OverrideOfConfig = OverrideView & { readonly key: string; readonly isCut?: true };
+export type ConfigOverride = OverrideView & { readonly key: string; readonly isCut?: true };
 
 /** Collects the overrides that a promotion keeps or removes, in as much detail as the response size limit allows. */
 export class OverrideReport {
-  readonly kept: OverrideOfConfig[] = [];
-  readonly ended: OverrideOfConfig[] = [];
+  readonly kept: ConfigOverride[] = [];
+  readonly ended: ConfigOverride[] = [];
 
   constructor(private readonly budget: ResponseBudget) {}
 
@@ -24,10 +24,10 @@ export class OverrideReport {
    * Drops the values first, then the pointers, until the list fits. Every config with overrides keeps at least one
    * entry.
    */
-  async #fit(key: string, overrides: readonly OverrideText[]): Promise<readonly OverrideOfConfig[]> {
+  async #fit(key: string, overrides: readonly OverrideText[]): Promise<readonly ConfigOverride[]> {
     if (overrides.length === 0) return [];
-    const formats: readonly ((override: OverrideText) => OverrideOfConfig)[] = [
-      (override) => ({ key, ...viewOf(override) }),
+    const formats: readonly ((override: OverrideText) => ConfigOverride)[] = [
+      (override) => ({ key, ...toOverrideView(override) }),
       ({ pointer, combines }) => ({ key, pointer, combines, isCut: true }),
     ];
     for (const format of formats) {

@@ -1,12 +1,12 @@
 import { lastVersionOf } from '../changesets/changeset.rules';
 import { baseVersionOf } from '../configs/config-base.rules';
-import { Slices } from '../common/slices';
+import { TimeSlicer } from '../common/time-slicer';
 import { configBases, configs, configTombstones } from '../configs/configs.table';
 import type { ConfigEntity } from '../configs/config.entity';
 import type { StateView } from '../consensus/state/state';
 import type { TableDefinition, VersionedRow } from '../consensus/state/table-definition';
 
-export interface WantedPromotion {
+export interface PromotionInput {
   readonly environmentId: string;
   readonly parentId: string;
   /**
@@ -26,7 +26,7 @@ export interface PlannedConfig {
   /** The version that the environment's config is based on. */
   readonly baseVersion: number | null;
   /** The environment's current config. */
-  readonly own: ConfigEntity | undefined;
+  readonly current: ConfigEntity | undefined;
   /** True if the request listed this key, in which case a config deleted in the environment is recreated. */
   readonly isNamed: boolean;
 }
@@ -35,69 +35,71 @@ export interface PlannedConfig {
 const contentVersionOf = ({ version, sameSince }: ConfigEntity): number => sameSince ?? version;
 
 /** Returns the version of the base project's config that the promotion would copy. */
-export function sourceVersionOf(state: StateView, { parentId, fromId }: WantedPromotion, key: string): number | null {
+export function sourceVersionOf(state: StateView, { parentId, fromId }: PromotionInput, key: string): number | null {
   if (fromId !== parentId) return baseVersionOf(state, { projectId: fromId, key });
-  const living = state.of(configs).get(parentId, key);
-  return living ? contentVersionOf(living) : lastVersionOf(state, { projectId: parentId, key }) || null;
+  const existing = state.of(configs).get(parentId, key);
+  return existing ? contentVersionOf(existing) : lastVersionOf(state, { projectId: parentId, key }) || null;
 }
 
 /**
  * Lists the configs to promote, sorted by key. All rows are read synchronously, so that no changeset in the base
  * project is split. They are then compared in time slices, because their number is unbounded.
  */
-export async function planPromotion(state: StateView, wanted: WantedPromotion): Promise<readonly PlannedConfig[]> {
-  const { environmentId, parentId, fromId } = wanted;
-  const isNamed = wanted.keys !== null;
+export async function planPromotion(state: StateView, promotion: PromotionInput): Promise<readonly PlannedConfig[]> {
+  const { environmentId, parentId, fromId } = promotion;
+  const isNamed = promotion.keys !== null;
   const isFromParent = fromId === parentId;
   const rows = {
-    living: isFromParent ? rowsIn(state, configs, parentId, wanted) : [],
-    deleted: isFromParent ? rowsIn(state, configTombstones, parentId, wanted) : [],
-    promoted: isFromParent ? [] : rowsIn(state, configBases, fromId, wanted),
-    bases: rowsIn(state, configBases, environmentId, wanted),
-    own: rowsIn(state, configs, environmentId, wanted),
+    living: isFromParent ? selectRows(state, configs, parentId, promotion) : [],
+    deleted: isFromParent ? selectRows(state, configTombstones, parentId, promotion) : [],
+    promoted: isFromParent ? [] : selectRows(state, configBases, fromId, promotion),
+    bases: selectRows(state, configBases, environmentId, promotion),
+    current: selectRows(state, configs, environmentId, promotion),
   };
-  const slices = new Slices();
+  const slices = new TimeSlicer();
   const sources = new Map([
-    ...(await pairsOf(rows.living, contentVersionOf, slices)),
-    ...(await pairsOf(rows.deleted, ({ lastVersion }) => lastVersion, slices)),
-    ...(await pairsOf(rows.promoted, ({ baseVersion }) => baseVersion, slices)),
+    ...(await toEntries(rows.living, contentVersionOf, slices)),
+    ...(await toEntries(rows.deleted, ({ lastVersion }) => lastVersion, slices)),
+    ...(await toEntries(rows.promoted, ({ baseVersion }) => baseVersion, slices)),
   ]);
   await slices.next();
-  const bases = new Map(await pairsOf(rows.bases, ({ baseVersion }) => baseVersion, slices));
-  const owned = new Map(await pairsOf(rows.own, (config) => config, slices));
+  const bases = new Map(await toEntries(rows.bases, ({ baseVersion }) => baseVersion, slices));
+  const currentByKey = new Map(await toEntries(rows.current, (config) => config, slices));
   // Include previously promoted keys, which may have been deleted since.
-  const others = isFromParent ? rows.bases : [];
-  const keys = isNamed ? wanted.keys : [...rows.living, ...rows.promoted, ...others].map(({ key }) => key);
+  const previouslyPromoted = isFromParent ? rows.bases : [];
+  const keys = isNamed
+    ? promotion.keys
+    : [...rows.living, ...rows.promoted, ...previouslyPromoted].map(({ key }) => key);
   const planned: PlannedConfig[] = [];
   for (const key of new Set([...keys].sort())) {
     await slices.next();
-    const [sourceVersion, baseVersion, own] = [sources.get(key), bases.get(key) ?? null, owned.get(key)];
-    if (sourceVersion === undefined || (sourceVersion === baseVersion && (own || !isNamed))) continue;
-    planned.push({ key, sourceVersion, baseVersion, own, isNamed });
+    const [sourceVersion, baseVersion, current] = [sources.get(key), bases.get(key) ?? null, currentByKey.get(key)];
+    if (sourceVersion === undefined || (sourceVersion === baseVersion && (current || !isNamed))) continue;
+    planned.push({ key, sourceVersion, baseVersion, current, isNamed });
   }
   return planned;
 }
 
 /** Returns the requested rows or, if no keys were requested, all rows sorted by key. */
-const rowsIn = <Row extends VersionedRow>(
+const selectRows = <Row extends VersionedRow>(
   state: StateView,
   table: TableDefinition<Row, 'byProject'>,
   projectId: string,
-  { keys }: WantedPromotion,
+  { keys }: PromotionInput,
 ): readonly Row[] =>
   keys
     ? keys.flatMap((key) => state.of(table).get(projectId, key) ?? [])
     : [...state.of(table).list('byProject', [projectId])];
 
-async function pairsOf<Row extends { readonly key: string }, Value>(
+async function toEntries<Row extends { readonly key: string }, Value>(
   rows: readonly Row[],
   valueOf: (row: Row) => Value,
-  slices: Slices,
+  slices: TimeSlicer,
 ): Promise<readonly (readonly [string, Value])[]> {
-  const pairs: (readonly [string, Value])[] = [];
+  const entries: (readonly [string, Value])[] = [];
   for (const row of rows) {
-    pairs.push([row.key, valueOf(row)]);
+    entries.push([row.key, valueOf(row)]);
     await slices.next();
   }
-  return pairs;
+  return entries;
 }

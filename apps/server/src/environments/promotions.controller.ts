@@ -1,18 +1,18 @@
 import { Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { TakesItsTime } from '../common/http/answer.interceptor';
+import { LongRunning } from '../common/http/response.interceptor';
 import { Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
-import { OptionalBody, TakesOptionalBody } from '../common/http/optional-body';
+import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
 import type { RequestContext } from '../common/http/request-context';
-import { Executes, ForPrograms, Requires } from '../consensus/access.decorators';
+import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { OverrideDto, PromoteDto, PromotionDto } from './promotions.dto';
 import { PromotionsService } from './promotions.service';
 
 @ApiTags('Environments')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/projects/:projectId')
 export class PromotionsController {
   constructor(private readonly promotions: PromotionsService) {}
@@ -20,7 +20,7 @@ export class PromotionsController {
   @Post('promotions')
   @HttpCode(200)
   @Executes({ requires: projectRole('viewer') })
-  @TakesItsTime()
+  @LongRunning()
   @ApiOperation({
     operationId: 'promote',
     summary: 'Promote configs to an environment',
@@ -30,7 +30,7 @@ export class PromotionsController {
       'nothing is written. A retry with the same Idempotency-Key returns only the changesets. Requires the ' +
       '`viewer` role in every project that is read, plus the role that each change requires.',
   })
-  @TakesOptionalBody(PromoteDto)
+  @ApiOptionalBody(PromoteDto)
   @Writes(PromotionDto, {
     takesIfMatch: false,
     problems: [

@@ -12,16 +12,16 @@ import {
   Min,
   ValidateIf,
 } from 'class-validator';
-import { TakesEmergency } from '../approvals/emergency.dto';
+import { EmergencyProperty } from '../change-requests/core/emergency.dto';
 import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
-import { TakesNote } from '../common/http/note';
+import { NoteProperty } from '../common/http/note';
 import type { JsonValue } from '@config-guardian/values';
 import { keyPattern } from '../configs/config.rules';
 import { key, version } from '../configs/configs.dto';
 import { AnyJson } from '../schemas/any-json';
-import { largestVersion } from '../schemas/expected-version';
+import { maxVersion } from '../schemas/expected-version';
 
-const isWhole = { message: 'must be a positive integer' };
+const positiveInteger = { message: 'must be a positive integer' };
 
 /** A subset of the fields of a dry run item. */
 export class ExpectedConfigDto {
@@ -31,9 +31,9 @@ export class ExpectedConfigDto {
   readonly key: string;
 
   @ApiProperty({ ...version, description: "The version of the base project's config to promote." })
-  @IsInt(isWhole)
-  @Min(1, isWhole)
-  @Max(largestVersion)
+  @IsInt(positiveInteger)
+  @Min(1, positiveInteger)
+  @Max(maxVersion)
   readonly baseVersion: number;
 
   @ApiProperty({
@@ -44,8 +44,8 @@ export class ExpectedConfigDto {
   })
   @ValidateIf((_dto, value) => value !== null)
   @IsInt({ message: 'must be a positive integer or null' })
-  @Min(1, isWhole)
-  @Max(largestVersion)
+  @Min(1, positiveInteger)
+  @Max(maxVersion)
   readonly previousVersion: number | null;
 }
 
@@ -86,10 +86,10 @@ export class PromoteDto {
   @ArrayNotEmpty({ message: 'must not be empty; omit it to promote all configs' })
   readonly expected?: readonly unknown[];
 
-  @TakesNote()
+  @NoteProperty()
   readonly note?: string | null;
 
-  @TakesEmergency()
+  @EmergencyProperty()
   readonly emergency?: string;
 
   @ApiPropertyOptional({

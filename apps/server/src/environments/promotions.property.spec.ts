@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { cases } from '../../../../test/support/cases';
 import { addSchema, aConfigMachine, root } from '../../../../test/support/config-machine';
 import type { MachineWithLog } from '../../../../test/support/state-machine';
-import { commandOf } from '../changesets/changeset.rules';
+import { commandByOperation } from '../changesets/changeset.rules';
 import type { ChangesetItem } from '../changesets/changeset.rules';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
-import type { WantedChange } from '../changesets/wanted-change';
+import type { ChangeInput } from '../changesets/change-input';
 import { jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { ConfigVersions } from '../configs/config-versions';
@@ -18,8 +18,8 @@ import { PromotedChanges } from './promoted-changes';
 import { planPromotion } from './promotion-plan';
 
 /** The model represents a config as a flat table that maps each of these paths to an optional value. */
-const places = ['a', 'b.c', 'b.d'] as const;
-type Values = Readonly<Partial<Record<(typeof places)[number], number>>>;
+const paths = ['a', 'b.c', 'b.d'] as const;
+type Values = Readonly<Partial<Record<(typeof paths)[number], number>>>;
 
 const contentOf = ({ a, 'b.c': c, 'b.d': d }: Values): string => JSON.stringify({ a, b: { c, d } });
 
@@ -35,7 +35,7 @@ const step = fc.oneof(
       kind: fc.constant('set' as const),
       project: fc.constantFrom(...projects),
       key,
-      place: fc.constantFrom(...places),
+      place: fc.constantFrom(...paths),
       value: fc.option(fc.integer({ min: 0, max: 2 }), { nil: undefined }),
     }),
   },
@@ -87,65 +87,67 @@ const parsed = (text: string | undefined): unknown => (text === undefined ? unde
 class Model {
   readonly #versions = new Map<string, Version[]>();
 
-  versions(project: Project, name: string): Version[] {
-    const id = `${project} ${name}`;
+  versions(project: Project, key: string): Version[] {
+    const id = `${project} ${key}`;
     const versions = this.#versions.get(id) ?? [];
     this.#versions.set(id, versions);
     return versions;
   }
 
-  now = (project: Project, name: string): Version | undefined => this.versions(project, name).at(-1);
+  latest = (project: Project, key: string): Version | undefined => this.versions(project, key).at(-1);
 
   /** Promotes one config and returns the overrides that should be reported. */
-  promote(project: 'staging' | 'live', from: Project, name: string, isNamed: boolean): PromotionReport {
+  promote(project: 'staging' | 'live', from: Project, key: string, isNamed: boolean): PromotionReport {
     const nothing = { kept: [], ended: [] };
     const source =
-      from === 'parent' ? this.versions('parent', name).length || null : (this.now(from, name)?.base ?? null);
+      from === 'parent' ? this.versions('parent', key).length || null : (this.latest(from, key)?.base ?? null);
     if (source === null) return nothing;
-    const brought = this.versions('parent', name)[source - 1]?.values ?? null;
-    const own = this.now(project, name);
-    const before = own?.base ? (this.versions('parent', name)[own.base - 1]?.values ?? null) : null;
-    const add = (values: Values | null): void => void this.versions(project, name).push({ values, base: source });
-    if (!own?.values) {
-      if (brought && (before === null || isNamed)) add(brought);
+    const incoming = this.versions('parent', key)[source - 1]?.values ?? null;
+    const current = this.latest(project, key);
+    const before = current?.base ? (this.versions('parent', key)[current.base - 1]?.values ?? null) : null;
+    const add = (values: Values | null): void => void this.versions(project, key).push({ values, base: source });
+    if (!current?.values) {
+      if (incoming && (before === null || isNamed)) add(incoming);
       return nothing;
     }
-    const { values } = own;
-    if (isSame(brought, before)) return nothing;
-    const whole = { key: name, pointer: '', value: wholeOf(values), parentValue: wholeOf(brought) };
-    if (brought === null) {
+    const { values } = current;
+    if (isSame(incoming, before)) return nothing;
+    const whole = { key, pointer: '', value: wholeOf(values), parentValue: wholeOf(incoming) };
+    if (incoming === null) {
       if (!isSame(values, before)) return { kept: [whole], ended: [] };
       add(null);
       return nothing;
     }
     if (before === null) {
       add(values);
-      return isSame(values, brought) ? { kept: [], ended: [whole] } : { kept: [whole], ended: [] };
+      return isSame(values, incoming) ? { kept: [], ended: [whole] } : { kept: [whole], ended: [] };
     }
-    const merged = places.map((place) => [place, values[place] === before[place] ? brought[place] : values[place]]);
+    const merged = paths.map((path) => [path, values[path] === before[path] ? incoming[path] : values[path]]);
     add(Object.fromEntries(merged.filter(([, value]) => value !== undefined)) as Values);
-    const changed = places.filter((place) => values[place] !== before[place] && brought[place] !== before[place]);
+    const changed = paths.filter((path) => values[path] !== before[path] && incoming[path] !== before[path]);
     const findOverrides = (isEnded: boolean): readonly ReportedOverride[] =>
       changed
-        .filter((place) => (values[place] === brought[place]) === isEnded)
-        .map((place) => ({
-          ...{ key: name, pointer: `/${place.replace('.', '/')}` },
-          ...{ value: values[place], parentValue: brought[place] },
+        .filter((path) => (values[path] === incoming[path]) === isEnded)
+        .map((path) => ({
+          key,
+          pointer: `/${path.replace('.', '/')}`,
+          value: values[path],
+          parentValue: incoming[path],
         }));
     return { kept: findOverrides(false), ended: findOverrides(true) };
   }
 }
 
 const isSame = (one: Values | null, other: Values | null): boolean =>
-  one === null || other === null ? one === other : places.every((place) => one[place] === other[place]);
+  one === null || other === null ? one === other : paths.every((path) => one[path] === other[path]);
 const wholeOf = (values: Values | null): unknown => (values ? parsed(contentOf(values)) : undefined);
-const inOrder = (told: readonly ReportedOverride[]): readonly ReportedOverride[] =>
-  told.toSorted((a, b) => `${a.key}${a.pointer}`.localeCompare(`${b.key}${b.pointer}`));
+const sortByPath = (report: readonly ReportedOverride[]): readonly ReportedOverride[] =>
+  report.toSorted((a, b) => `${a.key}${a.pointer}`.localeCompare(`${b.key}${b.pointer}`));
 
 /**
  * Runs the real promotion code on a real state machine, with an in-memory revision history in place of the database.
  */
-class Guardian {
+class RealSystem {
   readonly machine: MachineWithLog = aConfigMachine();
   readonly #history: ConfigRevisionEntity[] = [];
   #changesets = 0;
@@ -153,94 +155,99 @@ class Guardian {
   constructor(private readonly merge: typeof mergeTexts) {
     addSchema(this.machine, 's');
     for (const environmentId of environments) {
-      const named = { projectId: 'p1', environmentId, name: environmentId, description: null };
+      const environment = { projectId: 'p1', environmentId, name: environmentId, description: null };
       const apiKey = { apiKeyHash: environmentId, apiKeyHint: '' };
-      this.machine.run(createEnvironment, { ...named, ...apiKey }, root);
+      this.machine.run(createEnvironment, { ...environment, ...apiKey }, root);
     }
   }
 
   static idOf = (project: Project): string => (project === 'parent' ? 'p1' : project);
 
-  revision = (project: Project, name: string, version: number): ConfigRevisionEntity | undefined =>
+  revision = (project: Project, key: string, version: number): ConfigRevisionEntity | undefined =>
     this.#history.find(
-      (row) => row.projectId === Guardian.idOf(project) && row.key === name && row.version === version,
+      (row) => row.projectId === RealSystem.idOf(project) && row.key === key && row.version === version,
     );
 
-  change(wanted: readonly WantedChange[]): void {
+  change(expected: readonly ChangeInput[]): void {
     const closure = [{ schemaId: 's', version: 1 }];
-    const items = wanted.map(({ expectedVersion = null, ...item }) => ({
-      ...{ ...item, expectedVersion, ifMatch: null },
+    const items = expected.map(({ expectedVersion = null, ...item }) => ({
+      ...item,
+      expectedVersion,
+      ifMatch: null,
       ...('content' in item && { content: jsonText(item.content), schemaId: 's', closure, namesSchema: false }),
     })) as unknown as readonly ChangesetItem[];
-    expect(items.every(({ operation }) => operation in commandOf)).toBe(true);
-    const about = { changesetId: `c${++this.#changesets}`, title: 'x', note: null, reverts: null, reads: ['p1'] };
-    const { outcome, changes } = this.machine.append(applyChangeset, { ...about, items }, root);
+    expect(items.every(({ operation }) => operation in commandByOperation)).toBe(true);
+    const changeset = { changesetId: `c${++this.#changesets}`, title: 'x', note: null, reverts: null, reads: ['p1'] };
+    const { outcome, changes } = this.machine.append(applyChangeset, { ...changeset, items }, root);
     expect(outcome).toMatchObject({ status: 'applied' });
     for (const { table, after } of changes)
       if (table === configRevisions) this.#history.push(after as ConfigRevisionEntity);
   }
 
   async promote(project: 'staging' | 'live', from: Project, keys: readonly string[] | null) {
-    const wanted = { environmentId: project, parentId: 'p1', fromId: Guardian.idOf(from), keys };
-    const plan = await planPromotion(this.machine.state, wanted);
-    const read: ConfigVersions['read'] = async () => (name, version) =>
-      version === null ? null : (this.revision('parent', name, version) ?? null);
+    const expected = { environmentId: project, parentId: 'p1', fromId: RealSystem.idOf(from), keys };
+    const plan = await planPromotion(this.machine.state, expected);
+    const read: ConfigVersions['read'] = async () => (key, version) =>
+      version === null ? null : (this.revision('parent', key, version) ?? null);
     const merge = async (request: Parameters<typeof mergeTexts>[0]) => this.merge(request);
     const changes = new PromotedChanges({ read } as ConfigVersions, { merge } as never);
-    const items: WantedChange[] = [];
-    const told: Record<keyof PromotionReport, ReportedOverride[]> = { kept: [], ended: [] };
-    for await (const { key: name, change, kept, ended } of changes.of(plan, wanted)) {
+    const items: ChangeInput[] = [];
+    const report: Record<keyof PromotionReport, ReportedOverride[]> = { kept: [], ended: [] };
+    for await (const { key, change, kept, ended } of changes.compute(plan, expected)) {
       if (change) items.push(change);
-      const tell = ({ pointer, value, parentValue }: OverrideText): ReportedOverride => ({
-        ...{ key: name, pointer, value: parsed(value), parentValue: parsed(parentValue) },
+      const toReported = ({ pointer, value, parentValue }: OverrideText): ReportedOverride => ({
+        key,
+        pointer,
+        value: parsed(value),
+        parentValue: parsed(parentValue),
       });
-      told.kept.push(...kept.map(tell));
-      told.ended.push(...ended.map(tell));
+      report.kept.push(...kept.map(toReported));
+      report.ended.push(...ended.map(toReported));
     }
     if (items.length > 0) this.change(items);
-    return { items, ...told };
+    return { items, ...report };
   }
 }
 
-async function perform(guardian: Guardian, model: Model, taken: Step): Promise<void> {
-  if (taken.kind === 'promote') {
-    const { project, isFromSibling, key: name } = taken;
+async function perform(system: RealSystem, model: Model, action: Step): Promise<void> {
+  if (action.kind === 'promote') {
+    const { project, isFromSibling, key } = action;
     const from = !isFromSibling ? 'parent' : project === 'live' ? 'staging' : 'live';
-    const { kept, ended } = await guardian.promote(project, from, name === null ? null : [name]);
-    const wanted = (name === null ? ['one', 'two'] : [name]).map((each) =>
-      model.promote(project, from, each, name !== null),
+    const { kept, ended } = await system.promote(project, from, key === null ? null : [key]);
+    const expected = (key === null ? ['one', 'two'] : [key]).map((configKey) =>
+      model.promote(project, from, configKey, key !== null),
     );
-    expect({ kept: inOrder(kept), ended: inOrder(ended) }).toEqual({
-      kept: inOrder(wanted.flatMap((told) => told.kept)),
-      ended: inOrder(wanted.flatMap((told) => told.ended)),
+    expect({ kept: sortByPath(kept), ended: sortByPath(ended) }).toEqual({
+      kept: sortByPath(expected.flatMap((report) => report.kept)),
+      ended: sortByPath(expected.flatMap((report) => report.ended)),
     });
-    const again = await guardian.promote(project, from, name === null ? null : [name]);
+    const again = await system.promote(project, from, key === null ? null : [key]);
     expect(again).toMatchObject({ items: [], ended: [] });
     return;
   }
-  const { project, key: name, kind } = taken;
-  const [own, versions] = [model.now(project, name), model.versions(project, name)];
-  const at = { projectId: Guardian.idOf(project), key: name };
+  const { project, key, kind } = action;
+  const [current, versions] = [model.latest(project, key), model.versions(project, key)];
+  const at = { projectId: RealSystem.idOf(project), key };
   const expectedVersion = versions.length;
   /** Compare the stored text: the same values in a different order are different content and create a version. */
-  const held = guardian.machine.state.of(configs).get(at.projectId, name)?.content;
+  const stored = system.machine.state.of(configs).get(at.projectId, key)?.content;
   if (kind === 'set') {
-    const values = { ...own?.values, [taken.place]: taken.value };
+    const values = { ...current?.values, [action.place]: action.value };
     const content = JSON.parse(contentOf(values)) as JsonValue;
-    if (own?.values) guardian.change([{ ...at, operation: 'update', content, expectedVersion }]);
-    else guardian.change([{ ...at, operation: 'create', schemaId: 's', content }]);
-    if (contentOf(values) !== held) versions.push({ values, base: own?.base ?? null });
-  } else if (own?.values && kind === 'delete') {
-    guardian.change([{ ...at, operation: 'delete', expectedVersion }]);
-    versions.push({ values: null, base: own.base });
-  } else if (own?.values && kind === 'rollback') {
-    const target = versions[versions.length - taken.back];
+    if (current?.values) system.change([{ ...at, operation: 'update', content, expectedVersion }]);
+    else system.change([{ ...at, operation: 'create', schemaId: 's', content }]);
+    if (contentOf(values) !== stored) versions.push({ values, base: current?.base ?? null });
+  } else if (current?.values && kind === 'delete') {
+    system.change([{ ...at, operation: 'delete', expectedVersion }]);
+    versions.push({ values: null, base: current.base });
+  } else if (current?.values && kind === 'rollback') {
+    const target = versions[versions.length - action.back];
     if (!target?.values) return;
-    const targetVersion = versions.length - taken.back + 1;
-    const { content, baseVersion = null } = guardian.revision(project, name, targetVersion) ?? {};
+    const targetVersion = versions.length - action.back + 1;
+    const { content, baseVersion = null } = system.revision(project, key, targetVersion) ?? {};
     const item = { ...at, operation: 'rollback', targetVersion, expectedVersion, baseVersion };
-    guardian.change([{ ...item, content: JSON.parse(content ?? 'null') } as unknown as WantedChange]);
-    if (content !== held || target.base !== own.base) versions.push(target);
+    system.change([{ ...item, content: JSON.parse(content ?? 'null') } as unknown as ChangeInput]);
+    if (content !== stored || target.base !== current.base) versions.push(target);
   }
 }
 
@@ -248,19 +255,19 @@ async function perform(guardian: Guardian, model: Model, taken: Step): Promise<v
 const sequences = fc.array(step, { maxLength: 40, size: 'max' });
 
 /** The property: after every update, deletion, rollback and promotion, the implementation agrees with the model. */
-const agreement = (merge: typeof mergeTexts) =>
+const matchesModel = (merge: typeof mergeTexts) =>
   fc.asyncProperty(sequences, async (steps) => {
-    const [guardian, model] = [new Guardian(merge), new Model()];
-    for (const taken of steps) {
-      await perform(guardian, model, taken);
+    const [system, model] = [new RealSystem(merge), new Model()];
+    for (const action of steps) {
+      await perform(system, model, action);
       for (const project of projects) {
-        for (const name of ['one', 'two']) {
-          const held = guardian.machine.state.of(configs).get(Guardian.idOf(project), name);
-          const wanted = model.now(project, name);
-          const base = guardian.revision(project, name, model.versions(project, name).length)?.baseVersion ?? null;
-          expect({ [`${project} ${name}`]: held ? JSON.parse(held.content) : null, base }).toEqual({
-            [`${project} ${name}`]: wanted?.values ? JSON.parse(contentOf(wanted.values)) : null,
-            base: wanted?.base ?? null,
+        for (const key of ['one', 'two']) {
+          const stored = system.machine.state.of(configs).get(RealSystem.idOf(project), key);
+          const expected = model.latest(project, key);
+          const base = system.revision(project, key, model.versions(project, key).length)?.baseVersion ?? null;
+          expect({ [`${project} ${key}`]: stored ? JSON.parse(stored.content) : null, base }).toEqual({
+            [`${project} ${key}`]: expected?.values ? JSON.parse(contentOf(expected.values)) : null,
+            base: expected?.base ?? null,
           });
         }
       }
@@ -269,7 +276,7 @@ const agreement = (merge: typeof mergeTexts) =>
 
 describe('promotion', () => {
   it('matches the model after any sequence of updates, deletions, rollbacks and promotions', () =>
-    fc.assert(agreement(mergeTexts), { numRuns: cases(100) }));
+    fc.assert(matchesModel(mergeTexts), { numRuns: cases(100) }));
 
   it.each<[string, typeof mergeTexts]>([
     [
@@ -279,24 +286,24 @@ describe('promotion', () => {
     [
       'treats the whole document as one value',
       (request) => {
-        const { base, parent = null, own } = request;
-        return { ...mergeTexts(request), content: own === base ? parent : own };
+        const { base, parent = null, current } = request;
+        return { ...mergeTexts(request), content: current === base ? parent : current };
       },
     ],
     [
       'restores fields that the environment removed',
       (request) => {
-        const told = mergeTexts(request);
-        const [parent, merged] = [request.parent, told.content].map(
+        const report = mergeTexts(request);
+        const [parent, merged] = [request.parent, report.content].map(
           (text) => JSON.parse(text ?? 'null') as object | null,
         );
-        return { ...told, content: merged ? JSON.stringify({ ...parent, ...merged }) : null };
+        return { ...report, content: merged ? JSON.stringify({ ...parent, ...merged }) : null };
       },
     ],
     ['does not report kept overrides', (request) => ({ ...mergeTexts(request), kept: [] })],
     ['does not report ended overrides', (request) => ({ ...mergeTexts(request), ended: [] })],
-  ])('detects a faulty merge that %s', async (_what, planted) => {
-    const { failed, errorInstance } = await fc.check(agreement(planted), { numRuns: 1_000, endOnFailure: true });
+  ])('detects a faulty merge that %s', async (_name, faultyMerge) => {
+    const { failed, errorInstance } = await fc.check(matchesModel(faultyMerge), { numRuns: 1_000, endOnFailure: true });
     expect([failed, String(errorInstance)]).toEqual([true, expect.stringContaining('expect(')]);
   });
 });

@@ -1,15 +1,15 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { endOf } from '../approvals/change-request.rules';
-import type { ChangesetAnswer } from '../changesets/changeset-history';
+import { expiryOf } from '../change-requests/core/change-request.rules';
+import type { ChangesetResponse } from '../changesets/changeset-history';
 import { ChangesetSeries } from '../changesets/changeset-series';
-import type { DryRunAnswer } from '../changesets/changesets.service';
-import type { WantedChange } from '../changesets/wanted-change';
+import type { DryRunResponse } from '../changesets/changesets.service';
+import type { ChangeInput } from '../changesets/change-input';
 import type { RequestContext } from '../common/http/request-context';
 import { escapeToken, JsonText } from '@config-guardian/values';
-import { mapInSlices, Slices } from '../common/slices';
+import { mapInSlices, TimeSlicer } from '../common/time-slicer';
 import { Rejected, reject } from '../common/problems/rejected';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { baseVersionOf } from '../configs/config-base.rules';
 import { ConfigVersions } from '../configs/config-versions';
 import { requireConfig } from '../configs/config.rules';
@@ -20,22 +20,22 @@ import { environments } from '../projects/projects.table';
 import { projectRole } from '../roles/roles.permissions';
 import { ResponseBudget } from '../common/http/response-budget';
 import { ErrorList } from '../common/problems/input-errors';
-import type { OverrideOfConfig } from './override-report';
+import type { ConfigOverride } from './override-report';
 import { OverrideReport } from './override-report';
 import { createEnvironment } from './commands/create-environment.command';
-import { expectedConfigs, planExpected } from './expected-configs';
+import { parseExpectedConfigs, planExpected } from './expected-configs';
 import type { PromoteDto } from './promotions.dto';
 import type { OverrideView } from './merge/merge-texts';
-import { viewOf } from './merge/merge-texts';
+import { toOverrideView } from './merge/merge-texts';
 import { TextMerge } from './merge/text-merge';
 import { PromotedChanges } from './promoted-changes';
-import type { PlannedConfig, WantedPromotion } from './promotion-plan';
+import type { PlannedConfig, PromotionInput } from './promotion-plan';
 import { planPromotion, sourceVersionOf } from './promotion-plan';
 
-export interface PromotionAnswer {
-  readonly changesets: readonly (ChangesetAnswer | DryRunAnswer)[];
-  readonly kept: readonly OverrideOfConfig[];
-  readonly ended: readonly OverrideOfConfig[];
+export interface PromotionResponse {
+  readonly changesets: readonly (ChangesetResponse | DryRunResponse)[];
+  readonly kept: readonly ConfigOverride[];
+  readonly ended: readonly ConfigOverride[];
 }
 
 /** Promotes configs to an environment and lists its overrides. */
@@ -46,46 +46,46 @@ export class PromotionsService {
     private readonly series: ChangesetSeries,
     private readonly changes: PromotedChanges,
     private readonly versions: ConfigVersions,
-    private readonly texts: TextMerge,
-    @Inject(ENVIRONMENT) private readonly settings: Pick<Environment, 'maxResponseBytes'>,
+    private readonly textMerge: TextMerge,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
-  async promote(projectId: string, dto: PromoteDto, context: RequestContext): Promise<PromotionAnswer> {
-    this.consensus.requireUnderstood(createEnvironment);
+  async promote(projectId: string, dto: PromoteDto, context: RequestContext): Promise<PromotionResponse> {
+    this.consensus.requireSupported(createEnvironment);
     const finished = await this.series.findFinished(context);
     if (finished) return { changesets: finished, kept: [], ended: [] };
-    const expected = dto.expected && (await expectedConfigs(dto.expected));
-    const wanted = await this.#resolve(projectId, dto, context);
+    const expected = dto.expected && (await parseExpectedConfigs(dto.expected));
+    const promotion = await this.#resolve(projectId, dto, context);
     const { state } = this.consensus;
-    const plan = await (expected ? planExpected(state, wanted, expected) : planPromotion(state, wanted));
+    const plan = await (expected ? planExpected(state, promotion, expected) : planPromotion(state, promotion));
     // In a dry run, overrides and diffs share this budget. A real promotion iterates the plan twice, with a new budget
     // each time.
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     let report = new OverrideReport(budget);
-    const walk = (): AsyncGenerator<WantedChange> => {
+    const walk = (): AsyncGenerator<ChangeInput> => {
       report = new OverrideReport(dto.dryRun ? budget : new ResponseBudget(this.settings.maxResponseBytes));
-      return this.#walk(plan, wanted, report);
+      return this.#walk(plan, promotion, report);
     };
     const series = {
       title: 'Promotion',
       note: dto.note || null,
       emergency: dto.emergency,
-      reads: [...new Set([wanted.parentId, wanted.fromId])],
+      reads: [...new Set([promotion.parentId, promotion.fromId])],
       items: { [Symbol.asyncIterator]: walk },
-      pointerOf: ({ key }: WantedChange) => `/configs/${escapeToken(key)}`,
+      pointerOf: ({ key }: ChangeInput) => `/configs/${escapeToken(key)}`,
     };
     const changesets = dto.dryRun
       ? await mapInSlices(await this.series.dryRun(series, context, budget), (changeset) =>
-          this.#markEnds(changeset, wanted),
+          this.#flagTemporarySources(changeset, promotion),
         )
       : await this.series.write(series, context);
     return { changesets, kept: report.kept, ended: report.ended };
   }
 
   /** Flags values that are temporary in the base project, because the promoted copy would not expire. */
-  #markEnds(changeset: DryRunAnswer, { parentId: projectId }: WantedPromotion): DryRunAnswer {
+  #flagTemporarySources(changeset: DryRunResponse, { parentId: projectId }: PromotionInput): DryRunResponse {
     const items = changeset.items.map((item) => {
-      const { until } = endOf(this.consensus.state, { projectId, key: item.key });
+      const { until } = expiryOf(this.consensus.state, { projectId, key: item.key });
       return until === undefined ? item : Object.assign({}, item, { sourceUntil: until });
     });
     return { ...changeset, items };
@@ -96,19 +96,21 @@ export class PromotionsService {
     projectId: string,
     { expected, ...dto }: Pick<PromoteDto, 'from' | 'keys' | 'expected'>,
     context: RequestContext,
-  ): Promise<AsyncIterable<WantedChange>> {
-    const shown = expected && (await expectedConfigs(expected));
-    const wanted = await this.#resolve(projectId, dto, context);
+  ): Promise<AsyncIterable<ChangeInput>> {
+    const expectedItems = expected && (await parseExpectedConfigs(expected));
+    const promotion = await this.#resolve(projectId, dto, context);
     const { state } = this.consensus;
-    const plan = await (shown ? planExpected(state, wanted, shown) : planPromotion(state, wanted));
-    return { [Symbol.asyncIterator]: () => this.#walk(plan, wanted) };
+    const plan = await (expectedItems
+      ? planExpected(state, promotion, expectedItems)
+      : planPromotion(state, promotion));
+    return { [Symbol.asyncIterator]: () => this.#walk(plan, promotion) };
   }
 
   /** Lists the differences between the config and its base version. */
   async overrides(projectId: string, key: string, context: RequestContext): Promise<readonly OverrideView[]> {
-    this.consensus.requireUnderstood(createEnvironment);
+    this.consensus.requireSupported(createEnvironment);
     const { state } = this.consensus;
-    const { parentId } = this.#environment(projectId);
+    const { parentId } = this.#requireEnvironment(projectId);
     this.#requireViewer(parentId, context);
     const { content } = requireConfig(state, projectId, key);
     const baseVersion = baseVersionOf(state, { projectId, key });
@@ -116,50 +118,55 @@ export class PromotionsService {
     const base = versions(key, baseVersion)?.content ?? null;
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     budget.spend([new JsonText(content), new JsonText(base ?? 'null')]);
-    const { kept } = await this.texts.merge({ base, own: content, maxBytes: budget.remaining });
-    return mapInSlices(kept, viewOf);
+    const { kept } = await this.textMerge.merge({ base, current: content, maxBytes: budget.remaining });
+    return mapInSlices(kept, toOverrideView);
   }
 
-  #environment(projectId: string): EnvironmentEntity {
+  #requireEnvironment(projectId: string): EnvironmentEntity {
     return environmentOf(this.consensus.state, projectId) ?? reject('not-an-environment');
   }
 
   async *#walk(
     plan: readonly PlannedConfig[],
-    wanted: WantedPromotion,
+    promotion: PromotionInput,
     report?: OverrideReport,
-  ): AsyncGenerator<WantedChange, void> {
-    for await (const { key, change, kept, ended } of this.changes.of(plan, wanted, this.settings.maxResponseBytes)) {
+  ): AsyncGenerator<ChangeInput, void> {
+    for await (const { key, change, kept, ended } of this.changes.compute(
+      plan,
+      promotion,
+      this.settings.maxResponseBytes,
+    )) {
       await report?.add(key, kept, ended);
       if (change) yield change;
     }
   }
 
-  async #resolve(environmentId: string, { from, keys }: PromoteDto, context: RequestContext): Promise<WantedPromotion> {
-    const environment = this.#environment(environmentId);
+  async #resolve(environmentId: string, { from, keys }: PromoteDto, context: RequestContext): Promise<PromotionInput> {
+    const environment = this.#requireEnvironment(environmentId);
     const { parentId } = environment;
     this.#requireViewer(parentId, context);
-    const fromId = from === undefined || from === parentId ? parentId : this.#sibling(environment, from, context);
-    const wanted = { environmentId, parentId, fromId, keys: keys ? [...new Set(keys)] : null };
+    const fromId =
+      from === undefined || from === parentId ? parentId : this.#resolveSibling(environment, from, context);
+    const promotion = { environmentId, parentId, fromId, keys: keys ? [...new Set(keys)] : null };
     const errors = new ErrorList();
-    const slices = new Slices();
-    for (const [place, key] of (keys ?? []).entries()) {
-      if (sourceVersionOf(this.consensus.state, wanted, key) === null)
-        errors.add({ pointer: `/keys/${place}`, message: `there is no config ${key} to promote` });
+    const slices = new TimeSlicer();
+    for (const [position, key] of (keys ?? []).entries()) {
+      if (sourceVersionOf(this.consensus.state, promotion, key) === null)
+        errors.add({ pointer: `/keys/${position}`, message: `there is no config ${key} to promote` });
       await slices.next();
     }
     if (!errors.isEmpty) reject('config-not-found', { errors: errors.toArray() });
-    return wanted;
+    return promotion;
   }
 
   /**
    * Resolves `from` to a sibling environment. A missing environment and one where the caller has no role produce the
    * same error.
    */
-  #sibling({ projectId, parentId }: EnvironmentEntity, from: string, context: RequestContext): string {
+  #resolveSibling({ projectId, parentId }: EnvironmentEntity, from: string, context: RequestContext): string {
     const { state } = this.consensus;
-    const named = state.of(environments).find('name', parentId, from);
-    const sibling = environmentOf(state, from)?.parentId === parentId ? from : named?.projectId;
+    const byName = state.of(environments).find('name', parentId, from);
+    const sibling = environmentOf(state, from)?.parentId === parentId ? from : byName?.projectId;
     try {
       if (sibling === undefined || sibling === projectId) return reject('project-not-found');
       this.consensus.checkPermission(projectRole('viewer'), context, { projectId: sibling });

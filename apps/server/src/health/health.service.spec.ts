@@ -5,7 +5,7 @@ import type { NodeDatabase } from '../database/node-database';
 import type { KeyStatus } from '../encryption/key-comparison';
 import type { RedisConnections } from '../redis/redis-connections';
 import type { Readiness } from '../common/readiness';
-import { runCheck, Unavailable, HealthService } from './health.service';
+import { runCheck, UnavailableError, HealthService } from './health.service';
 
 const healthy = {
   isStarted: true,
@@ -21,12 +21,12 @@ const healthy = {
   keys: { status: 'ok', detail: 'Keys in use: "a".', keys: ['a'], isExcluded: false } as KeyStatus,
 };
 
-function aHealthService(
-  given: Partial<typeof healthy> = {},
+function createHealthService(
+  overrides: Partial<typeof healthy> = {},
   query = (): Promise<unknown> => Promise.resolve([]),
   redis: Partial<RedisConnections> = {},
 ) {
-  const now = { ...healthy, ...given };
+  const now = { ...healthy, ...overrides };
   const node = {
     get isStarted() {
       return now.isStarted;
@@ -63,14 +63,14 @@ const statuses = async (health: HealthService) => {
   const { status, checks } = await health.readiness();
   return { status, database: checks.database.status, raft: checks.raft.status, applied: checks.applied.status };
 };
-const allWell = { status: 'ok', database: 'ok', raft: 'ok', applied: 'ok' };
+const allOk = { status: 'ok', database: 'ok', raft: 'ok', applied: 'ok' };
 
 /** Mocks the free space on DATA_DIR's file system. */
-const leave = (bytes: number) =>
+const mockFreeSpace = (bytes: number) =>
   jest.spyOn(fs, 'statfs').mockResolvedValue({ bavail: bytes / 4096, bsize: 4096 } as StatsFs);
 
 describe('readiness', () => {
-  beforeEach(() => leave(1024 ** 3));
+  beforeEach(() => mockFreeSpace(1024 ** 3));
   afterEach(() => jest.restoreAllMocks());
 
   it.each([
@@ -78,7 +78,7 @@ describe('readiness', () => {
     ['fails if other nodes have a key that this one lacks', 'cannot-decrypt', true, 'unavailable'],
     ['reports a key that all nodes lack, and passes', 'cannot-decrypt', false, 'ok'],
   ] as const)('%s', async (_name, status, isExcluded, expected) => {
-    const { health } = aHealthService({ keys: { status, isExcluded, keys: ['a'], detail: 'the reason' } });
+    const { health } = createHealthService({ keys: { status, isExcluded, keys: ['a'], detail: 'the reason' } });
     expect(await health.readiness()).toMatchObject({
       status: expected,
       checks: { encryption: { status: 'unavailable', detail: 'the reason' } },
@@ -86,23 +86,23 @@ describe('readiness', () => {
   });
 
   it('reports a nearly full disk, whether or not PostgreSQL is reachable', async () => {
-    leave(40 * 1024 ** 2);
-    const full = 'DATA_DIR has only 40 MiB left. Free up space: the node exits when it cannot write its log.';
-    const detailOf = async (...given: Parameters<typeof aHealthService>) =>
-      (await aHealthService(...given).health.readiness()).checks.database;
-    expect(await detailOf()).toEqual({ status: 'ok', detail: `PostgreSQL is reachable. ${full}` });
-    const refusal = () => Promise.reject(new Error('No space left on device'));
-    expect(await detailOf({}, refusal)).toEqual({
+    mockFreeSpace(40 * 1024 ** 2);
+    const diskWarning = 'DATA_DIR has only 40 MiB left. Free up space: the node exits when it cannot write its log.';
+    const detailOf = async (...overrides: Parameters<typeof createHealthService>) =>
+      (await createHealthService(...overrides).health.readiness()).checks.database;
+    expect(await detailOf()).toEqual({ status: 'ok', detail: `PostgreSQL is reachable. ${diskWarning}` });
+    const failingQuery = () => Promise.reject(new Error('No space left on device'));
+    expect(await detailOf({}, failingQuery)).toEqual({
       status: 'unavailable',
-      detail: `PostgreSQL is not responding. ${full}`,
+      detail: `PostgreSQL is not responding. ${diskWarning}`,
     });
-    expect((await detailOf({ isStarted: false })).detail).toBe(`The node is starting. ${full}`);
+    expect((await detailOf({ isStarted: false })).detail).toBe(`The node is starting. ${diskWarning}`);
   });
 
   it.each([false, true])(
     'reports a connection shortage but stays ready (shared database: %s)',
     async (sharesDatabase) => {
-      const { health } = aHealthService({ lacksConnections: true, sharesDatabase });
+      const { health } = createHealthService({ lacksConnections: true, sharesDatabase });
       const { status, checks } = await health.readiness();
       expect([status, checks.database.detail]).toEqual([
         'ok',
@@ -113,7 +113,7 @@ describe('readiness', () => {
 
   it('reports the connection shortage when it has no connection at all', async () => {
     const refused = Object.assign(new Error('sorry, too many clients already'), { code: '53300' });
-    const { health } = aHealthService({}, () => Promise.reject(refused));
+    const { health } = createHealthService({}, () => Promise.reject(refused));
     const { checks } = await health.readiness();
     expect(checks.database).toEqual({
       status: 'unavailable',
@@ -122,12 +122,12 @@ describe('readiness', () => {
   });
 
   it('passes when the database, leader and state are available', async () => {
-    const { health } = aHealthService();
-    expect(await statuses(health)).toEqual(allWell);
+    const { health } = createHealthService();
+    expect(await statuses(health)).toEqual(allOk);
   });
 
   it('reports an unreachable database without revealing its error', async () => {
-    const { health } = aHealthService({}, () => Promise.reject(new Error('connect to 10.0.0.1 as admin refused')));
+    const { health } = createHealthService({}, () => Promise.reject(new Error('connect to 10.0.0.1 as admin refused')));
     const { status, checks } = await health.readiness();
     expect(status).toBe('unavailable');
     expect(checks.database).toEqual({ status: 'unavailable', detail: 'PostgreSQL is not responding.' });
@@ -135,26 +135,26 @@ describe('readiness', () => {
   });
 
   it('times out on a hung database, and shares one query among probes', async () => {
-    let asked = 0;
-    const { health } = aHealthService({}, () => {
-      asked += 1;
+    let calls = 0;
+    const { health } = createHealthService({}, () => {
+      calls += 1;
       return new Promise(() => undefined);
     });
-    const found = await Promise.all([health.readiness(), health.readiness()]);
-    expect(found.map(({ checks }) => checks.database.status)).toEqual(['unavailable', 'unavailable']);
-    expect(found.map(({ checks }) => checks.applied.status)).toEqual(['ok', 'ok']);
-    expect(asked).toBe(1);
+    const results = await Promise.all([health.readiness(), health.readiness()]);
+    expect(results.map(({ checks }) => checks.database.status)).toEqual(['unavailable', 'unavailable']);
+    expect(results.map(({ checks }) => checks.applied.status)).toEqual(['ok', 'ok']);
+    expect(calls).toBe(1);
   });
 
   it('queries the database again for each probe', async () => {
-    const answers = [Promise.reject(new Error('down')), Promise.resolve([])];
-    const { health } = aHealthService({}, () => answers.shift() ?? Promise.resolve([]));
-    expect(await statuses(health)).toEqual({ ...allWell, status: 'unavailable', database: 'unavailable' });
-    expect(await statuses(health)).toEqual(allWell);
+    const responses = [Promise.reject(new Error('down')), Promise.resolve([])];
+    const { health } = createHealthService({}, () => responses.shift() ?? Promise.resolve([]));
+    expect(await statuses(health)).toEqual({ ...allOk, status: 'unavailable', database: 'unavailable' });
+    expect(await statuses(health)).toEqual(allOk);
   });
 
   it('requires a leader', async () => {
-    const { health } = aHealthService({ leaderId: null, wasConfirmed: false });
+    const { health } = createHealthService({ leaderId: null, wasConfirmed: false });
     expect(await statuses(health)).toEqual({
       status: 'unavailable',
       database: 'ok',
@@ -164,27 +164,27 @@ describe('readiness', () => {
   });
 
   it('requires catching up after startup, and then a bounded lag', async () => {
-    const { health, now } = aHealthService({ applied: 5, wasConfirmed: false, ageMs: Infinity });
-    const isBehind = { ...allWell, status: 'unavailable', applied: 'unavailable' };
+    const { health, now } = createHealthService({ applied: 5, wasConfirmed: false, ageMs: Infinity });
+    const behind = { ...allOk, status: 'unavailable', applied: 'unavailable' };
     const detail = async () => (await health.readiness()).checks.applied.detail;
-    expect(await statuses(health)).toEqual(isBehind);
+    expect(await statuses(health)).toEqual(behind);
     expect(await detail()).toBe('Applied up to index 5; still catching up after startup.');
     Object.assign(now, { applied: 7, commitIndex: 9, wasConfirmed: true, ageMs: 9_000 });
-    expect(await statuses(health)).toEqual(allWell);
+    expect(await statuses(health)).toEqual(allOk);
     now.ageMs = 12_300;
-    expect(await statuses(health)).toEqual(isBehind);
+    expect(await statuses(health)).toEqual(behind);
     expect(await detail()).toBe('Applied up to index 7, 12 s behind node-1.');
     // Without a leader, only the raft check fails.
     now.leaderId = null;
-    expect(await statuses(health)).toEqual({ ...allWell, status: 'unavailable', raft: 'unavailable' });
+    expect(await statuses(health)).toEqual({ ...allOk, status: 'unavailable', raft: 'unavailable' });
   });
 
   it('requires the shared database, which replicas need to coordinate', async () => {
-    const { health, now } = aHealthService({ sharesDatabase: true, leaderId: null, ageMs: 9_000 });
-    expect(await statuses(health)).toEqual(allWell);
+    const { health, now } = createHealthService({ sharesDatabase: true, leaderId: null, ageMs: 9_000 });
+    expect(await statuses(health)).toEqual(allOk);
     now.ageMs = 12_300;
     expect(await statuses(health)).toEqual({
-      ...allWell,
+      ...allOk,
       status: 'unavailable',
       database: 'unavailable',
       raft: 'unavailable',
@@ -205,7 +205,7 @@ describe('readiness', () => {
     ],
     ['it hangs', () => new Promise(() => undefined), /^PostgreSQL has not confirmed the state/],
   ])('explains why the shared database is not confirming the state when %s', async (_case, query, reason) => {
-    const { health } = aHealthService({ sharesDatabase: true, ageMs: 12_300 }, query);
+    const { health } = createHealthService({ sharesDatabase: true, ageMs: 12_300 }, query);
     const { checks } = await health.readiness();
     expect(checks.database.detail).toMatch(reason);
     expect(checks.raft.detail).toMatch(reason);
@@ -214,12 +214,12 @@ describe('readiness', () => {
   });
 
   it('requires at least one user', async () => {
-    const { health } = aHealthService({ users: 0 });
-    expect(await statuses(health)).toEqual({ ...allWell, status: 'unavailable', applied: 'unavailable' });
+    const { health } = createHealthService({ users: 0 });
+    expect(await statuses(health)).toEqual({ ...allOk, status: 'unavailable', applied: 'unavailable' });
   });
 
   it('fails while the node is starting', async () => {
-    const { health } = aHealthService({ isStarted: false, reason: 'The node is starting: waiting for node-2.' });
+    const { health } = createHealthService({ isStarted: false, reason: 'The node is starting: waiting for node-2.' });
     const { checks } = await health.readiness();
     expect(checks.raft.detail).toBe('The node is starting: waiting for node-2.');
     expect(await statuses(health)).toEqual({
@@ -233,8 +233,8 @@ describe('readiness', () => {
 
 describe('Redis', () => {
   const readinessWith = async (run: () => Promise<unknown>) => {
-    const redis = { limits: { run }, refusal: 'connect ECONNREFUSED 10.0.0.1:6379' } as unknown as RedisConnections;
-    return (await aHealthService({}, undefined, redis).health.readiness()) as unknown;
+    const redis = { limits: { run }, lastError: 'connect ECONNREFUSED 10.0.0.1:6379' } as unknown as RedisConnections;
+    return (await createHealthService({}, undefined, redis).health.readiness()) as unknown;
   };
 
   it('is reported only when it is configured', async () => {
@@ -242,23 +242,23 @@ describe('Redis', () => {
       status: 'ok',
       checks: { redis: { status: 'ok' } },
     });
-    expect((await aHealthService().health.readiness()).checks).not.toHaveProperty('redis');
+    expect((await createHealthService().health.readiness()).checks).not.toHaveProperty('redis');
   });
 
   it('gets one ping for concurrent probes, and a new one afterwards', async () => {
-    let asked = 0;
-    const run = async () => void (await Promise.resolve(++asked));
-    const { health } = aHealthService({}, undefined, { limits: { run } as unknown as RedisConnections['limits'] });
+    let calls = 0;
+    const run = async () => void (await Promise.resolve(++calls));
+    const { health } = createHealthService({}, undefined, { limits: { run } as unknown as RedisConnections['limits'] });
     await Promise.all(Array.from({ length: 100 }, () => health.readiness()));
-    expect(asked).toBe(1);
+    expect(calls).toBe(1);
     await health.readiness();
-    expect(asked).toBe(2);
+    expect(calls).toBe(2);
   });
 
   it('does not affect readiness, and its errors are not revealed', async () => {
-    const found = await readinessWith(() => Promise.reject(new Error('redis://user:secret@away')));
-    expect(found).toMatchObject({ status: 'ok', checks: { redis: { status: 'unavailable' } } });
-    expect(JSON.stringify(found)).not.toMatch(/secret|10\.0\.0\.1/);
+    const results = await readinessWith(() => Promise.reject(new Error('redis://user:secret@away')));
+    expect(results).toMatchObject({ status: 'ok', checks: { redis: { status: 'unavailable' } } });
+    expect(JSON.stringify(results)).not.toMatch(/secret|10\.0\.0\.1/);
   });
 });
 
@@ -268,7 +268,7 @@ describe('runCheck', () => {
   });
 
   it('reports the message of an UnavailableError and hides other errors', async () => {
-    const unavailable = () => Promise.reject(new Unavailable('down'));
+    const unavailable = () => Promise.reject(new UnavailableError('down'));
     expect(await runCheck(1_000, unavailable)).toEqual({ status: 'unavailable', detail: 'down' });
     const bug = () => {
       throw new TypeError('secret');

@@ -1,11 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { statfs } from 'node:fs/promises';
 import { Readiness } from '../common/readiness';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { NodeDatabase } from '../database/node-database';
-import { lackOfConnections } from '../database/pool-share';
+import { describeConnectionShortage } from '../database/adaptive-pool';
 import { commitsWaitForStandby } from '../database/standby-wait';
 import { KeyComparison } from '../encryption/key-comparison';
 import { RedisConnections } from '../redis/redis-connections';
@@ -19,19 +19,19 @@ const checkTimeoutMs = 800;
  * A node confirms its state many times a second. One that has not done so for this long is lagging, and other nodes
  * should take its traffic.
  */
-const mostBehindMs = 10_000;
+const maxLagMs = 10_000;
 /**
  * The time allowed for diagnosing an unresponsive shared database: half a check, so that the check can still report
  * without it.
  */
-const reasonTimeoutMs = checkTimeoutMs / 2;
+const diagnosisTimeoutMs = checkTimeoutMs / 2;
 /** The log and PostgreSQL each allocate 16 MiB at a time, and PostgreSQL may allocate several segments. */
-const leastRoomBytes = 64 * 1024 ** 2;
+const minFreeBytes = 64 * 1024 ** 2;
 
 @Injectable()
 export class HealthService {
   #query: Promise<unknown> | undefined;
-  #reason: Promise<boolean> | undefined;
+  #standbyQuery: Promise<boolean> | undefined;
   #ping: Promise<unknown> | undefined;
 
   constructor(
@@ -39,16 +39,16 @@ export class HealthService {
     private readonly database: NodeDatabase,
     private readonly serving: Readiness,
     private readonly redis: RedisConnections,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'dataDir'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'dataDir'>,
     @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'own'>,
   ) {}
 
   async readiness(): Promise<ReadinessDto> {
     const [database, raft, applied, redis] = await Promise.all([
-      runCheck(checkTimeoutMs, () => this.#database()),
-      runCheck(checkTimeoutMs, () => this.#raft()),
+      runCheck(checkTimeoutMs, () => this.#checkDatabase()),
+      runCheck(checkTimeoutMs, () => this.#checkRaft()),
       runCheck(checkTimeoutMs, () => this.#checkApplied()),
-      this.redis.limits && runCheck(checkTimeoutMs, () => this.#redis()),
+      this.redis.limits && runCheck(checkTimeoutMs, () => this.#checkRedis()),
     ]);
     const checks = { database, raft, applied };
     const { status: keyStatus, detail, isExcluded } = this.keys.own;
@@ -61,18 +61,20 @@ export class HealthService {
     return { status: isReady ? 'ok' : 'unavailable', checks: { ...checks, encryption, ...(redis && { redis }) } };
   }
 
-  async #database(): Promise<string> {
+  async #checkDatabase(): Promise<string> {
     if (this.node.isStarted && this.node.sharesDatabase) return this.#requireConfirmed();
-    const full = await this.#describeFullDisk();
-    if (!this.node.isStarted) throw new Unavailable(`The node is starting.${full}`);
+    const diskWarning = await this.#describeFullDisk();
+    if (!this.node.isStarted) throw new UnavailableError(`The node is starting.${diskWarning}`);
     // Share the query, so that probes of a hung database do not each take a connection.
     this.#query ??= this.database.dataSource.query('SELECT 1').finally(() => (this.#query = undefined));
     try {
       await this.#query;
     } catch (error) {
-      throw new Unavailable(`${lackOfConnections(error) ?? 'PostgreSQL is not responding.'}${full}`);
+      throw new UnavailableError(
+        `${describeConnectionShortage(error) ?? 'PostgreSQL is not responding.'}${diskWarning}`,
+      );
     }
-    return `PostgreSQL is reachable${this.#shortage}.${full}`;
+    return `PostgreSQL is reachable${this.#shortage}.${diskWarning}`;
   }
 
   /**
@@ -80,9 +82,9 @@ export class HealthService {
    * on a full disk until they have to write.
    */
   async #describeFullDisk(): Promise<string> {
-    const found = await statfs(this.environment.dataDir).catch(() => undefined);
-    const free = found ? found.bavail * found.bsize : Infinity;
-    return free < leastRoomBytes
+    const stats = await statfs(this.settings.dataDir).catch(() => undefined);
+    const free = stats ? stats.bavail * stats.bsize : Infinity;
+    return free < minFreeBytes
       ? ` DATA_DIR has only ${Math.floor(free / 1024 ** 2)} MiB left. Free up space: the node exits when it cannot ` +
           'write its log.'
       : '';
@@ -93,14 +95,14 @@ export class HealthService {
     return this.database.lacksConnections ? ', but it is out of connections, so history queries are slow' : '';
   }
 
-  async #redis(): Promise<string> {
+  async #checkRedis(): Promise<string> {
     // Share the ping: this endpoint is public, and many pings would compete with rate limiting for the connection.
     this.#ping ??= this.redis.limits?.run((client) => client.ping()).finally(() => (this.#ping = undefined));
     try {
       await this.#ping;
     } catch {
       // Hide the error: it may contain the address, and this endpoint is public.
-      throw new Unavailable('Redis is unavailable (see the log), so this node enforces rate limits on its own.');
+      throw new UnavailableError('Redis is unavailable (see the log), so this node enforces rate limits on its own.');
     }
     return 'Redis is reachable.';
   }
@@ -111,8 +113,8 @@ export class HealthService {
    */
   async #requireConfirmed(): Promise<string> {
     const { ageMs } = this.node.barrier;
-    if (ageMs <= mostBehindMs) return `PostgreSQL confirmed the state ${Math.round(ageMs)} ms ago${this.#shortage}.`;
-    throw new Unavailable(
+    if (ageMs <= maxLagMs) return `PostgreSQL confirmed the state ${Math.round(ageMs)} ms ago${this.#shortage}.`;
+    throw new UnavailableError(
       (await this.#waitsForStandby())
         ? 'PostgreSQL is reachable, but commits have been waiting for a synchronous standby for more than 10 s.'
         : 'PostgreSQL has not confirmed the state for more than 10 s.',
@@ -122,22 +124,24 @@ export class HealthService {
   /** Also false if PostgreSQL does not respond. */
   async #waitsForStandby(): Promise<boolean> {
     // Shared among concurrent probes, like the query above.
-    this.#reason ??= commitsWaitForStandby(this.database.dataSource).finally(() => (this.#reason = undefined));
-    const late = (): never => {
-      throw new Unavailable('PostgreSQL is not responding.');
+    this.#standbyQuery ??= commitsWaitForStandby(this.database.dataSource).finally(
+      () => (this.#standbyQuery = undefined),
+    );
+    const onTimeout = (): never => {
+      throw new UnavailableError('PostgreSQL is not responding.');
     };
-    return beforeDeadline(Deadline.after(reasonTimeoutMs), this.#reason, late).catch(() => false);
+    return beforeDeadline(Deadline.after(diagnosisTimeoutMs), this.#standbyQuery, onTimeout).catch(() => false);
   }
 
-  async #raft(): Promise<string> {
-    if (this.serving.reason !== null) throw new Unavailable(this.serving.reason);
+  async #checkRaft(): Promise<string> {
+    if (this.serving.reason !== null) throw new UnavailableError(this.serving.reason);
     const { leaderId, role, term } = this.node.log.status();
     if (this.node.sharesDatabase) {
       // Replicas coordinate through the database. Without it, each is isolated, like a node without a quorum.
       await this.#requireConfirmed();
       return `${leaderId ?? 'No replica'} runs the leader's tasks in term ${term}; this replica is a ${role}.`;
     }
-    if (leaderId === null) throw new Unavailable(`No leader is known in term ${term}.`);
+    if (leaderId === null) throw new UnavailableError(`No leader is known in term ${term}.`);
     return `${leaderId} is the leader in term ${term}; this node is a ${role}.`;
   }
 
@@ -148,34 +152,37 @@ export class HealthService {
     const appliedIndex = this.node.applied.value;
     // The first confirmation after startup covers everything that this node missed.
     if (!wasConfirmed && leaderId === null)
-      throw new Unavailable('The commit index is not known yet, because there is no leader.');
-    if (!wasConfirmed) throw new Unavailable(`Applied up to index ${appliedIndex}; still catching up after startup.`);
+      throw new UnavailableError('The commit index is not known yet, because there is no leader.');
+    if (!wasConfirmed)
+      throw new UnavailableError(`Applied up to index ${appliedIndex}; still catching up after startup.`);
     // Replicas that share a database do not replicate from a leader.
-    if (leaderId !== null && !this.node.sharesDatabase && ageMs > mostBehindMs)
-      throw new Unavailable(`Applied up to index ${appliedIndex}, ${Math.round(ageMs / 1000)} s behind ${leaderId}.`);
+    if (leaderId !== null && !this.node.sharesDatabase && ageMs > maxLagMs)
+      throw new UnavailableError(
+        `Applied up to index ${appliedIndex}, ${Math.round(ageMs / 1000)} s behind ${leaderId}.`,
+      );
     if (this.node.machine.state.of(users).size === 0)
-      throw new Unavailable('The first administrator has not been created yet.');
+      throw new UnavailableError('The first administrator has not been created yet.');
     return `Applied up to index ${appliedIndex}; committed up to index ${commitIndex}.`;
   }
 
   #requireStarted(): void {
-    if (!this.node.isStarted) throw new Unavailable('The node is starting.');
+    if (!this.node.isStarted) throw new UnavailableError('The node is starting.');
   }
 }
 
 /** A failed check whose message is safe to show to any caller. */
-export class Unavailable extends Error {}
+export class UnavailableError extends Error {}
 
 /** Runs a check with a timeout. Never throws, so one check cannot break the response. */
 export async function runCheck(timeoutMs: number, check: () => string | Promise<string>): Promise<CheckDto> {
-  const late = (): never => {
-    throw new Unavailable(`No response within ${timeoutMs} ms.`);
+  const onTimeout = (): never => {
+    throw new UnavailableError(`No response within ${timeoutMs} ms.`);
   };
   try {
     // Run it inside a promise, so that a synchronous exception also becomes a result.
-    const detail = await beforeDeadline(Deadline.after(timeoutMs), Promise.resolve().then(check), late);
+    const detail = await beforeDeadline(Deadline.after(timeoutMs), Promise.resolve().then(check), onTimeout);
     return { status: 'ok', detail };
   } catch (error) {
-    return { status: 'unavailable', detail: error instanceof Unavailable ? error.message : 'The check failed.' };
+    return { status: 'unavailable', detail: error instanceof UnavailableError ? error.message : 'The check failed.' };
   }
 }

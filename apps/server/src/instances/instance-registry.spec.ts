@@ -4,14 +4,14 @@ import { identityOf } from './instance';
 import { mergeInstances } from './merge-instances.rules';
 
 const second = 1_000;
-const one = { app: 'shop', instance: 'a', client: '1' };
+const shop = { app: 'shop', instance: 'a', client: '1' };
 
 function aRegistry() {
   const time = { now: 0 };
   const registry = new InstanceRegistry(() => time.now);
-  const seen = () =>
+  const listed = () =>
     registry.list('p').map(({ instance, presence, appliedIndex }) => [instance, presence, appliedIndex]);
-  return { registry, time, seen };
+  return { registry, time, seen: listed };
 }
 
 function aStream(appliedIndex: number): InstanceStream {
@@ -21,53 +21,53 @@ function aStream(appliedIndex: number): InstanceStream {
 
 describe('InstanceRegistry', () => {
   it('lists an instance while it streams, marks it lost for a minute, and then removes it', () => {
-    const { registry, time, seen } = aRegistry();
-    const over = registry.join('p', one, 'sdk', aStream(5));
-    expect(registry.acknowledge('p', one, 7)).toBe(true);
+    const { registry, time, seen: listed } = aRegistry();
+    const onClose = registry.join('p', shop, 'sdk', aStream(5));
+    expect(registry.acknowledge('p', shop, 7)).toBe(true);
     time.now += 3_600 * second;
-    expect(seen()).toEqual([['a', 'streaming', 7]]);
-    over();
-    expect(seen()).toEqual([['a', 'lost', 7]]);
+    expect(listed()).toEqual([['a', 'streaming', 7]]);
+    onClose();
+    expect(listed()).toEqual([['a', 'lost', 7]]);
     time.now += 59 * second;
-    expect(seen()).toEqual([['a', 'lost', 7]]);
+    expect(listed()).toEqual([['a', 'lost', 7]]);
     time.now += second;
-    expect(seen()).toEqual([]);
+    expect(listed()).toEqual([]);
   });
 
   it('does not mark an instance lost if it reconnects before the old stream ends, or leaves cleanly', () => {
-    const { registry, seen } = aRegistry();
-    const over = registry.join('p', one, 'sdk', aStream(5));
-    const overAgain = registry.join('p', one, 'sdk', aStream(6));
-    over();
-    expect(seen()).toEqual([['a', 'streaming', 6]]);
-    registry.leave('p', one);
-    overAgain();
-    expect(seen()).toEqual([]);
+    const { registry, seen: listed } = aRegistry();
+    const onClose = registry.join('p', shop, 'sdk', aStream(5));
+    const onSecondClose = registry.join('p', shop, 'sdk', aStream(6));
+    onClose();
+    expect(listed()).toEqual([['a', 'streaming', 6]]);
+    registry.leave('p', shop);
+    onSecondClose();
+    expect(listed()).toEqual([]);
   });
 
   it('lists an instance that polls, and marks it lost when it stops', () => {
-    const { registry, time, seen } = aRegistry();
-    expect(registry.acknowledge('p', one, 7)).toBe(false);
-    registry.report('p', one, 'sdk', 7);
+    const { registry, time, seen: listed } = aRegistry();
+    expect(registry.acknowledge('p', shop, 7)).toBe(false);
+    registry.report('p', shop, 'sdk', 7);
     time.now += 29 * second;
-    expect(seen()).toEqual([['a', 'polling', 7]]);
+    expect(listed()).toEqual([['a', 'polling', 7]]);
     time.now += second;
-    expect(seen()).toEqual([['a', 'lost', 7]]);
-    registry.report('p', one, 'sdk', 8);
-    expect(seen()).toEqual([['a', 'polling', 8]]);
+    expect(listed()).toEqual([['a', 'lost', 7]]);
+    registry.report('p', shop, 'sdk', 8);
+    expect(listed()).toEqual([['a', 'polling', 8]]);
   });
 
   it('marks an instance refused from its first request with an invalid key until it uses a valid one', () => {
-    const { registry, time, seen } = aRegistry();
-    const over = registry.join('p', one, 'sdk', aStream(5));
-    expect(registry.refuse(one)).toBe(false);
-    over();
-    expect(registry.refuse({ ...one, client: '2' })).toBe(false);
-    expect(registry.refuse(one)).toBe(true);
+    const { registry, time, seen: listed } = aRegistry();
+    const onClose = registry.join('p', shop, 'sdk', aStream(5));
+    expect(registry.refuse(shop)).toBe(false);
+    onClose();
+    expect(registry.refuse({ ...shop, client: '2' })).toBe(false);
+    expect(registry.refuse(shop)).toBe(true);
     time.now += 59 * second;
-    expect(seen()).toEqual([['a', 'refused', 5]]);
-    registry.join('p', one, 'sdk', aStream(6));
-    expect(seen()).toEqual([['a', 'streaming', 6]]);
+    expect(listed()).toEqual([['a', 'refused', 5]]);
+    registry.join('p', shop, 'sdk', aStream(6));
+    expect(listed()).toEqual([['a', 'streaming', 6]]);
   });
 
   it('is warming up until the node has served for 15 seconds', () => {
@@ -84,16 +84,16 @@ describe('InstanceRegistry', () => {
 
   it('holds at most 10,000 instances per project, and frees room as they expire', () => {
     const { registry, time } = aRegistry();
-    for (let n = 0; n < 10_000; n += 1) expect(registry.report('p', { ...one, client: `${n}` }, '', 1)).toBe(true);
-    expect(registry.report('p', { ...one, client: 'more' }, '', 1)).toBe(false);
-    expect(registry.report('other', one, '', 1)).toBe(true);
+    for (let n = 0; n < 10_000; n += 1) expect(registry.report('p', { ...shop, client: `${n}` }, '', 1)).toBe(true);
+    expect(registry.report('p', { ...shop, client: 'more' }, '', 1)).toBe(false);
+    expect(registry.report('other', shop, '', 1)).toBe(true);
     time.now += 90 * second;
-    expect(registry.report('p', { ...one, client: 'more' }, '', 1)).toBe(true);
+    expect(registry.report('p', { ...shop, client: 'more' }, '', 1)).toBe(true);
   });
 });
 
 describe('mergeInstances', () => {
-  const common = { ...one, sdk: '', connectedSince: '2026-01-01T00:00:00.000Z' };
+  const common = { ...shop, sdk: '', connectedSince: '2026-01-01T00:00:00.000Z' };
   const lost = { ...common, node: 'n1', appliedIndex: 9, presence: 'lost', silentMs: 100 } as const;
   const polling = { ...common, node: 'n2', appliedIndex: 5, presence: 'polling', silentMs: 9_000 } as const;
   const streaming = { ...common, node: 'n3', appliedIndex: 6, presence: 'streaming', silentMs: 0 } as const;

@@ -12,25 +12,25 @@ interface Entry extends InstanceIdentity {
   stream: InstanceStream | undefined;
   /** The index from the latest report made without a stream. */
   reportedIndex: number;
-  heardAt: number;
+  lastSeenAt: number;
   /** Whether the instance's latest request had an invalid API key. */
   isRefused: boolean;
 }
 
-const mostOfProject = 10_000;
+const maxInstancesPerProject = 10_000;
 /** A polling client polls every 10 seconds, and in between may spend 15 seconds trying to open a stream. */
-const silentAfterMs = 30_000;
-const forgottenAfterMs = 60_000;
+const lostAfterMs = 30_000;
+const lostRetentionMs = 60_000;
 /** Clients reconnect within ten seconds. */
-const returnMs = 15_000;
+const warmUpMs = 15_000;
 
-const nameOf = ({ app, instance, client }: InstanceIdentity): string => JSON.stringify([app, instance, client]);
+const keyOf = ({ app, instance, client }: InstanceIdentity): string => JSON.stringify([app, instance, client]);
 
 /**
  * The instances that are connected to this node or have reported to it. Kept only in memory, with a limit per project.
  */
 export class InstanceRegistry {
-  readonly #ofProject = new Map<string, Map<string, Entry>>();
+  readonly #byProject = new Map<string, Map<string, Entry>>();
 
   #openedAt: number | undefined;
 
@@ -43,12 +43,12 @@ export class InstanceRegistry {
 
   /** True shortly after startup, while instances may still be reconnecting. */
   get isFilling(): boolean {
-    return this.#openedAt === undefined || this.now() - this.#openedAt < returnMs;
+    return this.#openedAt === undefined || this.now() - this.#openedAt < warmUpMs;
   }
 
   /** Registers a stream. Returns a function to call when it ends. */
   join(projectId: string, identity: InstanceIdentity, sdk: string, stream: InstanceStream): () => void {
-    const entry = this.#entry(projectId, identity, sdk);
+    const entry = this.#findOrCreate(projectId, identity, sdk);
     // The project is full, so the instance is not listed. Streams have their own limit.
     if (!entry) return () => undefined;
     entry.stream = stream;
@@ -60,13 +60,13 @@ export class InstanceRegistry {
       entry.stream = undefined;
       // An instance that shuts down cleanly reports that first. This one did not, so it counts as lost until its next
       // contact.
-      entry.heardAt = this.now() - silentAfterMs;
+      entry.lastSeenAt = this.now() - lostAfterMs;
     };
   }
 
   /** Records the index that the instance has applied. Returns false if its stream is not on this node. */
   acknowledge(projectId: string, identity: InstanceIdentity, index: number): boolean {
-    const stream = this.#ofProject.get(projectId)?.get(nameOf(identity))?.stream;
+    const stream = this.#byProject.get(projectId)?.get(keyOf(identity))?.stream;
     stream?.acknowledge(index);
     return stream !== undefined;
   }
@@ -76,10 +76,10 @@ export class InstanceRegistry {
    * instances.
    */
   report(projectId: string, identity: InstanceIdentity, sdk: string, index: number): boolean {
-    const entry = this.#entry(projectId, identity, sdk);
+    const entry = this.#findOrCreate(projectId, identity, sdk);
     if (!entry) return false;
     entry.reportedIndex = index;
-    entry.heardAt = this.now();
+    entry.lastSeenAt = this.now();
     entry.isRefused = false;
     return true;
   }
@@ -89,43 +89,43 @@ export class InstanceRegistry {
    * searched. Returns false if the instance is unknown or has a stream.
    */
   refuse(identity: InstanceIdentity): boolean {
-    const name = nameOf(identity);
-    for (const entries of this.#ofProject.values()) {
+    const name = keyOf(identity);
+    for (const entries of this.#byProject.values()) {
       const entry = entries.get(name);
       if (!entry || entry.stream) continue;
       entry.isRefused = true;
-      entry.heardAt = this.now();
+      entry.lastSeenAt = this.now();
       return true;
     }
     return false;
   }
 
   leave(projectId: string, identity: InstanceIdentity): void {
-    const entries = this.#ofProject.get(projectId);
-    entries?.delete(nameOf(identity));
-    if (entries?.size === 0) this.#ofProject.delete(projectId);
+    const entries = this.#byProject.get(projectId);
+    entries?.delete(keyOf(identity));
+    if (entries?.size === 0) this.#byProject.delete(projectId);
   }
 
   list(projectId: string): readonly SeenInstance[] {
-    this.#forget(projectId);
-    return [...(this.#ofProject.get(projectId)?.values() ?? [])].map((entry) => {
+    this.#prune(projectId);
+    return [...(this.#byProject.get(projectId)?.values() ?? [])].map((entry) => {
       const { app, instance, client, sdk, connectedSince, stream, reportedIndex } = entry;
-      const silentMs = stream ? 0 : this.now() - entry.heardAt;
+      const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
       // A rejected client waits up to a minute before it retries.
-      const away = entry.isRefused ? 'refused' : silentMs < silentAfterMs ? 'polling' : 'lost';
-      const presence = stream ? 'streaming' : away;
+      const offlinePresence = entry.isRefused ? 'refused' : silentMs < lostAfterMs ? 'polling' : 'lost';
+      const presence = stream ? 'streaming' : offlinePresence;
       const appliedIndex = stream?.appliedIndex ?? reportedIndex;
       return { app, instance, client, sdk, connectedSince, appliedIndex, presence, silentMs };
     });
   }
 
-  #entry(projectId: string, { app, instance, client }: InstanceIdentity, sdk: string): Entry | undefined {
-    const entries = this.#ofProject.get(projectId) ?? new Map<string, Entry>();
-    const name = nameOf({ app, instance, client });
-    const known = entries.get(name);
-    if (known) return known;
-    if (entries.size >= mostOfProject) this.#forget(projectId);
-    if (entries.size >= mostOfProject) return undefined;
+  #findOrCreate(projectId: string, { app, instance, client }: InstanceIdentity, sdk: string): Entry | undefined {
+    const entries = this.#byProject.get(projectId) ?? new Map<string, Entry>();
+    const name = keyOf({ app, instance, client });
+    const existing = entries.get(name);
+    if (existing) return existing;
+    if (entries.size >= maxInstancesPerProject) this.#prune(projectId);
+    if (entries.size >= maxInstancesPerProject) return undefined;
     const connectedSince = new Date().toISOString();
     const entry = {
       app,
@@ -135,17 +135,17 @@ export class InstanceRegistry {
       connectedSince,
       stream: undefined,
       reportedIndex: 0,
-      heardAt: this.now(),
+      lastSeenAt: this.now(),
       isRefused: false,
     };
-    this.#ofProject.set(projectId, entries.set(name, entry));
+    this.#byProject.set(projectId, entries.set(name, entry));
     return entry;
   }
 
-  #forget(projectId: string): void {
-    const entries = this.#ofProject.get(projectId);
-    for (const [name, { stream, heardAt }] of entries ?? [])
-      if (!stream && this.now() - heardAt >= silentAfterMs + forgottenAfterMs) entries?.delete(name);
-    if (entries?.size === 0) this.#ofProject.delete(projectId);
+  #prune(projectId: string): void {
+    const entries = this.#byProject.get(projectId);
+    for (const [name, { stream, lastSeenAt }] of entries ?? [])
+      if (!stream && this.now() - lastSeenAt >= lostAfterMs + lostRetentionMs) entries?.delete(name);
+    if (entries?.size === 0) this.#byProject.delete(projectId);
   }
 }

@@ -26,19 +26,21 @@ export interface SeenInstance extends InstanceIdentity {
   readonly silentMs: number;
 }
 
-export const mostNameBytes = 64;
-const mostSdkLength = 100;
+export const maxNameBytes = 64;
+const maxSdkLength = 100;
 
-export const sdkOf = ({ 'user-agent': sdk = '' }: IncomingHttpHeaders): string => sdk.slice(0, mostSdkLength);
+export const sdkOf = ({ 'user-agent': sdk = '' }: IncomingHttpHeaders): string => sdk.slice(0, maxSdkLength);
 
 /** Parses the identity from a stream's request headers. Returns undefined if it is missing or malformed. */
 export function identityOf(headers: IncomingHttpHeaders): InstanceIdentity | undefined {
-  const [app, instance, client = ''] = ['app', 'instance', 'client'].map((name) => nameIn(headers[`x-config-${name}`]));
+  const [app, instance, client = ''] = ['app', 'instance', 'client'].map((name) =>
+    parseName(headers[`x-config-${name}`]),
+  );
   return app && instance ? { app, instance, client } : undefined;
 }
 
-function nameIn(header: string | readonly string[] | undefined): string | undefined {
-  if (typeof header !== 'string' || header.length > mostNameBytes) return undefined;
+function parseName(header: string | readonly string[] | undefined): string | undefined {
+  if (typeof header !== 'string' || header.length > maxNameBytes) return undefined;
   try {
     return decodeURIComponent(header);
   } catch {

@@ -3,7 +3,7 @@ import { ApiBearerAuth, ApiOperation, ApiResponse, ApiTags } from '@nestjs/swagg
 import { Reads } from '../common/http/api-docs';
 import { Problems } from '../common/http/problem-docs';
 import type { ContextRequest } from '../common/http/request-context';
-import { ForPrograms, Public, Requires } from '../consensus/access.decorators';
+import { AllowApiTokens, Public, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { AppliedReports } from './applied-reports';
 import { AppliedDto, InstancesDto } from './instances.dto';
@@ -48,7 +48,7 @@ export class InstancesController {
   @ApiTags('Projects')
   @ApiBearerAuth()
   @Requires(projectRole('viewer'))
-  @ForPrograms()
+  @AllowApiTokens()
   @ApiOperation({
     operationId: 'listInstances',
     summary: 'List instances',

@@ -1,13 +1,13 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsBoolean, IsInt, IsOptional, IsString, Length, Max, Min } from 'class-validator';
-import { mostNameBytes } from './instance';
+import { maxNameBytes } from './instance';
 
-const nameLength = { minLength: 1, maxLength: mostNameBytes };
+const nameLength = { minLength: 1, maxLength: maxNameBytes };
 
 export class AppliedDto {
   @ApiProperty({ ...nameLength, example: 'checkout' })
   @IsString()
-  @Length(1, mostNameBytes)
+  @Length(1, maxNameBytes)
   readonly app: string;
 
   @ApiProperty({
@@ -16,17 +16,17 @@ export class AppliedDto {
     description: 'Identifies this instance among the instances of the service.',
   })
   @IsString()
-  @Length(1, mostNameBytes)
+  @Length(1, maxNameBytes)
   readonly instance: string;
 
   @ApiPropertyOptional({
-    maxLength: mostNameBytes,
+    maxLength: maxNameBytes,
     description:
       "A random value that distinguishes instances with the same name. Must match the stream's X-Config-Client header.",
   })
   @IsOptional()
   @IsString()
-  @Length(0, mostNameBytes)
+  @Length(0, maxNameBytes)
   readonly client?: string;
 
   @ApiProperty({

@@ -22,18 +22,18 @@ export interface Report extends InstanceIdentity {
 }
 
 /** One node's view of a project's instances. Sent between nodes. */
-interface Known {
+interface NodeInstances {
   readonly seen: readonly SeenInstance[];
   readonly isFilling: boolean;
 }
 
 const [listMethod, reportMethod, refusalMethod] = ['instances/list', 'instances/report', 'instances/refusal'];
-const askMs = 2_000;
+const peerTimeoutMs = 2_000;
 
 /** Tracks a project's instances across all nodes. */
 @Injectable()
 export class InstancesService implements OnModuleInit {
-  readonly #here = new InstanceRegistry();
+  readonly #registry = new InstanceRegistry();
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -45,18 +45,18 @@ export class InstancesService implements OnModuleInit {
 
   onModuleInit(): void {
     this.readiness.onChange(() => {
-      if (this.readiness.reason === null) this.#here.open();
+      if (this.readiness.reason === null) this.#registry.open();
     });
     this.streams.onOpened((stream, { headers }, { projectId }) => {
       const identity = identityOf(headers);
-      return identity && this.#here.join(projectId, identity, sdkOf(headers), stream);
+      return identity && this.#registry.join(projectId, identity, sdkOf(headers), stream);
     });
-    this.authentication.onRefused(({ headers }) => {
+    this.authentication.onInvalidKey(({ headers }) => {
       const identity = identityOf(headers);
-      if (identity && !this.#here.refuse(identity)) void this.#askOthers(refusalMethod, identity);
+      if (identity && !this.#registry.refuse(identity)) void this.#askPeers(refusalMethod, identity);
     });
-    this.network.on(refusalMethod, (body) => ({ isKnown: this.#here.refuse(body as InstanceIdentity) }));
-    this.network.on(listMethod, (body) => this.#listHere((body as { projectId: string }).projectId));
+    this.network.on(refusalMethod, (body) => ({ isKnown: this.#registry.refuse(body as InstanceIdentity) }));
+    this.network.on(listMethod, (body) => this.#listLocal((body as { projectId: string }).projectId));
     this.network.on(reportMethod, (body) => ({ isKnown: this.#record(body as Report) }));
   }
 
@@ -67,20 +67,27 @@ export class InstancesService implements OnModuleInit {
   async report(report: Report, sdk: string): Promise<void> {
     const isKnown = this.#record(report);
     if (isKnown && !report.isLeaving) return;
-    const { answers } = await this.#askOthers<{ readonly isKnown: boolean }>(reportMethod, report);
+    const { answers } = await this.#askPeers<{ readonly isKnown: boolean }>(reportMethod, report);
     if (report.isLeaving || answers.some(([, answer]) => answer.isKnown)) return;
-    if (!this.#here.report(report.projectId, report, sdk, report.index))
+    if (!this.#registry.report(report.projectId, report, sdk, report.index))
       reject('overloaded', { detail: 'This project has too many instances.', retryAfterSeconds: 10 });
   }
 
   async list(projectId: string): Promise<InstancesDto> {
-    const { answers, unreachable } = await this.#askOthers<Known>(listMethod, { projectId });
-    const all = [[this.network.identity.nodeId, this.#listHere(projectId)] as const, ...answers];
-    const atNodes = all.flatMap(([node, { seen }]) => seen.map((one): InstanceAtNode => ({ ...one, node })));
+    const { answers, unreachable } = await this.#askPeers<NodeInstances>(listMethod, { projectId });
+    const all = [[this.network.identity.nodeId, this.#listLocal(projectId)] as const, ...answers];
+    const instances = all.flatMap(([node, { seen }]) =>
+      seen.map((instance): InstanceAtNode => ({ ...instance, node })),
+    );
     const startingNodes = all.flatMap(([node, { isFilling }]) => (isFilling ? [node] : [])).sort();
-    const items = mergeInstances(atNodes).map(
+    const items = mergeInstances(instances).map(
       ({ app, instance, sdk, node, connectedSince, appliedIndex, presence }) => ({
-        ...{ app, instance, sdk, node, connectedSince, appliedIndex },
+        app,
+        instance,
+        sdk,
+        node,
+        connectedSince,
+        appliedIndex,
         lost: presence === 'lost',
         ...(presence === 'refused' && { refused: true }),
       }),
@@ -88,31 +95,31 @@ export class InstancesService implements OnModuleInit {
     return { items, index: this.consensus.appliedIndex, unreachableNodes: unreachable, startingNodes };
   }
 
-  #listHere(projectId: string): Known {
-    return { seen: this.#here.list(projectId), isFilling: this.#here.isFilling };
+  #listLocal(projectId: string): NodeInstances {
+    return { seen: this.#registry.list(projectId), isFilling: this.#registry.isFilling };
   }
 
   /** Returns true if the instance's stream is on this node. */
   #record({ projectId, index, isLeaving, ...identity }: Report): boolean {
-    const isKnown = this.#here.acknowledge(projectId, identity, index);
-    if (isLeaving) this.#here.leave(projectId, identity);
+    const isKnown = this.#registry.acknowledge(projectId, identity, index);
+    if (isLeaving) this.#registry.leave(projectId, identity);
     return isKnown;
   }
 
-  async #askOthers<Answer>(
+  async #askPeers<PeerResponse>(
     method: string,
     body: object,
-  ): Promise<{ readonly answers: readonly (readonly [string, Answer])[]; readonly unreachable: string[] }> {
+  ): Promise<{ readonly answers: readonly (readonly [string, PeerResponse])[]; readonly unreachable: string[] }> {
     const { nodeId, incarnation } = this.network.identity;
-    const others = this.consensus.status().members.filter(({ member }) => member !== memberId(nodeId, incarnation));
-    const answers: [string, Answer][] = [];
+    const peers = this.consensus.status().members.filter(({ member }) => member !== memberId(nodeId, incarnation));
+    const answers: [string, PeerResponse][] = [];
     const unreachable: string[] = [];
     await Promise.all(
-      others.map(async ({ nodeId: other }) => {
+      peers.map(async ({ nodeId: peerId }) => {
         try {
-          answers.push([other, await this.network.ask<Answer>(other, method, body, askMs)]);
+          answers.push([peerId, await this.network.request<PeerResponse>(peerId, method, body, peerTimeoutMs)]);
         } catch {
-          unreachable.push(other);
+          unreachable.push(peerId);
         }
       }),
     );

@@ -10,22 +10,22 @@ const ranks: Readonly<Record<SeenInstance['presence'], number>> = { streaming: 0
  * Deduplicates instances, keeping the view of the node with the most recent contact. An instance that moved to another
  * node is therefore not reported as lost.
  */
-export function mergeInstances(seen: readonly InstanceAtNode[]): readonly InstanceAtNode[] {
+export function mergeInstances(instances: readonly InstanceAtNode[]): readonly InstanceAtNode[] {
   const newest = new Map<string, InstanceAtNode>();
-  for (const one of seen) {
-    const name = JSON.stringify([one.app, one.instance, one.client]);
-    const other = newest.get(name);
-    if (!other || isNewer(one, other)) newest.set(name, one);
+  for (const a of instances) {
+    const name = JSON.stringify([a.app, a.instance, a.client]);
+    const b = newest.get(name);
+    if (!b || isNewer(a, b)) newest.set(name, a);
   }
-  return [...newest.values()].sort((one, other) => compare(sortKey(one), sortKey(other)));
+  return [...newest.values()].sort((a, b) => compare(sortKey(a), sortKey(b)));
 }
 
 /** If both have a stream, one of them is a stale connection that its node has not closed yet. */
-function isNewer(one: SeenInstance, other: SeenInstance): boolean {
-  if (one.presence !== other.presence) return ranks[one.presence] < ranks[other.presence];
-  return one.silentMs === other.silentMs ? one.appliedIndex > other.appliedIndex : one.silentMs < other.silentMs;
+function isNewer(a: SeenInstance, b: SeenInstance): boolean {
+  if (a.presence !== b.presence) return ranks[a.presence] < ranks[b.presence];
+  return a.silentMs === b.silentMs ? a.appliedIndex > b.appliedIndex : a.silentMs < b.silentMs;
 }
 
 const sortKey = ({ app, instance, connectedSince }: SeenInstance): string => [app, instance, connectedSince].join('\0');
 
-const compare = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0);
+const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

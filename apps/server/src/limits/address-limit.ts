@@ -1,13 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { RequestHandler } from 'express';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
-import { privateNames } from '../common/settings/shared-secrets';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { createPseudonymizer } from '../common/settings/shared-secrets';
 import { clientAddresses } from '../common/http/trusted-proxy';
 import { sendProblem } from '../common/http/problem-details.filter';
 import { networkOf } from './network-of';
-import { rateLimited, tellAllowance } from './rate-limited';
+import { rateLimited, setRateLimitHeaders } from './rate-limited';
 import type { Allowance, RequestLimit } from './request-limit';
 import { RequestLimits } from './request-limits';
 
@@ -16,7 +16,7 @@ type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 /**
  * Exempt, because monitoring calls these every few seconds, possibly through a proxy whose address all clients share.
  */
-const probes = /^\/(?:health|ready|metrics)(?:\?|$)/;
+const probePaths = /^\/(?:health|ready|metrics)(?:\?|$)/;
 
 /** Limits the requests per minute from each address, on all routes. */
 @Injectable()
@@ -24,13 +24,13 @@ export class AddressLimit {
   readonly #limit: RequestLimit | undefined;
   readonly #addressOf: (request: IncomingMessage) => string;
   /** IP addresses are personal data, so Redis only sees pseudonyms. */
-  readonly #nameOf: (network: string) => string;
-  readonly #refused = new WeakMap<IncomingMessage, Allowance>();
+  readonly #pseudonymize: (network: string) => string;
+  readonly #rejected = new WeakMap<IncomingMessage, Allowance>();
 
-  constructor(limits: RequestLimits, @Inject(ENVIRONMENT) environment: Environment) {
-    const { rateLimitAddress, trustProxy } = environment;
-    this.#nameOf = privateNames(environment);
-    this.#limit = limits.aMinute('address', rateLimitAddress);
+  constructor(limits: RequestLimits, @Inject(SETTINGS) settings: Settings) {
+    const { rateLimitAddress, trustProxy } = settings;
+    this.#pseudonymize = createPseudonymizer(settings);
+    this.#limit = limits.perMinute('address', rateLimitAddress);
     this.#addressOf = clientAddresses(trustProxy);
   }
 
@@ -41,24 +41,24 @@ export class AddressLimit {
     const limit = this.#limit;
     if (!limit) return handler;
     return (request, response) => {
-      if (probes.test(request.url ?? '')) return handler(request, response);
+      if (probePaths.test(request.url ?? '')) return handler(request, response);
       const proceed = (allowance: Allowance): void => {
         if (allowance.isAllowed) return handler(request, response);
-        this.#refused.set(request, allowance);
+        this.#rejected.set(request, allowance);
         routes(request, response);
       };
-      const allowance = limit.consume(this.#nameOf(networkOf(this.#addressOf(request))));
+      const allowance = limit.consume(this.#pseudonymize(networkOf(this.#addressOf(request))));
       if (allowance instanceof Promise) void allowance.then(proceed);
       else proceed(allowance);
     };
   }
 
   /** Rejects requests over the limit. Must run after CORS, so that cross-origin pages can read the error. */
-  refusals(): RequestHandler {
+  rejectionMiddleware(): RequestHandler {
     return (request, response, next) => {
-      const allowance = this.#refused.get(request);
+      const allowance = this.#rejected.get(request);
       if (!allowance) return next();
-      tellAllowance(response, allowance);
+      setRateLimitHeaders(response, allowance);
       sendProblem(request, response, rateLimited(allowance.resetMs));
     };
   }

@@ -1,7 +1,7 @@
 import type { RateLimiterAbstract } from 'rate-limiter-flexible';
 import { RateLimiterRes, RateLimiterMemory, RateLimiterRedis } from 'rate-limiter-flexible';
 import { reject } from '../common/problems/rejected';
-import { seconds } from './rate-limited';
+import { toRetrySeconds } from './rate-limited';
 import type { RedisConnections } from '../redis/redis-connections';
 
 /** A counter shared by all nodes, and the circuit breaker that guards it. */
@@ -18,63 +18,66 @@ export interface SharedFailures {
  */
 export class FailureLimit {
   constructor(
-    private readonly own: RateLimiterAbstract,
+    private readonly local: RateLimiterAbstract,
     private readonly shared?: SharedFailures,
     /** The number of nodes to divide the limit among while the shared counter is unavailable. */
     private readonly nodes: () => number = () => 1,
   ) {}
 
   /** Throws `rate-limited` if the key has reached its limit. Does not count a failure. */
-  async refuseExhausted(key: string): Promise<void> {
-    const { points } = this.own;
-    for (const now of [await this.own.get(key), await this.#ofAll(key, (counter, name) => counter.get(name))])
-      if (now && now.consumedPoints >= points && now.msBeforeNext > 0) refuse(now);
+  async requireNotExhausted(key: string): Promise<void> {
+    const { points } = this.local;
+    for (const result of [await this.local.get(key), await this.#callShared(key, (counter, name) => counter.get(name))])
+      if (result && result.consumedPoints >= points && result.msBeforeNext > 0) rejectRateLimited(result);
   }
 
   /** Counts a failure, and throws `rate-limited` if it exceeds the limit. */
   async count(key: string): Promise<void> {
-    const here = await outcome(this.own.consume(key));
-    if (here.consumedPoints > this.own.points) refuse(here);
-    const everywhere = await this.#ofAll(key, (counter, name) => outcome(counter.consume(name)));
-    if (everywhere && everywhere.consumedPoints > this.own.points) refuse(everywhere);
+    const localResult = await resultOf(this.local.consume(key));
+    if (localResult.consumedPoints > this.local.points) rejectRateLimited(localResult);
+    const sharedResult = await this.#callShared(key, (counter, name) => resultOf(counter.consume(name)));
+    if (sharedResult && sharedResult.consumedPoints > this.local.points) rejectRateLimited(sharedResult);
     const others = this.nodes() - 1;
-    if (everywhere || others < 1) return;
-    const weighed = await this.own.penalty(key, others);
-    if (weighed.consumedPoints > this.own.points) refuse(weighed);
+    if (sharedResult || others < 1) return;
+    const weightedResult = await this.local.penalty(key, others);
+    if (weightedResult.consumedPoints > this.local.points) rejectRateLimited(weightedResult);
   }
 
   /** Removes one failure. */
   async forgive(key: string): Promise<void> {
-    const everywhere = await this.#ofAll(key, (counter, name) => counter.reward(name));
-    await this.own.reward(key, everywhere ? 1 : this.nodes());
+    const sharedResult = await this.#callShared(key, (counter, name) => counter.reward(name));
+    await this.local.reward(key, sharedResult ? 1 : this.nodes());
   }
 
   /** Removes all failures. */
   async clear(key: string): Promise<void> {
-    await this.own.delete(key);
-    await this.#ofAll(key, (counter, name) => counter.delete(name));
+    await this.local.delete(key);
+    await this.#callShared(key, (counter, name) => counter.delete(name));
   }
 
   /** Calls the shared counter. Returns undefined if it is unavailable, in which case this node decides alone. */
-  async #ofAll<Result>(
+  async #callShared<Result>(
     key: string,
-    ask: (counter: RateLimiterAbstract, name: string) => Promise<Result>,
+    operation: (counter: RateLimiterAbstract, name: string) => Promise<Result>,
   ): Promise<Result | undefined> {
     if (!this.shared) return undefined;
     const { counter, nameOf, run } = this.shared;
-    return run(() => ask(counter, nameOf(key))).catch(() => undefined);
+    return run(() => operation(counter, nameOf(key))).catch(() => undefined);
   }
 }
 
 /** When the limit is exceeded, the library rejects with the result instead of an error. */
-const outcome = (consumed: Promise<RateLimiterRes>): Promise<RateLimiterRes> =>
+const resultOf = (consumed: Promise<RateLimiterRes>): Promise<RateLimiterRes> =>
   consumed.catch((error: unknown) => {
     if (error instanceof RateLimiterRes) return error;
     throw error;
   });
 
-function refuse({ msBeforeNext }: RateLimiterRes): never {
-  return reject('rate-limited', { detail: 'Too many failed attempts.', retryAfterSeconds: seconds(msBeforeNext) });
+function rejectRateLimited({ msBeforeNext }: RateLimiterRes): never {
+  return reject('rate-limited', {
+    detail: 'Too many failed attempts.',
+    retryAfterSeconds: toRetrySeconds(msBeforeNext),
+  });
 }
 
 export interface FailureLimitOptions {
@@ -96,12 +99,12 @@ export class FailureLimits {
     private readonly nameOf: SharedFailures['nameOf'] = (key) => key,
   ) {}
 
-  of({ name, failures, windowSeconds, nodes }: FailureLimitOptions): FailureLimit {
+  create({ name, failures, windowSeconds, nodes }: FailureLimitOptions): FailureLimit {
     const options = { points: failures, duration: windowSeconds };
-    const own = new RateLimiterMemory(options);
+    const local = new RateLimiterMemory(options);
     const { limits } = this.redis;
-    if (!limits) return new FailureLimit(own, undefined, nodes);
+    if (!limits) return new FailureLimit(local, undefined, nodes);
     const counter = new RateLimiterRedis({ ...options, storeClient: limits.client, keyPrefix: `limit:${name}` });
-    return new FailureLimit(own, { counter, nameOf: this.nameOf, run: (call) => limits.run(call) }, nodes);
+    return new FailureLimit(local, { counter, nameOf: this.nameOf, run: (call) => limits.run(call) }, nodes);
   }
 }

@@ -1,7 +1,7 @@
 import { Global, Module } from '@nestjs/common';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
-import { privateNames } from '../common/settings/shared-secrets';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { createPseudonymizer } from '../common/settings/shared-secrets';
 import { RedisConnections } from '../redis/redis-connections';
 import { AddressLimit } from './address-limit';
 import { FailureLimits } from './failure-limit';
@@ -18,9 +18,9 @@ import { RequestLimits } from './request-limits';
     },
     {
       provide: FailureLimits,
-      useFactory: (redis: RedisConnections, environment: Environment) =>
-        new FailureLimits(redis, privateNames(environment)),
-      inject: [RedisConnections, ENVIRONMENT],
+      useFactory: (redis: RedisConnections, settings: Settings) =>
+        new FailureLimits(redis, createPseudonymizer(settings)),
+      inject: [RedisConnections, SETTINGS],
     },
   ],
   exports: [AddressLimit, RequestLimits, FailureLimits],

@@ -1,5 +1,5 @@
 /** An IPv4-mapped IPv6 address, in dotted or hexadecimal form. */
-const ofIpv4 = /^(?:0{0,4}:)*:?ffff:(?:(\d{1,3}(?:\.\d{1,3}){3})|([\da-f]{1,4}):([\da-f]{1,4}))$/;
+const ipv4MappedPattern = /^(?:0{0,4}:)*:?ffff:(?:(\d{1,3}(?:\.\d{1,3}){3})|([\da-f]{1,4}):([\da-f]{1,4}))$/;
 
 /** Some proxies include the client's port in X-Forwarded-For, and it differs for each connection. */
 const withoutPort = (address: string): string =>
@@ -11,7 +11,7 @@ const withoutPort = (address: string): string =>
  */
 export function networkOf(address: string): string {
   const plain = withoutPort(address.toLowerCase()).replace(/%.*$/, '');
-  const [, mapped, high, low] = ofIpv4.exec(plain) ?? [];
+  const [, mapped, high, low] = ipv4MappedPattern.exec(plain) ?? [];
   if (mapped !== undefined) return mapped;
   if (high !== undefined && low !== undefined)
     return [high, low].flatMap((group) => [parseInt(group, 16) >> 8, parseInt(group, 16) & 255]).join('.');

@@ -3,25 +3,25 @@ import { Rejected } from '../common/problems/rejected';
 import type { Allowance } from './request-limit';
 
 /** Rounds up to at least 1, because clients use it as a retry delay. */
-export const seconds = (ms: number): number => Math.max(1, Math.ceil(ms / 1000));
+export const toRetrySeconds = (ms: number): number => Math.max(1, Math.ceil(ms / 1000));
 
 export const rateLimited = (resetMs: number): Rejected =>
   new Rejected('rate-limited', {
     detail: 'The per-minute rate limit was exceeded.',
-    retryAfterSeconds: seconds(resetMs),
+    retryAfterSeconds: toRetrySeconds(resetMs),
   });
 
 /** The RateLimit headers of the IETF draft, in the widely supported form with one header per value. */
-export const allowanceHeaders = ({ limit, used, resetMs }: Omit<Allowance, 'isAllowed'>) =>
+export const rateLimitHeaders = ({ limit, used, resetMs }: Omit<Allowance, 'isAllowed'>) =>
   [
     ['RateLimit-Limit', String(limit)],
     ['RateLimit-Remaining', String(Math.max(0, limit - used))],
-    ['RateLimit-Reset', String(seconds(resetMs))],
+    ['RateLimit-Reset', String(toRetrySeconds(resetMs))],
   ] as const;
 
-export function tellAllowance(
+export function setRateLimitHeaders(
   response: Pick<ServerResponse, 'setHeader'>,
   allowance: Omit<Allowance, 'isAllowed'>,
 ): void {
-  for (const [name, value] of allowanceHeaders(allowance)) response.setHeader(name, value);
+  for (const [name, value] of rateLimitHeaders(allowance)) response.setHeader(name, value);
 }

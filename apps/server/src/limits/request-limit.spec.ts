@@ -6,14 +6,14 @@ import type { SharedWindow, SharedWindows, NewRequests } from './shared-windows'
 const windowMs = 60_000;
 
 /** An in-memory stand-in for Redis that can be made unavailable. */
-class OneForAll implements SharedWindows {
+class FakeSharedWindows implements SharedWindows {
   isUsable = true;
   isReachable = true;
   adds = 0;
   readonly totals = new Map<string, number>();
 
   /** Waits until the counter for "ada" reaches `count`. */
-  async knows(count: number): Promise<void> {
+  async waitForCount(count: number): Promise<void> {
     await eventually(`${count} requests are reported`, () => (this.totals.get('ada') ?? 0) >= count);
   }
 
@@ -26,32 +26,32 @@ class OneForAll implements SharedWindows {
   }
 }
 
-const allowed = async (limit: RequestLimit, key: string, times: number): Promise<number> => {
-  const found = await Promise.all(Array.from({ length: times }, async () => limit.consume(key)));
-  return found.filter(({ isAllowed }) => isAllowed).length;
+const countAllowed = async (limit: RequestLimit, key: string, times: number): Promise<number> => {
+  const allowances = await Promise.all(Array.from({ length: times }, async () => limit.consume(key)));
+  return allowances.filter(({ isAllowed }) => isAllowed).length;
 };
 
 describe('RequestLimit', () => {
   it('rejects a request over the limit, with a reset time, and allows other keys', async () => {
     const limit = new RequestLimit({ requests: 2, windowMs });
-    expect(await allowed(limit, 'ada', 2)).toBe(2);
-    const refused = await limit.consume('ada');
-    expect(refused).toMatchObject({ isAllowed: false, limit: 2, used: 2 });
-    expect(Math.ceil(refused.resetMs / 1000)).toBe(60);
+    expect(await countAllowed(limit, 'ada', 2)).toBe(2);
+    const rejected = await limit.consume('ada');
+    expect(rejected).toMatchObject({ isAllowed: false, limit: 2, used: 2 });
+    expect(Math.ceil(rejected.resetMs / 1000)).toBe(60);
     expect(await limit.consume('bob')).toMatchObject({ isAllowed: true, used: 1 });
   });
 
   it('resets when the window ends', async () => {
     jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] });
     const limit = new RequestLimit({ requests: 1, windowMs });
-    expect(await allowed(limit, 'ada', 2)).toBe(1);
+    expect(await countAllowed(limit, 'ada', 2)).toBe(1);
     jest.advanceTimersByTime(windowMs + 1);
-    expect(await allowed(limit, 'ada', 2)).toBe(1);
+    expect(await countAllowed(limit, 'ada', 2)).toBe(1);
     jest.useRealTimers();
   });
 
   it('is disabled when no limit is configured', () => {
-    expect(new RequestLimits().aMinute('user', null)).toBeUndefined();
+    expect(new RequestLimits().perMinute('user', null)).toBeUndefined();
   });
 });
 
@@ -60,9 +60,9 @@ describe('a limit shared among nodes', () => {
   const slice = requests / 20;
 
   it.each([1, 2, 3, 5])('with %i nodes, is exceeded by at most one slice per node', async (nodes) => {
-    const shared = new OneForAll();
+    const shared = new FakeSharedWindows();
     const limits = Array.from({ length: nodes }, () => new RequestLimit({ requests, windowMs, shared }));
-    const passed = await Promise.all(limits.map((limit) => allowed(limit, 'ada', requests + 50)));
+    const passed = await Promise.all(limits.map((limit) => countAllowed(limit, 'ada', requests + 50)));
     const total = passed.reduce((sum, count) => sum + count, 0);
     expect(total).toBeGreaterThanOrEqual(requests);
     expect(total).toBeLessThanOrEqual(requests + nodes * slice);
@@ -71,7 +71,7 @@ describe('a limit shared among nodes', () => {
   it('batches its calls to Redis, and decides without waiting', async () => {
     // Freeze timers: on a slow machine, the periodic flush would add calls.
     jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask', 'performance'] });
-    const shared = new OneForAll();
+    const shared = new FakeSharedWindows();
     const limit = new RequestLimit({ requests: 2_000, windowMs, shared });
     let waited = 0;
     for (let n = 0; n < 1_000; n += 1) {
@@ -86,30 +86,30 @@ describe('a limit shared among nodes', () => {
   });
 
   it("accounts for other nodes' usage, even with a small limit", async () => {
-    const shared = new OneForAll();
+    const shared = new FakeSharedWindows();
     const [one, other] = [1, 2].map(() => new RequestLimit({ requests: 5, windowMs, shared }));
-    expect(await allowed(one!, 'ada', 10)).toBe(5);
-    await shared.knows(5);
-    expect(await allowed(other!, 'ada', 10)).toBe(1);
+    expect(await countAllowed(one!, 'ada', 10)).toBe(5);
+    await shared.waitForCount(5);
+    expect(await countAllowed(other!, 'ada', 10)).toBe(1);
   });
 
   it('counts locally while Redis is unavailable, and reports the counts afterwards', async () => {
-    const shared = new OneForAll();
+    const shared = new FakeSharedWindows();
     const limit = new RequestLimit({ requests, windowMs, shared });
     Object.assign(shared, { isUsable: false, isReachable: false });
-    expect(await allowed(limit, 'ada', requests - slice)).toBe(requests - slice);
+    expect(await countAllowed(limit, 'ada', requests - slice)).toBe(requests - slice);
     expect(shared.totals.get('ada')).toBeUndefined();
     Object.assign(shared, { isUsable: true, isReachable: true });
-    expect(await allowed(limit, 'ada', 100)).toBe(slice);
-    await shared.knows(requests);
+    expect(await countAllowed(limit, 'ada', 100)).toBe(slice);
+    await shared.waitForCount(requests);
   });
 
   it('resolves requests that are still waiting when their window ends', async () => {
-    const shared = new OneForAll();
+    const shared = new FakeSharedWindows();
     const limit = new RequestLimit({ requests: 20, windowMs: 1, shared });
     for (let n = 0; n < 50; n += 1) {
-      const found = await Promise.all([1, 2, 3].map(async () => limit.consume('ada')));
-      expect(found).toHaveLength(3);
+      const allowances = await Promise.all([1, 2, 3].map(async () => limit.consume('ada')));
+      expect(allowances).toHaveLength(3);
       await new Promise((resolve) => setTimeout(resolve, 1));
     }
   });
@@ -117,6 +117,6 @@ describe('a limit shared among nodes', () => {
   it('falls back to local counting when Redis times out', async () => {
     const shared: SharedWindows = { isUsable: true, add: () => new Promise((_, fail) => setTimeout(fail, 60)) };
     const limit = new RequestLimit({ requests: 20, windowMs, shared });
-    expect(await allowed(limit, 'ada', 30)).toBe(20);
+    expect(await countAllowed(limit, 'ada', 30)).toBe(20);
   });
 });

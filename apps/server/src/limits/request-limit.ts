@@ -15,14 +15,14 @@ interface Window {
   /** The cluster-wide count in the last reply from Redis. */
   shared: number;
   /** Sent to Redis and awaiting a reply. */
-  telling: number;
+  inFlight: number;
   /** Not yet sent to Redis, or sent without getting a reply, in which case Redis may still have received it. */
-  untold: number;
+  unsent: number;
   /** Identifies the unacknowledged counts, so that Redis adds them only once if they are resent. */
   since: number;
 }
 
-type Waiting = (allowance: Allowance) => void;
+type Waiter = (allowance: Allowance) => void;
 
 export interface RequestLimitOptions {
   readonly requests: number;
@@ -31,10 +31,10 @@ export interface RequestLimitOptions {
   readonly shared?: SharedWindows;
 }
 
-const mostKeys = 100_000;
-const mostTold = 500;
+const maxKeys = 100_000;
+const maxBatchSize = 500;
 /** The maximum delay before new counts are sent to Redis. */
-const tellAfterMs = 200;
+const syncDelayMs = 200;
 /** The limit is divided into this many slices. A node may use one slice before syncing with Redis. */
 const slices = 20;
 
@@ -45,14 +45,14 @@ const slices = 20;
  * limit while it is not.
  */
 export class RequestLimit {
-  readonly #windows = new LRUCache<string, Window>({ max: mostKeys });
-  readonly #untold = new Set<string>();
+  readonly #windows = new LRUCache<string, Window>({ max: maxKeys });
+  readonly #unsentKeys = new Set<string>();
   /** Requests that are waiting for a reply from Redis. */
-  readonly #waiting = new Map<string, Waiting[]>();
+  readonly #waiting = new Map<string, Waiter[]>();
   readonly #slice: number;
-  #telling: Promise<void> | undefined;
+  #sync: Promise<void> | undefined;
   #timer: NodeJS.Timeout | undefined;
-  #isTurnAhead = false;
+  #isSyncScheduled = false;
   #lastSince = 0;
 
   constructor(private readonly options: RequestLimitOptions) {
@@ -62,7 +62,7 @@ export class RequestLimit {
   /** Counts a request unless it exceeds the limit. */
   consume(key: string): Allowance | Promise<Allowance> {
     const window = this.#windowOf(key);
-    return this.#mustAsk(window) ? this.#consumeShared(key) : this.#count(key, window);
+    return this.#mustSync(window) ? this.#consumeShared(key) : this.#count(key, window);
   }
 
   /**
@@ -71,7 +71,7 @@ export class RequestLimit {
    */
   consumeNow(key: string): Allowance | undefined {
     const window = this.#windowOf(key);
-    if (this.#mustAsk(window)) return undefined;
+    if (this.#mustSync(window)) return undefined;
     const allowance = this.#count(key, window);
     return allowance.isAllowed ? allowance : undefined;
   }
@@ -81,119 +81,122 @@ export class RequestLimit {
       const waiting = this.#waiting.get(key);
       if (waiting) waiting.push(resolve);
       else this.#waiting.set(key, [resolve]);
-      this.#untold.add(key);
+      this.#unsentKeys.add(key);
       this.#sendCountsSoon();
     });
   }
 
-  #mustAsk({ shared, telling, untold }: Window): boolean {
-    const ahead = telling + untold;
-    return ahead >= this.#slice && shared + ahead < this.options.requests && (this.options.shared?.isUsable ?? false);
+  #mustSync({ shared, inFlight, unsent }: Window): boolean {
+    const unsynced = inFlight + unsent;
+    return (
+      unsynced >= this.#slice && shared + unsynced < this.options.requests && (this.options.shared?.isUsable ?? false)
+    );
   }
 
   #count(key: string, window: Window): Allowance {
     const { requests: limit, shared } = this.options;
-    const used = window.shared + window.telling + window.untold;
+    const used = window.shared + window.inFlight + window.unsent;
     if (used >= limit) return this.#allowance(false, window);
-    window.untold += 1;
+    window.unsent += 1;
     if (shared) this.#sendCountsLater(key, window);
     return this.#allowance(true, window);
   }
 
-  #allowance(isAllowed: boolean, { shared, telling, untold, endsAt }: Window): Allowance {
+  #allowance(isAllowed: boolean, { shared, inFlight, unsent, endsAt }: Window): Allowance {
     const { requests: limit } = this.options;
-    const used = Math.min(limit, shared + telling + untold);
+    const used = Math.min(limit, shared + inFlight + unsent);
     return { isAllowed, limit, used, resetMs: Math.max(0, endsAt - performance.now()) };
   }
 
   #windowOf(key: string): Window {
     const now = performance.now();
-    const known = this.#windows.get(key);
-    if (known && known.endsAt > now) return known;
+    const existing = this.#windows.get(key);
+    if (existing && existing.endsAt > now) return existing;
     const since = ++this.#lastSince;
-    const window = { endsAt: now + this.options.windowMs, shared: 0, telling: 0, untold: 0, since };
+    const window = { endsAt: now + this.options.windowMs, shared: 0, inFlight: 0, unsent: 0, since };
     this.#windows.set(key, window);
     return window;
   }
 
-  #sendCountsLater(key: string, { untold }: Window): void {
-    this.#untold.add(key);
+  #sendCountsLater(key: string, { unsent }: Window): void {
+    this.#unsentKeys.add(key);
     // Sync at half a slice, so that the reply usually arrives before a request has to wait.
-    if (2 * untold >= this.#slice) this.#sendCountsSoon();
-    this.#timer ??= setTimeout(() => void this.#sendCounts(), tellAfterMs).unref();
+    if (2 * unsent >= this.#slice) this.#sendCountsSoon();
+    this.#timer ??= setTimeout(() => void this.#sendCounts(), syncDelayMs).unref();
   }
 
   #sendCountsSoon(): void {
-    if (this.#isTurnAhead || this.#telling) return;
-    this.#isTurnAhead = true;
+    if (this.#isSyncScheduled || this.#sync) return;
+    this.#isSyncScheduled = true;
     setImmediate(() => void this.#sendCounts());
   }
 
   /** Never rejects. Counts that could not be sent are kept for the next attempt. */
   #sendCounts(): Promise<void> {
-    this.#isTurnAhead = false;
-    this.#telling ??= this.#sendCountsNow().finally(() => {
-      this.#telling = undefined;
+    this.#isSyncScheduled = false;
+    this.#sync ??= this.#sendCountsNow().finally(() => {
+      this.#sync = undefined;
       clearTimeout(this.#timer);
-      this.#timer = this.#untold.size > 0 ? setTimeout(() => void this.#sendCounts(), tellAfterMs).unref() : undefined;
-      if (this.#isAwaited) this.#sendCountsSoon();
+      this.#timer =
+        this.#unsentKeys.size > 0 ? setTimeout(() => void this.#sendCounts(), syncDelayMs).unref() : undefined;
+      if (this.#isSyncUrgent) this.#sendCountsSoon();
     });
-    return this.#telling;
+    return this.#sync;
   }
 
   /** Whether a request is waiting, or soon will be, for unsent counts. */
-  get #isAwaited(): boolean {
+  get #isSyncUrgent(): boolean {
     if (this.#waiting.size > 0) return true;
     if (!this.options.shared?.isUsable) return false;
-    return [...this.#untold].some((key) => 2 * (this.#windows.peek(key)?.untold ?? 0) >= this.#slice);
+    return [...this.#unsentKeys].some((key) => 2 * (this.#windows.peek(key)?.unsent ?? 0) >= this.#slice);
   }
 
   async #sendCountsNow(): Promise<void> {
-    const told = this.#toTell();
-    if (told.length === 0) return;
+    const batch = this.#takeBatch();
+    if (batch.length === 0) return;
     const counts = new Map(
-      told.map(({ key, window: { telling, since }, waiting }) => [key, { count: telling + waiting.length, since }]),
+      batch.map(({ key, window: { inFlight, since }, waiting }) => [key, { count: inFlight + waiting.length, since }]),
     );
-    const answers = await this.options.shared?.add(counts, this.options.windowMs).catch(() => undefined);
-    for (const { key, window, waiting } of told) {
-      const answer = answers?.get(key);
-      if (answer) this.#onAnswer(answer, window, waiting);
-      else this.#onNoAnswer(key, window, waiting);
+    const replies = await this.options.shared?.add(counts, this.options.windowMs).catch(() => undefined);
+    for (const { key, window, waiting } of batch) {
+      const reply = replies?.get(key);
+      if (reply) this.#onReply(reply, window, waiting);
+      else this.#onNoReply(key, window, waiting);
     }
   }
 
-  #onAnswer({ total, resetMs }: SharedWindow, window: Window, waiting: readonly Waiting[]): void {
+  #onReply({ total, resetMs }: SharedWindow, window: Window, waiting: readonly Waiter[]): void {
     window.shared = total;
-    window.telling = 0;
+    window.inFlight = 0;
     window.since = ++this.#lastSince;
     window.endsAt = performance.now() + resetMs;
     // Redis counted the rejected requests too. That is harmless, because their window is already full.
-    const passing = waiting.length - Math.max(0, total - this.options.requests);
-    waiting.forEach((resolve, place) => resolve(this.#allowance(place < passing, window)));
+    const allowedCount = waiting.length - Math.max(0, total - this.options.requests);
+    waiting.forEach((resolve, index) => resolve(this.#allowance(index < allowedCount, window)));
   }
 
-  #onNoAnswer(key: string, window: Window, waiting: readonly Waiting[]): void {
-    window.untold += window.telling;
-    window.telling = 0;
-    this.#untold.add(key);
+  #onNoReply(key: string, window: Window, waiting: readonly Waiter[]): void {
+    window.unsent += window.inFlight;
+    window.inFlight = 0;
+    this.#unsentKeys.add(key);
     for (const resolve of waiting) resolve(this.#count(key, window));
   }
 
   /** Takes the next batch of counts to send. Expired windows are skipped unless a request is waiting on them. */
-  #toTell(): { readonly key: string; readonly window: Window; readonly waiting: readonly Waiting[] }[] {
-    const told = [];
+  #takeBatch(): { readonly key: string; readonly window: Window; readonly waiting: readonly Waiter[] }[] {
+    const batch = [];
     const now = performance.now();
-    for (const key of this.#untold) {
-      if (told.length === mostTold) break;
-      this.#untold.delete(key);
+    for (const key of this.#unsentKeys) {
+      if (batch.length === maxBatchSize) break;
+      this.#unsentKeys.delete(key);
       const waiting = this.#waiting.get(key) ?? [];
       this.#waiting.delete(key);
       const window = waiting.length > 0 ? this.#windowOf(key) : this.#windows.peek(key);
-      if (!window || (waiting.length === 0 && (window.endsAt <= now || window.untold === 0))) continue;
-      window.telling = window.untold;
-      window.untold = 0;
-      told.push({ key, window, waiting });
+      if (!window || (waiting.length === 0 && (window.endsAt <= now || window.unsent === 0))) continue;
+      window.inFlight = window.unsent;
+      window.unsent = 0;
+      batch.push({ key, window, waiting });
     }
-    return told;
+    return batch;
   }
 }

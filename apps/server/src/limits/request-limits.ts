@@ -7,9 +7,9 @@ export class RequestLimits {
   constructor(private readonly redis: Pick<RedisConnections, 'limits'> = { limits: undefined }) {}
 
   /** `name` identifies the limit. Returns undefined when `requests` is null. */
-  aMinute(name: string, requests: number): RequestLimit;
-  aMinute(name: string, requests: number | null): RequestLimit | undefined;
-  aMinute(name: string, requests: number | null): RequestLimit | undefined {
+  perMinute(name: string, requests: number): RequestLimit;
+  perMinute(name: string, requests: number | null): RequestLimit | undefined;
+  perMinute(name: string, requests: number | null): RequestLimit | undefined {
     if (requests === null) return undefined;
     const { limits } = this.redis;
     return new RequestLimit({ requests, windowMs: 60_000, ...(limits && { shared: new RedisWindows(limits, name) }) });

@@ -69,17 +69,17 @@ export class RedisWindows implements SharedWindows {
   }
 
   get isUsable(): boolean {
-    return this.redis.isWell;
+    return this.redis.isHealthy;
   }
 
   async add(counts: ReadonlyMap<string, NewRequests>, windowMs: number): Promise<ReadonlyMap<string, SharedWindow>> {
-    const answers = await this.redis.runAll((pipeline) => {
+    const replies = await this.redis.runAll((pipeline) => {
       for (const [key, { count, since }] of counts) {
-        const of = `${this.name}:${key}`;
-        pipeline.countInWindow(`limit:${of}`, `limit:told:${of}`, count, since, windowMs, this.#node);
+        const limitKey = `${this.name}:${key}`;
+        pipeline.countInWindow(`limit:${limitKey}`, `limit:told:${limitKey}`, count, since, windowMs, this.#node);
       }
     });
-    const windows = (answers as readonly [number, number][]).map(([total, resetMs]) => ({ total, resetMs }));
-    return new Map([...counts.keys()].map((key, place) => [key, windows[place] ?? { total: 0, resetMs: windowMs }]));
+    const windows = (replies as readonly [number, number][]).map(([total, resetMs]) => ({ total, resetMs }));
+    return new Map([...counts.keys()].map((key, index) => [key, windows[index] ?? { total: 0, resetMs: windowMs }]));
   }
 }

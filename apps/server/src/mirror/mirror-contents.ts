@@ -8,13 +8,15 @@ import { TableWalk } from '../consensus/state/table-walk';
 import { projects } from '../projects/projects.table';
 import type { MirrorChange } from './mirror-store';
 
-const pieceRows = 100;
-const pieceCharacters = 256 * 1024;
+const maxBatchRows = 100;
+const maxBatchCharacters = 256 * 1024;
 /** Rows scanned per turn of the event loop. */
-const lookedAt = 1_000;
+const scanRows = 1_000;
 
 export const toMirrorChange = ({ projectId, key, version, content, modIndex }: ConfigEntity): MirrorChange => ({
-  ...{ projectId, key, index: modIndex },
+  projectId,
+  key,
+  index: modIndex,
   value: { version, content },
 });
 
@@ -40,36 +42,36 @@ export function* changesSince(state: () => StateView, since: number): Generator<
   const isNew = ({ modIndex }: { readonly modIndex: number }): boolean => modIndex > since;
   const fenceOf = ({ projectId, modIndex }: ConfigEntity): number =>
     Math.max(modIndex, state().of(projects).get(projectId)?.modIndex ?? 0);
-  const living = new TableWalk<ConfigEntity>(lookedAt, keyOf);
+  const liveWalk = new TableWalk<ConfigEntity>(scanRows, keyOf);
   do {
     let [count, characters] = [0, 0];
-    const rows = living.next(state().of(configs), (row) => {
+    const rows = liveWalk.next(state().of(configs), (row) => {
       if (fenceOf(row) <= since) return false;
       characters += row.content.length;
-      return ++count >= pieceRows || characters >= pieceCharacters;
+      return ++count >= maxBatchRows || characters >= maxBatchCharacters;
     });
     yield rows.flatMap((row) => {
       const fence = fenceOf(row);
       return fence > since ? [{ ...toMirrorChange(row), fence }] : [];
     });
-  } while (living.isUnderWay);
-  const deleted = new TableWalk<ConfigTombstoneEntity>(pieceRows, keyOf);
+  } while (liveWalk.isInProgress);
+  const tombstoneWalk = new TableWalk<ConfigTombstoneEntity>(maxBatchRows, keyOf);
   do {
-    const rows = deleted.next(state().of(configTombstones)).filter(isNew);
-    const gone = rows.filter(({ projectId, key }) => !state().of(configs).get(projectId, key));
-    yield gone.map(({ projectId, key, modIndex }) => ({ projectId, key, index: modIndex }));
-  } while (deleted.isUnderWay);
+    const rows = tombstoneWalk.next(state().of(configTombstones)).filter(isNew);
+    const stillDeleted = rows.filter(({ projectId, key }) => !state().of(configs).get(projectId, key));
+    yield stillDeleted.map(({ projectId, key, modIndex }) => ({ projectId, key, index: modIndex }));
+  } while (tombstoneWalk.isInProgress);
 }
 
 /** Splits changes into batches, one per Redis request. */
-export function* pieces(changes: readonly MirrorChange[]): Generator<readonly MirrorChange[]> {
-  let [piece, characters]: [MirrorChange[], number] = [[], 0];
+export function* toBatches(changes: readonly MirrorChange[]): Generator<readonly MirrorChange[]> {
+  let [batch, characters]: [MirrorChange[], number] = [[], 0];
   for (const change of changes) {
-    piece.push(change);
+    batch.push(change);
     characters += change.value?.content.length ?? 0;
-    if (piece.length < pieceRows && characters < pieceCharacters) continue;
-    yield piece;
-    [piece, characters] = [[], 0];
+    if (batch.length < maxBatchRows && characters < maxBatchCharacters) continue;
+    yield batch;
+    [batch, characters] = [[], 0];
   }
-  if (piece.length > 0) yield piece;
+  if (batch.length > 0) yield batch;
 }

@@ -15,8 +15,8 @@ declare module 'ioredis' {
 }
 
 /** Deletes a key whose type was changed externally, because every command on it would fail. */
-const removeOther = `
-local function removeOther(key, kind)
+const deleteIfWrongType = `
+local function deleteIfWrongType(key, kind)
   local found = redis.call('type', key).ok
   if found ~= 'none' and found ~= kind then redis.call('del', key) end
 end`;
@@ -25,10 +25,10 @@ end`;
  * Returns the mirror's cluster ID, its generation, and the index up to which it is complete. Starting a new generation
  * locks out all earlier writers.
  */
-const claim = `${removeOther}
+const claim = `${deleteIfWrongType}
 if ARGV[2] == '1' then
-  removeOther(KEYS[1], 'hash')
-  removeOther(KEYS[2], 'set')
+  deleteIfWrongType(KEYS[1], 'hash')
+  deleteIfWrongType(KEYS[2], 'set')
   local generation = redis.call('hget', KEYS[1], 'generation')
   if generation and not string.match(generation, '^%d+$') then redis.call('hdel', KEYS[1], 'generation') end
   redis.call('hset', KEYS[1], 'cluster', ARGV[1], 'index', '0')
@@ -47,11 +47,11 @@ return redis.call('hmget', KEYS[1], 'cluster', 'generation', 'index')`;
  * Returns 1 if it wrote, 0 if the mirror already has this or a newer change, and -1 if the generation differs. A key's
  * fence outlives the key, so a late write cannot restore an older value.
  */
-const change = `${removeOther}
+const change = `${deleteIfWrongType}
 if redis.call('hget', KEYS[1], 'generation') ~= ARGV[1] then return -1 end
 if ARGV[5] == '1' then
-  removeOther(KEYS[2], 'hash')
-  removeOther(KEYS[4], 'hash')
+  deleteIfWrongType(KEYS[2], 'hash')
+  deleteIfWrongType(KEYS[4], 'hash')
 end
 local index = tonumber(ARGV[4])
 local fence = tonumber(redis.call('hget', KEYS[2], ARGV[3]) or '-1')

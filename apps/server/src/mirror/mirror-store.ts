@@ -1,8 +1,8 @@
 import type { RedisConnection } from '../redis/redis-connection';
 import { defineMirrorScripts } from './mirror-scripts';
 
-const meta = 'cfg-mirror';
-const projects = 'cfg-projects';
+const metaKey = 'cfg-mirror';
+const projectsKey = 'cfg-projects';
 const fencesOf = (projectId: string): string => `cfg-fences:${projectId}`;
 
 /** The state of one config at a log index. `value` is absent after a deletion. */
@@ -15,7 +15,7 @@ export interface MirrorChange {
   readonly value?: { readonly version: number; readonly content: string };
 }
 
-export interface MirrorStanding {
+export interface MirrorPosition {
   readonly clusterId: string;
   readonly generation: string;
   /** The mirror contains every change up to this index. */
@@ -35,9 +35,9 @@ export class MirrorStore {
    * Returns the mirror's position, creating the mirror if needed. `isNew` starts a new generation owned by this
    * cluster.
    */
-  async claim(ownClusterId: string, isNew: boolean): Promise<MirrorStanding> {
+  async claim(ownClusterId: string, isNew: boolean): Promise<MirrorPosition> {
     const claimed = await this.redis.run((client) =>
-      client.mirrorClaim(meta, projects, ownClusterId, isNew ? '1' : '0'),
+      client.mirrorClaim(metaKey, projectsKey, ownClusterId, isNew ? '1' : '0'),
     );
     const [clusterId, generation, index] = claimed;
     return { clusterId, generation, index: Number(index) };
@@ -49,32 +49,39 @@ export class MirrorStore {
    */
   async write(generation: string, changes: readonly MirrorChange[], force = false): Promise<number> {
     if (changes.length === 0) return 0;
-    const answers = await this.redis.runAll((pipeline) => {
+    const replies = await this.redis.runAll((pipeline) => {
       for (const { projectId, key, index, fence = index, value } of changes)
         pipeline.mirrorChange(
-          ...[meta, fencesOf(projectId), projects, `cfg:${projectId}:${key}`],
-          ...[generation, projectId, key, fence, force ? '1' : '0'],
+          metaKey,
+          fencesOf(projectId),
+          projectsKey,
+          `cfg:${projectId}:${key}`,
+          generation,
+          projectId,
+          key,
+          fence,
+          force ? '1' : '0',
           JSON.stringify({ key, index, ...(value ? { version: value.version } : { deleted: true }) }),
           ...(value ? [value.version, value.content, index] : []),
         );
     });
-    if (answers.includes(-1)) throw new MirrorReplaced();
-    return answers.filter((answer) => answer === 1).length;
+    if (replies.includes(-1)) throw new MirrorReplaced();
+    return replies.filter((reply) => reply === 1).length;
   }
 
   /**
    * Marks the mirror as complete up to the index. `isSameRedis` is checked before each attempt, because Redis may have
    * lost accepted changes in a restart.
    */
-  async advance(generation: string, index: number, isStill: () => boolean): Promise<void> {
-    const answer = await this.redis.run(async (client) =>
-      isStill() ? client.mirrorAdvance(meta, generation, index) : -1,
+  async advance(generation: string, index: number, isSameRedis: () => boolean): Promise<void> {
+    const reply = await this.redis.run(async (client) =>
+      isSameRedis() ? client.mirrorAdvance(metaKey, generation, index) : -1,
     );
-    if (answer === -1) throw new MirrorReplaced();
+    if (reply === -1) throw new MirrorReplaced();
   }
 
   projects(): Promise<readonly string[]> {
-    return this.redis.run((client) => client.smembers(projects));
+    return this.redis.run((client) => client.smembers(projectsKey));
   }
 
   /** Returns every key of the project that was ever mirrored, unless the fences were overwritten externally. */
@@ -86,7 +93,9 @@ export class MirrorStore {
   }
 
   /** Removes a project from the mirror. Its fences are kept for as long as a late writer could restore an old value. */
-  async forget(projectId: string): Promise<void> {
-    await this.redis.runAll((pipeline) => pipeline.srem(projects, projectId).expire(fencesOf(projectId), 7 * 86_400));
+  async removeProject(projectId: string): Promise<void> {
+    await this.redis.runAll((pipeline) =>
+      pipeline.srem(projectsKey, projectId).expire(fencesOf(projectId), 7 * 86_400),
+    );
   }
 }

@@ -10,7 +10,7 @@ import { DomainEvents } from '../consensus/domain-events';
 import { projectDeleted, projectRestored } from '../projects/project.events';
 import { projects } from '../projects/projects.table';
 import { RedisConnections } from '../redis/redis-connections';
-import { changesSince, mirrorChanges, pieces } from './mirror-contents';
+import { changesSince, mirrorChanges, toBatches } from './mirror-contents';
 import type { MirrorChange } from './mirror-store';
 import { MirrorStore } from './mirror-store';
 
@@ -18,7 +18,7 @@ const tickMs = 500;
 /** How often an unchanged mirror is checked. */
 const checkIntervalMs = 5_000;
 /** Above this many pending changes, rescanning the state is cheaper than buffering them. */
-const mostPending = 10_000;
+const maxPending = 10_000;
 
 /**
  * Mirrors configs to Redis. Only the leader writes, once per change, and a new leader continues from the mirror's
@@ -32,22 +32,22 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
   /** The latest unwritten change for each config. */
   #pending = new Map<string, MirrorChange>();
   /** The number of changes sent to Redis but not yet acknowledged. */
-  #underWay = 0;
+  #inFlight = 0;
   /**
    * `behind`: changes are not buffered. `copying`: new changes are buffered while older ones are read from the state.
    */
   #stage: 'behind' | 'copying' | 'current' = 'behind';
-  #isRebuildWanted = false;
+  #isRebuildRequested = false;
   #generation = '';
   #index = 0;
-  #wholeAt = performance.now();
+  #upToDateAt = performance.now();
   #checkedAt = 0;
   #written = 0;
   #rebuilds = 0;
-  #foreign: string | null = null;
+  #foreignClusterId: string | null = null;
   #round: Promise<void> | undefined;
-  #ticks: NodeJS.Timeout | undefined;
-  #isTurnAhead = false;
+  #timer: NodeJS.Timeout | undefined;
+  #isWorkScheduled = false;
   #isStopped = false;
 
   constructor(
@@ -60,34 +60,34 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     const { mirror } = connections;
     if (!mirror) return;
     this.#store = new MirrorStore(mirror);
-    const begin = (): void => this.#fallBehind();
-    mirror.onReady(begin);
-    events.onReplaced(begin);
+    const resync = (): void => this.#fallBehind();
+    mirror.onReady(resync);
+    events.onReplaced(resync);
     // Projects can be of any size, so they are copied and removed in batches by a catch-up.
-    events.on(projectDeleted, begin);
-    events.on(projectRestored, begin);
+    events.on(projectDeleted, resync);
+    events.on(projectRestored, resync);
     node.onApplied((applied) => {
-      if (this.#stage === 'behind' || !this.#leads) return;
+      if (this.#stage === 'behind' || !this.#isLeader) return;
       for (const change of mirrorChanges(applied)) this.#pending.set(`${change.projectId} ${change.key}`, change);
-      if (this.#pending.size > mostPending) this.#fallBehind();
-      else if (this.#pending.size > 0) this.#workSoon();
+      if (this.#pending.size > maxPending) this.#fallBehind();
+      else if (this.#pending.size > 0) this.#scheduleWork();
     });
   }
 
   /** This node's view of the mirror. Only the leader knows its progress. */
   get status() {
-    const isWriting = this.#store !== undefined && this.#leads;
-    const pendingChanges = this.#pending.size + this.#underWay;
-    const isWhole = this.#stage === 'current' && pendingChanges === 0;
+    const isWriting = this.#store !== undefined && this.#isLeader;
+    const pendingChanges = this.#pending.size + this.#inFlight;
+    const isUpToDate = this.#stage === 'current' && pendingChanges === 0;
     return {
       isOn: this.#store !== undefined,
       isWriting,
       index: isWriting && this.#stage === 'current' ? this.#index : null,
       pendingChanges,
-      behindMs: isWriting && !isWhole ? Math.round(performance.now() - this.#wholeAt) : 0,
+      behindMs: isWriting && !isUpToDate ? Math.round(performance.now() - this.#upToDateAt) : 0,
       writtenChanges: this.#written,
       rebuilds: this.#rebuilds,
-      foreignClusterId: this.#foreign,
+      foreignClusterId: this.#foreignClusterId,
     };
   }
 
@@ -97,40 +97,40 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
    */
   rebuild(): void {
     if (!this.#store) reject('mirror-off');
-    this.#isRebuildWanted = true;
-    this.#workSoon();
+    this.#isRebuildRequested = true;
+    this.#scheduleWork();
   }
 
   onApplicationBootstrap(): void {
-    if (this.#store) this.#ticks = setInterval(() => void this.#work(), tickMs).unref();
+    if (this.#store) this.#timer = setInterval(() => void this.#work(), tickMs).unref();
   }
 
   onModuleDestroy(): void {
     this.#isStopped = true;
-    clearInterval(this.#ticks);
+    clearInterval(this.#timer);
   }
 
-  get #leads(): boolean {
+  get #isLeader(): boolean {
     return this.node.isStarted && this.node.log.status().role === 'leader';
   }
 
   #fallBehind(): void {
-    this.#forget();
-    this.#workSoon();
+    this.#reset();
+    this.#scheduleWork();
   }
 
   /** Returns true if nothing has failed since this round started. */
-  readonly #isHeard = (): boolean => this.#stage !== 'behind';
+  readonly #isUninterrupted = (): boolean => this.#stage !== 'behind';
 
-  #forget(): void {
-    [this.#stage, this.#pending, this.#underWay] = ['behind', new Map(), 0];
+  #reset(): void {
+    [this.#stage, this.#pending, this.#inFlight] = ['behind', new Map(), 0];
   }
 
-  #workSoon(): void {
-    if (this.#isTurnAhead) return;
-    this.#isTurnAhead = true;
+  #scheduleWork(): void {
+    if (this.#isWorkScheduled) return;
+    this.#isWorkScheduled = true;
     setImmediate(() => {
-      this.#isTurnAhead = false;
+      this.#isWorkScheduled = false;
       void this.#work();
     });
   }
@@ -142,48 +142,48 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
 
   async #tryWork(): Promise<void> {
     if (!this.#store || this.#isStopped || !this.node.isStarted || this.readiness.reason !== null) return;
-    if (!this.#leads && !this.#isRebuildWanted) {
-      this.#forget();
-      this.#wholeAt = performance.now();
+    if (!this.#isLeader && !this.#isRebuildRequested) {
+      this.#reset();
+      this.#upToDateAt = performance.now();
       return;
     }
     try {
-      if (this.#stage !== 'current' || this.#isRebuildWanted) await this.#catchUp(this.#store);
+      if (this.#stage !== 'current' || this.#isRebuildRequested) await this.#catchUp(this.#store);
       while (this.#pending.size > 0 && this.#stage === 'current') await this.#flush(this.#store);
       if (this.#stage === 'current') await this.#confirmCompleteness(this.#store);
     } catch (error) {
       // Redis is unavailable (logged elsewhere) or has lost data. The next round starts by reading its position.
       this.logger.debug({ err: error }, 'could not write the Redis mirror');
-      this.#forget();
+      this.#reset();
     }
   }
 
   async #catchUp(store: MirrorStore): Promise<void> {
     await this.node.barrier.confirm();
     const { clusterId } = this.node.log.status();
-    let stored = await store.claim(clusterId, this.#isRebuildWanted);
+    let stored = await store.claim(clusterId, this.#isRebuildRequested);
     const isForeign = stored.clusterId !== clusterId;
-    if (isForeign && this.#foreign === null)
+    if (isForeign && this.#foreignClusterId === null)
       this.logger.warn({ clusterId: stored.clusterId }, "Redis contains another cluster's mirror, not writing to it");
-    this.#foreign = isForeign ? stored.clusterId : null;
+    this.#foreignClusterId = isForeign ? stored.clusterId : null;
     if (isForeign) return;
     // A valid mirror cannot be ahead of the committed index, so this one comes from a different history.
-    const isRebuild = this.#isRebuildWanted || stored.index > this.node.applied.value;
-    if (isRebuild && !this.#isRebuildWanted) stored = await store.claim(clusterId, true);
+    const isRebuild = this.#isRebuildRequested || stored.index > this.node.applied.value;
+    if (isRebuild && !this.#isRebuildRequested) stored = await store.claim(clusterId, true);
     this.#generation = stored.generation;
     // Buffer changes from here on, so that none is missed while the state is being scanned.
     [this.#stage, this.#pending] = ['copying', new Map()];
     const index = this.node.applied.value;
     const since = isRebuild ? -1 : stored.index;
-    for (const piece of changesSince(() => this.node.machine.state, since)) {
-      this.#written += await store.write(this.#generation, piece, isRebuild);
+    for (const batch of changesSince(() => this.node.machine.state, since)) {
+      this.#written += await store.write(this.#generation, batch, isRebuild);
       await turn();
     }
     await this.#dropDeleted(store, index, isRebuild);
-    await store.advance(this.#generation, index, this.#isHeard);
+    await store.advance(this.#generation, index, this.#isUninterrupted);
     [this.#stage, this.#index] = ['current', Math.max(index, stored.index)];
     if (!isRebuild) return;
-    [this.#isRebuildWanted, this.#rebuilds] = [false, this.#rebuilds + 1];
+    [this.#isRebuildRequested, this.#rebuilds] = [false, this.#rebuilds + 1];
     this.logger.info({ index, generation: this.#generation }, 'rebuilt the Redis mirror');
   }
 
@@ -193,24 +193,24 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
    */
   async #dropDeleted(store: MirrorStore, index: number, isRebuild: boolean): Promise<void> {
     for (const projectId of await store.projects()) {
-      const isGone = this.node.machine.state.of(projects).get(projectId) === undefined;
-      if (!isGone && !isRebuild) continue;
+      const isDeleted = this.node.machine.state.of(projects).get(projectId) === undefined;
+      if (!isDeleted && !isRebuild) continue;
       const keys = (await store.keysOf(projectId)).filter(
-        (key) => isGone || this.node.machine.state.of(configs).get(projectId, key) === undefined,
+        (key) => isDeleted || this.node.machine.state.of(configs).get(projectId, key) === undefined,
       );
-      const gone = keys.map((key) => ({ projectId, key, index }));
-      for (const piece of pieces(gone)) this.#written += await store.write(this.#generation, piece, isRebuild);
-      if (isGone) await store.forget(projectId);
+      const deletions = keys.map((key) => ({ projectId, key, index }));
+      for (const batch of toBatches(deletions)) this.#written += await store.write(this.#generation, batch, isRebuild);
+      if (isDeleted) await store.removeProject(projectId);
     }
   }
 
   async #flush(store: MirrorStore): Promise<void> {
     const changes = [...this.#pending.values()];
     const index = this.node.applied.value;
-    [this.#pending, this.#underWay] = [new Map(), changes.length];
-    for (const piece of pieces(changes)) this.#written += await store.write(this.#generation, piece);
-    await store.advance(this.#generation, index, this.#isHeard);
-    [this.#index, this.#underWay] = [index, 0];
+    [this.#pending, this.#inFlight] = [new Map(), changes.length];
+    for (const batch of toBatches(changes)) this.#written += await store.write(this.#generation, batch);
+    await store.advance(this.#generation, index, this.#isUninterrupted);
+    [this.#index, this.#inFlight] = [index, 0];
   }
 
   /** Nothing is pending, so the mirror is complete up to the applied index, unless Redis has lost it. */
@@ -218,11 +218,11 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     const now = performance.now();
     const index = this.node.applied.value;
     if (now - this.#checkedAt > checkIntervalMs) {
-      await store.advance(this.#generation, index, this.#isHeard);
+      await store.advance(this.#generation, index, this.#isUninterrupted);
       this.#checkedAt = now;
     }
     if (this.#pending.size > 0) return;
     this.#index = index;
-    this.#wholeAt = now;
+    this.#upToDateAt = now;
   }
 }

@@ -3,33 +3,33 @@ import { PinoLogger } from 'nestjs-pino';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DataSource } from 'typeorm';
-import { BackupRefused } from '../backup/backup-format';
+import { InvalidBackupError } from '../backup/backup-format';
 import { StoppedNode } from '../backup/stopped-node';
 import { prepareDataDirectory } from '../common/data-directory';
-import { outliveReaderOf, say as writeText } from '../common/say';
-import { requireItsDatabase } from '../common/node-directory';
-import type { Environment } from '../common/settings/env';
-import { parseEnvironment } from '../common/settings/env';
+import { ignoreWriteErrors, printText as writeText } from '../common/print';
+import { requireExistingDatabase } from '../common/node-directory';
+import type { Settings } from '../common/settings/settings';
+import { parseSettings } from '../common/settings/settings';
 import { Rejected } from '../common/problems/rejected';
-import { WrongSetting } from '../common/settings/setting';
+import { InvalidSettingError } from '../common/settings/setting';
 import { NodeDatabase } from '../database/node-database';
-import { createRegistry } from '../every-feature';
+import { createRegistry } from '../features';
 
 /** An invalid argument. The message says what is expected. */
-export class WrongUsage extends Error {
+export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
 /** Runs an operator command and sets the exit code: 0 on success, 1 on failure, 2 for a usage or settings error. */
 export async function runCommand(command: () => Promise<void>): Promise<void> {
-  outliveReaderOf(process.stderr);
+  ignoreWriteErrors(process.stderr);
   try {
     await command();
     process.exitCode = 0;
   } catch (error) {
-    const typedWrongly = error instanceof WrongSetting || error instanceof WrongUsage;
+    const isUsageError = error instanceof InvalidSettingError || error instanceof UsageError;
     writeText(process.stderr, `${messageOf(error)}\n`);
-    process.exitCode = typedWrongly ? 2 : 1;
+    process.exitCode = isUsageError ? 2 : 1;
   }
 }
 
@@ -37,38 +37,38 @@ export async function runCommand(command: () => Promise<void>): Promise<void> {
  * Runs `work` on the log and database of the configured node, which must be stopped. `requireDirectory` rejects an
  * unsuitable DATA_DIR before anything is created in it.
  */
-export async function onStoppedNode(
-  requireDirectory: (environment: Environment) => Promise<void> | void,
-  work: (node: StoppedNode, environment: Environment) => Promise<void>,
+export async function withStoppedNode(
+  requireDirectory: (settings: Settings) => Promise<void> | void,
+  work: (node: StoppedNode, settings: Settings) => Promise<void>,
 ): Promise<void> {
-  const environment = parseEnvironment(process.env);
-  if (environment.consensus === 'database')
-    throw new WrongSetting(
+  const settings = parseSettings(process.env);
+  if (settings.consensus === 'database')
+    throw new InvalidSettingError(
       'CONSENSUS',
       '"database"',
       'raft for this command, because replicas that share a database keep no local data. To restore a backup, ' +
         'send it to a running replica: POST /v1/cluster/restore',
     );
-  await requireDirectory(environment);
-  requireItsDatabase(environment);
-  prepareDataDirectory(environment.dataDir);
-  const node = await StoppedNode.open(environment, createRegistry(), databaseOf(environment));
+  await requireDirectory(settings);
+  requireExistingDatabase(settings);
+  prepareDataDirectory(settings.dataDir);
+  const node = await StoppedNode.open(settings, createRegistry(), databaseOf(settings));
   try {
-    await work(node, environment);
+    await work(node, settings);
   } finally {
     await node.close();
   }
 }
 
 /** Runs `work` on the database alone, without migrating it. */
-export async function onDatabase(work: (dataSource: DataSource) => Promise<void>): Promise<void> {
-  const environment = parseEnvironment(process.env);
-  const { databaseUrl, dataDir } = environment;
+export async function withDatabase(work: (dataSource: DataSource) => Promise<void>): Promise<void> {
+  const settings = parseSettings(process.env);
+  const { databaseUrl, dataDir } = settings;
   if (databaseUrl === null && !existsSync(join(dataDir, 'postgres')))
-    throw new WrongUsage(
+    throw new UsageError(
       `There is no database in ${dataDir}. Set DATABASE_URL or DATA_DIR to the value that the node uses.`,
     );
-  const database = databaseOf(environment);
+  const database = databaseOf(settings);
   try {
     await work(await database.connect([]));
   } finally {
@@ -76,19 +76,19 @@ export async function onDatabase(work: (dataSource: DataSource) => Promise<void>
   }
 }
 
-function databaseOf(environment: Environment): NodeDatabase {
-  const level = process.env['LOG_LEVEL'] ? environment.logLevel : 'warn';
-  return new NodeDatabase(environment, new PinoLogger({ pinoHttp: [{ level }, process.stderr] }));
+function databaseOf(settings: Settings): NodeDatabase {
+  const level = process.env['LOG_LEVEL'] ? settings.logLevel : 'warn';
+  return new NodeDatabase(settings, new PinoLogger({ pinoHttp: [{ level }, process.stderr] }));
 }
 
 /** Prints to stdout. The command keeps running if stdout is closed. */
-export function say(...lines: readonly string[]): void {
+export function printLines(...lines: readonly string[]): void {
   writeText(process.stdout, `${lines.join('\n')}\n`);
 }
 
 function messageOf(error: unknown): string {
   if (error instanceof DirectoryInUse) return `${error.message} Stop the node first.`;
-  if (error instanceof BackupRefused) return `Nothing was changed: ${error.message}.`;
+  if (error instanceof InvalidBackupError) return `Nothing was changed: ${error.message}.`;
   if (error instanceof Rejected) return `${error.code}: ${error.message}`;
   return error instanceof Error ? error.message : String(error);
 }

@@ -10,27 +10,27 @@ afterEach(() => {
 describe('config-guardian', () => {
   const commands = ['start', 'backup', 'restore', 'recover', 'reset-password'];
 
-  async function toldBy(...given: readonly string[]): Promise<string> {
-    let told = '';
-    jest.spyOn(process.stdout, 'write').mockImplementation((text) => ((told += String(text)), true));
-    await run(program(), given);
+  async function outputOf(...args: readonly string[]): Promise<string> {
+    let output = '';
+    jest.spyOn(process.stdout, 'write').mockImplementation((text) => ((output += String(text)), true));
+    await run(program(), args);
     expect(process.exitCode ?? 0).toBe(0);
-    return told;
+    return output;
   }
 
-  it.each([[[]], [['--help']], [['help']]])('lists its commands when called with %j', async (given) => {
-    const told = await toldBy(...given);
-    const listed = [...told.matchAll(/^ {2}([a-z]+(?:-[a-z]+)*) /gm)].map(([, name]) => name);
+  it.each([[[]], [['--help']], [['help']]])('lists its commands when called with %j', async (args) => {
+    const output = await outputOf(...args);
+    const listed = [...output.matchAll(/^ {2}([a-z]+(?:-[a-z]+)*) /gm)].map(([, name]) => name);
     expect(listed).toEqual([...commands, 'help']);
-    expect(told).toMatch(/--version .*\n.*--help /);
+    expect(output).toMatch(/--version .*\n.*--help /);
   });
 
   it.each(commands)('shows the usage of %s', async (name) => {
-    expect(await toldBy(name, '--help')).toMatch(new RegExp(`^Usage: config-guardian ${name}\\b`));
+    expect(await outputOf(name, '--help')).toMatch(new RegExp(`^Usage: config-guardian ${name}\\b`));
   });
 
   it('prints its version', async () => {
-    expect(await toldBy('--version')).toBe(`${release}\n`);
+    expect(await outputOf('--version')).toBe(`${release}\n`);
   });
 });
 
@@ -38,14 +38,14 @@ describe('an unknown command', () => {
   it.each([
     ['run', ['strat']],
     ['passed to help', ['help', 'strat']],
-  ])('is reported when it is %s', async (_what, given) => {
-    let told = '';
+  ])('is reported when it is %s', async (_what, args) => {
+    let output = '';
     const command = program().configureOutput({
-      writeErr: (text) => (told += text),
-      writeOut: (text) => (told += text),
+      writeErr: (text) => (output += text),
+      writeOut: (text) => (output += text),
     });
-    await run(command, given);
-    expect(told).toMatch(/^error: unknown command 'strat'\n\(Did you mean start\?\)\n/);
+    await run(command, args);
+    expect(output).toMatch(/^error: unknown command 'strat'\n\(Did you mean start\?\)\n/);
     expect(process.exitCode).toBe(2);
   });
 });

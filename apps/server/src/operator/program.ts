@@ -1,34 +1,40 @@
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
-import { settings } from '../common/settings/env';
+import { settingDefinitions } from '../common/settings/settings';
 import { release } from '../common/release';
-import { say } from '../common/say';
+import { printText } from '../common/print';
 import type { BackupOptions } from './backup';
 
-const ours = 'config-guardian';
-const shownSettings = ['host', 'port', 'dataDir', 'databaseUrl', 'adminEmail', 'adminPassword', 'logLevel'] as const;
+const programName = 'config-guardian';
+const commonSettings = ['host', 'port', 'dataDir', 'databaseUrl', 'adminEmail', 'adminPassword', 'logLevel'] as const;
 
 /** Builds the CLI. Each command's code is loaded only when it runs, so that help and usage errors are instant. */
 export function program(): Command {
   const commands = [startCommand(), backupCommand(), restoreCommand(), recoverCommand(), resetPasswordCommand()];
   const names = commands.map((command) => command.name()).join(', ');
-  const all = aCommand(ours, { calledAs: ours, usage: 'COMMAND', afterError: `Available commands: ${names}.` })
+  const root = createCommand(programName, {
+    invocation: programName,
+    usage: 'COMMAND',
+    afterError: `Available commands: ${names}.`,
+  })
     .description('Run and maintain a Config Guardian node.')
     .version(release, '-v, --version', 'show the version')
     .helpCommand('help [command]', 'show help for a command')
     .addHelpText(
       'after',
       `
-A node is configured with environment variables; see ${ours} start --help.
+A node is configured with environment variables; see ${programName} start --help.
 Exit codes: 0 success, 1 failure, 2 invalid usage or an invalid setting.`,
     );
-  for (const command of commands) all.addCommand(command);
-  return all;
+  for (const command of commands) root.addCommand(command);
+  return root;
 }
 
 function startCommand(): Command {
-  const variables = shownSettings.map((key) => `  ${settings[key].name.padEnd(16)}${settings[key].meaning}`);
-  const example = `PORT=9000 ${ours} start`;
-  return aCommand('start', {
+  const variables = commonSettings.map(
+    (key) => `  ${settingDefinitions[key].name.padEnd(16)}${settingDefinitions[key].description}`,
+  );
+  const example = `PORT=9000 ${programName} start`;
+  return createCommand('start', {
     usage: '',
     afterError: `Configure the node with environment variables, not options: ${example}`,
   })
@@ -39,8 +45,8 @@ function startCommand(): Command {
     .action(async () => (await import('./start.js')).start());
 }
 
-export function backupCommand(calledAs?: string): Command {
-  return aCommand('backup', { calledAs, usage: '--out FILE [--url http://127.0.0.1:8080] [--force]' })
+export function backupCommand(invocation?: string): Command {
+  return createCommand('backup', { invocation, usage: '--out FILE [--url http://127.0.0.1:8080] [--force]' })
     .summary('back up a running cluster')
     .description(
       'Download a backup from any node of a running cluster. The file is verified before it gets its final name. ' +
@@ -52,8 +58,8 @@ export function backupCommand(calledAs?: string): Command {
     .action(async (options: BackupOptions) => (await import('./backup.js')).backUp(options));
 }
 
-export function restoreCommand(calledAs?: string): Command {
-  return aCommand('restore', { calledAs, usage: 'FILE' })
+export function restoreCommand(invocation?: string): Command {
+  return createCommand('restore', { invocation, usage: 'FILE' })
     .summary('restore a backup into a stopped, empty node')
     .description(
       'Restore a backup into the node at DATA_DIR and DATABASE_URL. The node must be stopped and contain no data.',
@@ -62,8 +68,8 @@ export function restoreCommand(calledAs?: string): Command {
     .action(async (file: string) => (await import('./restore.js')).restore(file));
 }
 
-export function recoverCommand(calledAs = `${ours} recover`): Command {
-  return aCommand('recover', { calledAs, usage: '[--yes]' })
+export function recoverCommand(invocation = `${programName} recover`): Command {
+  return createCommand('recover', { invocation, usage: '[--yes]' })
     .summary('force a single-node cluster after permanent quorum loss')
     .description(
       'Turn this node into a new single-node cluster after the old one has permanently lost its quorum. Without ' +
@@ -71,12 +77,12 @@ export function recoverCommand(calledAs = `${ours} recover`): Command {
     )
     .option('--yes', 'perform the recovery')
     .action(async ({ yes = false }: { readonly yes?: boolean }) =>
-      (await import('./recover.js')).recoverNode(yes, calledAs),
+      (await import('./recover.js')).recoverNode(yes, invocation),
     );
 }
 
 function resetPasswordCommand(): Command {
-  return aCommand('reset-password', { usage: '[E-MAIL] [--password-stdin]' })
+  return createCommand('reset-password', { usage: '[E-MAIL] [--password-stdin]' })
     .summary("reset a user's password from a node's machine")
     .description(
       "Reset a user's password in the running cluster and end all their sessions. Run it on any node's machine, " +
@@ -85,16 +91,16 @@ function resetPasswordCommand(): Command {
     .argument('[e-mail]', "the user's email address; optional if there is only one administrator")
     .option('--password-stdin', 'read the password from stdin or a prompt instead of generating one')
     .action(async (email: string | undefined, { passwordStdin }: { readonly passwordStdin?: boolean }) => {
-      const given = [...(email === undefined ? [] : [email]), ...(passwordStdin ? ['--password-stdin'] : [])];
-      process.exitCode = await (await import('./reset-password.js')).resetPassword(given);
+      const args = [...(email === undefined ? [] : [email]), ...(passwordStdin ? ['--password-stdin'] : [])];
+      process.exitCode = await (await import('./reset-password.js')).resetPassword(args);
     });
 }
 
 /** Runs the CLI. Sets exit code 2 for usage errors; the commands set the other exit codes. */
-export async function run(command: Command, given: readonly string[]): Promise<void> {
+export async function run(command: Command, args: readonly string[]): Promise<void> {
   try {
-    if (given.length === 0 && command.commands.length > 0) command.outputHelp();
-    else await command.parseAsync(withoutVainHelp(command, given), { from: 'user' });
+    if (args.length === 0 && command.commands.length > 0) command.outputHelp();
+    else await command.parseAsync(rewriteUnknownHelp(command, args), { from: 'user' });
   } catch (error) {
     // Commander has already printed the message. It also throws after --help and --version.
     if (!(error instanceof CommanderError)) throw error;
@@ -106,31 +112,35 @@ export async function run(command: Command, given: readonly string[]): Promise<v
  * Turns `help <unknown>` into `<unknown>`, so that Commander reports the unknown command instead of listing all
  * commands.
  */
-function withoutVainHelp({ commands }: Command, given: readonly string[]): readonly string[] {
-  const [first, about] = given;
-  const isVain = first === 'help' && about !== undefined && commands.every((command) => command.name() !== about);
-  return isVain ? given.slice(1) : given;
+function rewriteUnknownHelp({ commands }: Command, args: readonly string[]): readonly string[] {
+  const [first, topic] = args;
+  const isUnknownTopic =
+    first === 'help' && topic !== undefined && commands.every((command) => command.name() !== topic);
+  return isUnknownTopic ? args.slice(1) : args;
 }
 
-interface Manner {
+interface CommandOptions {
   /** The invocation to show in help, if the command is run through a file or an npm script. */
-  readonly calledAs?: string | undefined;
+  readonly invocation?: string | undefined;
   readonly usage: string;
   readonly afterError?: string;
 }
 
-function aCommand(name: string, { calledAs = `${ours} ${name}`, usage, afterError }: Manner): Command {
-  const line = `${calledAs} ${usage}`.trimEnd();
+function createCommand(
+  name: string,
+  { invocation = `${programName} ${name}`, usage, afterError }: CommandOptions,
+): Command {
+  const line = `${invocation} ${usage}`.trimEnd();
   const hints = [
     `Usage: ${line}`,
     ...(afterError === undefined ? [] : [afterError]),
-    `For details, run: ${calledAs} --help`,
+    `For details, run: ${invocation} --help`,
   ];
   return new Command(name)
     .exitOverride()
     .configureOutput({
-      writeOut: (text) => say(process.stdout, text),
-      writeErr: (text) => say(process.stderr, text),
+      writeOut: (text) => printText(process.stdout, text),
+      writeErr: (text) => printText(process.stderr, text),
     })
     .configureHelp({ commandUsage: () => line })
     .helpOption('-h, --help', 'show this help')

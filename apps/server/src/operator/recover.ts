@@ -1,39 +1,39 @@
 import 'reflect-metadata';
 import type { Recovery } from '../backup/recover-node';
-import { recover, recoveryOf } from '../backup/recover-node';
+import { recover, planRecovery } from '../backup/recover-node';
 import type { StoppedNode } from '../backup/stopped-node';
 import { requireNodeDirectory } from '../common/node-directory';
-import type { Environment } from '../common/settings/env';
-import { onStoppedNode, runCommand, say } from './operator-command';
+import type { Settings } from '../common/settings/settings';
+import { withStoppedNode, runCommand, printLines } from './operator-command';
 
 /**
  * Lets this node continue alone after its cluster has permanently lost its quorum. `invocation` is the command line to
  * suggest for confirming.
  */
-export function recoverNode(isMeant: boolean, calledAs: string): Promise<void> {
-  const requireNode = ({ dataDir }: Environment): void => void requireNodeDirectory(dataDir);
-  return runCommand(() => onStoppedNode(requireNode, (node) => recoverStopped(node, isMeant, calledAs)));
+export function recoverNode(isConfirmed: boolean, invocation: string): Promise<void> {
+  const requireNode = ({ dataDir }: Settings): void => void requireNodeDirectory(dataDir);
+  return runCommand(() => withStoppedNode(requireNode, (node) => recoverStopped(node, isConfirmed, invocation)));
 }
 
-async function recoverStopped(node: StoppedNode, isMeant: boolean, calledAs: string): Promise<void> {
-  const recovery = await recoveryOf(node);
-  describe(recovery);
-  warn(recovery);
-  if (!isMeant) {
-    say('', `Nothing was changed. To proceed, run: ${calledAs} --yes`);
+async function recoverStopped(node: StoppedNode, isConfirmed: boolean, invocation: string): Promise<void> {
+  const recovery = await planRecovery(node);
+  printStatus(recovery);
+  printWarnings(recovery);
+  if (!isConfirmed) {
+    printLines('', `Nothing was changed. To proceed, run: ${invocation} --yes`);
     return;
   }
   const { clusterId } = await recover(node, recovery);
-  say(
+  printLines(
     '',
     `Done. ${node.nodeId} is the only voter of the new cluster ${clusterId}. Writes that only other nodes held are lost.`,
     "Next: start this node. The old cluster's log was kept in DATA_DIR, next to the new one.",
   );
 }
 
-function describe({ identity, stored, lastIndex, lastTerm, term, lastAt, others }: Recovery): void {
+function printStatus({ identity, stored, lastIndex, lastTerm, term, lastAt, others }: Recovery): void {
   const members = others.map(({ nodeId, row }) => (row ? `${nodeId} (${row.standing}, ${row.raftAddress})` : nodeId));
-  say(
+  printLines(
     `Node ${identity.nodeId} of cluster ${identity.clusterId}:`,
     `  last index     ${lastIndex} (term ${lastTerm}), written at ${lastAt}`,
     `  current term   ${term}`,
@@ -43,9 +43,9 @@ function describe({ identity, stored, lastIndex, lastTerm, term, lastAt, others 
   );
 }
 
-function warn({ identity, lastIndex, others }: Recovery): void {
+function printWarnings({ identity, lastIndex, others }: Recovery): void {
   const names = others.map(({ nodeId }) => nodeId).join(', ');
-  say(
+  printLines(
     'Use this only if the cluster has permanently lost its quorum. If you can restart enough nodes, do that ' +
       'instead: it loses nothing.',
     'What may be lost:',

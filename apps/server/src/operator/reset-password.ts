@@ -4,12 +4,12 @@ import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { settings } from '../common/settings/env';
-import { askLocally, hasAnswered } from '../common/local-socket';
+import { settingDefinitions } from '../common/settings/settings';
+import { callLocalSocket, hasLocalSocket } from '../common/local-socket';
 import { requireNodeDirectory } from '../common/node-directory';
-import { say } from '../common/say';
-import { readSetting, WrongSetting } from '../common/settings/setting';
-import type { PasswordResetAnswer, PasswordResetRequest } from '../users/password-reset';
+import { printText } from '../common/print';
+import { readSetting, InvalidSettingError } from '../common/settings/setting';
+import type { PasswordResetResponse, PasswordResetRequest } from '../users/password-reset';
 
 const usage = `Usage: config-guardian reset-password [E-MAIL] [--password-stdin]
 
@@ -17,7 +17,7 @@ Reset a user's password in the running cluster and end all their sessions. Run i
 A new password is generated and printed. With --password-stdin, it is read from stdin or a prompt instead.`;
 
 /** The password could not be reset. The message says what to do. */
-class Refused extends Error {
+class ResetError extends Error {
   constructor(
     message: string,
     readonly exitCode = 1,
@@ -27,64 +27,67 @@ class Refused extends Error {
 }
 
 /** Returns the exit code: 0 on success, 1 on failure, 2 for a usage error. */
-export async function resetPassword(typed: readonly string[]): Promise<number> {
+export async function resetPassword(args: readonly string[]): Promise<number> {
   try {
-    const { email, readsPassword } = readArguments(typed);
+    const { email, readsPassword } = readArguments(args);
     // Read only this variable, so that errors in the others do not matter.
-    const given = readSetting(settings.dataDir, process.env, () => undefined) ?? '';
+    const input = readSetting(settingDefinitions.dataDir, process.env, () => undefined) ?? '';
     // Replicas that share a database have no local log, but do have the socket.
-    const dataDir = hasAnswered(given) ? resolve(given) : requireNodeDirectory(given);
+    const dataDir = hasLocalSocket(input) ? resolve(input) : requireNodeDirectory(input);
     const password = readsPassword ? await readPassword() : null;
-    const answer = await ask(dataDir, { email, password });
-    if ('code' in answer) throw new Refused(explain(answer));
-    const whose = `${answer.email}${answer.isAdmin ? ', an administrator' : ''}`;
-    const done =
-      answer.generated === null
-        ? `Changed the password of ${whose}.`
-        : `New password for ${whose}: ${answer.generated}`;
-    say(process.stdout, `${done}\nAll of this user's sessions have been ended.\n${hintOfFile(dataDir, answer)}`);
+    const response = await sendRequest(dataDir, { email, password });
+    if ('code' in response) throw new ResetError(explain(response));
+    const userLabel = `${response.email}${response.isAdmin ? ', an administrator' : ''}`;
+    const summary =
+      response.generated === null
+        ? `Changed the password of ${userLabel}.`
+        : `New password for ${userLabel}: ${response.generated}`;
+    printText(
+      process.stdout,
+      `${summary}\nAll of this user's sessions have been ended.\n${passwordFileHint(dataDir, response)}`,
+    );
     return 0;
   } catch (error) {
-    if (!(error instanceof Refused || error instanceof WrongSetting)) throw error;
-    say(process.stderr, `${error.message}\n`);
-    return error instanceof Refused ? error.exitCode : 2;
+    if (!(error instanceof ResetError || error instanceof InvalidSettingError)) throw error;
+    printText(process.stderr, `${error.message}\n`);
+    return error instanceof ResetError ? error.exitCode : 2;
   }
 }
 
 /** Points out that the initial password file may now be outdated. A user-chosen password is never written to a file. */
-function hintOfFile(dataDir: string, { isAdmin }: { readonly isAdmin: boolean }): string {
+function passwordFileHint(dataDir: string, { isAdmin }: { readonly isAdmin: boolean }): string {
   const file = join(dataDir, 'admin-password');
   if (!isAdmin || !existsSync(file)) return '';
   return `${file} was not updated. If your backups use it to log in as this user, write the new password to it.\n`;
 }
 
-function readArguments(given: readonly string[]) {
+function readArguments(input: readonly string[]) {
   try {
     const options = { 'password-stdin': { type: 'boolean', default: false } } as const;
-    const { values, positionals } = parseArgs({ args: [...given], options, allowPositionals: true });
-    const [email = null, ...more] = positionals;
+    const { values, positionals } = parseArgs({ args: [...input], options, allowPositionals: true });
+    const [email = null, ...extra] = positionals;
     // Reject extra arguments: one may be a password, which every user of this machine could see.
-    if (more.length === 0) return { email, readsPassword: values['password-stdin'] };
+    if (extra.length === 0) return { email, readsPassword: values['password-stdin'] };
   } catch {
     // Fall through to the usage message.
   }
-  throw new Refused(usage, 2);
+  throw new ResetError(usage, 2);
 }
 
-async function ask(dataDir: string, request: PasswordResetRequest): Promise<PasswordResetAnswer> {
-  const answer = await askLocally(dataDir, JSON.stringify(request)).catch((error: NodeJS.ErrnoException) => {
+async function sendRequest(dataDir: string, request: PasswordResetRequest): Promise<PasswordResetResponse> {
+  const response = await callLocalSocket(dataDir, JSON.stringify(request)).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'EACCES')
-      throw new Refused(`Permission denied. Run this as the user who runs the node in ${dataDir}, or as root.`);
-    throw new Refused(
+      throw new ResetError(`Permission denied. Run this as the user who runs the node in ${dataDir}, or as root.`);
+    throw new ResetError(
       `No node is listening in ${dataDir} (${error.code ?? error.message}). The password is changed through the ` +
         'running cluster, so start the node and try again. If it is already running, check its log.',
     );
   });
-  if (answer === '') throw new Refused('The node exited before it responded. Try again once it is running.');
-  return JSON.parse(answer) as PasswordResetAnswer;
+  if (response === '') throw new ResetError('The node exited before it responded. Try again once it is running.');
+  return JSON.parse(response) as PasswordResetResponse;
 }
 
-function explain({ code, detail }: Extract<PasswordResetAnswer, { readonly code: string }>): string {
+function explain({ code, detail }: Extract<PasswordResetResponse, { readonly code: string }>): string {
   switch (code) {
     case 'not-ready':
       return `The node is not ready: ${detail} Try again once it is.`;
@@ -104,15 +107,15 @@ function explain({ code, detail }: Extract<PasswordResetAnswer, { readonly code:
 /** Reads the password from piped stdin without its trailing newline, or prompts for it without echo on a terminal. */
 async function readPassword(): Promise<string> {
   if (!process.stdin.isTTY) return (await text(process.stdin)).replace(/\r?\n$/, '');
-  const first = await askOnTerminal('New password: ');
-  if (first !== (await askOnTerminal('Confirm password: ')))
-    throw new Refused('The passwords do not match. Nothing was changed.');
+  const first = await promptHidden('New password: ');
+  if (first !== (await promptHidden('Confirm password: ')))
+    throw new ResetError('The passwords do not match. Nothing was changed.');
   return first;
 }
 
-async function askOnTerminal(prompt: string): Promise<string> {
-  const unseen = new Writable({ write: (_chunk, _encoding, done) => done() });
-  const reader = createInterface({ input: process.stdin, output: unseen, terminal: true });
+async function promptHidden(prompt: string): Promise<string> {
+  const mutedOutput = new Writable({ write: (_chunk, _encoding, summary) => summary() });
+  const reader = createInterface({ input: process.stdin, output: mutedOutput, terminal: true });
   // Print the prompt only now: the terminal echoes input until readline takes over.
   process.stderr.write(prompt);
   // readline intercepts Ctrl-C, so exit explicitly.

@@ -3,41 +3,41 @@ import { createReadStream } from 'node:fs';
 import { access, constants, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { requireEmptyCluster } from '../backup/empty-cluster.rules';
-import type { CheckedBackup, Restored } from '../backup/restore-backup';
+import type { CheckedBackup, RestoreResult } from '../backup/restore-backup';
 import { withBackup } from '../backup/restore-backup';
 import type { StoppedNode } from '../backup/stopped-node';
 import { checkBackup } from '../backup/unpack-backup';
 import { prepareDataDirectory } from '../common/data-directory';
-import { holdsNode, requireRoomForNode } from '../common/node-directory';
-import type { Environment } from '../common/settings/env';
+import { containsNode, requireUsableForNode } from '../common/node-directory';
+import type { Settings } from '../common/settings/settings';
 import { beginRestore, endRestore } from '../common/unfinished-restore';
 import { Keyring } from '../encryption/keyring';
-import { createRegistry } from '../every-feature';
-import { onStoppedNode, runCommand, say, WrongUsage } from './operator-command';
+import { createRegistry } from '../features';
+import { withStoppedNode, runCommand, printLines, UsageError } from './operator-command';
 
 /** Restores a backup into this node, which must be empty and stopped. */
 export const restore = (file: string): Promise<void> => runCommand(() => restoreFrom(file));
 
 async function restoreFrom(file: string): Promise<void> {
   await access(file, constants.R_OK).catch(({ code }: NodeJS.ErrnoException) => {
-    throw new WrongUsage(
+    throw new UsageError(
       code === 'EACCES' ? `Cannot read ${file}: permission denied.` : `The file ${file} does not exist.`,
     );
   });
-  if ((await stat(file)).isDirectory()) throw new WrongUsage(`${file} is a directory. Specify a backup file.`);
-  const prepare = (environment: Environment): Promise<void> => announceNew(environment, file);
-  await onStoppedNode(prepare, async (node, environment) => {
+  if ((await stat(file)).isDirectory()) throw new UsageError(`${file} is a directory. Specify a backup file.`);
+  const prepare = (settings: Settings): Promise<void> => prepareNewNode(settings, file);
+  await withStoppedNode(prepare, async (node, settings) => {
     const { nodeId, registry } = node;
-    const { dataDir } = environment;
+    const { dataDir } = settings;
     const spool = join(dataDir, 'spool');
-    const keyring = new Keyring(environment);
+    const keyring = new Keyring(settings);
     await withBackup(createReadStream(file), { spool, nodeId, registry, keyring }, async (checked) => {
       const { machine } = await node.state();
       requireEmptyCluster(machine.state, node.membersOf(machine).length);
-      describe(checked);
+      printBackup(checked);
       const restored = await installBackup(node, checked);
       endRestore(dataDir);
-      report(restored, checked, nodeId);
+      printResult(restored, checked, nodeId);
     });
   });
 }
@@ -46,32 +46,36 @@ async function restoreFrom(file: string): Promise<void> {
  * Prepares a new node if there is none, but only after checking that the file is a backup. Prints the path, in case
  * DATA_DIR is mistyped.
  */
-async function announceNew({ dataDir, nodeId }: Environment, file: string): Promise<void> {
-  if (holdsNode(dataDir)) return;
-  requireRoomForNode(dataDir);
+async function prepareNewNode({ dataDir, nodeId }: Settings, file: string): Promise<void> {
+  if (containsNode(dataDir)) return;
+  requireUsableForNode(dataDir);
   await checkBackup(createReadStream(file), createRegistry().tables);
-  say(`There is no node in ${resolve(dataDir)} (DATA_DIR) yet; creating ${nodeId} there.`, '');
+  printLines(`There is no node in ${resolve(dataDir)} (DATA_DIR) yet; creating ${nodeId} there.`, '');
   prepareDataDirectory(dataDir);
   beginRestore(dataDir, file);
 }
 
-function installBackup(node: StoppedNode, { begin, install }: CheckedBackup): Promise<Restored> {
+function installBackup(node: StoppedNode, { begin, install }: CheckedBackup): Promise<RestoreResult> {
   return node.replace(begin, () => install(node.dataSource, node.registry));
 }
 
-function describe({ backup, rows }: CheckedBackup): void {
+function printBackup({ backup, rows }: CheckedBackup): void {
   const { nodeId, clusterId, takenAt, release, index, stateHash } = backup;
-  say(
+  printLines(
     `Verified the backup: ${rows} rows at index ${index}, taken at ${takenAt}`,
     `by ${nodeId} of cluster ${clusterId} (release ${release}), state hash ${stateHash}.`,
     '',
   );
 }
 
-function report({ index, stateHash, clusterId, warnings }: Restored, { backup }: CheckedBackup, nodeId: string): void {
+function printResult(
+  { index, stateHash, clusterId, warnings }: RestoreResult,
+  { backup }: CheckedBackup,
+  nodeId: string,
+): void {
   if (stateHash !== backup.stateHash)
     throw new Error(`the restored state has the hash ${stateHash}, which does not match the backup`);
-  say(
+  printLines(
     'Restored.',
     `  cluster     ${clusterId} (new; ${nodeId} is its only voter)`,
     `  index       ${index}`,

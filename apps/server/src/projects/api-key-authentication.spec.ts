@@ -15,9 +15,9 @@ function anAuthentication() {
   const authentication = new ApiKeyAuthentication(
     new ApiKeyStrategy(new ApiKeys(aConsensus(machine).consensus, new FailureLimits())),
   );
-  const authenticate = (given: string | undefined, address = '203.0.113.7') =>
+  const authenticate = (input: string | undefined, address = '203.0.113.7') =>
     authentication.authenticate({
-      params: { apiKey: given },
+      params: { apiKey: input },
       context: aContext({ address }),
     } as unknown as ContextRequest);
   return { machine, authenticate };

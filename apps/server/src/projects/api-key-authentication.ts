@@ -17,7 +17,7 @@ export class ApiKeyStrategy extends PassportStrategy(Strategy, 'api-key') {
   async validate({ params: { apiKey }, context }: ContextRequest): Promise<string> {
     if (typeof apiKey !== 'string' || apiKey === '')
       reject('invalid-api-key', 'Send the API key in the X-API-Key header.');
-    return this.apiKeys.projectOf(apiKey) ?? this.apiKeys.refuse(context.address);
+    return this.apiKeys.projectOf(apiKey) ?? this.apiKeys.rejectInvalidKey(context.address);
   }
 }
 
@@ -40,7 +40,7 @@ export class ApiKeyAuthentication {
   }
 
   /** Registers a listener for requests with an invalid API key. */
-  onRefused(listener: (request: ContextRequest) => void): void {
+  onInvalidKey(listener: (request: ContextRequest) => void): void {
     this.#listeners.push(listener);
   }
 }

@@ -4,10 +4,10 @@ import { FailureLimits } from '../limits/failure-limit';
 import { networkOf } from '../limits/network-of';
 import { reject } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
-import { hashApiKey, isAsLongAsApiKey } from './api-key';
+import { hashApiKey, hasApiKeyLength } from './api-key';
 import { apiKeys } from './projects.table';
 
-const failuresAMinute = 100;
+const maxFailuresPerMinute = 100;
 
 /** Resolves API keys to projects. A valid key costs one hash and one lookup, and is never rate-limited here. */
 @Injectable()
@@ -18,12 +18,12 @@ export class ApiKeys {
     private readonly consensus: ConsensusService,
     limits: FailureLimits,
   ) {
-    this.#failures = limits.of({ name: 'unknown-key', failures: failuresAMinute, windowSeconds: 60 });
+    this.#failures = limits.create({ name: 'unknown-key', failures: maxFailuresPerMinute, windowSeconds: 60 });
   }
 
   /** A key is valid while its row exists. Grace periods end through a log entry, not the local clock. */
   projectOf(apiKey: string): string | undefined {
-    return isAsLongAsApiKey(apiKey) ? this.projectOfHash(hashApiKey(apiKey)) : undefined;
+    return hasApiKeyLength(apiKey) ? this.projectOfHash(hashApiKey(apiKey)) : undefined;
   }
 
   projectOfHash(keyHash: string): string | undefined {
@@ -31,7 +31,7 @@ export class ApiKeys {
   }
 
   /** Rejects with `invalid-api-key`, or with `rate-limited` if the address has sent too many invalid keys. */
-  async refuse(address: string): Promise<never> {
+  async rejectInvalidKey(address: string): Promise<never> {
     await this.#failures.count(networkOf(address));
     return reject('invalid-api-key');
   }

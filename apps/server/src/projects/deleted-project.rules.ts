@@ -3,7 +3,7 @@ import type { Deleted } from '../consensus/deletions/deletion.rules';
 import { deletedRows, findDeleted } from '../consensus/deletions/deletion.rules';
 import { deletions } from '../consensus/deletions/deletions.table';
 import type { StateView } from '../consensus/state/state';
-import { placeOf } from './environment.rules';
+import { parseProjectName } from './environment.rules';
 import type { EnvironmentEntity } from './environment.entity';
 import type { ProjectEntity } from './project.entity';
 import { environments, projects } from './projects.table';
@@ -20,22 +20,22 @@ export interface DeletedProject {
 
 export function findDeletedProject(state: StateView, projectId: string): DeletedProject | undefined {
   const found = findDeleted(state, projects, projectId);
-  return found && asItWas(found);
+  return found && toDeletedProject(found);
 }
 
 /** Yields deleted projects in ID order, except environments that were deleted with their project. */
 export function* deletedProjects(state: StateView, after?: string): Generator<DeletedProject> {
-  for (const found of deletedRows(state, projects, after)) yield asItWas(found);
+  for (const found of deletedRows(state, projects, after)) yield toDeletedProject(found);
 }
 
-export function asItWas({ deletion, row }: Deleted<ProjectEntity>): DeletedProject {
+export function toDeletedProject({ deletion, row }: Deleted<ProjectEntity>): DeletedProject {
   const project = { ...row, name: deletion.name };
-  const { name, parentId } = placeOf(project);
+  const { name, parentId } = parseProjectName(project);
   return { deletion, project, parentId, name };
 }
 
 /** Yields the environments that were deleted with a project and are restored with it. */
-export function* deletedWith(state: StateView, projectId: string): Generator<EnvironmentEntity> {
+export function* environmentsDeletedWith(state: StateView, projectId: string): Generator<EnvironmentEntity> {
   for (const environment of state.withDeleted(environments).list('byParent', [projectId]))
     if (state.of(deletions).get(environment.projectId)?.withId === projectId) yield environment;
 }

@@ -4,7 +4,7 @@ import { MachineWithLog } from '../../../../test/support/state-machine';
 import { deleteSchema } from '../configs/commands/delete-schema.command';
 import { updateSchema } from '../configs/commands/update-schema.command';
 import { configs } from '../configs/configs.table';
-import { proposable } from '../consensus/command';
+import { selectCommandVersion } from '../consensus/command';
 import { restorableUntil } from '../consensus/deletions/deletion.rules';
 import { deletions } from '../consensus/deletions/deletions.table';
 import { StateMachine } from '../consensus/state-machine';
@@ -21,11 +21,11 @@ import { createWebhook } from '../webhooks/commands/create-webhook.command';
 import { createProject } from './commands/create-project.command';
 import { deleteProject } from './commands/delete-project.command';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
-import { removePartOfProject } from './commands/remove-part-of-project.command';
+import { purgeProjectRows } from './commands/purge-project-rows.command';
 import { removeProject } from './commands/remove-project.command';
 import { restoreProject } from './commands/restore-project.command';
 import { findDeletedProject } from './deleted-project.rules';
-import { mostEnvironments, placeOf } from './environment.rules';
+import { maxEnvironments, parseProjectName } from './environment.rules';
 import { apiKeys, environments, projects } from './projects.table';
 
 const hour = 3_600_000;
@@ -33,10 +33,13 @@ const ada = { actor: 'ada' };
 const key = (id: string) => ({ apiKeyHash: `key of ${id}`, apiKeyHint: 'hint' });
 const project = (projectId: string, name = projectId) => ({ projectId, name, description: null, ...key(projectId) });
 const environment = (environmentId: string, name = environmentId) => ({
-  ...{ projectId: 'shop', environmentId, name, description: null },
+  projectId: 'shop',
+  environmentId,
+  name,
+  description: null,
   ...key(environmentId),
 });
-const gone = (projectId: string) => ({ projectId, ifMatch: null });
+const target = (projectId: string) => ({ projectId, ifMatch: null });
 
 /**
  * Creates projects `bank` and `shop`, and the environment `live` of `shop`, each with a config, a webhook, an API key
@@ -80,7 +83,7 @@ function visible({ state }: MachineWithLog): Rows {
 /**
  * Returns the table name of each row of `shop` or `live`. This works because IDs and hashes contain the project name.
  */
-const namesOfShop = (rows: Rows): readonly string[] =>
+const tablesWithShopRows = (rows: Rows): readonly string[] =>
   Object.entries(rows).flatMap(([table, all]) =>
     all.filter((row) => /shop|live/.test(JSON.stringify(row))).map(() => table),
   );
@@ -89,9 +92,9 @@ describe('a deleted project', () => {
   it('is hidden from every table immediately, with its environments, and is restored unchanged', () => {
     const machine = aShop();
     const before = visible(machine);
-    expect(new Set(namesOfShop(before)).size).toBeGreaterThan(7);
-    const { changes, events } = machine.append(deleteProject, gone('shop'), root);
-    expect(namesOfShop(visible(machine))).toEqual([]);
+    expect(new Set(tablesWithShopRows(before)).size).toBeGreaterThan(7);
+    const { changes, events } = machine.append(deleteProject, target('shop'), root);
+    expect(tablesWithShopRows(visible(machine))).toEqual([]);
     expect(events).toMatchObject([
       { type: 'project.deleted', payload: { projectId: 'live' } },
       { type: 'project.deleted', payload: { projectId: 'shop' } },
@@ -105,7 +108,7 @@ describe('a deleted project', () => {
 
   it('is excluded from all indexes without hiding other projects', () => {
     const machine = aShop();
-    machine.run(deleteProject, gone('shop'), root);
+    machine.run(deleteProject, target('shop'), root);
     const { state } = machine;
     const projectsOf = (rows: Iterable<{ readonly projectId: string }>) => Array.from(rows, (row) => row.projectId);
     expect(projectsOf(state.of(configs).list('bySchema', ['any']))).toEqual(['bank']);
@@ -120,19 +123,19 @@ describe('a deleted project', () => {
 
   it('releases its name, and must be restored under a new one if that is reused', () => {
     const machine = aShop();
-    machine.run(deleteProject, gone('shop'), root);
+    machine.run(deleteProject, target('shop'), root);
     machine.run(createProject, project('new', 'shop'), root);
-    expect(machine.refused(restoreProject, { projectId: 'shop' }, root)).toBe('name-taken');
+    expect(machine.expectRejection(restoreProject, { projectId: 'shop' }, root)).toBe('name-taken');
     expect(machine.run(restoreProject, { projectId: 'shop', name: 'old shop' }, root).name).toBe('old shop');
-    expect(machine.refused(restoreProject, { projectId: 'shop' }, root)).toBe('project-not-found');
+    expect(machine.expectRejection(restoreProject, { projectId: 'shop' }, root)).toBe('project-not-found');
   });
 
   it('still blocks deleting its schemas and counts when they are updated', () => {
     const machine = aShop();
     const checkedIndex = machine.index;
-    machine.run(deleteProject, gone('bank'), root);
+    machine.run(deleteProject, target('bank'), root);
     addConfig(machine, 'shop', 'new', 'any');
-    machine.run(deleteProject, gone('shop'), root);
+    machine.run(deleteProject, target('shop'), root);
     const outcome = machine.attempt(deleteSchema, { schemaId: 'any', ...noPrecondition }, root);
     expect(outcome).toMatchObject({
       code: 'schema-in-use',
@@ -148,14 +151,16 @@ describe('a deleted project', () => {
       references: [],
       closure: [],
     };
-    expect(machine.refused(updateSchema, { ...schema, ...noPrecondition, checkedIndex }, root)).toBe('schema-changed');
+    expect(machine.expectRejection(updateSchema, { ...schema, ...noPrecondition, checkedIndex }, root)).toBe(
+      'schema-changed',
+    );
   });
 
   it('is restored without API keys that expired and roles that were revoked in the meantime', () => {
     const machine = aShop();
     const next = { apiKeyHash: 'next key', apiKeyHint: 'hint', ifMatch: null };
     machine.run(regenerateApiKey, { projectId: 'live', ...next, graceMs: 2 * hour }, root);
-    machine.run(deleteProject, gone('live'), root);
+    machine.run(deleteProject, target('live'), root);
     machine.run(revokeRole, { projectId: 'shop', userId: 'ada', ifMatch: null }, root);
     machine.run(restoreProject, { projectId: 'live' }, { ...root, at: Date.UTC(2026, 0, 1, 3) });
     const keys = Array.from(machine.state.of(apiKeys).list('byProject', ['live']), ({ hash }) => hash);
@@ -165,55 +170,58 @@ describe('a deleted project', () => {
 
   it('can be restored by system administrators, and an environment also by the project admin who deleted it', () => {
     const machine = aShop();
-    machine.run(deleteProject, gone('live'), root);
-    expect(machine.refused(restoreProject, { projectId: 'live' }, ada)).toBe('project-not-found');
+    machine.run(deleteProject, target('live'), root);
+    expect(machine.expectRejection(restoreProject, { projectId: 'live' }, ada)).toBe('project-not-found');
     machine.run(restoreProject, { projectId: 'live' }, root);
-    machine.run(deleteProject, gone('live'), ada);
+    machine.run(deleteProject, target('live'), ada);
     machine.run(restoreProject, { projectId: 'live' }, ada);
-    machine.run(deleteProject, gone('live'), ada);
+    machine.run(deleteProject, target('live'), ada);
     machine.run(revokeRole, { projectId: 'shop', userId: 'ada', ifMatch: null }, root);
-    expect(machine.refused(restoreProject, { projectId: 'live' }, ada)).toBe('project-not-found');
+    expect(machine.expectRejection(restoreProject, { projectId: 'live' }, ada)).toBe('project-not-found');
   });
 
   it('does not restore a previously deleted environment, which can be restored separately within the limits', () => {
     const machine = aShop();
-    machine.run(deleteProject, gone('live'), root);
+    machine.run(deleteProject, target('live'), root);
     machine.run(createEnvironment, environment('live 2', 'live'), root);
-    machine.run(deleteProject, gone('shop'), root);
-    expect(machine.refused(restoreProject, { projectId: 'live' }, root)).toBe('project-not-found');
-    expect(machine.refused(restoreProject, { projectId: 'live 2' }, root)).toBe('project-not-found');
+    machine.run(deleteProject, target('shop'), root);
+    expect(machine.expectRejection(restoreProject, { projectId: 'live' }, root)).toBe('project-not-found');
+    expect(machine.expectRejection(restoreProject, { projectId: 'live 2' }, root)).toBe('project-not-found');
     machine.run(restoreProject, { projectId: 'shop' }, root);
     expect(Array.from(machine.state.of(environments).all(), ({ projectId }) => projectId)).toEqual(['live 2']);
-    expect(machine.refused(restoreProject, { projectId: 'live' }, root)).toBe('name-taken');
-    for (let n = 1; n < mostEnvironments; n++) machine.run(createEnvironment, environment(`e${n}`), root);
-    expect(machine.refused(restoreProject, { projectId: 'live', name: 'old' }, root)).toBe('too-many-environments');
-    machine.run(deleteProject, gone('e1'), root);
-    expect(placeOf(machine.run(restoreProject, { projectId: 'live', name: 'old' }, root))).toMatchObject({
-      ...{ name: 'old', parentId: 'shop' },
+    expect(machine.expectRejection(restoreProject, { projectId: 'live' }, root)).toBe('name-taken');
+    for (let n = 1; n < maxEnvironments; n++) machine.run(createEnvironment, environment(`e${n}`), root);
+    expect(machine.expectRejection(restoreProject, { projectId: 'live', name: 'old' }, root)).toBe(
+      'too-many-environments',
+    );
+    machine.run(deleteProject, target('e1'), root);
+    expect(parseProjectName(machine.run(restoreProject, { projectId: 'live', name: 'old' }, root))).toMatchObject({
+      name: 'old',
+      parentId: 'shop',
     });
   });
 
   it('cannot have environments unless the caller asked to delete them too', () => {
     const machine = aShop();
-    expect(machine.refused(deleteProject, { ...gone('shop'), refusesEnvironments: true }, root)).toBe(
+    expect(machine.expectRejection(deleteProject, { ...target('shop'), refusesEnvironments: true }, root)).toBe(
       'project-has-environments',
     );
-    machine.run(deleteProject, { ...gone('live'), refusesEnvironments: true }, root);
+    machine.run(deleteProject, { ...target('live'), refusesEnvironments: true }, root);
   });
 
   it('is hard-deleted, and only without environments, until all nodes support restoring', () => {
-    const { type, version } = proposable(deleteProject, gone('shop'), 2);
+    const { type, version } = selectCommandVersion(deleteProject, target('shop'), 2);
     expect([type, version]).toEqual(['project.delete', 1]);
     const machine = aShop();
-    expect(machine.append({ type, version }, gone('shop'), root).outcome).toMatchObject({
+    expect(machine.append({ type, version }, target('shop'), root).outcome).toMatchObject({
       code: 'project-has-environments',
     });
-    machine.append({ type, version }, gone('live'), root);
+    machine.append({ type, version }, target('live'), root);
     expect(machine.state.withDeleted(projects).get('live')).toBeUndefined();
     // The old command was in flight while the cluster was upgraded and an environment was soft-deleted.
     const upgraded = aShop();
-    upgraded.run(deleteProject, gone('live'), root);
-    expect(upgraded.append({ type, version }, gone('shop'), root).outcome).toMatchObject({
+    upgraded.run(deleteProject, target('live'), root);
+    expect(upgraded.append({ type, version }, target('shop'), root).outcome).toMatchObject({
       code: 'project-has-environments',
     });
   });
@@ -225,29 +233,31 @@ describe('a project past its restore window', () => {
   it('is purged in batches of a few hundred rows, environments first', () => {
     const machine = aShop();
     for (let n = 0; n < 1_000; n++) addConfig(machine, 'shop', `key.${n}`, 'any');
-    machine.run(deleteProject, gone('shop'), root);
-    expect(machine.run(removePartOfProject, { projectId: 'shop' })).toEqual({ isMore: false });
-    expect(machine.refused(removeProject, { projectId: 'shop' })).toBe('project-not-found');
-    expect(machine.refused(restoreProject, { projectId: 'shop' }, { ...root, ...late })).toBe('project-not-found');
-    expect(machine.refused(removeProject, { projectId: 'shop' })).toBe('project-has-environments');
-    const parts: number[] = [];
+    machine.run(deleteProject, target('shop'), root);
+    expect(machine.run(purgeProjectRows, { projectId: 'shop' })).toEqual({ isMore: false });
+    expect(machine.expectRejection(removeProject, { projectId: 'shop' })).toBe('project-not-found');
+    expect(machine.expectRejection(restoreProject, { projectId: 'shop' }, { ...root, ...late })).toBe(
+      'project-not-found',
+    );
+    expect(machine.expectRejection(removeProject, { projectId: 'shop' })).toBe('project-has-environments');
+    const batchSizes: number[] = [];
     for (const projectId of ['live', 'shop']) {
       for (let isMore = true; isMore;) {
-        const { changes, outcome } = machine.append(removePartOfProject, { projectId });
-        parts.push(changes.length);
+        const { changes, outcome } = machine.append(purgeProjectRows, { projectId });
+        batchSizes.push(changes.length);
         isMore = (outcome as { result?: { isMore: boolean } }).result?.isMore === true;
       }
       machine.run(removeProject, { projectId });
     }
-    expect(parts.length).toBeGreaterThan(3);
-    expect(Math.max(...parts)).toBeLessThan(500);
+    expect(batchSizes.length).toBeGreaterThan(3);
+    expect(Math.max(...batchSizes)).toBeLessThan(500);
     const rows = [...machine.state.tables].flatMap((table) => [...table.rows()]);
     expect(rows.filter((row) => /shop|live/.test(JSON.stringify(row)))).toEqual([]);
   });
 
   it('gets a new restore window in a cluster that was restored from a backup', () => {
     const machine = aShop();
-    machine.run(deleteProject, gone('shop'), root);
+    machine.run(deleteProject, target('shop'), root);
     const succession = { clusterId: 'former', succession: 'restored', lastIndex: machine.index } as const;
     machine.run(succeedCluster, succession, late);
     const deleted = findDeletedProject(machine.state, 'shop');

@@ -4,7 +4,7 @@ import type { EnvironmentEntity } from './environment.entity';
 import { environments } from './projects.table';
 
 /** Limited because each environment has a copy of the base project's roles, and a revocation must visit all of them. */
-export const mostEnvironments = 50;
+export const maxEnvironments = 50;
 
 /** Returns undefined if the project is not an environment. */
 export const environmentOf = (state: StateView, projectId: string): EnvironmentEntity | undefined =>
@@ -17,22 +17,22 @@ export const environmentsOf = (state: StateView, parentId: string): Iterable<Env
  * In the `projects` table, an environment's name starts with a space. Project names are trimmed, so the two cannot
  * collide.
  */
-export const nameInRow = (parentId: string, name: string): string => ` ${parentId} ${name}`;
+export const toStoredEnvironmentName = (parentId: string, name: string): string => ` ${parentId} ${name}`;
 
-const rowName = /^ ([^ ]+) (.*)$/su;
+const storedNamePattern = /^ ([^ ]+) (.*)$/su;
 
 /**
  * A project's name and base project, derived from its row alone, because the project may already be deleted when a
  * retried request is answered.
  */
-export interface ProjectPlace {
+export interface ProjectIdentity {
   readonly name: string;
   readonly parentId: string | null;
   readonly environment: string | null;
 }
 
-export function placeOf({ name }: { readonly name: string }): ProjectPlace {
-  const [, parentId, environment] = rowName.exec(name) ?? [];
+export function parseProjectName({ name }: { readonly name: string }): ProjectIdentity {
+  const [, parentId, environment] = storedNamePattern.exec(name) ?? [];
   if (parentId === undefined || environment === undefined) return { name, parentId: null, environment: null };
   return { name: environment, parentId, environment };
 }
@@ -44,7 +44,7 @@ export function requireFreeEnvironmentName(
   name: string,
   exceptProjectId?: string,
 ): void {
-  const holder = state.of(environments).find('name', parentId, name);
-  if (holder && holder.projectId !== exceptProjectId)
+  const existing = state.of(environments).find('name', parentId, name);
+  if (existing && existing.projectId !== exceptProjectId)
     reject('name-taken', 'The project already has an environment with this name.');
 }

@@ -1,6 +1,6 @@
 import { Body, Controller, Delete, Get, HttpCode, Patch, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { CreatedAt } from '../common/http/answer.interceptor';
+import { CreatedAt } from '../common/http/response.interceptor';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { Page } from '../common/http/page';
@@ -83,7 +83,7 @@ export class GroupRolesController {
     await this.consensus.execute(revokeGroupRole, { projectId, group }, context);
   }
 
-  async #set(wanted: Parameters<typeof setGroupRole.apply>[1], context: RequestContext): Promise<GroupRoleEntity> {
-    return (await this.consensus.execute(setGroupRole, wanted, context)).result;
+  async #set(payload: Parameters<typeof setGroupRole.apply>[1], context: RequestContext): Promise<GroupRoleEntity> {
+    return (await this.consensus.execute(setGroupRole, payload, context)).result;
   }
 }

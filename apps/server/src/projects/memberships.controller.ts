@@ -4,7 +4,7 @@ import { PageOf, Reads } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import { PageQuery } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
-import { ForPrograms, Requires } from '../consensus/access.decorators';
+import { AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { anyUser, selfOrSystemAdmin } from '../users/users.permissions';
 import { MembershipsService } from './memberships.service';
 import { MeDto, ProjectRoleDto } from './projects.dto';
@@ -16,7 +16,7 @@ export class MembershipsController {
 
   @Get('auth/me')
   @Requires(anyUser)
-  @ForPrograms()
+  @AllowApiTokens()
   @ApiTags('Authentication')
   @ApiOperation({
     operationId: 'getMe',

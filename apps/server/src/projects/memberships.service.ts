@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { Page, PageQuery } from '../common/http/page';
 import { decodeCursor, toPage } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
@@ -11,13 +11,13 @@ import { projectsWithRole, roleOf } from '../roles/roles.permissions';
 import { roles } from '../roles/roles.table';
 import { publicUser, requireUser } from '../users/user.rules';
 import { requireActor } from '../users/users.permissions';
-import { placeOf } from './environment.rules';
+import { parseProjectName } from './environment.rules';
 import { requireProject } from './project.rules';
 import type { MeDto, ProjectRoleDto } from './projects.dto';
 
-type HeldRole = Pick<RoleEntity, 'projectId' | 'role'>;
-const isRole = (held: { readonly projectId: string; readonly role: RoleName | null }): held is HeldRole =>
-  held.role !== null;
+type Membership = Pick<RoleEntity, 'projectId' | 'role'>;
+const hasRole = (candidate: { readonly projectId: string; readonly role: RoleName | null }): candidate is Membership =>
+  candidate.role !== null;
 
 /**
  * Lists a user's roles across projects. This is not in the roles feature because the response includes project names.
@@ -26,18 +26,18 @@ const isRole = (held: { readonly projectId: string; readonly role: RoleName | nu
 export class MembershipsService {
   constructor(
     private readonly consensus: ConsensusService,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   /** For an API token, the roles reflect the token's restrictions. */
   me(context: RequestContext): MeDto {
     const { state } = this.consensus;
     const user = requireActor(state, context);
-    const held = Array.from(projectsWithRole(state, user.id), (projectId) => ({
+    const candidate = Array.from(projectsWithRole(state, user.id), (projectId) => ({
       projectId,
       role: roleOf(state, context, projectId),
     }));
-    return { ...publicUser(user), roles: held.filter(isRole).map(this.#withName) };
+    return { ...publicUser(user), roles: candidate.filter(hasRole).map(this.#withName) };
   }
 
   list(userId: string, { limit, cursor }: PageQuery): Page<ProjectRoleDto> {
@@ -46,14 +46,14 @@ export class MembershipsService {
     const after = cursor === undefined ? undefined : encodeKey([...decodeCursor(cursor, 1), userId]);
     return toPage(
       state.of(roles).list('byUser', [userId], { after }),
-      { limit, maxBytes: this.environment.maxResponseBytes },
+      { limit, maxBytes: this.settings.maxResponseBytes },
       this.#withName,
       ({ projectId }) => [projectId],
     );
   }
 
-  readonly #withName = ({ projectId, role }: HeldRole): ProjectRoleDto => {
-    const { name: projectName, parentId } = placeOf(requireProject(this.consensus.state, projectId));
+  readonly #withName = ({ projectId, role }: Membership): ProjectRoleDto => {
+    const { name: projectName, parentId } = parseProjectName(requireProject(this.consensus.state, projectId));
     return { projectId, projectName, ...(parentId !== null && { parentId }), role };
   };
 }

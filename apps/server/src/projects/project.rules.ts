@@ -1,32 +1,32 @@
 import type { Caller } from '../common/caller';
 import { etagOf } from '../common/http/etag';
 import { reject } from '../common/problems/rejected';
-import type { NamedPlace } from '../consensus/command.registry';
+import type { ProjectScope } from '../consensus/command.registry';
 import type { StateView } from '../consensus/state/state';
 import type { WritableState } from '../consensus/state/transaction';
 import type { RoleName } from '../roles/role.entity';
 import { roleOf } from '../roles/roles.permissions';
 import type { ApiKeyEntity } from './api-key.entity';
-import type { ProjectPlace } from './environment.rules';
-import { placeOf } from './environment.rules';
+import type { ProjectIdentity } from './environment.rules';
+import { parseProjectName } from './environment.rules';
 import type { ProjectEntity } from './project.entity';
 import { apiKeys, projects } from './projects.table';
 
 /** A project row. It contains no API key, so it is safe to return, store and publish. */
 export type ProjectRow = Pick<ProjectEntity, keyof ProjectEntity>;
 /** A project with the caller's role. */
-export type ProjectView = ProjectRow & ProjectPlace & { readonly myRole: RoleName | null };
+export type ProjectView = ProjectRow & ProjectIdentity & { readonly myRole: RoleName | null };
 
-export function placeOfProject(state: StateView, projectId: string): NamedPlace | undefined {
+export function findProjectLabel(state: StateView, projectId: string): ProjectScope | undefined {
   const project = state.of(projects).get(projectId);
   if (!project) return undefined;
-  const { name, parentId, environment } = placeOf(project);
+  const { name, parentId, environment } = parseProjectName(project);
   return { projectName: parentId === null ? name : requireProject(state, parentId).name, environment };
 }
 
 /** Returns the current names of a project and its base project, for display. */
-export function namedPlaceOf(state: StateView, projectId: string) {
-  const { name: projectName, parentId } = placeOf(requireProject(state, projectId));
+export function projectNamesOf(state: StateView, projectId: string) {
+  const { name: projectName, parentId } = parseProjectName(requireProject(state, projectId));
   return { projectId, projectName, ...(parentId !== null && { parentName: requireProject(state, parentId).name }) };
 }
 
@@ -35,13 +35,13 @@ export function requireProject(state: StateView, projectId: string): ProjectEnti
 }
 
 export function requireFreeProjectName(state: StateView, name: string, exceptProjectId?: string): void {
-  const holder = state.of(projects).find('name', name);
-  if (holder && holder.id !== exceptProjectId) reject('name-taken', 'Another project has this name.');
+  const existing = state.of(projects).find('name', name);
+  if (existing && existing.id !== exceptProjectId) reject('name-taken', 'Another project has this name.');
 }
 
-export const viewOfProject = (state: StateView, caller: Caller, project: ProjectRow): ProjectView => ({
+export const toProjectView = (state: StateView, caller: Caller, project: ProjectRow): ProjectView => ({
   ...project,
-  ...placeOf(project),
+  ...parseProjectName(project),
   myRole: roleOf(state, caller, project.id),
 });
 
@@ -56,9 +56,9 @@ export const projectEtag = ({ modIndex, myRole }: Pick<ProjectView, 'modIndex' |
 export const maxKeysInGrace = 4;
 
 /** Sorts by expiry, latest first. Ties are broken by hash, so that the order is the same on every node. */
-function byEnd(a: ApiKeyEntity, b: ApiKeyEntity): number {
-  const [endOfA, endOfB] = [`${a.expiresAt} ${a.hash}`, `${b.expiresAt} ${b.hash}`];
-  return endOfA > endOfB ? -1 : endOfA < endOfB ? 1 : 0;
+function latestExpiryFirst(a: ApiKeyEntity, b: ApiKeyEntity): number {
+  const [keyA, keyB] = [`${a.expiresAt} ${a.hash}`, `${b.expiresAt} ${b.hash}`];
+  return keyA > keyB ? -1 : keyA < keyB ? 1 : 0;
 }
 
 /**
@@ -72,10 +72,10 @@ export function retireApiKeys(
   { at, index }: { readonly at: string; readonly index: number },
 ): void {
   const keys = state.of(apiKeys);
-  const held = [...keys.list('byProject', [projectId])];
-  const current = held.filter(({ expiresAt }) => expiresAt === null);
-  const inGrace = held.filter(({ expiresAt }) => expiresAt !== null && expiresAt > at).sort(byEnd);
+  const projectKeys = [...keys.list('byProject', [projectId])];
+  const current = projectKeys.filter(({ expiresAt }) => expiresAt === null);
+  const inGrace = projectKeys.filter(({ expiresAt }) => expiresAt !== null && expiresAt > at).sort(latestExpiryFirst);
   const kept = endsAt === null ? [] : inGrace.slice(0, maxKeysInGrace - current.length);
-  for (const key of held) if (!kept.includes(key)) keys.delete(key.hash);
+  for (const key of projectKeys) if (!kept.includes(key)) keys.delete(key.hash);
   if (endsAt !== null) for (const key of current) keys.put({ ...key, expiresAt: endsAt, modIndex: index });
 }

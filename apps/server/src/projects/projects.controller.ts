@@ -1,16 +1,16 @@
 import { Body, Controller, Get, Header, HttpCode, Param, Patch, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { Created, Tagged } from '../common/http/answer.interceptor';
+import { Created, WithEtag } from '../common/http/response.interceptor';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
-import { Executes, ForPrograms, Requires } from '../consensus/access.decorators';
+import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { anyUser } from '../users/users.permissions';
 import { createProject } from './commands/create-project.command';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { updateProject } from './commands/update-project.command';
-import { OptionalBody, TakesOptionalBody } from '../common/http/optional-body';
+import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
 import { projectEtag } from './project.rules';
 import {
   CreatedProjectDto,
@@ -32,7 +32,7 @@ export class ProjectsController {
 
   @Get()
   @Requires(anyUser)
-  @ForPrograms()
+  @AllowApiTokens()
   @ApiOperation({
     operationId: 'listProjects',
     summary: 'List projects',
@@ -63,9 +63,9 @@ export class ProjectsController {
 
   @Get(':projectId')
   @Requires(projectRole('viewer'))
-  @ForPrograms()
+  @AllowApiTokens()
   @ApiOperation({ operationId: 'getProject', summary: 'Get a project', description: 'Requires the `viewer` role.' })
-  @Tagged(projectEtag)
+  @WithEtag(projectEtag)
   @Reads(ProjectDto, { tagged: true, problems: ['project-not-found'] })
   get(@Param('projectId') projectId: string, @Ctx() context: RequestContext) {
     return this.projects.get(projectId, context);
@@ -73,8 +73,8 @@ export class ProjectsController {
 
   @Patch(':projectId')
   @Executes(updateProject)
-  @ForPrograms()
-  @Tagged(projectEtag)
+  @AllowApiTokens()
+  @WithEtag(projectEtag)
   @ApiOperation({
     operationId: 'updateProject',
     summary: 'Update a project',
@@ -96,7 +96,7 @@ export class ProjectsController {
       'The old key stays valid for `gracePeriodSeconds`. With the default of 0, all previous keys are revoked ' +
       'immediately. Requires the `admin` role.',
   })
-  @TakesOptionalBody(RegenerateApiKeyDto)
+  @ApiOptionalBody(RegenerateApiKeyDto)
   @Writes(RegeneratedApiKeyDto, { problems: ['project-not-found', 'version-conflict'] })
   regenerateApiKey(
     @Param('projectId') projectId: string,
@@ -108,7 +108,7 @@ export class ProjectsController {
 
   @Get(':projectId/permissions')
   @Requires(projectRole('viewer'))
-  @ForPrograms()
+  @AllowApiTokens()
   @ApiOperation({
     operationId: 'getProjectPermissions',
     summary: 'Get your permissions in a project',

@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, IsInt, IsOptional, IsString, Max, MaxLength, Min, ValidateIf } from 'class-validator';
-import { RestorableDto, TakesDeleted } from '../common/http/deleted-items';
+import { RestorableDto, DeletedFlag } from '../common/http/deleted-items';
 import { DryRunQuery } from '../common/http/deletion-preview';
 import { IsName, nameSchema } from '../common/http/is-name';
 import { SearchQuery } from '../common/http/page';
@@ -61,7 +61,7 @@ export class ListProjectsQuery extends SearchQuery {
   @IsIn(['environments'])
   readonly include?: 'environments';
 
-  @TakesDeleted('Lists only the deleted projects and environments that you can restore.')
+  @DeletedFlag('Lists only the deleted projects and environments that you can restore.')
   readonly deleted?: boolean;
 }
 

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ApiKeyAuthentication, ApiKeyStrategy } from './api-key-authentication';
 import { ApiKeys } from './api-keys';
-import { ExpiringApiKeys } from './expiring-api-keys';
+import { ApiKeyExpiry } from './api-key-expiry';
 import { GroupRolesController } from './group-roles.controller';
 import { MembershipsController } from './memberships.controller';
 import { MembershipsService } from './memberships.service';
@@ -10,7 +10,7 @@ import { ProjectsService } from './projects.service';
 
 @Module({
   controllers: [GroupRolesController, ProjectsController, MembershipsController],
-  providers: [ApiKeyAuthentication, ApiKeys, ApiKeyStrategy, ExpiringApiKeys, MembershipsService, ProjectsService],
+  providers: [ApiKeyAuthentication, ApiKeys, ApiKeyStrategy, ApiKeyExpiry, MembershipsService, ProjectsService],
   exports: [ApiKeyAuthentication, ApiKeys, ProjectsService],
 })
 export class ProjectsModule {}

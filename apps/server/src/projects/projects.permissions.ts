@@ -4,7 +4,7 @@ import type { PermissionRule, PermissionSubject } from '../consensus/command';
 import type { StateView } from '../consensus/state/state';
 import { includesRole, roleNames } from '../roles/role.rules';
 import {
-  projectItself,
+  targetProjectAdmin,
   projectRestorer,
   requireMember,
   requireProjectRole,
@@ -25,10 +25,10 @@ export const projectPermissions: readonly PermissionRule[] = [
     check: checkProjectRole,
   },
   {
-    rule: projectItself.rule,
+    rule: targetProjectAdmin.rule,
     check: (state, caller, subject) => {
       checkProjectRole(state, caller, subject, 'admin');
-      refuseProgram(state, caller, String(subject['projectId']));
+      rejectApiToken(state, caller, String(subject['projectId']));
     },
   },
   {
@@ -36,16 +36,16 @@ export const projectPermissions: readonly PermissionRule[] = [
     check: (state, caller, { projectId }) => {
       const deleted = findDeletedProject(state, String(projectId));
       if (!deleted || !mayRestore(state, caller, deleted)) reject('project-not-found');
-      if (caller.token && deleted.parentId === null) refuseProgram(state, caller, String(projectId));
+      if (caller.token && deleted.parentId === null) rejectApiToken(state, caller, String(projectId));
     },
   },
   {
     rule: systemAdminOfProject.rule,
     check: (state, caller, subject) => {
       const projectId = projectOf(state, caller, subject);
-      if (isEnvironmentOfAdmin(state, caller, projectId)) return;
+      if (isAdminOfBaseProject(state, caller, projectId)) return;
       const { actor } = requireMember(state, caller, projectId);
-      if (actor.isAdmin) return refuseProgram(state, caller, projectId);
+      if (actor.isAdmin) return rejectApiToken(state, caller, projectId);
       const orParent = environmentOf(state, projectId) ? ', or the role admin in the project of the environment' : '';
       reject('forbidden', `This needs a system administrator${orParent}.`);
     },
@@ -53,7 +53,7 @@ export const projectPermissions: readonly PermissionRule[] = [
 ];
 
 /** API tokens may create, update and delete environments, but not top-level projects. */
-function refuseProgram(state: StateView, { token }: Caller, projectId: string): void {
+function rejectApiToken(state: StateView, { token }: Caller, projectId: string): void {
   if (token && !environmentOf(state, projectId))
     reject('forbidden', 'With a token for programs only environments are changed, not the project itself: log in.');
 }
@@ -75,7 +75,7 @@ export function mayRestore(state: StateView, caller: Caller, { deletion, parentI
  * Admins of a base project can create its environments, so they can also delete them, regardless of their role in the
  * environment.
  */
-export function isEnvironmentOfAdmin(state: StateView, caller: Caller, projectId: string): boolean {
+export function isAdminOfBaseProject(state: StateView, caller: Caller, projectId: string): boolean {
   const environment = environmentOf(state, projectId);
   const role = environment ? roleOf(state, caller, environment.parentId) : null;
   return role !== null && includesRole(role, 'admin');
@@ -88,9 +88,9 @@ export function checkProjectRole(
   subject: PermissionSubject,
   argument: string | undefined,
 ): void {
-  const needed = roleNames.find((role) => role === argument);
-  if (!needed) throw new Error(`there is no project role ${argument}`);
-  requireProjectRole(state, caller, projectOf(state, caller, subject), needed);
+  const requiredRole = roleNames.find((role) => role === argument);
+  if (!requiredRole) throw new Error(`there is no project role ${argument}`);
+  requireProjectRole(state, caller, projectOf(state, caller, subject), requiredRole);
 }
 
 /** Checks the actor first, so that unauthenticated callers cannot discover which projects exist. */

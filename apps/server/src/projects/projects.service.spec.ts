@@ -1,6 +1,6 @@
 import { aConsensus, aContext } from '../../../../test/support/consensus';
 import { aMachineWithMembers, aProject, asRoot } from '../../../../test/support/members';
-import type { Environment } from '../common/settings/env';
+import type { Settings } from '../common/settings/settings';
 import type { PageQuery, SearchQuery } from '../common/http/page';
 import { grantRole } from '../roles/commands/grant-role.command';
 import { RolesService } from '../roles/roles.service';
@@ -8,7 +8,7 @@ import { MembershipsService } from './memberships.service';
 import { ProjectsService } from './projects.service';
 import { deleteUser } from '../users/commands/delete-user.command';
 
-const environment = { maxResponseBytes: 1_000_000 } as Environment;
+const environment = { maxResponseBytes: 1_000_000 } as Settings;
 const as = (actorId: string, idempotencyKey?: string) =>
   aContext({ actorId, ...(idempotencyKey && { commandId: idempotencyKey, fingerprint: idempotencyKey }) });
 const page = (query: Partial<SearchQuery> = {}) => ({ limit: 50, ...query }) as SearchQuery & PageQuery;
@@ -62,10 +62,15 @@ describe('ProjectsService', () => {
     const { projects } = services();
     const dto = { name: '  bank\t', description: 'money' };
     const first = await projects.create(dto, as('root', 'once'));
-    const { apiKey, ...shown } = first;
+    const { apiKey, ...withoutKey } = first;
     expect(apiKey).toMatch(/^cfg_/);
-    expect(shown).toMatchObject({ name: 'bank', description: 'money', myRole: null, apiKeyHint: apiKey?.slice(-4) });
-    expect(await projects.create(dto, as('root', 'once'))).toEqual(shown);
+    expect(withoutKey).toMatchObject({
+      name: 'bank',
+      description: 'money',
+      myRole: null,
+      apiKeyHint: apiKey?.slice(-4),
+    });
+    expect(await projects.create(dto, as('root', 'once'))).toEqual(withoutKey);
   });
 
   it("returns the old key's expiry on regeneration, and omits the new key on a retry", async () => {
@@ -79,15 +84,15 @@ describe('ProjectsService', () => {
 
   it('returns more permissions for each higher role', () => {
     const { projects } = services();
-    const of = (actor: string) => projects.permissions('shop', as(actor));
-    expect(of('vic')).toMatchObject({ role: 'viewer', isAdmin: false });
-    expect(of('root')).toMatchObject({ role: null, isAdmin: true });
-    const [vic, edith, adam, root] = ['vic', 'edith', 'adam', 'root'].map((actor) => of(actor).permissions);
+    const permissionsOf = (actor: string) => projects.permissions('shop', as(actor));
+    expect(permissionsOf('vic')).toMatchObject({ role: 'viewer', isAdmin: false });
+    expect(permissionsOf('root')).toMatchObject({ role: null, isAdmin: true });
+    const [vic, edith, adam, root] = ['vic', 'edith', 'adam', 'root'].map((actor) => permissionsOf(actor).permissions);
     expect(vic).toEqual(['project.read', 'role.read', 'config.read', 'config.validate']);
     expect(edith).toEqual([...(vic ?? []), 'config.update']);
     expect(adam).toEqual(expect.arrayContaining([...(edith ?? []), 'config.create', 'role.grant', 'audit.read']));
     expect(root).toEqual([...(adam ?? []), 'project.delete']);
-    expect(() => of('stan')).toThrow('project-not-found');
+    expect(() => permissionsOf('stan')).toThrow('project-not-found');
   });
 });
 
@@ -105,10 +110,10 @@ describe('project members', () => {
 
   it('are added by either ID or case-insensitive email address, but not both', async () => {
     const { roles } = services();
-    const wrong = { code: 'validation-failed' };
-    await expect(roles.grant('shop', { role: 'viewer' }, as('adam'))).rejects.toMatchObject(wrong);
+    const validationError = { code: 'validation-failed' };
+    await expect(roles.grant('shop', { role: 'viewer' }, as('adam'))).rejects.toMatchObject(validationError);
     const both = { userId: 'stan', email: 'stan@example.com', role: 'viewer' } as const;
-    await expect(roles.grant('shop', both, as('adam'))).rejects.toMatchObject(wrong);
+    await expect(roles.grant('shop', both, as('adam'))).rejects.toMatchObject(validationError);
     const unknown = { email: 'nobody@example.com', role: 'viewer' } as const;
     await expect(roles.grant('shop', unknown, as('adam'))).rejects.toMatchObject({ code: 'user-not-found' });
     const granted = await roles.grant('shop', { email: ' Stan@Example.com', role: 'viewer' }, as('adam'));

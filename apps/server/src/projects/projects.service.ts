@@ -1,13 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { namedPage } from '../common/http/named-page';
 import type { Page } from '../common/http/page';
 import { ifMatchOf, withEtagInRejection } from '../common/http/precondition';
 import type { RequestContext } from '../common/http/request-context';
 import { ConsensusService } from '../consensus/consensus.service';
-import { aboutDeletion } from '../consensus/deletions/deletion.rules';
+import { toDeletionView } from '../consensus/deletions/deletion.rules';
 import { actorName } from '../roles/actor-name.rules';
 import { highestRole } from '../roles/role.rules';
 import { requireMember } from '../roles/roles.permissions';
@@ -18,11 +18,11 @@ import { restoreProject } from './commands/restore-project.command';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { updateProject } from './commands/update-project.command';
 import { deletedProjects } from './deleted-project.rules';
-import { abilitiesOf, abilitiesOfProgram } from './project-abilities';
-import { environmentOf, placeOf } from './environment.rules';
+import { abilitiesOf, abilitiesOfApiToken } from './project-abilities';
+import { environmentOf, parseProjectName } from './environment.rules';
 import type { ProjectEntity } from './project.entity';
 import type { ProjectView } from './project.rules';
-import { projectEtag, requireProject, viewOfProject } from './project.rules';
+import { projectEtag, requireProject, toProjectView } from './project.rules';
 import type {
   CreatedProjectDto,
   CreateProjectDto,
@@ -32,7 +32,7 @@ import type {
   RegeneratedApiKeyDto,
   UpdateProjectDto,
 } from './projects.dto';
-import { isEnvironmentOfAdmin, mayRestore } from './projects.permissions';
+import { isAdminOfBaseProject, mayRestore } from './projects.permissions';
 import { projects } from './projects.table';
 import { visibleProjects } from './visible-projects.rules';
 
@@ -40,17 +40,17 @@ import { visibleProjects } from './visible-projects.rules';
 export class ProjectsService {
   constructor(
     private readonly consensus: ConsensusService,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   list(query: ListProjectsQuery, context: RequestContext): Page<ProjectView> {
     if (query.deleted) return this.#listDeleted(query, context);
     const { state } = this.consensus;
-    return namedPage(query, this.environment.maxResponseBytes, {
+    return namedPage(query, this.settings.maxResponseBytes, {
       rowsAfter: (after) => selectListed(visibleProjects(state, context, after), query.include),
-      nameOf: (project) => placeOf(project).name,
-      textsOf: (project) => [placeOf(project).name, project.description],
-      present: (project) => viewOfProject(state, context, project),
+      nameOf: (project) => parseProjectName(project).name,
+      searchableTexts: (project) => [parseProjectName(project).name, project.description],
+      present: (project) => toProjectView(state, context, project),
     });
   }
 
@@ -60,32 +60,32 @@ export class ProjectsService {
       for (const deleted of deletedProjects(state, after))
         if (mayRestore(state, context, deleted)) yield { ...deleted, id: deleted.project.id };
     };
-    return namedPage(query, this.environment.maxResponseBytes, {
+    return namedPage(query, this.settings.maxResponseBytes, {
       rowsAfter: restorable,
       nameOf: ({ name }) => name,
-      textsOf: ({ name, project }) => [name, project.description],
+      searchableTexts: ({ name, project }) => [name, project.description],
       present: ({ project, deletion }) => ({
-        ...viewOfProject(state, context, project),
-        ...aboutDeletion(state, deletion, actorName(state, context, deletion.deletedBy, [])),
+        ...toProjectView(state, context, project),
+        ...toDeletionView(state, deletion, actorName(state, context, deletion.deletedBy, [])),
       }),
     });
   }
 
   get(projectId: string, context: RequestContext): ProjectView {
     const { state } = this.consensus;
-    return viewOfProject(state, context, requireProject(state, projectId));
+    return toProjectView(state, context, requireProject(state, projectId));
   }
 
   permissions(projectId: string, context: RequestContext): ProjectPermissionsDto {
     const { state } = this.consensus;
     const { actor, role } = requireMember(state, context, projectId);
-    const abilities = abilitiesOf(role, actor.isAdmin, isEnvironmentOfAdmin(state, context, projectId));
+    const abilities = abilitiesOf(role, actor.isAdmin, isAdminOfBaseProject(state, context, projectId));
     return {
       role,
       group: (context.token ? null : highestRole(state, projectId, actor.id)?.group) ?? null,
       isAdmin: actor.isAdmin,
       permissions: context.token
-        ? abilitiesOfProgram(abilities, environmentOf(state, projectId) !== undefined)
+        ? abilitiesOfApiToken(abilities, environmentOf(state, projectId) !== undefined)
         : abilities,
     };
   }
@@ -101,7 +101,7 @@ export class ProjectsService {
       apiKeyHint,
     };
     const { result, repeated } = await this.consensus.execute(createProject, payload, context);
-    return { ...viewOfProject(this.consensus.state, context, result), ...(!repeated && { apiKey }) };
+    return { ...toProjectView(this.consensus.state, context, result), ...(!repeated && { apiKey }) };
   }
 
   async update(projectId: string, dto: UpdateProjectDto, context: RequestContext): Promise<ProjectView> {
@@ -117,7 +117,7 @@ export class ProjectsService {
       context,
       this.consensus.execute(updateProject, payload, context),
     );
-    return viewOfProject(this.consensus.state, context, result);
+    return toProjectView(this.consensus.state, context, result);
   }
 
   async delete(projectId: string, context: RequestContext, include?: 'environments'): Promise<void> {
@@ -132,7 +132,7 @@ export class ProjectsService {
   async restore(projectId: string, name: string | undefined, context: RequestContext): Promise<ProjectView> {
     const payload = { projectId, ...(name !== undefined && { name: name.trim() }) };
     const { result } = await this.consensus.execute(restoreProject, payload, context);
-    return viewOfProject(this.consensus.state, context, result);
+    return toProjectView(this.consensus.state, context, result);
   }
 
   async regenerateApiKey(
@@ -155,7 +155,7 @@ export class ProjectsService {
   #etag(projectId: string, context: RequestContext): string | undefined {
     const { state } = this.consensus;
     const project = state.of(projects).get(projectId);
-    return project && projectEtag(viewOfProject(state, context, project));
+    return project && projectEtag(toProjectView(state, context, project));
   }
 }
 
@@ -164,5 +164,6 @@ function* selectListed(
   projects: Iterable<ProjectEntity>,
   include: 'environments' | undefined,
 ): Generator<ProjectEntity> {
-  for (const project of projects) if (include === 'environments' || placeOf(project).parentId === null) yield project;
+  for (const project of projects)
+    if (include === 'environments' || parseProjectName(project).parentId === null) yield project;
 }

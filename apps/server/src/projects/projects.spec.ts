@@ -32,16 +32,16 @@ describe('a project', () => {
     expect(outcome).toMatchObject({ status: 'applied', result: row });
     expect(events).toMatchObject([{ type: 'project.created', payload: { project: row } }]);
     expect(keysOf(machine, 'bank')).toEqual({ 'bank-key': null });
-    const told = [outcome, events, changes.filter(({ table }) => table.kind === 'history')];
-    expect(JSON.stringify(told)).not.toContain('bank-key');
+    const exposed = [outcome, events, changes.filter(({ table }) => table.kind === 'history')];
+    expect(JSON.stringify(exposed)).not.toContain('bank-key');
   });
 
   it('has a unique name, which is released on rename or deletion', () => {
     const machine = aMachineWithMembers();
     const rename = (name: string) => ({ projectId: 'bank', name, ifMatch: null });
     machine.run(createProject, bank, asRoot);
-    expect(machine.refused(createProject, { ...bank, projectId: 'again' }, asRoot)).toBe('name-taken');
-    expect(machine.refused(updateProject, rename('project shop'), asRoot)).toBe('name-taken');
+    expect(machine.expectRejection(createProject, { ...bank, projectId: 'again' }, asRoot)).toBe('name-taken');
+    expect(machine.expectRejection(updateProject, rename('project shop'), asRoot)).toBe('name-taken');
     machine.run(updateProject, rename('bank'), asRoot);
     machine.run(updateProject, rename('vault'), asRoot);
     machine.run(createProject, { ...bank, projectId: 'again', apiKeyHash: 'other' }, asRoot);
@@ -68,9 +68,11 @@ describe('a project', () => {
     const machine = aMachineWithMembers();
     const { modIndex } = machine.run(updateProject, { projectId: 'shop', name: 'store', ifMatch: null }, asAdam);
     const stale = { projectId: 'shop', ifMatch: modIndex - 1 };
-    expect(machine.refused(updateProject, stale, asRoot)).toBe('version-conflict');
-    expect(machine.refused(deleteProject, stale, asRoot)).toBe('version-conflict');
-    expect(machine.refused(regenerateApiKey, { ...replace('next'), ...stale }, asRoot)).toBe('version-conflict');
+    expect(machine.expectRejection(updateProject, stale, asRoot)).toBe('version-conflict');
+    expect(machine.expectRejection(deleteProject, stale, asRoot)).toBe('version-conflict');
+    expect(machine.expectRejection(regenerateApiKey, { ...replace('next'), ...stale }, asRoot)).toBe(
+      'version-conflict',
+    );
     machine.run(deleteProject, { projectId: 'shop', ifMatch: modIndex }, asRoot);
   });
 

@@ -42,35 +42,35 @@ export const protections = defineTable<ProtectionEntity>()({
   indexes: { byProject: ['projectId'] },
 });
 
-export const apiKeyOfProject: ReferenceDefinition<ApiKeyEntity, ProjectEntity> = {
+export const apiKeyProjectRef: ReferenceDefinition<ApiKeyEntity, ProjectEntity> = {
   from: apiKeys,
   index: 'byProject',
   to: projects,
   onDelete: 'cascade',
 };
 
-export const protectionOfProject: ReferenceDefinition<ProtectionEntity, ProjectEntity> = {
+export const protectionProjectRef: ReferenceDefinition<ProtectionEntity, ProjectEntity> = {
   from: protections,
   index: 'byProject',
   to: projects,
   onDelete: 'cascade',
 };
 
-export const environmentOfProject: ReferenceDefinition<EnvironmentEntity, ProjectEntity> = {
+export const environmentProjectRef: ReferenceDefinition<EnvironmentEntity, ProjectEntity> = {
   from: environments,
   index: 'byProject',
   to: projects,
   onDelete: 'cascade',
 };
 
-export const parentOfEnvironment: ReferenceDefinition<EnvironmentEntity, ProjectEntity> = {
+export const environmentParentRef: ReferenceDefinition<EnvironmentEntity, ProjectEntity> = {
   from: environments,
   index: 'byParent',
   to: projects,
   onDelete: 'restrict',
 };
 
-export const groupRoleOfProject: ReferenceDefinition<GroupRoleEntity, ProjectEntity> = {
+export const groupRoleProjectRef: ReferenceDefinition<GroupRoleEntity, ProjectEntity> = {
   from: groupRoles,
   index: 'byProject',
   to: projects,
@@ -78,7 +78,7 @@ export const groupRoleOfProject: ReferenceDefinition<GroupRoleEntity, ProjectEnt
 };
 
 /** Declared here because `roles/` must not depend on `projects/`. */
-export const roleOfProject: ReferenceDefinition<RoleEntity, ProjectEntity> = {
+export const roleProjectRef: ReferenceDefinition<RoleEntity, ProjectEntity> = {
   from: roles,
   index: 'byProject',
   to: projects,

@@ -21,50 +21,50 @@ describe('reading a project that is too large for a single buffer', () => {
     addSchema(machine, 's1');
     const project = { projectId: 'shop', name: 'shop', description: null, apiKeyHash: hash, apiKeyHint: hint };
     machine.run(createProject, project, root);
-    for (let place = 0; place < 9; place++) addConfig(machine, 'shop', `large-${place}`, 's1', large);
+    for (let n = 0; n < 9; n++) addConfig(machine, 'shop', `large-${n}`, 's1', large);
     ({ app, events } = await aReadApp(machine));
   });
 
   afterEach(() => app.close());
 
-  const ask = (method: 'get' | 'head', codings = 'identity') =>
+  const send = (method: 'get' | 'head', codings = 'identity') =>
     request(app.getHttpServer())[method](path).set('Accept-Encoding', codings);
-  const looksAtConfigs = () => jest.spyOn(machine.state.of(configs), 'list');
+  const spyOnList = () => jest.spyOn(machine.state.of(configs), 'list');
 
   function changeOne(): void {
-    const at = { projectId: 'shop', key: 'large-0', schemaId: 's1', namesSchema: false, ...noPrecondition };
+    const target = { projectId: 'shop', key: 'large-0', schemaId: 's1', namesSchema: false, ...noPrecondition };
     const closure = [{ schemaId: 's1', version: 1 }];
-    events.publish(machine.append(updateConfig, { ...at, content: '1', closure }, root).events);
+    events.publish(machine.append(updateConfig, { ...target, content: '1', closure }, root).events);
   }
 
   it('streams all configs', async () => {
-    const { body, headers } = await ask('get').expect(200);
+    const { body, headers } = await send('get').expect(200);
     expect(headers['content-length']).toBeUndefined();
     expect(body.items).toHaveLength(9);
     expect(JSON.stringify(body.items[8].content)).toBe(large);
-    await ask('get')
+    await send('get')
       .set('If-None-Match', headers['etag'] ?? '')
       .expect(304);
   });
 
   it('returns 304 without listing the configs, even for the ETag of a new revision', async () => {
-    const { headers } = await ask('head').expect(200);
-    const looks = looksAtConfigs();
+    const { headers } = await send('head').expect(200);
+    const list = spyOnList();
     for (const codings of ['identity', 'gzip', 'br', 'gzip, identity;q=0']) {
-      const known = ask('get', codings).set('If-None-Match', headers['etag'] ?? '');
-      expect((await known.expect(304)).headers['etag']).toBe(headers['etag']);
+      const conditional = send('get', codings).set('If-None-Match', headers['etag'] ?? '');
+      expect((await conditional.expect(304)).headers['etag']).toBe(headers['etag']);
     }
     changeOne();
-    await ask('get').set('If-None-Match', `"0", W/"${machine.index}-gzip"`).expect(304);
-    expect(looks).not.toHaveBeenCalled();
+    await send('get').set('If-None-Match', `"0", W/"${machine.index}-gzip"`).expect(304);
+    expect(list).not.toHaveBeenCalled();
   });
 
   it('lists the configs only once for all GET and HEAD requests', async () => {
-    await ask('head').expect(200);
-    const looks = looksAtConfigs();
-    for (const codings of ['identity', 'gzip', 'br']) await ask('get', codings).expect(200);
-    await ask('head').expect(200);
-    await ask('get').set('If-None-Match', '*').expect(304);
-    expect(looks).not.toHaveBeenCalled();
+    await send('head').expect(200);
+    const list = spyOnList();
+    for (const codings of ['identity', 'gzip', 'br']) await send('get', codings).expect(200);
+    await send('head').expect(200);
+    await send('get').set('If-None-Match', '*').expect(304);
+    expect(list).not.toHaveBeenCalled();
   });
 });

@@ -2,12 +2,12 @@ import request from 'supertest';
 import { addConfig, addSchema, aConfigMachine, root } from '../../../../test/support/config-machine';
 import type { ReadApp } from '../../../../test/support/read-app';
 import { aReadApp } from '../../../../test/support/read-app';
-import { Sealing } from '../common/sealing';
+import { StringCipher } from '../common/string-cipher';
 import { createConfig } from '../configs/commands/create-config.command';
-import { putSecret } from '../configs/commands/put-secret.command';
+import { putSecret } from '../secrets/commands/put-secret.command';
 import { mintApiKey } from '../projects/api-key';
 import { createProject } from '../projects/commands/create-project.command';
-import { purposeOf } from '../secrets/encrypted-secrets';
+import { purposeOf } from '../secrets/core/encrypted-secrets';
 
 const { apiKey, hash, hint } = mintApiKey('shop');
 const partial = { 'X-Config-Partial': 'true' };
@@ -20,9 +20,9 @@ beforeAll(async () => {
   const project = { projectId: 'shop', name: 'shop', description: null, apiKeyHash: hash, apiKeyHint: hint };
   machine.run(createProject, project, root);
   addConfig(machine, 'shop', 'flags', 's1', '{"on":true}');
-  const place = { projectId: 'shop', name: 'password', version: 1 };
-  const sealed = new Sealing([{ kid: 'a', secret: 'a mistyped key' }]).seal('value', purposeOf(place));
-  machine.run(putSecret, { ...place, sealed, expectedVersion: null, checkedIndex: machine.index }, root);
+  const secret = { projectId: 'shop', name: 'password', version: 1 };
+  const sealed = new StringCipher([{ kid: 'a', secret: 'a mistyped key' }]).encrypt('value', purposeOf(secret));
+  machine.run(putSecret, { ...secret, sealed, expectedVersion: null, checkedIndex: machine.index }, root);
   const schema = { schemaId: 's1', closure: [{ schemaId: 's1', version: 1 }] };
   const content = { content: '{"$secret":"password"}', secrets: '{"password":1}' };
   machine.run(createConfig, { projectId: 'shop', key: 'db', ...schema, ...content }, root);

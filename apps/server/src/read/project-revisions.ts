@@ -14,7 +14,7 @@ export interface ProjectRevision {
   readonly index: number;
 }
 
-const mostKept = 10_000;
+const maxEntries = 10_000;
 
 /**
  * Tracks each project's current revision. Every config change, including a deletion, creates a new one. The rows are
@@ -22,25 +22,27 @@ const mostKept = 10_000;
  */
 @Injectable()
 export class ProjectRevisions {
-  readonly #revisions = new LRUCache<string, ProjectRevision & { readonly project: ProjectEntity }>({ max: mostKept });
+  readonly #revisions = new LRUCache<string, ProjectRevision & { readonly project: ProjectEntity }>({
+    max: maxEntries,
+  });
 
   constructor(
     private readonly consensus: ConsensusService,
     events: DomainEvents,
   ) {
     onConfigChanges(events, (projectId, { index }) => {
-      const kept = this.#revisions.peek(projectId);
-      if (kept) this.#revisions.set(projectId, { ...kept, index });
+      const cached = this.#revisions.peek(projectId);
+      if (cached) this.#revisions.set(projectId, { ...cached, index });
     });
     events.onReplaced(() => this.#revisions.clear());
   }
 
   of(projectId: string): ProjectRevision {
     const project = this.consensus.state.of(projects).get(projectId) ?? reject('project-not-found');
-    const kept = this.#revisions.get(projectId);
-    if (kept?.project === project) return kept;
+    const cached = this.#revisions.get(projectId);
+    if (cached?.project === project) return cached;
     // The project row itself may have changed more recently than its configs.
-    const index = kept ? Math.max(kept.index, project.modIndex) : this.#lastChange(project);
+    const index = cached ? Math.max(cached.index, project.modIndex) : this.#lastChange(project);
     const revision = { index, project };
     this.#revisions.set(projectId, revision);
     return revision;

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Deadline } from '../common/deadline';
-import { readConsistencyOf } from '../common/http/read-query';
+import { parseReadConsistency } from '../common/http/read-query';
 import type { ContextRequest, ReadConsistency } from '../common/http/request-context';
 import { linearizable } from '../common/http/request-context';
 import { ConsensusService } from '../consensus/consensus.service';
@@ -24,7 +24,7 @@ export class ReadAdmission {
    */
   async admit(request: ContextRequest, apiKey: string): Promise<void> {
     const { context } = request;
-    await this.#waitForRead(readConsistencyOf(request), apiKey, context.deadline);
+    await this.#waitForRead(parseReadConsistency(request), apiKey, context.deadline);
     // Authentication reads the key from here, whether it came in the path or the header.
     request.params['apiKey'] = apiKey;
     context.apiKeyProjectId = await this.authentication.authenticate(request);
@@ -36,8 +36,8 @@ export class ReadAdmission {
    * needed because an unknown key may have just been created on another node.
    */
   async #waitForRead(read: ReadConsistency, apiKey: string, deadline: Deadline): Promise<void> {
-    const waits = read.minIndex !== null && read.minIndex > this.consensus.appliedIndex;
-    if (waits && this.apiKeys.projectOf(apiKey) === undefined) {
+    const mustWait = read.minIndex !== null && read.minIndex > this.consensus.appliedIndex;
+    if (mustWait && this.apiKeys.projectOf(apiKey) === undefined) {
       await this.consensus.barrier(linearizable, deadline);
       if (this.apiKeys.projectOf(apiKey) === undefined) return;
     }

@@ -1,8 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { ServerResponse } from 'node:http';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
-import { allowanceHeaders, rateLimited, tellAllowance } from '../limits/rate-limited';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { rateLimitHeaders, rateLimited, setRateLimitHeaders } from '../limits/rate-limited';
 import type { RequestLimit } from '../limits/request-limit';
 import { RequestLimits } from '../limits/request-limits';
 import { hashApiKey } from '../projects/api-key';
@@ -16,15 +16,15 @@ const unlimited: readonly Header[] = [];
 export class ReadLimit {
   readonly #limit: RequestLimit | undefined;
 
-  constructor(limits: RequestLimits, @Inject(ENVIRONMENT) { rateLimitRead }: Pick<Environment, 'rateLimitRead'>) {
-    this.#limit = limits.aMinute('key', rateLimitRead);
+  constructor(limits: RequestLimits, @Inject(SETTINGS) { rateLimitRead }: Pick<Settings, 'rateLimitRead'>) {
+    this.#limit = limits.perMinute('key', rateLimitRead);
   }
 
   /** Counts the read and sets the rate limit headers. Rejects with `rate-limited` if the limit is exceeded. */
   async count(apiKey: string, response: Pick<ServerResponse, 'setHeader'> | undefined): Promise<void> {
     if (!this.#limit) return;
     const allowance = await this.#limit.consume(hashApiKey(apiKey));
-    if (response) tellAllowance(response, allowance);
+    if (response) setRateLimitHeaders(response, allowance);
     if (!allowance.isAllowed) throw rateLimited(allowance.resetMs);
   }
 
@@ -35,6 +35,6 @@ export class ReadLimit {
   countNow(apiKey: string): readonly Header[] | undefined {
     if (!this.#limit) return unlimited;
     const allowance = this.#limit.consumeNow(hashApiKey(apiKey));
-    return allowance && allowanceHeaders(allowance);
+    return allowance && rateLimitHeaders(allowance);
   }
 }

@@ -1,5 +1,5 @@
 import { reject } from '../common/problems/rejected';
-import { isApiKey, isMeantAsApiKey } from '../projects/api-key';
+import { isApiKey, hasApiKeyPrefix } from '../projects/api-key';
 
 /** The target of a read: an API key and a config key. A null key means all configs. */
 export interface ReadTarget {
@@ -11,7 +11,7 @@ export interface ReadTarget {
 type Header = string | readonly string[] | undefined;
 
 /** `both`: there is an API key in the header and in the path. `none`: there is none in either. */
-type Misplaced = 'both' | 'none';
+type ApiKeyProblem = 'both' | 'none';
 
 /**
  * With the `X-API-Key` header, the path is `/v1/read/{key}` or `/v1/read`. Without it, the first segment is the API
@@ -20,22 +20,22 @@ type Misplaced = 'both' | 'none';
  * Two API keys are rejected. If the header is set and the first segment looks like an API key, the client has probably
  * sent its key twice. A config whose key looks like an API key can therefore be read only without the header.
  */
-export function findTarget(header: Header, first?: string, second?: string): ReadTarget | Misplaced {
+export function findTarget(header: Header, first?: string, second?: string): ReadTarget | ApiKeyProblem {
   if (header !== undefined) {
-    const isTwice = second !== undefined || (first !== undefined && isApiKey(first));
-    return isTwice ? 'both' : { apiKey: String(header), key: first ?? null };
+    const hasTwoKeys = second !== undefined || (first !== undefined && isApiKey(first));
+    return hasTwoKeys ? 'both' : { apiKey: String(header), key: first ?? null };
   }
-  const hasKey = first !== undefined && (second !== undefined || isMeantAsApiKey(first));
+  const hasKey = first !== undefined && (second !== undefined || hasApiKeyPrefix(first));
   return hasKey ? { apiKey: first, key: second ?? null } : 'none';
 }
 
 /** A watch covers a whole project, so its path can contain only an API key. */
-export function findWatchTarget(header: Header, inPath?: string): ReadTarget | Misplaced {
-  return header !== undefined && inPath !== undefined ? 'both' : findTarget(header, inPath);
+export function findWatchTarget(header: Header, pathApiKey?: string): ReadTarget | ApiKeyProblem {
+  return header !== undefined && pathApiKey !== undefined ? 'both' : findTarget(header, pathApiKey);
 }
 
 /** Returns the target, or rejects with an explanation of where to send the API key. */
-export function requireTarget(target: ReadTarget | Misplaced): ReadTarget {
+export function requireTarget(target: ReadTarget | ApiKeyProblem): ReadTarget {
   if (target === 'none')
     reject('invalid-api-key', 'Send the API key in the header X-API-Key or as the next part of the path.');
   if (target === 'both')

@@ -52,11 +52,11 @@ describe('the read API', () => {
     });
 
     it('is awaited with a valid API key, even one just created on another node', async () => {
-      const far = onFarIndex(() => Promise.resolve(0));
+      const barrier = onFarIndex(() => Promise.resolve(0));
       await get(path(apiKey)).expect(200);
-      expect(far).toHaveBeenCalledTimes(1);
+      expect(barrier).toHaveBeenCalledTimes(1);
       const fresh = mintApiKey('shop');
-      far.mockImplementation((read) => {
+      barrier.mockImplementation((read) => {
         const project = { projectId: 'new', name: 'new', description: null, apiKeyHash: fresh.hash, apiKeyHint: 'x' };
         if (read.minIndex === null) machine.run(createProject, project, root);
         return Promise.resolve(0);
@@ -71,17 +71,17 @@ describe('the read API', () => {
     command: CommandDefinition<Payload, Result>,
     payload: Payload,
   ): void {
-    const { outcome, events: told } = machine.append(command, payload, root);
+    const { outcome, events: emitted } = machine.append(command, payload, root);
     expect(outcome).toMatchObject({ status: 'applied' });
-    events.publish(told);
+    events.publish(emitted);
   }
 
-  const at = { projectId: 'shop', key: 'app' };
+  const target = { projectId: 'shop', key: 'app' };
   const changes: Readonly<Record<string, () => void>> = {
     'a new config': () => apply(createConfig, { projectId: 'shop', key: 'db', schemaId: 's1', content: '1', closure }),
     'an update': () =>
       apply(updateConfig, {
-        ...at,
+        ...target,
         schemaId: 's1',
         content: '1',
         closure,
@@ -89,8 +89,8 @@ describe('the read API', () => {
         ...noPrecondition,
       }),
     'a rollback': () =>
-      apply(rollbackConfig, { ...at, schemaId: 's1', content, closure, targetVersion: 1, ...noPrecondition }),
-    'a deletion': () => apply(deleteConfig, { ...at, ...noPrecondition }),
+      apply(rollbackConfig, { ...target, schemaId: 's1', content, closure, targetVersion: 1, ...noPrecondition }),
+    'a deletion': () => apply(deleteConfig, { ...target, ...noPrecondition }),
   };
 
   describe('reading one config', () => {
@@ -204,7 +204,7 @@ describe('the read API', () => {
     it('derives the same ETag from the rows alone, without events', async () => {
       for (const change of Object.values(changes)) change();
       apply(updateProject, { projectId: 'shop', name: 'shop 2', ifMatch: null });
-      apply(createConfig, { ...at, schemaId: 's1', content: '3', closure });
+      apply(createConfig, { ...target, schemaId: 's1', content: '3', closure });
       const { headers } = await project();
       const fresh = new ProjectRevisions(aConsensus(machine).consensus, new DomainEvents());
       expect(`"${fresh.of('shop').index}"`).toBe(headers['etag']);
@@ -236,8 +236,8 @@ describe('the read API', () => {
     const authenticate = authentication.authenticate.bind(authentication);
     jest.spyOn(authentication, 'authenticate').mockImplementation(async (incoming) => {
       const projectId = await authenticate(incoming);
-      const replaced = { projectId: 'shop', apiKeyHash: next.hash, apiKeyHint: next.hint, graceMs: 0, ifMatch: null };
-      if (machine.state.of(apiKeys).get(next.hash) === undefined) apply(regenerateApiKey, replaced);
+      const rotation = { projectId: 'shop', apiKeyHash: next.hash, apiKeyHint: next.hint, graceMs: 0, ifMatch: null };
+      if (machine.state.of(apiKeys).get(next.hash) === undefined) apply(regenerateApiKey, rotation);
       return projectId;
     });
     expect((await get(`/${apiKey}/app`).expect(401)).body.code).toBe('invalid-api-key');

@@ -7,7 +7,7 @@ import { ReadEndpoint } from './read-endpoint';
 import { ReadRoute } from './read.docs';
 import { ReadConfigQuery, ReadProjectQuery } from './read.dto';
 
-const both = 'Requests that also send the X-API-Key header are rejected.';
+const duplicateKeyNote = 'Requests that also send the X-API-Key header are rejected.';
 
 /** The public read API. Authenticates with an API key in the path or in a header. */
 @ApiTags('Read')
@@ -22,11 +22,11 @@ export class ReadController {
     summary: 'Read all configs of a project',
     description:
       'Returns a consistent snapshot of all configs, as of a single log index. Send the API key in the X-API-Key header.',
-    answers: 'project',
+    returns: 'project',
     credential: 'header',
   })
   project(@Query() query: ReadProjectQuery, @Req() request: ContextRequest, @Res() response: Response) {
-    return this.endpoint.answer(request, response, query, []);
+    return this.endpoint.handle(request, response, query, []);
   }
 
   @Get(':apiKeyOrKey')
@@ -38,7 +38,7 @@ export class ReadController {
       'header, the segment is the API key and the response is a snapshot of all configs. If the header is set ' +
       'and the segment also looks like an API key, the request is rejected. To read a config whose key looks ' +
       'like an API key, use `/v1/read/{apiKey}/{key}`.',
-    answers: 'either',
+    returns: 'either',
     credential: 'either',
   })
   configOrProject(
@@ -47,15 +47,15 @@ export class ReadController {
     @Req() request: ContextRequest,
     @Res() response: Response,
   ) {
-    return this.endpoint.answer(request, response, query, [apiKeyOrKey]);
+    return this.endpoint.handle(request, response, query, [apiKeyOrKey]);
   }
 
   @Get(':apiKey/:key')
   @ReadRoute({
     operationId: 'readConfig',
     summary: 'Read one config',
-    description: `Takes the API key in the path. Prefer the X-API-Key header, because proxies may log the path. ${both}`,
-    answers: 'config',
+    description: `Takes the API key in the path. Prefer the X-API-Key header, because proxies may log the path. ${duplicateKeyNote}`,
+    returns: 'config',
     credential: 'path',
   })
   config(
@@ -65,6 +65,6 @@ export class ReadController {
     @Req() request: ContextRequest,
     @Res() response: Response,
   ) {
-    return this.endpoint.answer(request, response, query, [apiKey, key]);
+    return this.endpoint.handle(request, response, query, [apiKey, key]);
   }
 }

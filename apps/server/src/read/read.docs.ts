@@ -49,14 +49,14 @@ export interface ReadRouteDocs {
   readonly operationId: string;
   readonly summary: string;
   readonly description: string;
-  readonly answers: keyof typeof shapes;
+  readonly returns: keyof typeof shapes;
   /** Where the API key is sent. */
   readonly credential: 'header' | 'path' | 'either';
 }
 
 /** Documents one route of the read API. */
-export function ReadRoute({ operationId, summary, description, answers, credential }: ReadRouteDocs) {
-  const schema = answers === 'project' ? project : { anyOf: [...shapes[answers]] };
+export function ReadRoute({ operationId, summary, description, returns, credential }: ReadRouteDocs) {
+  const schema = returns === 'project' ? project : { anyOf: [...shapes[returns]] };
   return applyDecorators(
     ApiExtraModels(ReadConfigDto, ReadSnapshotDto),
     ApiOperation({ operationId, summary, description, security: security[credential] }),
@@ -66,14 +66,14 @@ export function ReadRoute({ operationId, summary, description, answers, credenti
       description: 'The ETag of an earlier response, in any encoding. Returns 304 if nothing has changed.',
       schema: { type: 'string' },
     }),
-    ...(answers === 'config' ? [] : [ApiHeader(partialHeader)]),
+    ...(returns === 'config' ? [] : [ApiHeader(partialHeader)]),
     ApiResponse({ status: 200, description: 'OK', headers, content: { 'application/json': { schema } } }),
     ApiResponse({ status: 304, description: 'Not modified. The response has no body.', headers }),
     Problems(
       'secrets-key-missing',
       'validation-failed',
       'invalid-api-key',
-      ...(answers === 'project' ? [] : (['config-not-found'] as const)),
+      ...(returns === 'project' ? [] : (['config-not-found'] as const)),
       'rate-limited',
       'internal-error',
       'no-leader',

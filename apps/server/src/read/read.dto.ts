@@ -2,13 +2,13 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsOptional, Matches } from 'class-validator';
 import { indexPattern, ReadQuery } from '../common/http/read-query';
 import { keyPattern } from '../configs/config.rules';
-import type { TrueOrFalse } from '../common/http/true-or-false';
-import { TakesTrueOrFalse } from '../common/http/true-or-false';
+import type { BooleanString } from '../common/http/true-or-false';
+import { BooleanStringProperty } from '../common/http/true-or-false';
 import { AnyJson } from '../schemas/any-json';
 
 const key = keyPattern.source.slice(1, -1);
 /** Matches a comma-separated list of config keys. */
-export const keyList = new RegExp(`^${key}(,${key}){0,199}$`);
+export const keyListPattern = new RegExp(`^${key}(,${key}){0,199}$`);
 
 export class ReadProjectQuery extends ReadQuery {
   @ApiPropertyOptional({
@@ -18,13 +18,13 @@ export class ReadProjectQuery extends ReadQuery {
       'exist are omitted. Defaults to all configs.',
   })
   @IsOptional()
-  @Matches(keyList, { message: 'keys must be a comma-separated list of at most 200 config keys' })
+  @Matches(keyListPattern, { message: 'keys must be a comma-separated list of at most 200 config keys' })
   readonly keys?: string;
 }
 
 export class ReadConfigQuery extends ReadProjectQuery {
-  @TakesTrueOrFalse('false', 'If true, returns only the content of a single config, without its key and version.')
-  readonly raw?: TrueOrFalse;
+  @BooleanStringProperty('false', 'If true, returns only the content of a single config, without its key and version.')
+  readonly raw?: BooleanString;
 
   @ApiPropertyOptional({
     type: 'integer',

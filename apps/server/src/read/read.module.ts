@@ -1,17 +1,17 @@
 import { Module } from '@nestjs/common';
 import { AuthModule } from '../auth/auth.module';
 import { ProjectsModule } from '../projects/projects.module';
-import { SecretValues } from '../secrets/secret-values';
-import { SecretsModule } from '../secrets/secrets.module';
+import { SecretValues } from '../secrets/core/secret-values';
+import { SecretsCoreModule } from '../secrets/core/secrets-core.module';
 import { DomainEvents } from '../consensus/domain-events';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { FastReads } from './fast/fast-reads';
 import { FastWatches } from './fast/fast-watches';
 import { NodeReadSource } from './fast/node-read-source';
 import { fastReadSettings } from './fast/plain-requests';
 import { SampledReads } from './fast/sampled-reads';
-import { PreparedAnswers } from './prepared-answers';
+import { ResponseCache } from './response-cache';
 import { ProjectRevisions } from './project-revisions';
 import { ReadAdmission } from './read-admission';
 import { ReadEndpoint } from './read-endpoint';
@@ -23,21 +23,21 @@ import { ReadWorkers } from './workers/read-workers';
 import { ChangeRing } from './watch/change-ring';
 import { MemberWatchController } from './watch/member-watch.controller';
 import { MemberWatches } from './watch/member-watches';
-import { WaitingReads } from './watch/waiting-reads';
+import { LongPolls } from './watch/long-polls';
 import { WatchEndpoint } from './watch/watch-endpoint';
 import { WatchController } from './watch/watch.controller';
 import { WatchStreams } from './watch/watch-streams';
 import { Watchers } from './watch/watchers';
 
 @Module({
-  imports: [AuthModule, ProjectsModule, SecretsModule],
+  imports: [AuthModule, ProjectsModule, SecretsCoreModule],
   controllers: [ReadController, WatchController, MemberWatchController],
   providers: [
     ReadAdmission,
     ReadLimit,
     ReadEndpoint,
     ReadService,
-    PreparedAnswers,
+    ResponseCache,
     ProjectRevisions,
     NodeReadSource,
     SampledReads,
@@ -45,12 +45,12 @@ import { Watchers } from './watch/watchers';
       provide: FastReads,
       useFactory: (
         source: NodeReadSource,
-        prepared: PreparedAnswers,
+        prepared: ResponseCache,
         reads: SampledReads,
         limit: ReadLimit,
-        environment: Environment,
-      ) => new FastReads(source, prepared, reads, limit, fastReadSettings(environment)),
-      inject: [NodeReadSource, PreparedAnswers, SampledReads, ReadLimit, ENVIRONMENT],
+        settings: Settings,
+      ) => new FastReads(source, prepared, reads, limit, fastReadSettings(settings)),
+      inject: [NodeReadSource, ResponseCache, SampledReads, ReadLimit, SETTINGS],
     },
     FastWatches,
     ReadFeed,
@@ -59,11 +59,11 @@ import { Watchers } from './watch/watchers';
     WatchEndpoint,
     WatchStreams,
     Watchers,
-    WaitingReads,
+    LongPolls,
     {
       provide: ChangeRing,
       useFactory: (events: DomainEvents, secrets: SecretValues) =>
-        ChangeRing.from(events, undefined, (config) => secrets.tryFill(config)?.content ?? null),
+        ChangeRing.from(events, undefined, (config) => secrets.tryResolve(config)?.content ?? null),
       inject: [DomainEvents, SecretValues],
     },
   ],

@@ -9,7 +9,7 @@ import { Circuit } from '../common/resilience/circuit';
 import { RedisConnection } from './redis-connection';
 
 /** A fake Redis that, like the real one, echoes the arguments of a disabled or unknown command in its error. */
-const repeating = (known: readonly string[]): Server =>
+const createEchoingServer = (known: readonly string[]): Server =>
   createServer((socket) => {
     socket.on('error', () => undefined);
     socket.on('data', (bytes) => {
@@ -24,18 +24,25 @@ const repeating = (known: readonly string[]): Server =>
     });
   });
 
-const bounds = { timeoutMs: 60_000, attempts: 1, failures: 3, restMs: [10, 10], atOnce: 1, waiting: 0 } as const;
-const aCircuit = (): Circuit => new Circuit({ to: 'redis', use: 'test', ...bounds });
+const options = {
+  timeoutMs: 60_000,
+  attempts: 1,
+  failures: 3,
+  cooldownMs: [10, 10],
+  maxConcurrent: 1,
+  maxQueued: 0,
+} as const;
+const createCircuit = (): Circuit => new Circuit({ to: 'redis', use: 'test', ...options });
 
 describe('the error for an unknown Redis command', () => {
   let server: Server;
   let redis: RedisConnection;
 
   async function connectTo(known: readonly string[], event: 'ready' | 'close'): Promise<void> {
-    server = repeating(known).listen(0, '127.0.0.1');
+    server = createEchoingServer(known).listen(0, '127.0.0.1');
     await once(server, 'listening');
     const url = `redis://shop:hidden-word@127.0.0.1:${(server.address() as AddressInfo).port}`;
-    redis = new RedisConnection({ url, ca: null, name: 'test' }, aCircuit());
+    redis = new RedisConnection({ url, ca: null, name: 'test' }, createCircuit());
     const settled = new Promise((resolve) => redis.client.once(event, resolve));
     redis.connect();
     await settled;
@@ -48,13 +55,13 @@ describe('the error for an unknown Redis command', () => {
 
   it('does not contain the password that Redis echoes', async () => {
     await connectTo([], 'close');
-    expect(redis.refusal).toBe("ERR unknown command 'auth'");
+    expect(redis.lastError).toBe("ERR unknown command 'auth'");
   });
 
   it('does not contain the config that Redis echoes and ioredis attaches', async () => {
     await connectTo(['auth', 'info', 'client'], 'ready');
     const error: unknown = await redis.run((client) => client.set('app', 'hidden-word')).catch((reason) => reason);
-    expect(redis.refusal).toBe("ERR unknown command 'set'");
+    expect(redis.lastError).toBe("ERR unknown command 'set'");
     expect(inspect(error)).toContain('unknown command');
     expect(inspect(error)).not.toContain('hidden-word');
   });
@@ -70,7 +77,7 @@ describe('Redis over TLS', () => {
     await once(server, 'listening');
     const connected = once(server, 'secureConnection') as Promise<[TLSSocket & { servername: string | false }]>;
     const url = `rediss://${host}:${(server.address() as AddressInfo).port}`;
-    const redis = new RedisConnection({ url, ca: authority.ca, name: 'test' }, aCircuit());
+    const redis = new RedisConnection({ url, ca: authority.ca, name: 'test' }, createCircuit());
     redis.connect();
     const [socket] = await connected;
     expect(socket.servername).toBe(name);

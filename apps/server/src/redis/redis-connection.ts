@@ -4,7 +4,7 @@ import type { ChainableCommander } from 'ioredis';
 import type { Circuit } from '../common/resilience/circuit';
 import { inSpan } from '../common/tracing';
 
-export interface RedisPlace {
+export interface RedisOptions {
   readonly url: string;
   /** The CA certificates for verifying Redis, in PEM format. */
   readonly ca: string | null;
@@ -13,10 +13,10 @@ export interface RedisPlace {
 }
 
 /** Close the connection if Redis does not reply in time. Nothing else detects a dead peer. */
-const answerMs = 3_000;
-const longestPauseMs = 3_000;
+const replyTimeoutMs = 3_000;
+const maxBackoffMs = 3_000;
 /** How long to wait for a connection to close after disconnecting. */
-const endMs = 100;
+const disconnectTimeoutMs = 100;
 
 /**
  * A Redis connection that reconnects automatically. While it is down, commands fail immediately instead of queueing.
@@ -24,10 +24,10 @@ const endMs = 100;
 export class RedisConnection {
   readonly #client: Redis;
   #isSettled = false;
-  #refusal: string | undefined;
+  #lastError: string | undefined;
 
   constructor(
-    { url, ca, name }: RedisPlace,
+    { url, ca, name }: RedisOptions,
     private readonly circuit: Circuit,
   ) {
     this.#client = new Redis(url, {
@@ -35,33 +35,33 @@ export class RedisConnection {
       enableOfflineQueue: false,
       maxRetriesPerRequest: 0,
       autoResendUnfulfilledCommands: false,
-      connectTimeout: answerMs,
-      socketTimeout: answerMs,
-      disconnectTimeout: endMs,
+      connectTimeout: replyTimeoutMs,
+      socketTimeout: replyTimeoutMs,
+      disconnectTimeout: disconnectTimeoutMs,
       connectionName: name,
       disableClientInfo: true,
-      retryStrategy: (times) => pauseMs(times),
-      ...tlsOf(url, ca),
+      retryStrategy: (times) => backoffMs(times),
+      ...tlsOptions(url, ca),
     });
     for (const event of ['ready', 'close']) this.#client.on(event, () => (this.#isSettled = true));
     this.#client.on('close', () => dropStaleTimer(this.#client));
     // Subscribers react to `close`. Without this listener, ioredis would print the error.
-    this.#client.on('error', (error: Error) => (this.#refusal = withoutArguments(error).message));
+    this.#client.on('error', (error: Error) => (this.#lastError = withoutArguments(error).message));
   }
 
   /** Whether Redis is connected and its circuit is closed. */
-  get isWell(): boolean {
+  get isHealthy(): boolean {
     return this.#client.status === 'ready' && this.circuit.status === 'closed';
   }
 
   /** False during the first connection attempt. */
-  get isAway(): boolean {
-    return this.#isSettled && !this.isWell;
+  get isUnavailable(): boolean {
+    return this.#isSettled && !this.isHealthy;
   }
 
   /** The last Redis or connection error, or a generic reason if there was none. */
-  get refusal(): string {
-    return this.#refusal ?? (this.#client.status === 'ready' ? 'timed out' : 'the connection closed');
+  get lastError(): string {
+    return this.#lastError ?? (this.#client.status === 'ready' ? 'timed out' : 'the connection closed');
   }
 
   get client(): Redis {
@@ -91,20 +91,20 @@ export class RedisConnection {
   /** Rejects when Redis returns an error or is unavailable. */
   run<Result>(commands: (client: Redis) => Promise<Result>): Promise<Result> {
     const { use } = this.circuit.options;
-    const ask = (): Promise<Result> => this.#noteRefusal(commands(this.#client));
-    return this.circuit.run(() => inSpan(`redis ${use}`, { 'db.system.name': 'redis' }, ask));
+    const send = (): Promise<Result> => this.#recordError(commands(this.#client));
+    return this.circuit.run(() => inSpan(`redis ${use}`, { 'db.system.name': 'redis' }, send));
   }
 
-  async #noteRefusal<Result>(answer: Promise<Result>): Promise<Result> {
+  async #recordError<Result>(reply: Promise<Result>): Promise<Result> {
     try {
-      const result = await answer;
-      this.#refusal = undefined;
+      const result = await reply;
+      this.#lastError = undefined;
       return result;
     } catch (error) {
-      const told = withoutArguments(error);
+      const redacted = withoutArguments(error);
       // While disconnected, keep the error that caused the disconnect: it says more than "not connected".
-      if (this.#client.status === 'ready') this.#refusal = told.message;
-      throw told;
+      if (this.#client.status === 'ready') this.#lastError = redacted.message;
+      throw redacted;
     }
   }
 
@@ -113,17 +113,17 @@ export class RedisConnection {
     return this.run(async (client) => {
       const pipeline = client.pipeline();
       commands(pipeline);
-      const answers = (await pipeline.exec()) ?? [];
-      return answers.map(([error, answer]) => {
+      const replies = (await pipeline.exec()) ?? [];
+      return replies.map(([error, reply]) => {
         if (error) throw error;
-        return answer;
+        return reply;
       });
     });
   }
 }
 
 /** Sets SNI, which a server with several certificates or a proxy in front of several servers needs. */
-function tlsOf(url: string, ca: string | null) {
+function tlsOptions(url: string, ca: string | null) {
   const { protocol, hostname } = new URL(url);
   if (protocol !== 'rediss:') return {};
   // SNI must not be an IP address (RFC 6066, 3).
@@ -151,4 +151,4 @@ function dropStaleTimer(client: Redis): void {
 }
 
 /** Exponential backoff with jitter, so that nodes that lost the same Redis do not reconnect together. */
-const pauseMs = (times: number): number => Math.min(longestPauseMs, 50 * 2 ** times) * (0.5 + Math.random() / 2);
+const backoffMs = (times: number): number => Math.min(maxBackoffMs, 50 * 2 ** times) * (0.5 + Math.random() / 2);

@@ -1,41 +1,41 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { CircuitOptions } from '../common/resilience/circuit';
 import { Circuits } from '../common/resilience/circuits';
 import { RedisConnection } from './redis-connection';
 
-type Use = Omit<CircuitOptions, 'to'>;
-type RedisSettings = Pick<Environment, 'redisUrl' | 'redisTlsCa' | 'redisMirror' | 'nodeId'>;
+type ConnectionPolicy = Omit<CircuitOptions, 'to'>;
+type RedisSettings = Pick<Settings, 'redisUrl' | 'redisTlsCa' | 'redisMirror' | 'nodeId'>;
 
 /**
  * Requests may wait for these commands, so the timeout is short. They are not retried, because the next sync follows
  * soon.
  */
-const forLimits: Use = {
+const limitsPolicy: ConnectionPolicy = {
   use: 'limits',
   timeoutMs: 50,
   attempts: 1,
   failures: 3,
-  restMs: [250, 5_000],
-  atOnce: 64,
-  waiting: 0,
+  cooldownMs: [250, 5_000],
+  maxConcurrent: 64,
+  maxQueued: 0,
 };
 /** These commands may be large, and no request waits for them. */
-const forMirror: Use = {
+const mirrorPolicy: ConnectionPolicy = {
   use: 'mirror',
   timeoutMs: 2_500,
   attempts: 3,
   failures: 3,
-  restMs: [250, 5_000],
-  atOnce: 1,
-  waiting: 8,
+  cooldownMs: [250, 5_000],
+  maxConcurrent: 1,
+  maxQueued: 8,
 };
 
 /** A Redis that rejects writes still answers pings, so it must stay healthy this long to count as recovered. */
-const wellForMs = 3_000;
+const recoveryDelayMs = 3_000;
 
 /**
  * This node's Redis connections, if any are configured. Each purpose has its own, so that mirroring a large config
@@ -45,23 +45,23 @@ const wellForMs = 3_000;
 export class RedisConnections implements OnApplicationBootstrap, OnModuleDestroy {
   readonly limits: RedisConnection | undefined;
   readonly mirror: RedisConnection | undefined;
-  #isAwayTold = false;
-  #wellSoon: NodeJS.Timeout | undefined;
+  #isOutageLogged = false;
+  #recoveryTimer: NodeJS.Timeout | undefined;
   #isStopped = false;
 
   constructor(
-    @Inject(ENVIRONMENT) settings: RedisSettings,
+    @Inject(SETTINGS) settings: RedisSettings,
     circuits: Circuits,
     private readonly logger: PinoLogger,
   ) {
     const { redisUrl: url, redisTlsCa: ca, redisMirror, nodeId } = settings;
     if (url === null) return;
-    const open = (options: Use): RedisConnection => {
+    const open = (options: ConnectionPolicy): RedisConnection => {
       const circuit = circuits.add({ to: 'redis', ...options });
       return new RedisConnection({ url, ca, name: `config-guardian:${nodeId}:${options.use}` }, circuit);
     };
-    this.limits = open(forLimits);
-    if (redisMirror) this.mirror = open(forMirror);
+    this.limits = open(limitsPolicy);
+    if (redisMirror) this.mirror = open(mirrorPolicy);
     for (const connection of this.all) connection.onChange(() => this.#logAvailability());
   }
 
@@ -70,9 +70,9 @@ export class RedisConnections implements OnApplicationBootstrap, OnModuleDestroy
   }
 
   /** Why Redis is unavailable. */
-  get refusal(): string {
-    const away = this.all.find(({ isWell }) => !isWell) ?? this.limits;
-    return away?.refusal ?? '';
+  get lastError(): string {
+    const unhealthy = this.all.find(({ isHealthy }) => !isHealthy) ?? this.limits;
+    return unhealthy?.lastError ?? '';
   }
 
   onApplicationBootstrap(): void {
@@ -81,29 +81,30 @@ export class RedisConnections implements OnApplicationBootstrap, OnModuleDestroy
 
   onModuleDestroy(): void {
     this.#isStopped = true;
-    clearTimeout(this.#wellSoon);
+    clearTimeout(this.#recoveryTimer);
     for (const connection of this.all) connection.end();
   }
 
   #logAvailability(): void {
     if (this.#isStopped) return;
-    if (!this.#isAwayTold && this.all.some(({ isAway }) => isAway)) {
-      this.#isAwayTold = true;
+    if (!this.#isOutageLogged && this.all.some(({ isUnavailable }) => isUnavailable)) {
+      this.#isOutageLogged = true;
       this.logger.warn(
-        `Redis is unavailable (${this.refusal}); rate limits are enforced per node and the mirror is paused`,
+        `Redis is unavailable (${this.lastError}); rate limits are enforced per node and the mirror is paused`,
       );
     }
-    clearTimeout(this.#wellSoon);
-    if (this.#isAwayTold && this.#areWell) this.#wellSoon = setTimeout(() => this.#tellWell(), wellForMs).unref();
+    clearTimeout(this.#recoveryTimer);
+    if (this.#isOutageLogged && this.#areHealthy)
+      this.#recoveryTimer = setTimeout(() => this.#logRecovery(), recoveryDelayMs).unref();
   }
 
-  get #areWell(): boolean {
-    return this.all.every(({ isWell }) => isWell);
+  get #areHealthy(): boolean {
+    return this.all.every(({ isHealthy }) => isHealthy);
   }
 
-  #tellWell(): void {
-    if (this.#isStopped || !this.#areWell) return;
-    this.#isAwayTold = false;
+  #logRecovery(): void {
+    if (this.#isStopped || !this.#areHealthy) return;
+    this.#isOutageLogged = false;
     this.logger.info('Redis is available again');
   }
 }

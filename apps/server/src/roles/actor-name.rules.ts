@@ -19,12 +19,12 @@ export function actorName(
 ): string | null {
   const actor = actorId === null ? undefined : state.of(users).get(actorId);
   if (!actor) return null;
-  const isKnown = actor.id === reader.actorId || knowsAddress(state, reader, actor, projectIds);
+  const showsEmail = actor.id === reader.actorId || canSeeEmail(state, reader, actor, projectIds);
   // Do not use the self-chosen name, which would allow impersonation.
-  return isKnown ? actor.email : actor.email.slice(0, actor.email.lastIndexOf('@'));
+  return showsEmail ? actor.email : actor.email.slice(0, actor.email.lastIndexOf('@'));
 }
 
-function knowsAddress(
+function canSeeEmail(
   state: StateView,
   reader: Caller,
   { id: actorId }: UserEntity,

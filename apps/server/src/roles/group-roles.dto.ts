@@ -1,6 +1,6 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { IsIn, IsString, Length, Matches } from 'class-validator';
-import { visible } from '../common/http/is-name';
+import { visibleCharacter } from '../common/http/is-name';
 import { StampedDto } from '../common/http/stamped.dto';
 import type { RoleName } from './role.entity';
 import { roleNames } from './role.rules';
@@ -31,7 +31,7 @@ export class SetGroupRoleDto extends GroupRoleChangeDto {
   @IsString()
   @Length(1, 250)
   @Matches(/^[^\p{Cc}]*$/u, { message: 'must not contain control characters' })
-  @Matches(visible, { message: 'must not be blank' })
+  @Matches(visibleCharacter, { message: 'must not be blank' })
   readonly group: string;
 }
 

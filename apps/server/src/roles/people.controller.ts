@@ -7,7 +7,7 @@ import { Requires } from '../consensus/access.decorators';
 import { ConsensusService } from '../consensus/consensus.service';
 import { anyUser } from '../users/users.permissions';
 import { PeopleDto, PeopleQuery } from './people.dto';
-import { namesOf } from './people.rules';
+import { findDisplayNames } from './people.rules';
 
 @ApiTags('Users')
 @ApiBearerAuth()
@@ -26,6 +26,6 @@ export class PeopleController {
   })
   @Reads(PeopleDto, { list: true, problems: ['forbidden'] })
   get(@Query() { ids }: PeopleQuery, @Ctx() context: RequestContext): PeopleDto {
-    return { items: namesOf(this.consensus.state, context, [...new Set(ids.split(','))]) };
+    return { items: findDisplayNames(this.consensus.state, context, [...new Set(ids.split(','))]) };
   }
 }

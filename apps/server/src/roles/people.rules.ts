@@ -1,6 +1,6 @@
 import type { Caller } from '../common/caller';
 import type { StateView } from '../consensus/state/state';
-import { accountNameOf } from '../users/accounts.table';
+import { ssoNameOf } from '../users/accounts.table';
 import { projectsWithRole, visibleProjectIds } from './roles.permissions';
 
 interface Person {
@@ -12,18 +12,18 @@ interface Person {
  * Returns the SSO display names of these users. The reader sees only users who have a role in one of the reader's
  * projects. System administrators see all users.
  */
-export function namesOf(state: StateView, reader: Caller, userIds: readonly string[]): readonly Person[] {
+export function findDisplayNames(state: StateView, reader: Caller, userIds: readonly string[]): readonly Person[] {
   const named = userIds.flatMap((id) => {
-    const name = accountNameOf(state, id);
+    const name = ssoNameOf(state, id);
     return name === undefined ? [] : { id, name };
   });
   if (named.length === 0) return [];
   const visible = visibleProjectIds(state, reader);
   if (visible === null) return named;
-  const own = new Set(visible);
-  const isColleague = (userId: string): boolean => {
-    for (const projectId of projectsWithRole(state, userId)) if (own.has(projectId)) return true;
+  const readerProjects = new Set(visible);
+  const sharesProject = (userId: string): boolean => {
+    for (const projectId of projectsWithRole(state, userId)) if (readerProjects.has(projectId)) return true;
     return false;
   };
-  return named.filter(({ id }) => id === reader.actorId || isColleague(id));
+  return named.filter(({ id }) => id === reader.actorId || sharesProject(id));
 }

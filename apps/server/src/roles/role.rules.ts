@@ -13,21 +13,21 @@ const rank: Readonly<Record<RoleName, number>> = { viewer: 1, editor: 2, admin: 
 export const includesRole = (role: RoleName, required: RoleName): boolean => rank[role] >= rank[required];
 
 /** Returns the lower of two roles, or null if `maxRole` is not a valid role. */
-export const lesserRole = (held: RoleName, most: string): RoleName | null => {
-  const limit = roleNames.find((role) => role === most);
-  return limit ? (includesRole(held, limit) ? limit : held) : null;
+export const lesserRole = (current: RoleName, maxRole: string): RoleName | null => {
+  const limit = roleNames.find((role) => role === maxRole);
+  return limit ? (includesRole(current, limit) ? limit : current) : null;
 };
 
 /** A user's role in a project, and the group that grants it. The group is null for a directly assigned role. */
-export interface HeldRole {
+export interface EffectiveRole {
   readonly role: RoleName;
   readonly group: string | null;
 }
 
 /** Returns the user's highest role in the project. A direct role takes precedence over the same role from a group. */
-export function highestRole(state: StateView, projectId: string, userId: string): HeldRole | null {
-  const own = state.of(roles).get(projectId, userId);
-  let highest: HeldRole | null = own ? { role: own.role, group: null } : null;
+export function highestRole(state: StateView, projectId: string, userId: string): EffectiveRole | null {
+  const direct = state.of(roles).get(projectId, userId);
+  let highest: EffectiveRole | null = direct ? { role: direct.role, group: null } : null;
   for (const { group, role } of state.of(groupRoles).list('byProject', [projectId]))
     if (!(highest && includesRole(highest.role, role)) && state.of(userGroups).get(userId, group))
       highest = { role, group };

@@ -1,6 +1,6 @@
 import { Body, Controller, Delete, Get, HttpCode, Param, Patch, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { Created, Tagged } from '../common/http/answer.interceptor';
+import { Created, WithEtag } from '../common/http/response.interceptor';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import { PageQuery } from '../common/http/page';
@@ -46,7 +46,7 @@ export class RolesController {
 
   @Patch(':userId')
   @Executes(changeRole)
-  @Tagged()
+  @WithEtag()
   @ApiOperation({
     operationId: 'changeRole',
     summary: "Change a user's project role",

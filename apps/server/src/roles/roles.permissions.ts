@@ -1,6 +1,6 @@
 import { auditReader } from '../audit/audit.permissions';
 import type { Caller } from '../common/caller';
-import { isNarrowed } from '../common/caller';
+import { hasRestrictedToken } from '../common/caller';
 import { reject } from '../common/problems/rejected';
 import type { Permission, PermissionRule } from '../consensus/command';
 import type { StateView } from '../consensus/state/state';
@@ -14,10 +14,10 @@ import { includesRole, lesserRole, roleIn } from './role.rules';
 import { groupRoles, roles } from './roles.table';
 
 /** Requires at least this role in the project, or a system administrator. Implemented in `projects/`. */
-export const projectRole = (needed: RoleName): Permission => ({ rule: 'project-role', argument: needed });
+export const projectRole = (required: RoleName): Permission => ({ rule: 'project-role', argument: required });
 
 /** Requires the admin role in the project being changed. Implemented in `projects/`. */
-export const projectItself: Permission = { rule: 'project-itself' };
+export const targetProjectAdmin: Permission = { rule: 'project-itself' };
 
 /** Requires a system administrator, and hides the project's existence from non-members. Implemented in `projects/`. */
 export const systemAdminOfProject: Permission = { rule: 'project-system-admin' };
@@ -34,17 +34,19 @@ export function roleOf(state: StateView, caller: Caller, projectId: string): Rol
   if (actorId === null || token?.projectIds?.has(projectId) === false) return null;
   // With a restricted API token, `requireActor` treats a system administrator as an ordinary user. Give them the admin
   // role in every project here, which the token may then lower.
-  const isHiddenAdmin = isNarrowed(caller) && isAdministratorId(state, actorId);
-  const held = isHiddenAdmin ? 'admin' : roleIn(state, projectId, actorId);
-  return held && lesserRole(held, token?.role ?? held);
+  const isHiddenAdmin = hasRestrictedToken(caller) && isAdministratorId(state, actorId);
+  const userRole = isHiddenAdmin ? 'admin' : roleIn(state, projectId, actorId);
+  return userRole && lesserRole(userRole, token?.role ?? userRole);
 }
 
 /** Returns the sorted IDs of the projects that the caller can see, starting after `after`. Null means all projects. */
 export function visibleProjectIds(state: StateView, caller: Caller, after?: string): Iterable<string> | null {
   const { id } = requireActor(state, caller);
-  const chosen = caller.token?.projectIds ?? null;
-  if (chosen === null) return isAdministratorId(state, id) ? null : projectsWithRole(state, id, after);
-  return [...chosen].filter((one) => one > (after ?? '') && roleOf(state, caller, one) !== null).sort();
+  const tokenProjects = caller.token?.projectIds ?? null;
+  if (tokenProjects === null) return isAdministratorId(state, id) ? null : projectsWithRole(state, id, after);
+  return [...tokenProjects]
+    .filter((candidate) => candidate > (after ?? '') && roleOf(state, caller, candidate) !== null)
+    .sort();
 }
 
 /** Yields the IDs of the projects in which the user has a direct or group role, in order. */
@@ -54,9 +56,9 @@ export function* projectsWithRole(state: StateView, userId: string, after?: stri
     for (const { projectId } of state.of(groupRoles).list('byGroup', [group]))
       if (after === undefined || projectId > after) byGroups.add(projectId);
   const from = after === undefined ? undefined : encodeKey([after, userId]);
-  const own = state.of(roles).list('byUser', [userId], { after: from });
-  if (byGroups.size === 0) for (const { projectId } of own) yield projectId;
-  else yield* [...new Set([...byGroups, ...Array.from(own, ({ projectId }) => projectId)])].sort();
+  const direct = state.of(roles).list('byUser', [userId], { after: from });
+  if (byGroups.size === 0) for (const { projectId } of direct) yield projectId;
+  else yield* [...new Set([...byGroups, ...Array.from(direct, ({ projectId }) => projectId)])].sort();
 }
 
 /** Returns the actor if they are a project member or a system administrator. Anyone else gets `project-not-found`. */
@@ -71,10 +73,10 @@ export function requireMember(
   return { actor, role };
 }
 
-export function requireProjectRole(state: StateView, caller: Caller, projectId: string, needed: RoleName): void {
+export function requireProjectRole(state: StateView, caller: Caller, projectId: string, required: RoleName): void {
   const { actor, role } = requireMember(state, caller, projectId);
-  if (!actor.isAdmin && !(role && includesRole(role, needed)))
-    reject('forbidden', `This needs the role ${needed} in the project.`);
+  if (!actor.isAdmin && !(role && includesRole(role, required)))
+    reject('forbidden', `This needs the role ${required} in the project.`);
 }
 
 export const rolePermissions: readonly PermissionRule[] = [

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { Page, PageQuery } from '../common/http/page';
 import { decodeCursor, toPage } from '../common/http/page';
 import { etagOf } from '../common/http/etag';
@@ -24,7 +24,7 @@ import { roles } from './roles.table';
 export class RolesService {
   constructor(
     private readonly consensus: ConsensusService,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   list(projectId: string, { limit, cursor }: PageQuery): Page<RoleDto> {
@@ -32,15 +32,15 @@ export class RolesService {
     const after = cursor === undefined ? undefined : encodeKey([projectId, ...decodeCursor(cursor, 1)]);
     return toPage(
       state.of(roles).list('byProject', [projectId], { after }),
-      { limit, maxBytes: this.environment.maxResponseBytes },
-      (role) => ({ ...withEmail(role, requireUser(state, role.userId)), ...this.#higherThan(role) }),
+      { limit, maxBytes: this.settings.maxResponseBytes },
+      (role) => ({ ...withEmail(role, requireUser(state, role.userId)), ...this.#higherGroupRole(role) }),
       ({ userId }) => [userId],
     );
   }
 
   async grant(projectId: string, dto: GrantRoleDto, context: RequestContext): Promise<RoleView> {
     // A retried request gets its original result, even if the address now belongs to another user.
-    const userId = this.consensus.keptOutcome(context) ? '' : this.#userIdOf(dto);
+    const userId = this.consensus.findStoredOutcome(context) ? '' : this.#userIdOf(dto);
     return (await this.consensus.execute(grantRole, { projectId, userId, role: dto.role }, context)).result;
   }
 
@@ -56,7 +56,7 @@ export class RolesService {
     await this.#withEtagInRejection(projectId, userId, context, this.consensus.execute(revokeRole, payload, context));
   }
 
-  #higherThan({ projectId, userId }: RoleEntity): Pick<RoleDto, 'higher'> {
+  #higherGroupRole({ projectId, userId }: RoleEntity): Pick<RoleDto, 'higher'> {
     const { role, group } = highestRole(this.consensus.state, projectId, userId) ?? {};
     return role && group ? { higher: { group, role } } : {};
   }

@@ -18,7 +18,7 @@ const asAdam = { actor: 'adam' };
 
 describe('roles', () => {
   it('include all lower roles', () => {
-    const included = roleNames.map((held) => roleNames.filter((needed) => includesRole(held, needed)));
+    const included = roleNames.map((role) => roleNames.filter((required) => includesRole(role, required)));
     expect(included).toEqual([['admin', 'editor', 'viewer'], ['editor', 'viewer'], ['viewer']]);
   });
 
@@ -33,9 +33,9 @@ describe('roles', () => {
 
   it('can be granted only once, and only for existing users and projects', () => {
     const machine = aMachineWithMembers();
-    expect(machine.refused(grantRole, { ...grant, userId: 'vic' }, asAdam)).toBe('role-exists');
-    expect(machine.refused(grantRole, { ...grant, userId: 'nobody' }, asAdam)).toBe('user-not-found');
-    expect(machine.refused(grantRole, { ...grant, projectId: 'nothing' }, asRoot)).toBe('project-not-found');
+    expect(machine.expectRejection(grantRole, { ...grant, userId: 'vic' }, asAdam)).toBe('role-exists');
+    expect(machine.expectRejection(grantRole, { ...grant, userId: 'nobody' }, asAdam)).toBe('user-not-found');
+    expect(machine.expectRejection(grantRole, { ...grant, projectId: 'nothing' }, asRoot)).toBe('project-not-found');
   });
 
   it('keep their creator when changed', () => {
@@ -46,23 +46,23 @@ describe('roles', () => {
       createdBy: 'root',
       updatedBy: 'adam',
     });
-    expect(machine.refused(changeRole, { ...change, userId: 'stan' }, asAdam)).toBe('role-not-found');
-    expect(machine.refused(changeRole, { ...change, ifMatch: 1 }, asAdam)).toBe('version-conflict');
+    expect(machine.expectRejection(changeRole, { ...change, userId: 'stan' }, asAdam)).toBe('role-not-found');
+    expect(machine.expectRejection(changeRole, { ...change, ifMatch: 1 }, asAdam)).toBe('version-conflict');
   });
 
   it('no longer give access to the project once revoked', () => {
     const machine = aMachineWithMembers();
     machine.run(revokeRole, { ...revoke, userId: 'adam' }, asAdam);
-    expect(machine.refused(revokeRole, revoke, asAdam)).toBe('project-not-found');
-    expect(machine.refused(revokeRole, { ...revoke, userId: 'adam' }, asRoot)).toBe('role-not-found');
-    expect(machine.refused(revokeRole, { ...revoke, ifMatch: 1 }, asRoot)).toBe('version-conflict');
+    expect(machine.expectRejection(revokeRole, revoke, asAdam)).toBe('project-not-found');
+    expect(machine.expectRejection(revokeRole, { ...revoke, userId: 'adam' }, asRoot)).toBe('role-not-found');
+    expect(machine.expectRejection(revokeRole, { ...revoke, ifMatch: 1 }, asRoot)).toBe('version-conflict');
   });
 
   it.each(['edith', 'vic'])('cannot be granted, changed or revoked by %s', (actor) => {
     const machine = aMachineWithMembers();
-    expect(machine.refused(grantRole, grant, { actor })).toBe('forbidden');
-    expect(machine.refused(changeRole, change, { actor })).toBe('forbidden');
-    expect(machine.refused(revokeRole, revoke, { actor })).toBe('forbidden');
+    expect(machine.expectRejection(grantRole, grant, { actor })).toBe('forbidden');
+    expect(machine.expectRejection(changeRole, change, { actor })).toBe('forbidden');
+    expect(machine.expectRejection(revokeRole, revoke, { actor })).toBe('forbidden');
   });
 
   it('are deleted with their user or project', () => {
@@ -77,7 +77,7 @@ describe('roles', () => {
 describe('project permissions', () => {
   const machine = aMachineWithMembers();
   aProject(machine, 'other');
-  const judge = (permission: Permission, actorId: string | null, subject: PermissionSubject): string => {
+  const checkAs = (permission: Permission, actorId: string | null, subject: PermissionSubject): string => {
     try {
       machine.machine.registry.checkPermission(machine.state, permission, { actorId }, subject);
       return 'allowed';
@@ -87,28 +87,41 @@ describe('project permissions', () => {
     }
   };
   const actors = ['root', 'adam', 'edith', 'vic', 'stan', 'deleted', null];
-  const [yes, no, hidden, nobody] = ['allowed', 'forbidden', 'project-not-found', 'unauthenticated'];
+  const [allowed, forbidden, hidden, unauthenticated] = [
+    'allowed',
+    'forbidden',
+    'project-not-found',
+    'unauthenticated',
+  ];
 
   it.each([
-    ['viewer', projectRole('viewer'), [yes, yes, yes, yes, hidden, nobody, nobody]],
-    ['editor', projectRole('editor'), [yes, yes, yes, no, hidden, nobody, nobody]],
-    ['admin', projectRole('admin'), [yes, yes, no, no, hidden, nobody, nobody]],
-    ['system administrator', systemAdminOfProject, [yes, no, no, no, hidden, nobody, nobody]],
-    ['audit log reader', auditReader, [yes, yes, no, no, hidden, nobody, nobody]],
+    ['viewer', projectRole('viewer'), [allowed, allowed, allowed, allowed, hidden, unauthenticated, unauthenticated]],
+    ['editor', projectRole('editor'), [allowed, allowed, allowed, forbidden, hidden, unauthenticated, unauthenticated]],
+    ['admin', projectRole('admin'), [allowed, allowed, forbidden, forbidden, hidden, unauthenticated, unauthenticated]],
+    [
+      'system administrator',
+      systemAdminOfProject,
+      [allowed, forbidden, forbidden, forbidden, hidden, unauthenticated, unauthenticated],
+    ],
+    [
+      'audit log reader',
+      auditReader,
+      [allowed, allowed, forbidden, forbidden, hidden, unauthenticated, unauthenticated],
+    ],
   ])(
     'checks %s for a system admin, admin, editor, viewer, non-member, deleted user and anonymous caller',
     (_name, permission, expected) => {
-      expect(actors.map((actor) => judge(permission, actor, { projectId: 'shop' }))).toEqual(expected);
+      expect(actors.map((actor) => checkAs(permission, actor, { projectId: 'shop' }))).toEqual(expected);
     },
   );
 
   it('do not carry over to another project', () => {
-    for (const role of roleNames) expect(judge(projectRole(role), 'adam', { projectId: 'other' })).toBe(hidden);
+    for (const role of roleNames) expect(checkAs(projectRole(role), 'adam', { projectId: 'other' })).toBe(hidden);
   });
 
   it('return project-not-found for a missing project to every authenticated caller', () => {
-    expect(actors.map((actor) => judge(projectRole('viewer'), actor, { projectId: 'nothing' }))).toEqual(
-      actors.map((actor) => (actor === null || actor === 'deleted' ? nobody : hidden)),
+    expect(actors.map((actor) => checkAs(projectRole('viewer'), actor, { projectId: 'nothing' }))).toEqual(
+      actors.map((actor) => (actor === null || actor === 'deleted' ? unauthenticated : hidden)),
     );
   });
 
@@ -120,8 +133,16 @@ describe('project permissions', () => {
   });
 
   it('let only system administrators read the whole audit log, or that of a deleted project', () => {
-    expect(actors.map((actor) => judge(auditReader, actor, {}))).toEqual([yes, no, no, no, no, nobody, nobody]);
-    expect(judge(auditReader, 'root', { projectId: 'deleted' })).toBe(yes);
-    expect(judge(auditReader, 'adam', { projectId: 'deleted' })).toBe(hidden);
+    expect(actors.map((actor) => checkAs(auditReader, actor, {}))).toEqual([
+      allowed,
+      forbidden,
+      forbidden,
+      forbidden,
+      forbidden,
+      unauthenticated,
+      unauthenticated,
+    ]);
+    expect(checkAs(auditReader, 'root', { projectId: 'deleted' })).toBe(allowed);
+    expect(checkAs(auditReader, 'adam', { projectId: 'deleted' })).toBe(hidden);
   });
 });

@@ -2,7 +2,7 @@ import { applyDecorators } from '@nestjs/common';
 import { ApiProperty } from '@nestjs/swagger';
 import { IsDefined, ValidateIf } from 'class-validator';
 
-interface AboutJson {
+interface AnyJsonOptions {
   readonly description: string;
   readonly example: unknown;
   readonly required?: boolean;
@@ -11,9 +11,9 @@ interface AboutJson {
 }
 
 /** Documents a field that holds any JSON value, including null. */
-export const AnyJson = ({ leftOutBy, required = leftOutBy === undefined, ...about }: AboutJson) =>
+export const AnyJson = ({ leftOutBy, required = leftOutBy === undefined, ...options }: AnyJsonOptions) =>
   ApiProperty({
-    ...about,
+    ...options,
     required,
     ...(leftOutBy !== undefined && { 'x-left-out-by': leftOutBy }),
     anyOf: [
@@ -26,9 +26,9 @@ export const AnyJson = ({ leftOutBy, required = leftOutBy === undefined, ...abou
   });
 
 /** Like `AnyJson`, for a request field. Null is valid; only a missing field is rejected. */
-export const TakesAnyJson = (about: { description: string; example: unknown }) =>
+export const AnyJsonInput = (options: { description: string; example: unknown }) =>
   applyDecorators(
-    AnyJson(about),
+    AnyJson(options),
     ValidateIf((_dto, value) => value === undefined),
     IsDefined(),
   );

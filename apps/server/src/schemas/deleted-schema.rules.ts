@@ -2,7 +2,7 @@ import { parseStored } from '@config-guardian/values';
 import type { DeletionEntity } from '../consensus/deletions/deletion.entity';
 import { deletedRows } from '../consensus/deletions/deletion.rules';
 import type { StateView } from '../consensus/state/state';
-import { uriStatedIn } from './schema-bundle';
+import { declaredUri } from './schema-bundle';
 import type { SchemaEntity } from './schema.entity';
 import type { SchemaVersionRef } from './schema.rules';
 import { versionOf } from './schema.rules';
@@ -20,6 +20,6 @@ export function* deletedSchemas(state: StateView, after?: string): Generator<Del
     const references = Array.from(state.withDeleted(schemaReferences).list('bySchema', [row.id]), ({ referredId }) =>
       state.withDeleted(schemas).get(referredId),
     ).flatMap((referred) => (referred ? [versionOf(referred)] : []));
-    yield { ...row, name: deletion.name, schemaUri: uriStatedIn(parseStored(row.content)), references, deletion };
+    yield { ...row, name: deletion.name, schemaUri: declaredUri(parseStored(row.content)), references, deletion };
   }
 }

@@ -7,15 +7,15 @@ import type { Precondition } from '../common/http/precondition';
 import { preconditionOf } from '../common/http/precondition';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
-import { TakesNote } from '../common/http/note';
-import type { MayHaveNote } from '../consensus/command-note';
+import { NoteProperty } from '../common/http/note';
+import type { OptionalNote } from '../consensus/command-note';
 
-export const largestVersion = 2_147_483_647;
+export const maxVersion = 2_147_483_647;
 
-const about = {
+const expectedVersionProperty = {
   type: 'integer',
   minimum: 1,
-  maximum: largestVersion,
+  maximum: maxVersion,
   example: 3,
   description:
     'Only apply the change if this is the current version. If-Match does the same with an ETag. If you send ' +
@@ -26,14 +26,15 @@ const IsVersion = () =>
   applyDecorators(
     IsInt({ message: 'must be a positive integer' }),
     Min(1, { message: 'must be a positive integer' }),
-    Max(largestVersion, { message: `must be at most ${largestVersion}` }),
+    Max(maxVersion, { message: `must be at most ${maxVersion}` }),
   );
 
 /** Decorates the `expectedVersion` field of a request body. */
-export const TakesExpectedVersion = () => applyDecorators(ApiPropertyOptional(about), IsOptional(), IsVersion());
+export const ExpectedVersionProperty = () =>
+  applyDecorators(ApiPropertyOptional(expectedVersionProperty), IsOptional(), IsVersion());
 
 /** Parses and validates a version in a query parameter. */
-export const TakesVersion = () =>
+export const VersionParameter = () =>
   applyDecorators(
     Transform(({ value }: { value: unknown }) =>
       typeof value === 'string' && /^\d{1,10}$/.test(value) ? Number(value) : value,
@@ -43,14 +44,14 @@ export const TakesVersion = () =>
 
 /** Query parameters of a write. Read options such as `consistency` are not accepted. */
 export class ExpectedVersionQuery {
-  @ApiPropertyOptional(about)
+  @ApiPropertyOptional(expectedVersionProperty)
   @IsOptional()
-  @TakesVersion()
+  @VersionParameter()
   readonly expectedVersion?: number;
 }
 
 export class DeletionQuery extends ExpectedVersionQuery {
-  @TakesNote()
+  @NoteProperty()
   readonly note?: string | null;
 
   /** Documented by the route's deletion decorator. */
@@ -64,28 +65,30 @@ export class DeletionBody {
   @IsVersion()
   readonly expectedVersion?: number;
 
-  @TakesNote()
+  @NoteProperty()
   readonly note?: string | null;
 }
 
-interface MaySayVersion {
+interface ExpectedVersionField {
   readonly expectedVersion?: number;
 }
 
-export type AboutDeletion = MaySayVersion & MayHaveNote;
+export type DeletionOptions = ExpectedVersionField & OptionalNote;
 
 /** Combines the version preconditions from the body, the query, If-Match and If-None-Match. */
 export function preconditionFrom(
-  body: MaySayVersion,
-  query: MaySayVersion,
+  body: ExpectedVersionField,
+  query: ExpectedVersionField,
   context: RequestContext,
   etag: string | undefined,
 ): Precondition {
   // `expectedVersion: null` in a body is treated as missing.
-  const said = [body.expectedVersion ?? undefined, query.expectedVersion].filter((version) => version !== undefined);
-  if (new Set(said).size > 1) {
+  const versions = [body.expectedVersion ?? undefined, query.expectedVersion].filter(
+    (version) => version !== undefined,
+  );
+  if (new Set(versions).size > 1) {
     const message = 'must match the expectedVersion in the body';
     reject('validation-failed', { errors: [{ parameter: 'expectedVersion', message }] });
   }
-  return preconditionOf(said[0], context, etag);
+  return preconditionOf(versions[0], context, etag);
 }

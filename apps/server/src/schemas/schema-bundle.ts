@@ -1,4 +1,4 @@
-import { isJsonObject, member } from '@config-guardian/values';
+import { isJsonObject, getOwnField } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { StateView } from '../consensus/state/state';
 import type { SchemaEntity } from './schema.entity';
@@ -36,11 +36,11 @@ export interface SchemaCandidate extends SchemaSource {
 export type SchemaCandidates = ReadonlyMap<string, SchemaCandidate>;
 
 /** Returns the absolute `$id` that a schema declares, without validating the schema. Null if there is none. */
-export function uriStatedIn(schema: JsonValue): string | null {
+export function declaredUri(schema: JsonValue): string | null {
   if (!isJsonObject(schema)) return null;
-  const { $schema: named } = schema;
-  const dialect = typeof named === 'string' ? dialectByUri(named) : defaultDialect;
-  const id = dialect && member(schema, dialect.idKeyword);
+  const { $schema: metaSchemaUri } = schema;
+  const dialect = typeof metaSchemaUri === 'string' ? dialectByUri(metaSchemaUri) : defaultDialect;
+  const id = dialect && getOwnField(schema, dialect.idKeyword);
   return typeof id === 'string' && URL.canParse(id) ? resolveUri(id, anonymousUri).uri : null;
 }
 
@@ -52,7 +52,7 @@ export const candidatesOf = (candidates: readonly SchemaCandidate[]): SchemaCand
  * versions, and those versions can be listed afterwards.
  */
 export class SchemaCatalogue implements StoredSchemas {
-  readonly #given = new Map<string, SchemaSource | undefined>();
+  readonly #cache = new Map<string, SchemaSource | undefined>();
   readonly #rows = new Map<string, SchemaEntity>();
 
   constructor(
@@ -62,8 +62,8 @@ export class SchemaCatalogue implements StoredSchemas {
   ) {}
 
   get(schemaUri: string): SchemaSource | undefined {
-    if (!this.#given.has(schemaUri)) this.#given.set(schemaUri, this.#lookUp(schemaUri));
-    return this.#given.get(schemaUri);
+    if (!this.#cache.has(schemaUri)) this.#cache.set(schemaUri, this.#lookUp(schemaUri));
+    return this.#cache.get(schemaUri);
   }
 
   /** Returns the IDs of the schemas with these URIs. */
@@ -93,9 +93,9 @@ export class SchemaCatalogue implements StoredSchemas {
     return source;
   }
 
-  #rowOf(key: string | undefined, what: string): SchemaEntity {
+  #rowOf(key: string | undefined, label: string): SchemaEntity {
     const row = key === undefined ? undefined : this.#rows.get(key);
-    if (!row) throw new Error(`the inspection returned a schema that was never looked up: ${what}`);
+    if (!row) throw new Error(`the inspection returned a schema that was never looked up: ${label}`);
     return row;
   }
 }

@@ -1,18 +1,18 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { createHash } from 'node:crypto';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
-import { canonicalText, isExactNumber, placesOfKept } from '@config-guardian/values';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { canonicalText, isExactNumber, findRawNumbers } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected, reject } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
-import { mostErrors } from '../common/problems/input-errors';
-import { HeldSchemas } from './held-schemas';
+import { maxErrors } from '../common/problems/input-errors';
+import { SchemaHolds } from './schema-holds';
 import type { SchemaCandidate, SchemaCandidates } from './schema-bundle';
 import { bundleOf, candidatesOf, SchemaCatalogue } from './schema-bundle';
 import type { SchemaEntity } from './schema.entity';
 import type { SchemaVersionRef } from './schema.rules';
-import { closureOf, requireFreeUri, requireNotReferredTo, versionOf } from './schema.rules';
+import { closureOf, requireFreeUri, requireUnreferenced, versionOf } from './schema.rules';
 import { metaSchemaText } from './validation/meta-schemas';
 import { SchemaValidator } from './validation/schema-validator';
 import type {
@@ -20,7 +20,7 @@ import type {
   SchemaSource,
   StoredSchemas,
   ValidationError,
-  Verdict,
+  ValidationResult,
 } from './validation/validation.types';
 
 /** The result of inspecting a valid schema. */
@@ -40,7 +40,7 @@ export interface InspectedSchema {
 const exactNumbersSince = 2;
 
 /** `$id`s are indexed in the database, which limits their length. */
-const longestUri = 1000;
+const maxUriBytes = 1000;
 
 /** Validates schemas and config contents against the current state before a command is proposed. */
 @Injectable()
@@ -48,25 +48,25 @@ export class SchemaChecks {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly validator: SchemaValidator,
-    private readonly held: HeldSchemas,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    private readonly holds: SchemaHolds,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   schemaText(content: JsonValue): string {
-    return this.#text(content, this.environment.maxSchemaBytes, 'MAX_SCHEMA_BYTES');
+    return this.#toCanonicalText(content, this.settings.maxSchemaBytes, 'MAX_SCHEMA_BYTES');
   }
 
   contentText(content: JsonValue): string {
-    return this.#text(content, this.environment.maxContentBytes, 'MAX_CONTENT_BYTES');
+    return this.#toCanonicalText(content, this.settings.maxContentBytes, 'MAX_CONTENT_BYTES');
   }
 
   /** Collects one error more than a response can show, so that `truncateResult` knows whether to set `hasMoreErrors`. */
-  async verdict(schemaId: string, content: JsonValue): Promise<Verdict> {
+  async validate(schemaId: string, content: JsonValue): Promise<ValidationResult> {
     this.contentText(content);
     const { valid, errors } = await this.validator.validate(
       bundleOf(this.consensus.state, schemaId),
       content,
-      mostErrors + 1,
+      maxErrors + 1,
     );
     return { valid, errors: errors.map(inContent) };
   }
@@ -87,9 +87,9 @@ export class SchemaChecks {
     requireUsableUri(schemaUri);
     requireFreeUri(state, schemaUri, self?.id);
     const ownUri = self?.schemaUri ?? null;
-    if (self && schemaUri !== ownUri) requireNotReferredTo(state, self.id);
+    if (self && schemaUri !== ownUri) requireUnreferenced(state, self.id);
     if (self && ownUri !== null && inspection.closure.some(({ uri }) => uri === ownUri)) {
-      if (schemaUri !== ownUri) refuseUri(`was changed, but the schema still references the old one, ${ownUri}`);
+      if (schemaUri !== ownUri) rejectUri(`was changed, but the schema still references the old one, ${ownUri}`);
       // The schema references itself through other schemas, which must resolve to the new content.
       catalogue = new SchemaCatalogue(state, candidatesOf([candidateOf(self.id, ownUri, canonicalText(content))]));
       inspection = await this.inspect(content, catalogue);
@@ -115,12 +115,12 @@ export class SchemaChecks {
    * for content that is about to be proposed.
    */
   async requireValid(schemaId: string, content: JsonValue): Promise<readonly SchemaVersionRef[]> {
-    await this.held.untilReleased(schemaId);
+    await this.holds.untilReleased(schemaId);
     const { state } = this.consensus;
     const closure = closureOf(state, schemaId).map(versionOf);
     const { valid, errors } = await this.validator.validate(bundleOf(state, schemaId), content);
-    if (!valid) reject('content-invalid', { detail: causeIn(errors), errors: errors.map(inContent) });
-    await this.held.untilReleased(schemaId);
+    if (!valid) reject('content-invalid', { detail: describeCause(errors), errors: errors.map(inContent) });
+    await this.holds.untilReleased(schemaId);
     return closure;
   }
 
@@ -133,9 +133,9 @@ export class SchemaChecks {
     }
   }
 
-  #text(content: JsonValue, maxBytes: number, setting: string): string {
+  #toCanonicalText(content: JsonValue, maxBytes: number, setting: string): string {
     const text = requireWithin(canonicalText(content), maxBytes, setting);
-    if (this.consensus.state.clusterVersion < exactNumbersSince) requireOrdinaryNumbers(text);
+    if (this.consensus.state.clusterVersion < exactNumbersSince) requireDoubleSafeNumbers(text);
     return text;
   }
 }
@@ -154,14 +154,14 @@ export function inContent<E extends { readonly pointer?: string }>(error: E): E 
  * Describes the first error. If that is a type mismatch in an `anyOf` or `oneOf` branch, the user probably meant the
  * branch whose type matches, so this describes that branch's error instead.
  */
-function causeIn(errors: readonly ValidationError[]): string | undefined {
+function describeCause(errors: readonly ValidationError[]): string | undefined {
   const [first] = errors;
   if (!first) return undefined;
-  const isOfAlternative =
+  const isBranchMismatch =
     first.keyword === 'type' &&
     errors.some(({ pointer, keyword }) => pointer === first.pointer && /^(?:any|one)Of$/.test(keyword));
-  const within = isOfAlternative ? errors.find(({ pointer }) => pointer.startsWith(`${first.pointer}/`)) : undefined;
-  const { pointer, message } = within ?? first;
+  const nested = isBranchMismatch ? errors.find(({ pointer }) => pointer.startsWith(`${first.pointer}/`)) : undefined;
+  const { pointer, message } = nested ?? first;
   return `${pointer === '' ? 'The content' : pointer} ${message}`;
 }
 
@@ -173,8 +173,8 @@ function requireWithin(text: string, maxBytes: number, setting: string): string 
   return text;
 }
 
-function requireOrdinaryNumbers(text: string): void {
-  const rounded = placesOfKept(text)
+function requireDoubleSafeNumbers(text: string): void {
+  const rounded = findRawNumbers(text)
     .map(({ at, end }) => text.slice(at, end))
     .find((token) => !isExactNumber(token));
   if (rounded === undefined) return;
@@ -186,12 +186,12 @@ function requireOrdinaryNumbers(text: string): void {
 
 function requireUsableUri(schemaUri: string | null): void {
   if (schemaUri === null) return;
-  if (Buffer.byteLength(schemaUri) > longestUri) refuseUri(`is longer than ${longestUri} bytes`);
+  if (Buffer.byteLength(schemaUri) > maxUriBytes) rejectUri(`is longer than ${maxUriBytes} bytes`);
   if (metaSchemaText(schemaUri) !== undefined)
     reject('schema-id-taken', `The $id ${schemaUri} is reserved for a JSON Schema meta-schema.`);
 }
 
-function refuseUri(message: string): never {
+function rejectUri(message: string): never {
   const errors = [{ pointer: '/content/$id', keyword: '$id', message }];
   return reject('schema-invalid', { detail: `The $id ${message}.`, errors });
 }

@@ -1,7 +1,7 @@
 import type { Caller } from '../common/caller';
-import { listNames, mostListed } from '../common/problems/list-names';
+import { listNames, maxListedNames } from '../common/problems/list-names';
 import { reject } from '../common/problems/rejected';
-import type { Succeeding } from '../consensus/command';
+import type { VersionChain } from '../consensus/command';
 import type { StateView } from '../consensus/state/state';
 import type { EnvironmentEntity } from '../projects/environment.entity';
 import { environmentOf } from '../projects/environment.rules';
@@ -15,7 +15,7 @@ import type { SchemaSummary } from './schema.rules';
 import { schemas } from './schemas.table';
 
 /** The cluster version that introduced project-owned schemas. */
-export const ownedSchemas = { since: 3 } as const satisfies Succeeding;
+export const ownedSchemas = { since: 3 } as const satisfies VersionChain;
 
 /** Returns the owning project. A schema has no owner while its project is deleted. */
 export const ownerOf = (state: StateView, { projectId }: Pick<SchemaEntity, 'projectId'>): string | null =>
@@ -27,13 +27,13 @@ export const withOwner = (state: StateView, schema: SchemaSummary) => ({
   projectId: ownerOf(state, schema),
 });
 
-const administers = (state: StateView, caller: Caller, projectId: string): boolean =>
+const isProjectAdmin = (state: StateView, caller: Caller, projectId: string): boolean =>
   roleOf(state, caller, projectId) === 'admin';
 
 /** Returns whether the caller may update or restore the schema. */
 export function mayChangeSchema(state: StateView, caller: Caller, schema: Pick<SchemaEntity, 'projectId'>): boolean {
   const owner = ownerOf(state, schema);
-  return requireActor(state, caller).isAdmin || (owner !== null && administers(state, caller, owner));
+  return requireActor(state, caller).isAdmin || (owner !== null && isProjectAdmin(state, caller, owner));
 }
 
 /** Also finds deleted schemas, because their admins may restore them. */
@@ -54,7 +54,7 @@ export function requireNewOwner(state: StateView, caller: Caller, projectId: str
   requireProject(state, projectId);
   requireMember(state, caller, projectId);
   const environment = environmentOf(state, projectId);
-  if (environment) refuseEnvironment(state, caller, environment);
+  if (environment) rejectEnvironmentOwner(state, caller, environment);
   requireProjectRole(state, caller, projectId, 'admin');
 }
 
@@ -62,17 +62,17 @@ function describeOwners(state: StateView, caller: Caller): string {
   if (state.clusterVersion < ownedSchemas.since) return needsSystemAdmin;
   const names: string[] = [];
   for (const { id, name } of visibleProjects(state, caller, undefined)) {
-    if (names.length > mostListed) break;
-    if (!environmentOf(state, id) && administers(state, caller, id)) names.push(`${JSON.stringify(name)} (${id})`);
+    if (names.length > maxListedNames) break;
+    if (!environmentOf(state, id) && isProjectAdmin(state, caller, id)) names.push(`${JSON.stringify(name)} (${id})`);
   }
   if (names.length === 0) return needsSystemAdmin;
   return `This needs a system administrator, or "projectId" with a project that you administer: ${listNames(names)}.`;
 }
 
-function refuseEnvironment(state: StateView, caller: Caller, { name, parentId }: EnvironmentEntity): never {
+function rejectEnvironmentOwner(state: StateView, caller: Caller, { name, parentId }: EnvironmentEntity): never {
   // A caller with a role only in the environment must not learn the name of its base project.
-  const isKnown = requireActor(state, caller).isAdmin || roleOf(state, caller, parentId) !== null;
-  const parent = isKnown ? `${JSON.stringify(requireProject(state, parentId).name)} (${parentId})` : parentId;
+  const canSeeParent = requireActor(state, caller).isAdmin || roleOf(state, caller, parentId) !== null;
+  const parent = canSeeParent ? `${JSON.stringify(requireProject(state, parentId).name)} (${parentId})` : parentId;
   const message = `is the environment ${JSON.stringify(name)}; schemas belong to its project, ${parent}`;
   return reject('validation-failed', { errors: [{ pointer: '/projectId', message }] });
 }

@@ -16,14 +16,20 @@ import { schemas } from './schemas.table';
 type Machine = ReturnType<typeof aConfigMachine>;
 
 const asAdmin = { actor: 'admin' };
-const checked = { content: '{}', draft: '2020-12', schemaUri: null, references: [], closure: [] };
-const wanted = (schemaId: string, more: Partial<CreateSchema> = {}): CreateSchema => ({
-  ...{ schemaId, name: schemaId, description: null, ...checked },
-  ...more,
+const validation = { content: '{}', draft: '2020-12', schemaUri: null, references: [], closure: [] };
+const newSchema = (schemaId: string, overrides: Partial<CreateSchema> = {}): CreateSchema => ({
+  schemaId,
+  name: schemaId,
+  description: null,
+  ...validation,
+  ...overrides,
 });
-const change = (machine: Machine, more: Partial<UpdateSchema> = {}): UpdateSchema => ({
-  ...{ schemaId: 'oven', ...checked, checkedIndex: machine.index, ...noPrecondition },
-  ...more,
+const change = (machine: Machine, overrides: Partial<UpdateSchema> = {}): UpdateSchema => ({
+  schemaId: 'oven',
+  ...validation,
+  checkedIndex: machine.index,
+  ...noPrecondition,
+  ...overrides,
 });
 
 /** Creates the environment `live` in p1, and the schema `oven`, owned by p1 and created by `admin`. */
@@ -33,15 +39,15 @@ function aMachineWithOven(): Machine {
   const key = { apiKeyHash: 'key', apiKeyHint: 'hint' };
   const environment = { projectId: 'p1', environmentId: 'e1', name: 'live', description: null, ...key };
   machine.run(createEnvironment, environment, root);
-  machine.run(createSchema, wanted('oven', { projectId: 'p1' }), asAdmin);
+  machine.run(createSchema, newSchema('oven', { projectId: 'p1' }), asAdmin);
   return machine;
 }
 const ownerIn = ({ state }: Machine): string | null => {
   const schema = state.withDeleted(schemas).get('oven');
   return schema ? ownerOf(state, schema) : null;
 };
-const detailOf = (machine: Machine, more: Partial<CreateSchema>, actor = 'admin'): unknown => {
-  const outcome = machine.attempt(createSchema, wanted('other', more), { actor });
+const tryCreate = (machine: Machine, overrides: Partial<CreateSchema>, actor = 'admin'): unknown => {
+  const outcome = machine.attempt(createSchema, newSchema('other', overrides), { actor });
   return outcome.status === 'rejected' ? [outcome.code, outcome.detail.detail ?? outcome.detail.errors] : 'applied';
 };
 
@@ -50,17 +56,17 @@ describe('a project-owned schema', () => {
     const machine = aMachineWithOven();
     expect(machine.run(updateSchema, change(machine), asAdmin)).toMatchObject({ version: 2, projectId: 'p1' });
     machine.run(deleteSchema, { schemaId: 'oven', ...noPrecondition }, asAdmin);
-    const back = { schemaId: 'oven', version: 2, schemaUri: null, references: [], closure: [] };
-    expect(machine.refused(restoreSchema, back, { actor: 'editor' })).toBe('forbidden');
-    expect(machine.run(restoreSchema, back, asAdmin)).toMatchObject({ version: 2, projectId: 'p1' });
+    const restorePayload = { schemaId: 'oven', version: 2, schemaUri: null, references: [], closure: [] };
+    expect(machine.expectRejection(restoreSchema, restorePayload, { actor: 'editor' })).toBe('forbidden');
+    expect(machine.run(restoreSchema, restorePayload, asAdmin)).toMatchObject({ version: 2, projectId: 'p1' });
   });
 
   it('cannot be updated by other users', () => {
     const machine = aMachineWithOven();
     for (const actor of ['editor', 'viewer'])
-      expect(machine.refused(updateSchema, change(machine), { actor })).toBe('forbidden');
-    machine.run(createSchema, wanted('common'), root);
-    expect(machine.refused(updateSchema, change(machine, { schemaId: 'common' }), asAdmin)).toBe('forbidden');
+      expect(machine.expectRejection(updateSchema, change(machine), { actor })).toBe('forbidden');
+    machine.run(createSchema, newSchema('common'), root);
+    expect(machine.expectRejection(updateSchema, change(machine, { schemaId: 'common' }), asAdmin)).toBe('forbidden');
   });
 
   it('records its project in the audit log', () => {
@@ -74,7 +80,7 @@ describe('a project-owned schema', () => {
     const machine = aMachineWithOven();
     machine.run(deleteProject, { projectId: 'p1', ifMatch: null }, root);
     expect(ownerIn(machine)).toBeNull();
-    expect(machine.refused(updateSchema, change(machine), asAdmin)).toBe('forbidden');
+    expect(machine.expectRejection(updateSchema, change(machine), asAdmin)).toBe('forbidden');
     machine.run(restoreProject, { projectId: 'p1' }, root);
     expect(ownerIn(machine)).toBe('p1');
   });
@@ -89,13 +95,13 @@ describe('a project-owned schema', () => {
 
   it('can be transferred by an admin of both projects', () => {
     const machine = aMachineWithOven();
-    const give = (projectId: string | null) => change(machine, { projectId });
-    expect(machine.refused(updateSchema, give('p2'), asAdmin)).toBe('project-not-found');
-    expect(machine.refused(updateSchema, give(null), asAdmin)).toBe('forbidden');
+    const transferTo = (projectId: string | null) => change(machine, { projectId });
+    expect(machine.expectRejection(updateSchema, transferTo('p2'), asAdmin)).toBe('project-not-found');
+    expect(machine.expectRejection(updateSchema, transferTo(null), asAdmin)).toBe('forbidden');
     machine.run(grantRole, { projectId: 'p2', userId: 'admin', role: 'admin' }, root);
-    machine.run(updateSchema, give('p2'), asAdmin);
+    machine.run(updateSchema, transferTo('p2'), asAdmin);
     expect(ownerIn(machine)).toBe('p2');
-    machine.run(updateSchema, give(null), root);
+    machine.run(updateSchema, transferTo(null), root);
     expect(ownerIn(machine)).toBeNull();
     expect(machine.state.of(schemas).get('oven')).not.toHaveProperty('projectId');
   });
@@ -104,23 +110,23 @@ describe('a project-owned schema', () => {
 describe('a new schema', () => {
   it('requires a project that the caller administers, and the error lists those projects', () => {
     const machine = aMachineWithOven();
-    expect(detailOf(machine, {})).toEqual([
+    expect(tryCreate(machine, {})).toEqual([
       'forbidden',
       'This needs a system administrator, or "projectId" with a project that you administer: "p1" (p1).',
     ]);
-    expect(detailOf(machine, {}, 'editor')).toEqual(['forbidden', 'This needs a system administrator.']);
-    expect(detailOf(machine, { projectId: 'p1' }, 'editor')).toEqual([
+    expect(tryCreate(machine, {}, 'editor')).toEqual(['forbidden', 'This needs a system administrator.']);
+    expect(tryCreate(machine, { projectId: 'p1' }, 'editor')).toEqual([
       'forbidden',
       'This needs the role admin in the project.',
     ]);
-    expect(detailOf(machine, { projectId: 'p2' })).toMatchObject(['project-not-found']);
+    expect(tryCreate(machine, { projectId: 'p2' })).toMatchObject(['project-not-found']);
   });
 
   it('cannot be owned by an environment', () => {
     const machine = aMachineWithOven();
     const message = 'is the environment "live"; schemas belong to its project, "p1" (p1)';
     for (const actor of ['root', 'admin'])
-      expect(detailOf(machine, { projectId: 'e1' }, actor)).toEqual([
+      expect(tryCreate(machine, { projectId: 'e1' }, actor)).toEqual([
         'validation-failed',
         [{ pointer: '/projectId', message }],
       ]);

@@ -1,7 +1,7 @@
 import { etagOf } from '../common/http/etag';
 import { listNames } from '../common/problems/list-names';
 import { reject } from '../common/problems/rejected';
-import type { MayHaveNote } from '../consensus/command-note';
+import type { OptionalNote } from '../consensus/command-note';
 import { noteOf } from '../consensus/command-note';
 import { nameWhileDeleted } from '../consensus/deletions/deletion.rules';
 import type { WritableState } from '../consensus/state/transaction';
@@ -29,38 +29,38 @@ export function requireSchema(state: StateView, schemaId: string): SchemaEntity 
 export const nameOfDeletedSchema = (schemaId: string): string => ' '.repeat(200) + nameWhileDeleted(schemaId);
 
 export function requireFreeName(state: StateView, name: string, exceptSchemaId?: string): void {
-  const holder = state.of(schemas).find('name', name);
-  if (holder && holder.id !== exceptSchemaId) reject('name-taken');
+  const existing = state.of(schemas).find('name', name);
+  if (existing && existing.id !== exceptSchemaId) reject('name-taken');
 }
 
 /** Schemas reference each other by `$id`, so it must be unique. */
 export function requireFreeUri(state: StateView, schemaUri: string | null, exceptSchemaId?: string): void {
-  const holder = schemaUri === null ? undefined : state.of(schemas).find('schemaUri', schemaUri);
-  if (holder && holder.id !== exceptSchemaId)
-    reject('schema-id-taken', `The $id ${schemaUri} belongs to the schema "${holder.name}" (${holder.id}).`);
+  const existing = schemaUri === null ? undefined : state.of(schemas).find('schemaUri', schemaUri);
+  if (existing && existing.id !== exceptSchemaId)
+    reject('schema-id-taken', `The $id ${schemaUri} belongs to the schema "${existing.name}" (${existing.id}).`);
 }
 
 /** Rejects a restore if the schema's name or `$id` has been reused, and explains how to resolve the conflict. */
-export function requireRoomForReturn(state: StateView, name: string, schemaUri: string | null): void {
+export function requireRestorableNames(state: StateView, name: string, schemaUri: string | null): void {
   if (state.of(schemas).find('name', name))
     reject('name-taken', 'Another schema has this name: give "name" to bring it back under another one.');
-  const holder = schemaUri === null ? undefined : state.of(schemas).find('schemaUri', schemaUri);
-  if (holder)
+  const existing = schemaUri === null ? undefined : state.of(schemas).find('schemaUri', schemaUri);
+  if (existing)
     reject(
       'schema-id-taken',
-      `Its $id ${schemaUri} belongs to the schema "${holder.name}" (${holder.id}) now: change or delete that one first.`,
+      `Its $id ${schemaUri} belongs to the schema "${existing.name}" (${existing.id}) now: change or delete that one first.`,
     );
 }
 
 /** Returns the schemas that this one references directly, in ID order. */
-export function schemasReferredFrom(state: StateView, schemaId: string): readonly SchemaEntity[] {
+export function directReferencesOf(state: StateView, schemaId: string): readonly SchemaEntity[] {
   return [...state.of(schemaReferences).list('bySchema', [schemaId])].map(({ referredId }) =>
     requireSchema(state, referredId),
   );
 }
 
 /** Returns the schemas that reference this one directly, in ID order. */
-export function referringTo(state: StateView, schemaId: string): readonly SchemaEntity[] {
+export function directDependentsOf(state: StateView, schemaId: string): readonly SchemaEntity[] {
   return [...state.of(schemaReferences).list('byReferred', [schemaId])].map((reference) =>
     requireSchema(state, reference.schemaId),
   );
@@ -71,12 +71,12 @@ export function referringTo(state: StateView, schemaId: string): readonly Schema
  * others must be able to resolve it.
  */
 export function referencesOf(state: StateView, schemaId: string): readonly SchemaEntity[] {
-  return reachable(schemaId, (id) => schemasReferredFrom(state, id));
+  return reachable(schemaId, (id) => directReferencesOf(state, id));
 }
 
 /** Returns all schemas that reference this one, transitively. A change can affect their configs too. */
 export function dependentsOf(state: StateView, schemaId: string): readonly SchemaEntity[] {
-  return reachable(schemaId, (id) => referringTo(state, id));
+  return reachable(schemaId, (id) => directDependentsOf(state, id));
 }
 
 function reachable(start: string, next: (schemaId: string) => readonly SchemaEntity[]): readonly SchemaEntity[] {
@@ -97,8 +97,8 @@ export function closureOf(state: StateView, schemaId: string): readonly SchemaEn
 export const versionOf = ({ id, version }: SchemaEntity): SchemaVersionRef => ({ schemaId: id, version });
 
 /** Rejects if a schema has changed since validation. The service then validates again and retries. */
-export function requireUnchanged(state: StateView, checked: readonly SchemaVersionRef[]): void {
-  for (const { schemaId, version } of checked) {
+export function requireUnchanged(state: StateView, versions: readonly SchemaVersionRef[]): void {
+  for (const { schemaId, version } of versions) {
     if (state.of(schemas).get(schemaId)?.version !== version) reject('schema-changed');
   }
 }
@@ -111,20 +111,20 @@ export function writeReferences(
   modIndex: number,
 ): void {
   const references = state.of(schemaReferences);
-  const wanted = new Set(referredIds);
+  const missing = new Set(referredIds);
   for (const { referredId } of references.list('bySchema', [schemaId])) {
-    if (!wanted.delete(referredId)) references.delete(schemaId, referredId);
+    if (!missing.delete(referredId)) references.delete(schemaId, referredId);
   }
-  for (const referredId of wanted) references.put({ schemaId, referredId, modIndex });
+  for (const referredId of missing) references.put({ schemaId, referredId, modIndex });
 }
 
-export function appendVersion(state: WritableState, schema: SchemaEntity, why: MayHaveNote): void {
+export function appendVersion(state: WritableState, schema: SchemaEntity, noteFields: OptionalNote): void {
   const { id: schemaId, version, content, modIndex, updatedAt: createdAt, updatedBy: createdBy } = schema;
-  state.append(schemaVersions, { schemaId, version, content, modIndex, createdAt, createdBy, ...noteOf(why) });
+  state.append(schemaVersions, { schemaId, version, content, modIndex, createdAt, createdBy, ...noteOf(noteFields) });
 }
 
 export function summaryOf(state: StateView, { content: _content, ...schema }: SchemaEntity): SchemaSummary {
-  return { ...schema, references: schemasReferredFrom(state, schema.id).map(versionOf) };
+  return { ...schema, references: directReferencesOf(state, schema.id).map(versionOf) };
 }
 
 /**
@@ -137,13 +137,13 @@ export function schemaEtag({
   projectId,
 }: Pick<SchemaSummary, 'modIndex' | 'references' | 'projectId'>): string {
   const versions = references.reduce((sum, { version }) => sum + version, 0);
-  const shown = `${versions === 0 ? '' : versions}${projectId ? 'p' : ''}`;
-  return etagOf(modIndex, shown === '' ? null : shown);
+  const suffix = `${versions === 0 ? '' : versions}${projectId ? 'p' : ''}`;
+  return etagOf(modIndex, suffix === '' ? null : suffix);
 }
 
 /** While other schemas reference this one, it cannot be deleted and its `$id` cannot change. */
-export function requireNotReferredTo(state: StateView, schemaId: string): void {
-  const others = referringTo(state, schemaId);
+export function requireUnreferenced(state: StateView, schemaId: string): void {
+  const others = directDependentsOf(state, schemaId);
   if (others.length > 0) {
     reject(
       'schema-in-use',

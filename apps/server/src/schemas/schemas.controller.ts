@@ -1,12 +1,12 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { Created, Tagged } from '../common/http/answer.interceptor';
+import { Created, WithEtag } from '../common/http/response.interceptor';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
-import { Executes, ForPrograms, Requires } from '../consensus/access.decorators';
+import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { anyUser } from '../users/users.permissions';
-import { WholeNumberPipe } from './whole-number.pipe';
+import { VersionPipe } from './version.pipe';
 import {
   ContentDto,
   CreateSchemaDto,
@@ -24,7 +24,7 @@ import { VersionsQuery } from './version-page';
 
 @ApiTags('Schemas')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/schemas')
 export class SchemasController {
   constructor(private readonly schemas: SchemasService) {}
@@ -64,7 +64,7 @@ export class SchemasController {
 
   @Get(':schemaId')
   @Requires(anyUser)
-  @Tagged(schemaEtag)
+  @WithEtag(schemaEtag)
   @ApiOperation({ operationId: 'getSchema', summary: 'Get a schema', description: 'Available to all users.' })
   @Reads(SchemaDto, { tagged: true, problems: ['schema-not-found'] })
   get(@Param('schemaId') schemaId: string) {
@@ -93,7 +93,7 @@ export class SchemasController {
   @Reads(SchemaVersionDto, { problems: ['schema-not-found', 'schema-version-not-found'] })
   version(
     @Param('schemaId') schemaId: string,
-    @Param('version', WholeNumberPipe) version: number,
+    @Param('version', VersionPipe) version: number,
     @Ctx() context: RequestContext,
   ) {
     return this.schemas.version(schemaId, version, context);

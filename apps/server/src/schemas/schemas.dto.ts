@@ -1,12 +1,12 @@
 import { ApiProperty, ApiPropertyOptional, OmitType, PickType } from '@nestjs/swagger';
 import { IsOptional, IsString, Length, MaxLength, ValidateIf } from 'class-validator';
-import { RestorableDto, TakesDeleted } from '../common/http/deleted-items';
+import { RestorableDto, DeletedFlag } from '../common/http/deleted-items';
 import { IsName, nameSchema } from '../common/http/is-name';
 import { SearchQuery } from '../common/http/page';
 import type { JsonValue } from '@config-guardian/values';
-import { TakesNote } from '../common/http/note';
+import { NoteProperty } from '../common/http/note';
 import { InputErrorDto } from '../common/http/problem-docs';
-import { AnyJson, TakesAnyJson } from './any-json';
+import { AnyJson, AnyJsonInput } from './any-json';
 import { drafts } from './validation/validation.types';
 import type { Draft } from './validation/validation.types';
 
@@ -27,7 +27,7 @@ export const schemaContent = {
     'are never fetched.',
   example: exampleSchema,
 };
-export const checkedContent = { description: 'The JSON value to validate.', example: exampleContent };
+export const contentToValidate = { description: 'The JSON value to validate.', example: exampleContent };
 
 const name = { ...nameSchema, example: 'database' };
 const description = { type: String, nullable: true, maxLength: 2000, example: 'Database connection settings.' };
@@ -50,7 +50,7 @@ export class CreateSchemaDto {
   @MaxLength(2000)
   readonly description?: string | null;
 
-  @TakesAnyJson(schemaContent)
+  @AnyJsonInput(schemaContent)
   readonly content: JsonValue;
 
   @ApiPropertyOptional({
@@ -66,12 +66,12 @@ export class CreateSchemaDto {
   @Length(1, 200)
   readonly projectId?: string | null;
 
-  @TakesNote()
+  @NoteProperty()
   readonly note?: string | null;
 }
 
 export class ListSchemasQuery extends SearchQuery {
-  @TakesDeleted('Lists only the deleted schemas that you can restore.')
+  @DeletedFlag('Lists only the deleted schemas that you can restore.')
   readonly deleted?: boolean;
 
   @ApiPropertyOptional({ description: 'Only return schemas owned by this project.' })
@@ -89,7 +89,7 @@ export class RestoreSchemaDto {
 }
 
 export class ContentDto {
-  @TakesAnyJson(checkedContent)
+  @AnyJsonInput(contentToValidate)
   readonly content: JsonValue;
 }
 

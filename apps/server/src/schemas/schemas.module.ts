@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import type { OnModuleDestroy } from '@nestjs/common';
-import { HeldSchemas } from './held-schemas';
+import { SchemaHolds } from './schema-holds';
 import { SchemaChecks } from './schema-checks';
 import { SchemasController } from './schemas.controller';
 import { SchemasService } from './schemas.service';
@@ -10,11 +10,11 @@ import { SchemaValidator } from './validation/schema-validator';
   controllers: [SchemasController],
   providers: [
     { provide: SchemaValidator, useFactory: () => new SchemaValidator() },
-    HeldSchemas,
+    SchemaHolds,
     SchemaChecks,
     SchemasService,
   ],
-  exports: [SchemaValidator, HeldSchemas, SchemaChecks, SchemasService],
+  exports: [SchemaValidator, SchemaHolds, SchemaChecks, SchemasService],
 })
 export class SchemasModule implements OnModuleDestroy {
   constructor(private readonly validator: SchemaValidator) {}

@@ -2,13 +2,13 @@ import type { Permission, PermissionRule } from '../consensus/command';
 import { requireNewOwner, requireSchemaAdmin } from './schema-owner.rules';
 
 /** A system administrator, or an admin of the project in `projectId` that will own the schema. */
-export const schemaMaker: Permission = { rule: 'schema-maker' };
+export const schemaCreator: Permission = { rule: 'schema-maker' };
 /** A system administrator, or an admin of the project that owns the schema. */
 export const schemaAdmin: Permission = { rule: 'schema-admin' };
 
 export const schemaPermissions: readonly PermissionRule[] = [
   {
-    rule: schemaMaker.rule,
+    rule: schemaCreator.rule,
     check: (state, caller, { projectId }) =>
       requireNewOwner(state, caller, typeof projectId === 'string' ? projectId : null),
   },

@@ -5,7 +5,7 @@ import { closureOf, dependentsOf, referencesOf, summaryOf, requireSchema } from 
 import { schemaReferences, schemaVersions } from './schemas.table';
 import { updateSchema } from '../configs/commands/update-schema.command';
 
-const aSchema = (over: object = {}) => ({
+const aSchema = (overrides: object = {}) => ({
   schemaId: 'a',
   name: 'a',
   description: null,
@@ -14,20 +14,20 @@ const aSchema = (over: object = {}) => ({
   schemaUri: null,
   references: [],
   closure: [],
-  ...over,
+  ...overrides,
 });
 const ids = (rows: readonly { readonly id: string }[]) => rows.map(({ id }) => id).sort();
 
 /** Creates a cycle: b and c reference a, d references b and c, and a references d. */
-function aCircle() {
+function aCycle() {
   const machine = aConfigMachine();
   addSchema(machine, 'a');
   addSchema(machine, 'b', { references: ['a'] });
   addSchema(machine, 'c', { references: ['a'] });
   addSchema(machine, 'd', { references: ['b', 'c'] });
   const change = { schemaId: 'a', draft: '2020-12', schemaUri: 'https://example.com/a', content: '{"$ref":"d"}' };
-  const checked = { references: ['d'], closure: [], checkedIndex: machine.index };
-  machine.run(updateSchema, { ...change, ...checked, expectedVersion: 1, ifMatch: null }, root);
+  const validation = { references: ['d'], closure: [], checkedIndex: machine.index };
+  machine.run(updateSchema, { ...change, ...validation, expectedVersion: 1, ifMatch: null }, root);
   return machine;
 }
 
@@ -54,17 +54,17 @@ describe('createSchema', () => {
       { schemaId: 'b', name: 'b', closure: [{ schemaId: 'y', version: 1 }] },
       'schema-changed',
     ],
-  ])('rejects %s', (_what, over, code) => {
+  ])('rejects %s', (_name, overrides, code) => {
     const machine = aConfigMachine();
     addSchema(machine, 'x');
     machine.run(createSchema, aSchema(), root);
-    expect(machine.refused(createSchema, aSchema(over), root)).toBe(code);
+    expect(machine.expectRejection(createSchema, aSchema(overrides), root)).toBe(code);
   });
 
   it('requires a system administrator for a schema without a project', () => {
     const machine = aConfigMachine();
-    expect(machine.refused(createSchema, aSchema(), { actor: 'admin' })).toBe('forbidden');
-    expect(machine.refused(createSchema, aSchema(), { actor: 'nobody' })).toBe('unauthenticated');
+    expect(machine.expectRejection(createSchema, aSchema(), { actor: 'admin' })).toBe('forbidden');
+    expect(machine.expectRejection(createSchema, aSchema(), { actor: 'nobody' })).toBe('unauthenticated');
   });
 
   it('stores no outcome for a proposal that needs revalidation', () => {
@@ -79,7 +79,7 @@ describe('createSchema', () => {
 
 describe('schema references', () => {
   it('are followed in both directions, including through cycles', () => {
-    const { state } = aCircle();
+    const { state } = aCycle();
     expect(ids(referencesOf(state, 'd'))).toEqual(['a', 'b', 'c', 'd']);
     expect(ids(dependentsOf(state, 'd'))).toEqual(['a', 'b', 'c', 'd']);
     expect(closureOf(state, 'b').map(({ id }) => id)[0]).toBe('b');
@@ -87,7 +87,7 @@ describe('schema references', () => {
   });
 
   it('include the root schema in its bundle only if it is part of a cycle', () => {
-    const { state } = aCircle();
+    const { state } = aCycle();
     expect(
       bundleOf(state, 'a')
         .references.map(({ key }) => key)
@@ -100,15 +100,15 @@ describe('schema references', () => {
   });
 
   it('are reported with their current versions', () => {
-    const { state } = aCircle();
+    const { state } = aCycle();
     expect(summaryOf(state, requireSchema(state, 'b')).references).toEqual([{ schemaId: 'a', version: 2 }]);
   });
 
   it('are replaced by an update', () => {
-    const machine = aCircle();
+    const machine = aCycle();
     const change = { schemaId: 'd', draft: '2020-12', schemaUri: 'https://example.com/d', content: '{}' };
-    const checked = { references: ['c'], closure: [], checkedIndex: machine.index };
-    machine.run(updateSchema, { ...change, ...checked, expectedVersion: 1, ifMatch: null }, root);
+    const validation = { references: ['c'], closure: [], checkedIndex: machine.index };
+    machine.run(updateSchema, { ...change, ...validation, expectedVersion: 1, ifMatch: null }, root);
     const rows = [...machine.state.of(schemaReferences).list('bySchema', ['d'])];
     expect(rows.map(({ referredId }) => referredId)).toEqual(['c']);
   });
@@ -119,11 +119,11 @@ describe('SchemaCatalogue', () => {
     const machine = aConfigMachine();
     addSchema(machine, 'a');
     const catalogue = new SchemaCatalogue(machine.state);
-    const given = catalogue.get('https://example.com/a');
+    const source = catalogue.get('https://example.com/a');
     const change = { schemaId: 'a', draft: '2020-12', schemaUri: 'https://example.com/a', content: '[]' };
-    const checked = { references: [], closure: [], checkedIndex: machine.index };
-    machine.run(updateSchema, { ...change, ...checked, expectedVersion: 1, ifMatch: null }, root);
-    expect(catalogue.get('https://example.com/a')).toBe(given);
-    expect(catalogue.versionsOf(given ? [given] : [])).toEqual([{ schemaId: 'a', version: 1 }]);
+    const validation = { references: [], closure: [], checkedIndex: machine.index };
+    machine.run(updateSchema, { ...change, ...validation, expectedVersion: 1, ifMatch: null }, root);
+    expect(catalogue.get('https://example.com/a')).toBe(source);
+    expect(catalogue.versionsOf(source ? [source] : [])).toEqual([{ schemaId: 'a', version: 1 }]);
   });
 });

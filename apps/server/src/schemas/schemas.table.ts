@@ -27,14 +27,14 @@ export const schemaVersions = defineHistory<SchemaVersionEntity>({
   key: ['schemaId', 'version'],
 });
 
-export const referenceOfSchema: ReferenceDefinition<SchemaReferenceEntity, SchemaEntity> = {
+export const referenceSourceRef: ReferenceDefinition<SchemaReferenceEntity, SchemaEntity> = {
   from: schemaReferences,
   index: 'bySchema',
   to: schemas,
   onDelete: 'cascade',
 };
 
-export const referenceToSchema: ReferenceDefinition<SchemaReferenceEntity, SchemaEntity> = {
+export const referenceTargetRef: ReferenceDefinition<SchemaReferenceEntity, SchemaEntity> = {
   from: schemaReferences,
   index: 'byReferred',
   to: schemas,

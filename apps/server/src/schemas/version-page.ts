@@ -2,18 +2,18 @@ import type { ObjectLiteral, Repository } from 'typeorm';
 import { Between, LessThan } from 'typeorm';
 import type { FindOptionsSelect, FindOptionsWhere } from 'typeorm';
 import type { Page } from '../common/http/page';
-import { decodeCursor, encodeCursor, PageQuery, refuseCursor } from '../common/http/page';
+import { decodeCursor, encodeCursor, PageQuery, rejectCursor } from '../common/http/page';
 import { JsonText } from '@config-guardian/values';
-import type { TrueOrFalse } from '../common/http/true-or-false';
-import { TakesTrueOrFalse } from '../common/http/true-or-false';
-import { largestVersion } from './expected-version';
+import type { BooleanString } from '../common/http/true-or-false';
+import { BooleanStringProperty } from '../common/http/true-or-false';
+import { maxVersion } from './expected-version';
 
 export class VersionsQuery extends PageQuery {
-  @TakesTrueOrFalse(
+  @BooleanStringProperty(
     'true',
     'If false, items do not include `content`, and pages are limited only by `limit`, not by response size.',
   )
-  readonly content?: TrueOrFalse;
+  readonly content?: BooleanString;
 }
 
 /** Upper bound on the size of a row in the response, excluding its content. */
@@ -25,34 +25,34 @@ interface VersionRow extends ObjectLiteral {
 }
 
 /** Wraps stored content for the response. Undefined means that it was not requested. */
-export const presentContent = (content: string | null | undefined): JsonText | null | undefined =>
+export const toResponseContent = (content: string | null | undefined): JsonText | null | undefined =>
   typeof content === 'string' ? new JsonText(content) : content;
 
 /**
  * Reads one page of a version history, newest first. The history is append-only, so consecutive queries see the same
  * rows.
  */
-export async function versionPage<Row extends VersionRow, Item>(
+export async function readVersionPage<Row extends VersionRow, Item>(
   repository: Repository<Row>,
-  of: FindOptionsWhere<Row>,
+  filter: FindOptionsWhere<Row>,
   { limit, cursor, content }: VersionsQuery,
   maxBytes: number,
   present: (row: Row) => Item,
 ): Promise<Page<Item>> {
-  const before = cursor === undefined ? undefined : versionIn(cursor);
+  const before = cursor === undefined ? undefined : parseCursorVersion(cursor);
   const order = { version: 'DESC' } as never;
   if (content === 'false') {
     const columns = repository.metadata.columns.map(({ propertyName }) => [propertyName, propertyName !== 'content']);
     const select = Object.fromEntries(columns) as FindOptionsSelect<Row>;
-    const where = { ...of, ...(before !== undefined && { version: LessThan(before) }) };
+    const where = { ...filter, ...(before !== undefined && { version: LessThan(before) }) };
     const found = await repository.find({ select, where, order, take: limit + 1 });
     return pageOf(found.slice(0, limit), found.length > limit, present);
   }
-  const found = await sizesOf(repository, of, limit + 1, before);
-  const taken = fitting(found.slice(0, limit), maxBytes);
+  const found = await sizesOf(repository, filter, limit + 1, before);
+  const taken = takeWithinBytes(found.slice(0, limit), maxBytes);
   const [newest, oldest] = [taken[0], taken.at(-1)];
   if (!newest || !oldest) return { items: [], nextCursor: null };
-  const rows = await repository.find({ where: { ...of, version: Between(oldest.version, newest.version) }, order });
+  const rows = await repository.find({ where: { ...filter, version: Between(oldest.version, newest.version) }, order });
   return pageOf(rows, taken.length < found.length, present);
 }
 
@@ -73,29 +73,32 @@ interface VersionSize {
 /** Reads the sizes before the contents, so that no more is loaded into memory than fits in the response. */
 function sizesOf<Row extends VersionRow>(
   repository: Repository<Row>,
-  of: FindOptionsWhere<Row>,
-  most: number,
+  filter: FindOptionsWhere<Row>,
+  limit: number,
   before: number | undefined,
 ): Promise<VersionSize[]> {
   const sizes = repository
     .createQueryBuilder('row')
     .select('row.version', 'version')
     .addSelect('coalesce(octet_length(row.content), 0)', 'bytes')
-    .where(of)
+    .where(filter)
     .orderBy('row.version', 'DESC')
-    .limit(most);
+    .limit(limit);
   if (before !== undefined) sizes.andWhere('row.version < :before', { before });
   return sizes.getRawMany<VersionSize>();
 }
 
 /** Returns the leading rows that fit in `maxBytes`, but at least one. */
-function fitting<Size extends { readonly bytes: number }>(sizes: readonly Size[], maxBytes: number): readonly Size[] {
+function takeWithinBytes<Size extends { readonly bytes: number }>(
+  sizes: readonly Size[],
+  maxBytes: number,
+): readonly Size[] {
   let bytes = 0;
-  const end = sizes.findIndex((size, place) => (bytes += size.bytes + overheadBytes) > maxBytes && place > 0);
+  const end = sizes.findIndex((size, index) => (bytes += size.bytes + overheadBytes) > maxBytes && index > 0);
   return end === -1 ? sizes : sizes.slice(0, end);
 }
 
-function versionIn(cursor: string): number {
+function parseCursorVersion(cursor: string): number {
   const version = Number(decodeCursor(cursor, 1)[0]);
-  return Number.isInteger(version) && version > 0 && version <= largestVersion ? version : refuseCursor();
+  return Number.isInteger(version) && version > 0 && version <= maxVersion ? version : rejectCursor();
 }

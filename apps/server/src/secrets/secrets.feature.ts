@@ -1,13 +1,11 @@
 import type { Feature } from '../consensus/command.registry';
-import { resealSecrets } from './commands/reseal-secrets.command';
-import { encryptedSecrets } from './encrypted-secrets';
-import { secretOfProject, secrets } from './secrets.table';
+import { deleteSecret } from './commands/delete-secret.command';
+import { putSecret } from './commands/put-secret.command';
 
-/** Stores and resolves secret values. The routes are registered separately, because a rotation also changes configs. */
+/** Creates, rotates and deletes secrets. This layer is above `configs/`, because a rotation also changes configs. */
 export const secretsFeature: Feature = {
-  tables: [secrets],
-  commands: [resealSecrets],
-  references: [secretOfProject],
-  encrypted: [encryptedSecrets],
+  commands: [putSecret, deleteSecret],
+  subjects: { secret: (_state, name) => name },
+  tags: { Secrets: 'Encrypted values that configs reference and only services can read.' },
   module: async () => (await import('./secrets.module.js')).SecretsModule,
 };

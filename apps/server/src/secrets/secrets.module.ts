@@ -1,10 +1,12 @@
 import { Module } from '@nestjs/common';
-import { CheckedSecrets } from './checked-secrets';
-import { SecretRenewal } from './secret-renewal';
-import { SecretValues } from './secret-values';
+import { SchemasModule } from '../schemas/schemas.module';
+import { SecretsCoreModule } from './core/secrets-core.module';
+import { SecretsController } from './secrets.controller';
+import { SecretsService } from './secrets.service';
 
 @Module({
-  providers: [SecretValues, CheckedSecrets, SecretRenewal],
-  exports: [SecretValues, CheckedSecrets],
+  imports: [SchemasModule, SecretsCoreModule],
+  controllers: [SecretsController],
+  providers: [SecretsService],
 })
 export class SecretsModule {}

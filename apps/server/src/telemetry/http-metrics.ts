@@ -5,10 +5,10 @@ import type { Server } from 'node:http';
 import type { Counter } from 'prom-client';
 import type { EndListener } from '../common/http/open-requests';
 import { OpenRequests } from '../common/http/open-requests';
-import { problemIn } from '../common/http/sent-problem';
-import { problemToldEvent } from '../common/http/unreadable-requests';
+import { findSentProblem } from '../common/http/sent-problem';
+import { problemSentEvent } from '../common/http/unreadable-requests';
 import type { ReadCounts } from '../read/workers/read-counts';
-import { durationBounds } from '../read/workers/read-counts';
+import { durationBuckets } from '../read/workers/read-counts';
 import { ReadWorkers } from '../read/workers/read-workers';
 import { methodLabel, routeLabel, statusLabel } from './http-labels';
 import { Metrics } from './metrics';
@@ -28,7 +28,7 @@ export class HttpMetrics implements OnModuleInit, OnModuleDestroy {
     this.#duration = metrics.quickHistogram(
       'http_request_duration_seconds',
       'Time from receiving the request headers to finishing the response, by route pattern.',
-      durationBounds,
+      durationBuckets,
       ['method', 'route', 'status'],
     );
     this.#problems = metrics.eventCounter(
@@ -43,11 +43,11 @@ export class HttpMetrics implements OnModuleInit, OnModuleDestroy {
     const server = this.#server;
     if (!server) return;
     OpenRequests.of(server).onEnded(this.#observe);
-    server.on(problemToldEvent, this.#countProblem);
+    server.on(problemSentEvent, this.#countProblem);
   }
 
   onModuleDestroy(): void {
-    this.#server?.off(problemToldEvent, this.#countProblem);
+    this.#server?.off(problemSentEvent, this.#countProblem);
   }
 
   /** Adds the requests served by read workers, using their average duration. */
@@ -67,7 +67,7 @@ export class HttpMetrics implements OnModuleInit, OnModuleDestroy {
     const status = statusLabel({ statusCode: response.statusCode, writableFinished: isComplete });
     const labels = { method: methodLabel(request), route: routeLabel(request), status };
     this.#duration.observe(labels, (performance.now() - startedAt) / 1000);
-    const code = problemIn(response)?.code;
+    const code = findSentProblem(response)?.code;
     if (code) this.#countProblem(code);
   };
 }

@@ -1,8 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { OnApplicationBootstrap, OnApplicationShutdown } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { Circuit } from '../common/resilience/circuit';
 import { Circuits } from '../common/resilience/circuits';
 import { Metrics } from './metrics';
@@ -12,8 +12,8 @@ import type { OtlpTarget } from '../common/settings/otlp-target';
 import { metricsTarget } from '../common/settings/otlp-target';
 import { resourceOf } from './resource';
 
-const patienceMs = 5_000;
-const lastPatienceMs = 1_000;
+const exportTimeoutMs = 5_000;
+const finalExportTimeoutMs = 1_000;
 
 /**
  * Pushes the series of /metrics over OTLP, if configured. Values are cumulative, so a failed export loses no counts.
@@ -22,46 +22,47 @@ const lastPatienceMs = 1_000;
 export class MetricsPush implements OnApplicationBootstrap, OnApplicationShutdown {
   readonly #startedMs = Date.now();
   #timer: NodeJS.Timeout | undefined;
+  // oxlint-disable-next-line no-unused-private-class-members -- `??=` reads it to prevent concurrent exports.
   #sending: Promise<void> | undefined;
-  #isAway = false;
+  #isFailing = false;
 
   constructor(
     private readonly metrics: Metrics,
     private readonly circuits: Circuits,
     private readonly logger: PinoLogger,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   onApplicationBootstrap(): void {
-    const target = metricsTarget(this.environment);
+    const target = metricsTarget(this.settings);
     if (!target) return;
-    const circuit = otlpCircuit(this.circuits, 'metrics', patienceMs);
+    const circuit = otlpCircuit(this.circuits, 'metrics', exportTimeoutMs);
     this.#timer = setInterval(() => {
       // At most one export at a time, even if the receiver hangs.
-      this.#sending ??= this.#send(target, circuit, patienceMs).finally(() => (this.#sending = undefined));
-    }, this.environment.metricExportIntervalMs).unref();
-    this.#last = () => this.#send(target, circuit, lastPatienceMs);
+      this.#sending ??= this.#send(target, circuit, exportTimeoutMs).finally(() => (this.#sending = undefined));
+    }, this.settings.metricExportIntervalMs).unref();
+    this.#sendFinal = () => this.#send(target, circuit, finalExportTimeoutMs);
   }
 
   async onApplicationShutdown(): Promise<void> {
     clearInterval(this.#timer);
-    await this.#last();
+    await this.#sendFinal();
   }
 
-  #last: () => Promise<void> = () => Promise.resolve();
+  #sendFinal: () => Promise<void> = () => Promise.resolve();
 
-  async #send(target: OtlpTarget, circuit: Circuit, withinMs: number): Promise<void> {
-    const { environment } = this;
+  async #send(target: OtlpTarget, circuit: Circuit, timeoutMs: number): Promise<void> {
+    const { settings } = this;
     const times = { startedMs: this.#startedMs, nowMs: Date.now() };
     try {
       await circuit.run(async () => {
-        const body = JSON.stringify(await otlpMetrics(this.metrics.registry, resourceOf(environment), times));
+        const body = JSON.stringify(await otlpMetrics(this.metrics.registry, resourceOf(settings), times));
         const headers = { ...target.headers, 'Content-Type': 'application/json' };
-        const signal = AbortSignal.timeout(withinMs);
-        const answer = await fetch(target.url, { method: 'POST', headers, body, signal, redirect: 'error' });
+        const signal = AbortSignal.timeout(timeoutMs);
+        const response = await fetch(target.url, { method: 'POST', headers, body, signal, redirect: 'error' });
         // Discard the response body.
-        await answer.body?.cancel();
-        if (!answer.ok) throw new Error(`status ${answer.status}`);
+        await response.body?.cancel();
+        if (!response.ok) throw new Error(`status ${response.status}`);
       });
       this.#logAvailability(undefined);
     } catch (error) {
@@ -70,9 +71,9 @@ export class MetricsPush implements OnApplicationBootstrap, OnApplicationShutdow
   }
 
   #logAvailability(failure: string | undefined): void {
-    const isAway = failure !== undefined;
-    if (isAway && !this.#isAway) this.logger.warn(`failed to export metrics over OTLP: ${failure}`);
-    if (!isAway && this.#isAway) this.logger.info('OTLP metrics export has recovered');
-    this.#isAway = isAway;
+    const isFailing = failure !== undefined;
+    if (isFailing && !this.#isFailing) this.logger.warn(`failed to export metrics over OTLP: ${failure}`);
+    if (!isFailing && this.#isFailing) this.logger.info('OTLP metrics export has recovered');
+    this.#isFailing = isFailing;
   }
 }

@@ -48,7 +48,7 @@ export class Metrics {
       labelNames: labels,
       collect() {
         this.reset();
-        for (const [of, value] of read()) this.set(of, value);
+        for (const [labelValues, value] of read()) this.set(labelValues, value);
       },
     });
   }
@@ -75,7 +75,7 @@ export class Metrics {
       labelNames: labels,
       collect() {
         this.reset();
-        for (const [of, value] of read()) this.inc(of, value);
+        for (const [labelValues, value] of read()) this.inc(labelValues, value);
       },
     });
   }

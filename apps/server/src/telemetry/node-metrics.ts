@@ -2,8 +2,8 @@ import { Inject, Injectable } from '@nestjs/common';
 import { readdir, stat, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Pool } from 'pg';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { Readiness } from '../common/readiness';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { NodeDatabase } from '../database/node-database';
@@ -21,14 +21,14 @@ export class NodeMetrics {
     private readonly node: ConsensusNode,
     private readonly database: NodeDatabase,
     private readonly readiness: Readiness,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'dataDir' | 'consensus'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'dataDir' | 'consensus'>,
   ) {
     this.#measureLog();
     this.#measureReads();
     this.#measureSnapshots();
-    this.#readMembers();
-    this.#readPool();
-    this.#readDisk();
+    this.#registerStatus();
+    this.#registerPool();
+    this.#registerDisk();
   }
 
   #measureLog(): void {
@@ -84,18 +84,18 @@ export class NodeMetrics {
       seconds.zero({ way });
       bytes.inc({ way }, 0);
     }
-    this.node.observed.onSnapshot = (way, took, size) => {
-      seconds.observe({ way }, took);
+    this.node.observed.onSnapshot = (way, durationSeconds, size) => {
+      seconds.observe({ way }, durationSeconds);
       bytes.inc({ way }, size);
     };
   }
 
-  #readMembers(): void {
-    const { node, readiness, environment } = this;
+  #registerStatus(): void {
+    const { node, readiness, settings } = this;
     this.metrics.gauge(
       'log_is_shared',
       '1 if the log is stored in a PostgreSQL database shared by all replicas (CONSENSUS=database), otherwise 0.',
-      () => Number(environment.consensus === 'database'),
+      () => Number(settings.consensus === 'database'),
     );
     this.metrics.gauge('raft_knows_leader', '1 if this node knows the current leader, otherwise 0.', () =>
       Number(node.isStarted && node.log.status().leaderId !== null),
@@ -113,7 +113,7 @@ export class NodeMetrics {
     );
   }
 
-  #readPool(): void {
+  #registerPool(): void {
     const pool = (): Pool | undefined =>
       this.node.isStarted ? (this.database.dataSource.driver as unknown as { master?: Pool }).master : undefined;
     this.metrics.gaugeBy(
@@ -131,8 +131,8 @@ export class NodeMetrics {
     );
   }
 
-  #readDisk(): void {
-    const { dataDir } = this.environment;
+  #registerDisk(): void {
+    const { dataDir } = this.settings;
     this.metrics.gauge(
       'data_directory_free_bytes',
       'Space available to this user on the file system of DATA_DIR.',

@@ -6,6 +6,6 @@ import type { Circuits } from '../common/resilience/circuits';
  * spans itself.
  */
 export function otlpCircuit(circuits: Circuits, use: 'traces' | 'metrics', timeoutMs: number): Circuit {
-  const bounds = { attempts: 1, failures: 3, restMs: [1_000, 30_000], atOnce: 4, waiting: 8 } as const;
-  return circuits.add({ to: 'otlp', use, timeoutMs, ...bounds });
+  const options = { attempts: 1, failures: 3, cooldownMs: [1_000, 30_000], maxConcurrent: 4, maxQueued: 8 } as const;
+  return circuits.add({ to: 'otlp', use, timeoutMs, ...options });
 }

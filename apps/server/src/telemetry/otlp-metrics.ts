@@ -23,55 +23,60 @@ export async function otlpMetrics(
   times: { readonly startedMs: number; readonly nowMs: number },
 ) {
   const families = (await registry.getMetricsAsJSON()) as unknown as readonly Family[];
-  const at = { startTimeUnixNano: nanos(times.startedMs), timeUnixNano: nanos(times.nowMs) };
-  const metrics = families.map((family) => ({ name: family.name, description: family.help, ...dataOf(family, at) }));
+  const timestamps = { startTimeUnixNano: nanos(times.startedMs), timeUnixNano: nanos(times.nowMs) };
+  const metrics = families.map((family) => ({
+    name: family.name,
+    description: family.help,
+    ...dataOf(family, timestamps),
+  }));
   const scopeMetrics = [{ scope: { name: 'config-guardian' }, metrics }];
   return { resourceMetrics: [{ resource: { attributes: attributesOf(resource) }, scopeMetrics }] };
 }
 
 const nanos = (ms: number): string => `${BigInt(Math.round(ms)) * 1_000_000n}`;
 
-function dataOf({ name, type, values }: Family, at: object) {
+function dataOf({ name, type, values }: Family, timestamps: object) {
   if (type === 'histogram') {
-    const dataPoints = histogramsOf(name, values).map((point) => ({ ...point, ...at }));
+    const dataPoints = histogramsOf(name, values).map((point) => ({ ...point, ...timestamps }));
     return { histogram: { dataPoints, aggregationTemporality: cumulative } };
   }
   // A summary's quantiles are sent as gauges.
   const dataPoints = values
     .filter(({ value }) => Number.isFinite(value))
-    .map(({ labels, value }) => ({ attributes: attributesOf(labels), asDouble: value, ...at }));
+    .map(({ labels, value }) => ({ attributes: attributesOf(labels), asDouble: value, ...timestamps }));
   if (type !== 'counter') return { gauge: { dataPoints } };
   return { sum: { dataPoints, aggregationTemporality: cumulative, isMonotonic: true } };
 }
 
-interface Growing {
+interface HistogramAccumulator {
   readonly labels: Sample['labels'];
   readonly bounds: number[];
   /** Bucket counts, cumulative as in Prometheus. */
-  readonly below: number[];
+  readonly cumulativeCounts: number[];
   count: number;
   sum: number;
 }
 
 function histogramsOf(name: string, values: readonly Sample[]) {
-  const series = new Map<string, Growing>();
-  for (const { labels: all, value, metricName } of values) {
-    const { le, ...labels } = all;
+  const series = new Map<string, HistogramAccumulator>();
+  for (const { labels: sampleLabels, value, metricName } of values) {
+    const { le, ...labels } = sampleLabels;
+    // oxlint-disable-next-line typescript/require-array-sort-compare -- The key only needs a deterministic order.
     const key = JSON.stringify(Object.entries(labels).sort());
-    const one = series.get(key) ?? { labels, bounds: [], below: [], count: 0, sum: 0 };
-    series.set(key, one);
-    if (metricName === `${name}_sum`) one.sum = value;
-    else if (metricName === `${name}_count`) one.count = value;
+    const histogram = series.get(key) ?? { labels, bounds: [], cumulativeCounts: [], count: 0, sum: 0 };
+    series.set(key, histogram);
+    if (metricName === `${name}_sum`) histogram.sum = value;
+    else if (metricName === `${name}_count`) histogram.count = value;
     else if (le !== undefined && le !== '+Inf') {
-      one.bounds.push(Number(le));
-      one.below.push(value);
+      histogram.bounds.push(Number(le));
+      histogram.cumulativeCounts.push(value);
     }
   }
-  return [...series.values()].map(({ labels, bounds, below, count, sum }) => ({
+  return [...series.values()].map(({ labels, bounds, cumulativeCounts, count, sum }) => ({
     attributes: attributesOf(labels),
     count: String(count),
     sum,
     explicitBounds: bounds,
-    bucketCounts: [...below, count].map((value, n) => String(value - (below[n - 1] ?? 0))),
+    bucketCounts: [...cumulativeCounts, count].map((value, n) => String(value - (cumulativeCounts[n - 1] ?? 0))),
   }));
 }

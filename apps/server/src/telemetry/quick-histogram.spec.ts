@@ -12,7 +12,7 @@ const linesOf = async (registry: Registry): Promise<readonly string[]> =>
     .sort();
 
 /** Feeds the same observations to QuickHistogram and to prom-client's histogram. */
-function both<Label extends string = never>(labelNames: readonly Label[]) {
+function createPair<Label extends string = never>(labelNames: readonly Label[]) {
   const [ours, theirs] = [new Registry(), new Registry()];
   const quick = new QuickHistogram(ours, { name, help, bounds, labelNames });
   const reference = new Histogram({ name, help, labelNames, buckets: [...bounds], registers: [theirs] });
@@ -26,17 +26,17 @@ function both<Label extends string = never>(labelNames: readonly Label[]) {
 const values = [0, 0.001, 0.0010001, 0.25, 10, 11];
 
 it("produces the same output as prom-client's histogram", async () => {
-  const { observe, expectSame } = both(['method', 'route', 'status']);
+  const { observe, expectSame } = createPair(['method', 'route', 'status']);
   await expectSame();
   const read = { method: 'GET', route: '/v1/read/:key', status: '200' };
-  const missed = { ...read, status: '404' };
-  for (const labels of [read, missed, read]) for (const value of values) observe(labels, value);
-  observe(missed, 0.5, 3);
+  const notFound = { ...read, status: '404' };
+  for (const labels of [read, notFound, read]) for (const value of values) observe(labels, value);
+  observe(notFound, 0.5, 3);
   await expectSame();
 });
 
 it('reports a histogram without labels before the first observation', async () => {
-  const { observe, expectSame } = both([]);
+  const { observe, expectSame } = createPair([]);
   await expectSame();
   for (const value of values) observe({}, value);
   await expectSame();

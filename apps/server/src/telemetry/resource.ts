@@ -1,7 +1,7 @@
 import { release } from '../common/release';
-import type { Environment } from '../common/settings/env';
+import type { Settings } from '../common/settings/settings';
 
-export type ResourceSettings = Pick<Environment, 'serviceName' | 'nodeId' | 'resourceAttributes'>;
+export type ResourceSettings = Pick<Settings, 'serviceName' | 'nodeId' | 'resourceAttributes'>;
 
 /** This node's OpenTelemetry resource attributes, shared by traces and metrics. */
 export const resourceOf = ({

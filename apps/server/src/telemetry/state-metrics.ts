@@ -31,19 +31,19 @@ export class StateMetrics {
     watchers: Watchers,
     webhooks: WebhookSender,
   ) {
-    this.#readLog();
-    this.#readPersister();
-    this.#readPeers(network, comparison);
-    this.#readCertificates(certificates);
-    this.#readCircuits(circuits);
-    this.#readMirror(mirror);
-    this.#readWorkers(workers);
-    this.#readWatchers(watchers);
-    this.#readWebhooks(webhooks);
-    this.#readTokens();
+    this.#registerLog();
+    this.#registerPersister();
+    this.#registerPeers(network, comparison);
+    this.#registerCertificates(certificates);
+    this.#registerCircuits(circuits);
+    this.#registerMirror(mirror);
+    this.#registerWorkers(workers);
+    this.#registerWatchers(watchers);
+    this.#registerWebhooks(webhooks);
+    this.#registerTokens();
   }
 
-  #readLog(): void {
+  #registerLog(): void {
     const { metrics, node } = this;
     this.#gauge('raft_term', 'Current Raft term.', () => node.log.status().term);
     this.#gauge('raft_is_leader', '1 if this node is the leader, otherwise 0.', () =>
@@ -62,7 +62,7 @@ export class StateMetrics {
     });
   }
 
-  #readPersister(): void {
+  #registerPersister(): void {
     const { node } = this;
     this.#gauge(
       'raft_flushed_index',
@@ -84,11 +84,11 @@ export class StateMetrics {
     );
   }
 
-  #readPeers(network: PeerNetwork, comparison: StateComparison): void {
+  #registerPeers(network: PeerNetwork, comparison: StateComparison): void {
     this.#gauge(
       'state_members_apart',
       "Nodes whose state hash differs from this node's at the same log index.",
-      () => comparison.apart.length,
+      () => comparison.divergedNodes.length,
     );
     this.metrics.counterBy(
       'peer_refused_connections_total',
@@ -98,7 +98,7 @@ export class StateMetrics {
     );
   }
 
-  #readCertificates(certificates: Certificates): void {
+  #registerCertificates(certificates: Certificates): void {
     const uses = ['api', 'peers'] as const;
     this.metrics.gaugeBy(
       'certificate_expiry_seconds',
@@ -117,14 +117,14 @@ export class StateMetrics {
       ['use'],
       () =>
         uses.flatMap((use) => {
-          const isRefused = certificates[use]?.isRefused;
+          const isRefused = certificates[use]?.isRejected;
           return isRefused === undefined ? [] : [[{ use }, Number(isRefused)]];
         }),
     );
   }
 
   /** Metrics about calls to external services. */
-  #readCircuits(circuits: Circuits): void {
+  #registerCircuits(circuits: Circuits): void {
     this.metrics.gaugeBy('circuit_state', 'Circuit breaker state: 0 closed, 1 half-open, 2 open.', ['to', 'use'], () =>
       circuits.all.map(({ options: { to, use }, status }) => [{ to, use }, circuitStates[status]]),
     );
@@ -140,7 +140,7 @@ export class StateMetrics {
   }
 
   /** Redis mirror metrics, which are 0 on nodes that do not write the mirror. */
-  #readMirror(mirror: Mirror): void {
+  #registerMirror(mirror: Mirror): void {
     const { metrics } = this;
     metrics.gauge(
       'mirror_lag_seconds',
@@ -160,13 +160,13 @@ export class StateMetrics {
     metrics.counter('mirror_changes_total', 'Changes written to Redis.', () => mirror.status.writtenChanges);
   }
 
-  #readWorkers(workers: ReadWorkers): void {
+  #registerWorkers(workers: ReadWorkers): void {
     const { metrics } = this;
-    metrics.gauge('read_workers', 'Read workers that are accepting connections.', () => workers.living);
+    metrics.gauge('read_workers', 'Read workers that are accepting connections.', () => workers.listeningCount);
     metrics.counter(
       'read_worker_answers_total',
       'Reads served by read workers without forwarding to the node.',
-      () => workers.answered,
+      () => workers.servedCount,
     );
     metrics.counter(
       'read_worker_restarts_total',
@@ -175,7 +175,7 @@ export class StateMetrics {
     );
   }
 
-  #readWatchers(watchers: Watchers): void {
+  #registerWatchers(watchers: Watchers): void {
     this.metrics.gaugeBy(
       'watchers',
       'Clients watching for changes on this node: open streams and long polls.',
@@ -189,7 +189,7 @@ export class StateMetrics {
     );
   }
 
-  #readWebhooks(webhooks: WebhookSender): void {
+  #registerWebhooks(webhooks: WebhookSender): void {
     this.#gauge(
       'webhooks_failing',
       'Webhooks with no successful delivery since their last failure. Reported by the leader.',
@@ -200,7 +200,7 @@ export class StateMetrics {
     );
   }
 
-  #readTokens(): void {
+  #registerTokens(): void {
     const { metrics, node } = this;
     metrics.gaugeBy(
       'program_tokens',

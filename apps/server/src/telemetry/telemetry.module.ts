@@ -6,13 +6,13 @@ import { WebhooksModule } from '../webhooks/webhooks.module';
 import { CommandMetrics } from './command-metrics';
 import { EncryptionMetrics } from './encryption-metrics';
 import { HttpMetrics } from './http-metrics';
-import { MemberMetrics } from './member-metrics';
+import { ClusterMetrics } from './cluster-metrics';
 import { Metrics } from './metrics';
 import { MetricsController } from './metrics.controller';
 import { MetricsPush } from './metrics-push';
 import { NodeMetrics } from './node-metrics';
 import { StateMetrics } from './state-metrics';
-import { TracingEnd } from './tracing/tracing-end';
+import { TracingShutdown } from './tracing/tracing-shutdown';
 
 @Module({
   imports: [ClusterModule, MirrorModule, ReadModule, WebhooksModule],
@@ -22,9 +22,9 @@ import { TracingEnd } from './tracing/tracing-end';
     HttpMetrics,
     StateMetrics,
     CommandMetrics,
-    TracingEnd,
+    TracingShutdown,
     NodeMetrics,
-    MemberMetrics,
+    ClusterMetrics,
     EncryptionMetrics,
     MetricsPush,
   ],

@@ -28,7 +28,7 @@ import { StateMetrics } from './state-metrics';
 const apiKey = `cfg_${'k'.repeat(43)}`;
 
 @Controller('v1/read')
-class SomeController {
+class SampleController {
   @Get(':apiKey/:key')
   read(@Param('key') key: string) {
     return { key };
@@ -41,15 +41,15 @@ class SomeController {
   }
 }
 
-let tellCounts: (counts: ReadCounts) => void;
+let reportCounts: (counts: ReadCounts) => void;
 const workers = {
-  onCounts: (listener: typeof tellCounts) => (tellCounts = listener),
-  living: 2,
-  answered: 7,
+  onCounts: (listener: typeof reportCounts) => (reportCounts = listener),
+  listeningCount: 2,
+  servedCount: 7,
   restarts: 1,
 };
 
-async function anApplication(): Promise<NestExpressApplication> {
+async function createTestApp(): Promise<NestExpressApplication> {
   const status = { term: 3, role: 'leader', commitIndex: 12, pendingProposals: 4 };
   const flushed = { flushedIndex: 10, pendingEntries: 2, pendingBytes: 900, connected: true };
   const counts = { ok: 4, failed: 0, 'timed-out': 6, refused: 0 };
@@ -65,18 +65,21 @@ async function anApplication(): Promise<NestExpressApplication> {
 
   const module = await Test.createTestingModule({
     providers: [
-      ...[Metrics, CommandMetrics, HttpMetrics, StateMetrics],
+      Metrics,
+      CommandMetrics,
+      HttpMetrics,
+      StateMetrics,
       { provide: ConsensusNode, useValue: node },
       { provide: PeerNetwork, useValue: { stats: () => ({ refused: { secret: 2 } }) } },
-      { provide: StateComparison, useValue: { apart: ['node-3'] } },
+      { provide: StateComparison, useValue: { divergedNodes: ['node-3'] } },
       { provide: Watchers, useValue: { counts: { stream: 5, poll: 2 }, cutOffs: 1 } },
       { provide: WebhookSender, useValue: { failing: 2, attempts: { accepted: 6, refused: 4, unanswered: 1 } } },
       { provide: ReadWorkers, useValue: workers },
-      { provide: Certificates, useValue: { api: { expiresAt: 5_000, isRefused: false } } },
+      { provide: Certificates, useValue: { api: { expiresAt: 5_000, isRejected: false } } },
       { provide: Circuits, useValue: { all: [{ options: { to: 'redis', use: 'limits' }, status: 'open', counts }] } },
       { provide: Mirror, useValue: { status: { behindMs: 1_500, index: 9, pendingChanges: 3, writtenChanges: 8 } } },
     ],
-    controllers: [MetricsController, SomeController],
+    controllers: [MetricsController, SampleController],
   }).compile();
   const app = module.createNestApplication<NestExpressApplication>();
   app.use((incoming: Request, response: Response, next: NextFunction) =>
@@ -89,16 +92,16 @@ async function anApplication(): Promise<NestExpressApplication> {
 describe('/metrics', () => {
   let app: NestExpressApplication;
 
-  beforeEach(async () => (app = await anApplication()));
+  beforeEach(async () => (app = await createTestApp()));
   afterEach(() => app.close());
 
   const server = () => request(app.getHttpServer());
   const metrics = async (): Promise<string> => (await server().get('/metrics').expect(200)).text;
-  const counted = (text: string, method: string, route: string, status: number): number => {
+  const requestCount = (text: string, method: string, route: string, status: number): number => {
     const labels = `method="${method}",route="${route}",status="${status}"`;
     const line = text
       .split('\n')
-      .find((each) => each.startsWith(`config_guardian_http_request_duration_seconds_count{${labels}}`));
+      .find((candidate) => candidate.startsWith(`config_guardian_http_request_duration_seconds_count{${labels}}`));
     return Number(line?.split(' ').at(-1) ?? 0);
   };
 
@@ -139,7 +142,7 @@ describe('/metrics', () => {
 
   it('includes requests served by read workers', async () => {
     const labels = { method: 'GET', route: '/v1/read/:apiKey/:key', status: '200' };
-    tellCounts([
+    reportCounts([
       { ...labels, count: 40, seconds: 0.02 },
       { ...labels, count: 2, seconds: 1.6 },
     ]);
@@ -154,7 +157,7 @@ describe('/metrics', () => {
       );
     expect(upTo('1') - upTo('0.5')).toBe(2);
     await server().get(`/v1/read/${apiKey}/app`).expect(200);
-    expect(counted(await metrics(), 'GET', '/v1/read/:apiKey/:key', 200)).toBe(43);
+    expect(requestCount(await metrics(), 'GET', '/v1/read/:apiKey/:key', 200)).toBe(43);
   });
 
   it('labels requests by route pattern, never by path or API key', async () => {
@@ -162,9 +165,9 @@ describe('/metrics', () => {
     await server().get('/v1/read/teapot').expect(418);
     await server().get(`/nowhere/${apiKey}`).expect(404);
     const text = await metrics();
-    expect(counted(text, 'GET', '/v1/read/:apiKey/:key', 200)).toBe(3);
-    expect(counted(text, 'GET', '/v1/read/teapot', 418)).toBe(1);
-    expect(counted(text, 'GET', 'none', 404)).toBe(1);
+    expect(requestCount(text, 'GET', '/v1/read/:apiKey/:key', 200)).toBe(3);
+    expect(requestCount(text, 'GET', '/v1/read/teapot', 418)).toBe(1);
+    expect(requestCount(text, 'GET', 'none', 404)).toBe(1);
     expect(text).not.toContain(apiKey);
     expect(text).not.toContain('app-1');
   });
@@ -172,16 +175,16 @@ describe('/metrics', () => {
   it('counts requests that middleware rejected before routing', async () => {
     await server().post('/v1/read').set('x-refuse', '1').expect(413);
     const text = await metrics();
-    expect(counted(text, 'POST', 'none', 413)).toBe(1);
+    expect(requestCount(text, 'POST', 'none', 413)).toBe(1);
     expect(text).toContain('\nconfig_guardian_http_problems_total{code="payload-too-large"} 1\n');
   });
 
   it('keeps the metrics of two applications in one process separate', async () => {
-    const other = await anApplication();
+    const other = await createTestApp();
     await server().get('/v1/read/teapot');
     const { text } = await request(other.getHttpServer()).get('/metrics').expect(200);
     await other.close();
-    expect(counted(text, 'GET', '/v1/read/teapot', 418)).toBe(0);
+    expect(requestCount(text, 'GET', '/v1/read/teapot', 418)).toBe(0);
   });
 
   it('counts commands by type and outcome, and a duplicate only once', async () => {

@@ -7,14 +7,14 @@ import type { TokenEntity } from './token.entity';
 import { tokens } from './tokens.table';
 
 /** The maximum number of tokens per user, including recently expired ones. */
-export const mostTokens = 100;
+export const maxTokensPerUser = 100;
 /** How long an expired token stays listed. Until then, a client that still uses it gets a specific error. */
-export const rememberedMs = 30 * 24 * 3_600_000;
+export const expiredRetentionMs = 30 * 24 * 3_600_000;
 
 /** A token without its hash, safe to show, store and publish. */
 export type TokenView = Omit<TokenEntity, 'hash' | 'modIndex'>;
 
-export const viewOfToken = ({ hash: _secret, modIndex: _modIndex, ...token }: TokenEntity): TokenView => token;
+export const toTokenView = ({ hash: _secret, modIndex: _modIndex, ...token }: TokenEntity): TokenView => token;
 
 /** Treats another user's token as missing, so that IDs reveal nothing. */
 export function requireToken(state: StateView, userId: string, tokenId: string): TokenEntity {
@@ -22,7 +22,7 @@ export function requireToken(state: StateView, userId: string, tokenId: string):
   return token?.userId === userId ? token : reject('token-not-found');
 }
 
-const soonMs = 7 * 24 * 3_600_000;
+const expiringWindowMs = 7 * 24 * 3_600_000;
 
 /** Counts tokens by expiry status, so that operators can alert before automation breaks. */
 export function countTokens(
@@ -31,8 +31,8 @@ export function countTokens(
 ): Readonly<Record<'good' | 'expiring' | 'expired', number>> {
   const counts = { good: 0, expiring: 0, expired: 0 };
   for (const { expiresAt } of state.of(tokens).all()) {
-    const leftMs = Date.parse(expiresAt) - nowMs;
-    counts[leftMs <= 0 ? 'expired' : leftMs <= soonMs ? 'expiring' : 'good'] += 1;
+    const remainingMs = Date.parse(expiresAt) - nowMs;
+    counts[remainingMs <= 0 ? 'expired' : remainingMs <= expiringWindowMs ? 'expiring' : 'good'] += 1;
   }
   return counts;
 }
@@ -58,7 +58,8 @@ export const tokenDirectory: TokenDirectory = {
       );
     requireNotSuspended(state, userId);
     const limits = {
-      ...{ tokenId, role },
+      tokenId,
+      role,
       get projectIds() {
         return projectId === null ? null : withEnvironments(state, projectId);
       },

@@ -4,9 +4,9 @@ import { IsName, nameSchema } from '../common/http/is-name';
 import type { RoleName } from '../roles/role.entity';
 import { roleNames } from '../roles/role.rules';
 
-export const usualDays = 90;
-const mostDays = 365;
-const mustBeDays = { message: `expiresInDays must be an integer from 1 to ${mostDays}` };
+export const defaultExpiryDays = 90;
+const maxExpiryDays = 365;
+const mustBeDays = { message: `expiresInDays must be an integer from 1 to ${maxExpiryDays}` };
 
 const projectId = { example: '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22' };
 
@@ -19,11 +19,11 @@ export class CreateTokenDto {
   @IsName()
   readonly name: string;
 
-  @ApiPropertyOptional({ type: 'integer', minimum: 1, maximum: mostDays, default: usualDays })
+  @ApiPropertyOptional({ type: 'integer', minimum: 1, maximum: maxExpiryDays, default: defaultExpiryDays })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsInt(mustBeDays)
   @Min(1, mustBeDays)
-  @Max(mostDays, mustBeDays)
+  @Max(maxExpiryDays, mustBeDays)
   readonly expiresInDays?: number;
 
   @ApiPropertyOptional({

@@ -1,13 +1,13 @@
 import type { Feature } from '../consensus/command.registry';
 import { createToken } from './commands/create-token.command';
-import { noteTokenUse } from './commands/note-token-use.command';
+import { recordTokenUse } from './commands/note-token-use.command';
 import { revokeToken } from './commands/revoke-token.command';
 import { tokenDirectory } from './token.rules';
 import { tokenOfProject, tokenOfUser, tokens } from './tokens.table';
 
 export const tokensFeature: Feature = {
   tables: [tokens],
-  commands: [createToken, revokeToken, noteTokenUse],
+  commands: [createToken, revokeToken, recordTokenUse],
   references: [tokenOfUser, tokenOfProject],
   tokens: tokenDirectory,
   subjects: { token: (state, tokenId) => state.of(tokens).get(tokenId)?.name },

@@ -1,12 +1,12 @@
 import { Module } from '@nestjs/common';
 import { AuthModule } from '../auth/auth.module';
-import { LastUses } from './last-uses';
+import { TokenUsageRecorder } from './token-usage-recorder';
 import { TokensController } from './tokens.controller';
 import { TokensService } from './tokens.service';
 
 @Module({
   imports: [AuthModule],
   controllers: [TokensController],
-  providers: [LastUses, TokensService],
+  providers: [TokenUsageRecorder, TokensService],
 })
 export class TokensModule {}

@@ -30,7 +30,7 @@ export const tokenOfUser: ReferenceDefinition<TokenEntity, UserEntity> = {
   index: 'byUser',
   to: users,
   onDelete: 'cascade',
-  endsAtOnce: true,
+  deletesImmediately: true,
 };
 
 export const tokenOfProject: ReferenceDefinition<TokenEntity, ProjectEntity> = {

@@ -1,4 +1,4 @@
-import type { TextPlace } from '@config-guardian/values';
+import type { TextPosition } from '@config-guardian/values';
 
 /** The top-level fields that are streamed one entry at a time. */
 export const sections: ReadonlySet<string> = new Set(['schemas', 'configs']);
@@ -10,8 +10,8 @@ export interface FilePart {
   /** The value as JSON text, not yet validated. */
   readonly text: string;
   /** The position in the file. */
-  readonly place: TextPlace;
+  readonly place: TextPosition;
 }
 
 /** The maximum length of a part. A content can be 2 MiB, and several times that when indented. */
-export const mostCharacters = 16 * 1024 ** 2;
+export const maxPartChars = 16 * 1024 ** 2;

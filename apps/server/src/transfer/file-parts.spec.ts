@@ -3,15 +3,15 @@ import { cases } from '../../../../test/support/cases';
 import { jsonTexts } from '../../../../test/support/json-texts';
 import { MalformedJson } from '@config-guardian/values';
 import { Rejected } from '../common/problems/rejected';
-import { partsOf } from './file-parts';
-import type { KeptAnchor } from './yaml-messages';
-import { answerYaml } from './yaml-messages';
+import { splitFile } from './file-parts';
+import type { RetainedAnchor } from './yaml-messages';
+import { handleYamlRequest } from './yaml-messages';
 import type { YamlThread } from './yaml-thread';
 
 /** Runs the YAML worker's code inline, without starting a thread. */
 const thread = {
-  read: (mappings: readonly string[], anchors: readonly KeptAnchor[], mostKept: number) => {
-    const reply = answerYaml({ kind: 'read', mappings, anchors, mostKept });
+  read: (mappings: readonly string[], anchors: readonly RetainedAnchor[], mostKept: number) => {
+    const reply = handleYamlRequest({ kind: 'read', mappings, anchors, mostKept });
     return Promise.resolve(reply.kind === 'read' ? reply.mappings : []);
   },
 } as unknown as YamlThread;
@@ -22,12 +22,12 @@ async function* inChunks(text: string, size: number): AsyncGenerator<string, voi
 
 async function read(text: string, size = 7, type = ''): Promise<readonly (readonly [string, string, number])[]> {
   const parts: [string, string, number][] = [];
-  for await (const { path, text: value, place } of partsOf(inChunks(text, size), type, thread))
+  for await (const { path, text: value, place } of splitFile(inChunks(text, size), type, thread))
     parts.push([path.join(' / '), value, place.line]);
   return parts;
 }
 
-const mistakeIn = (text: string, type?: string, size = 9): Promise<string> =>
+const errorOf = (text: string, type?: string, size = 9): Promise<string> =>
   read(text, size, type).then(
     () => 'none',
     (error: unknown) => {
@@ -40,28 +40,28 @@ it.each([
   ['a YAML line', 'format: 1\nconfigs:\n  a: ', 'x', /^The entry is longer than 16777216 characters, at line 3/],
   ['leading whitespace', '', ' ', /^The file begins with too much whitespace/],
   ['a JSON value', '{"configs": {"a": "', 'x', /^\/configs\/a is longer than 16777216 characters/],
-])('stops buffering %s that never ends', async (_what, begin, more, message) => {
-  let taken = 0;
+])('stops buffering %s that never ends', async (_name, prefix, filler, message) => {
+  let chunksRead = 0;
   async function* endless(): AsyncGenerator<string, void> {
-    yield begin;
-    for (const chunk = more.repeat(1024 ** 2); ; taken++) yield chunk;
+    yield prefix;
+    for (const chunk = filler.repeat(1024 ** 2); ; chunksRead++) yield chunk;
   }
-  await expect(partsOf(endless(), '', thread).next()).rejects.toMatchObject({
+  await expect(splitFile(endless(), '', thread).next()).rejects.toMatchObject({
     message: expect.stringMatching(message),
   });
-  expect(taken).toBeLessThan(40);
+  expect(chunksRead).toBeLessThan(40);
 });
 
 describe('a JSON file', () => {
   it('is split into parts regardless of chunk boundaries', async () => {
     const value = fc.record({ name: fc.string({ unit: 'grapheme' }), written: jsonTexts });
-    const members = fc.uniqueArray(value, { selector: ({ name }) => name, maxLength: 6 });
+    const entries = fc.uniqueArray(value, { selector: ({ name }) => name, maxLength: 6 });
     await fc.assert(
-      fc.asyncProperty(members, fc.integer({ min: 1, max: 40 }), async (configs, size) => {
+      fc.asyncProperty(entries, fc.integer({ min: 1, max: 40 }), async (configs, size) => {
         const texts = configs.map(({ name, written }) => `${JSON.stringify(name)} :${written.sent}`);
         const text = `{"format" : 1,\r\n "configs":{${texts.join(' , ')} }\n}\n`;
         const found = await read(text, size);
-        expect(found.map(([path, own]) => [path, own])).toEqual([
+        expect(found.map(([path, value]) => [path, value])).toEqual([
           ['format', '1'],
           ...configs.map(({ name, written }) => [`configs / ${name}`, written.sent]),
         ]);
@@ -91,8 +91,8 @@ describe('a JSON file', () => {
       'Expected a config file in JSON (starting with {) or YAML, but found "k", at line 1, column 1 (offset 0).',
     ],
     ['{configs: 1}', /^Field names need double quotes, at line 1, column 2/],
-  ])('reports the syntax error in %j', async (text, says) =>
-    expect(await mistakeIn(text)).toEqual(typeof says === 'string' ? says : expect.stringMatching(says)),
+  ])('reports the syntax error in %j', async (text, expected) =>
+    expect(await errorOf(text)).toEqual(typeof expected === 'string' ? expected : expect.stringMatching(expected)),
   );
 });
 
@@ -122,7 +122,7 @@ configs:
   : schema: any
 ...
 `;
-const partsOfYaml = [
+const expectedParts = [
   ['format', '1', 4],
   ['project', '"shop"', 5],
   ['schemas / any', 'true', 8],
@@ -133,8 +133,8 @@ const partsOfYaml = [
 
 describe('a YAML file', () => {
   it.each([1, 2, 13, 1000])('is split into parts with chunks of %i characters', async (size) => {
-    expect(await read(yaml, size)).toEqual(partsOfYaml);
-    expect(await read(yaml.replaceAll('\n', '\r\n'), size)).toEqual(partsOfYaml);
+    expect(await read(yaml, size)).toEqual(expectedParts);
+    expect(await read(yaml.replaceAll('\n', '\r\n'), size)).toEqual(expectedParts);
   });
 
   it('may have inline sections and an indented root', async () => {
@@ -151,7 +151,7 @@ describe('a YAML file', () => {
     ['an anchor outside the sections', 'project: &it 2\nconfigs:\n  a: {x: [1]}\n  b: *it\n'],
     ['comments after document markers', '--- # ours\nconfigs:\n  a: {x: [1]}\n  b: 2\n... # the end\n'],
     ['block scalars that look like entries', 'configs:\n  a: {x: [1]}\n  b: 2\n  c: |\n    d: 1\n     }\n    # e\n'],
-  ])('may have %s', async (_what, text) => {
+  ])('may have %s', async (_name, text) => {
     const found = (await read(text)).map(([path, value]) => [path, value]);
     expect(found.filter(([path]) => path !== 'project')).toEqual([
       ['configs / a', '{"x":[1]}'],
@@ -175,7 +175,7 @@ describe('a YAML file', () => {
     ['format: 1\n<<<<<<< HEAD\n', /^Unresolved merge conflict marker: .* at line 2\.$/],
     ['configs:\n  a:\n    x: 1\n=======\n    x: 2\n>>>>>>> b\n', /^Unresolved merge conflict marker.* at line 4\.$/],
     ['configs:\n\ta: 1\n', /^YAML must be indented with spaces, but found a tab, at line 2/],
-  ])('reports the syntax error in %j', async (text, says) => expect(await mistakeIn(text)).toMatch(says));
+  ])('reports the syntax error in %j', async (text, expected) => expect(await errorOf(text)).toMatch(expected));
 });
 
 describe('YAML anchors', () => {
@@ -193,7 +193,7 @@ describe('YAML anchors', () => {
 
   it('are retained up to a size limit, which the error reports', async () => {
     const text = `configs:\n${configs(18, 1_000_000)}  last: [*a0, *a17]\n`;
-    expect(await mistakeIn(text, '', 100_000)).toMatch(/^The anchors above are too large to keep &a17: .* line 20/);
+    expect(await errorOf(text, '', 100_000)).toMatch(/^The anchors above are too large to keep &a17: .* line 20/);
   });
 });
 
@@ -201,8 +201,8 @@ describe('file format detection', () => {
   it('uses the content, and the media type if the content is ambiguous', async () => {
     expect(await read(' \n{"format":1}', 3, 'application/yaml')).toEqual([['format', '1', 2]]);
     expect(await read('format: 1', 3, 'application/json')).toEqual([['format', '1', 1]]);
-    expect(await mistakeIn('[1]', 'application/json')).toContain('in JSON (starting with {)');
-    expect(await mistakeIn('[1]', 'text/yaml')).toContain('mapping');
-    expect(await mistakeIn(' \n')).toBe('The file is empty.');
+    expect(await errorOf('[1]', 'application/json')).toContain('in JSON (starting with {)');
+    expect(await errorOf('[1]', 'text/yaml')).toContain('mapping');
+    expect(await errorOf(' \n')).toBe('The file is empty.');
   });
 });

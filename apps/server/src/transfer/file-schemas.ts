@@ -7,7 +7,7 @@ import { schemas } from '../schemas/schemas.table';
 import { isSameValue } from './same-value';
 
 /** Limited because new schemas are held in memory until they are created. */
-const mostMissing = 16 * 1024 ** 2;
+const maxNewSchemaChars = 16 * 1024 ** 2;
 
 /** Compares the schemas in a file with the stored schemas of the same name. */
 export class FileSchemas {
@@ -22,10 +22,10 @@ export class FileSchemas {
     const stored = this.state().of(schemas).find('name', name);
     if (!stored) {
       this.#characters += text.length;
-      if (this.#characters > mostMissing)
+      if (this.#characters > maxNewSchemaChars)
         reject(
           'payload-too-large',
-          `The file has more than ${mostMissing} characters of new schemas. Create them before importing.`,
+          `The file has more than ${maxNewSchemaChars} characters of new schemas. Create them before importing.`,
         );
       this.#missing.set(name, content);
     } else if (!isSameValue(stored.content, text)) {
@@ -35,7 +35,7 @@ export class FileSchemas {
   }
 
   /** Returns the schemas that do not exist yet. Rejects if an existing one differs. */
-  requireNoneDiffers(): ReadonlyMap<string, JsonValue> {
+  requireNoConflicts(): ReadonlyMap<string, JsonValue> {
     if (this.#differing.length > 0) reject('import-differs', { errors: this.#differing });
     return this.#missing;
   }

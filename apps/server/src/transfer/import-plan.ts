@@ -1,9 +1,9 @@
-import type { WantedChange } from '../changesets/wanted-change';
+import type { ChangeInput } from '../changesets/change-input';
 import { JsonText, pointerOf } from '@config-guardian/values';
-import { mostErrors } from '../common/problems/input-errors';
+import { maxErrors } from '../common/problems/input-errors';
 import type { InputError } from '../common/problems/rejected';
 import { reject } from '../common/problems/rejected';
-import { Slices } from '../common/slices';
+import { TimeSlicer } from '../common/time-slicer';
 import { configs } from '../configs/configs.table';
 import type { StateView } from '../consensus/state/state';
 import { schemas } from '../schemas/schemas.table';
@@ -14,8 +14,8 @@ import type { SpooledConfig, SpooledConfigs } from './spooled-configs';
 export const conflictRules = ['fail', 'skip', 'replace'] as const;
 export type ConflictRule = (typeof conflictRules)[number];
 
-const nothing = 0;
-const creation = -1;
+const skipStep = 0;
+const createStep = -1;
 
 /** The changes that an import must make. Configs that are not in the file are left unchanged. */
 export class ImportPlan {
@@ -40,29 +40,29 @@ export class ImportPlan {
    * Compares the file with the project's current state. Rejects a config whose schema is neither stored nor in the
    * file.
    */
-  async make(onConflict: ConflictRule): Promise<void> {
-    const slices = new Slices();
-    const lost: InputError[] = [];
+  async build(onConflict: ConflictRule): Promise<void> {
+    const slices = new TimeSlicer();
+    const unknownSchemaErrors: InputError[] = [];
     for await (const config of this.file) {
       if (this.#schemaIdOf(config) === undefined)
-        lost.push({
+        unknownSchemaErrors.push({
           pointer: pointerOf(['configs', config.key, 'schema']),
           message: 'refers to a schema that does not exist and is not in the file',
         });
-      if (lost.length === mostErrors) break;
+      if (unknownSchemaErrors.length === maxErrors) break;
       this.#steps.push(this.#stepFor(config, onConflict));
       await slices.next();
     }
-    if (lost.length > 0) reject('schema-not-found', { errors: lost });
+    if (unknownSchemaErrors.length > 0) reject('schema-not-found', { errors: unknownSchemaErrors });
   }
 
-  async *[Symbol.asyncIterator](): AsyncGenerator<WantedChange, void> {
+  async *[Symbol.asyncIterator](): AsyncGenerator<ChangeInput, void> {
     const { projectId } = this;
-    let place = 0;
+    let index = 0;
     for await (const config of this.file) {
-      const step = this.#steps[place++] ?? nothing;
-      if (step === nothing) continue;
-      const wanted = {
+      const step = this.#steps[index++] ?? skipStep;
+      if (step === skipStep) continue;
+      const fields = {
         projectId,
         key: config.key,
         schemaId: this.#schemaIdOf(config) ?? '',
@@ -70,24 +70,26 @@ export class ImportPlan {
       };
       // Keep the spread last. V8 creates a hidden class for every object that has properties after a spread, and frees
       // it only in a full garbage collection.
-      yield step === creation
-        ? { operation: 'create', ...wanted }
-        : { operation: 'update', expectedVersion: step, ...wanted };
+      yield step === createStep
+        ? { operation: 'create', ...fields }
+        : { operation: 'update', expectedVersion: step, ...fields };
     }
   }
 
   #stepFor(config: SpooledConfig, onConflict: ConflictRule): number {
-    const held = this.state().of(configs).get(this.projectId, config.key);
-    if (!held) return creation;
-    const hasOtherSchema = held.schemaId !== this.#schemaIdOf(config);
-    if (!hasOtherSchema && isSameValue(held.content, config.content)) return nothing;
-    if (onConflict === 'skip') return nothing;
-    if (onConflict === 'fail' && this.#differing.length < mostErrors) {
-      const what = hasOtherSchema ? 'already exists with a different schema' : 'already exists with different content';
-      const message = `${what} (version ${held.version})`;
-      this.#differing.push({ pointer: pointerOf(['configs', config.key]), message, currentVersion: held.version });
+    const current = this.state().of(configs).get(this.projectId, config.key);
+    if (!current) return createStep;
+    const hasOtherSchema = current.schemaId !== this.#schemaIdOf(config);
+    if (!hasOtherSchema && isSameValue(current.content, config.content)) return skipStep;
+    if (onConflict === 'skip') return skipStep;
+    if (onConflict === 'fail' && this.#differing.length < maxErrors) {
+      const conflict = hasOtherSchema
+        ? 'already exists with a different schema'
+        : 'already exists with different content';
+      const message = `${conflict} (version ${current.version})`;
+      this.#differing.push({ pointer: pointerOf(['configs', config.key]), message, currentVersion: current.version });
     }
-    return held.version;
+    return current.version;
   }
 
   /** A schema that is not stored yet is identified by its name. */

@@ -1,7 +1,7 @@
-import { mostCharacters } from './file-part';
+import { maxPartChars } from './file-part';
 
 /** Half of the import limit for one config, so that every export can be imported again. */
-const maxIndentation = mostCharacters / 2;
+const maxIndentation = maxPartChars / 2;
 
 /**
  * Returns whether canonical JSON must be exported on one line. Indentation grows with depth times lines, so a 1 MiB

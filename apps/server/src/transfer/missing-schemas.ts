@@ -6,14 +6,14 @@ import { canonicalText, pointerOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { InputError } from '../common/problems/rejected';
 import { reject, Rejected } from '../common/problems/rejected';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
 import { environmentOf } from '../projects/environment.rules';
 import type { SchemaCandidate, SchemaCandidates } from '../schemas/schema-bundle';
-import { candidatesOf, uriStatedIn } from '../schemas/schema-bundle';
+import { candidatesOf, declaredUri } from '../schemas/schema-bundle';
 import { candidateOf, inContent, SchemaChecks } from '../schemas/schema-checks';
-import { schemaMaker } from '../schemas/schemas.permissions';
+import { schemaCreator } from '../schemas/schemas.permissions';
 import { SchemasService } from '../schemas/schemas.service';
 import { SchemaValidator } from '../schemas/validation/schema-validator';
 import type { SchemaBundle, SchemaSource } from '../schemas/validation/validation.types';
@@ -36,7 +36,7 @@ export class MissingSchemas {
     private readonly checks: SchemaChecks,
     private readonly validator: SchemaValidator,
     private readonly schemas: SchemasService,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'requestTimeoutMs'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'requestTimeoutMs'>,
   ) {}
 
   /** Returns the schemas in dependency order. Rejects with all errors and their locations in the file. */
@@ -45,33 +45,33 @@ export class MissingSchemas {
     projectId: string,
     context: RequestContext,
   ): Promise<readonly MissingSchema[]> {
-    if (contents.size > 0) this.#requireMaker([...contents.keys()], projectId, context);
+    if (contents.size > 0) this.#requireCreatePermission([...contents.keys()], projectId, context);
     const sources = new Map(
       [...contents].map(([name, content]) => [
         name,
-        candidateOf(name, uriStatedIn(content) ?? '', canonicalText(content)),
+        candidateOf(name, declaredUri(content) ?? '', canonicalText(content)),
       ]),
     );
     // Each schema is inspected together with all the others, because they may reference each other in a cycle.
     const candidates = candidatesOf([...sources.values()]);
-    const found: MissingSchema[] = [];
+    const inspected: MissingSchema[] = [];
     const errors = new ErrorList();
     let first: Rejected | undefined;
     for (const [name, source] of sources) {
       const content = contents.get(name) ?? null;
       try {
-        requireOwnUri(source, candidates);
+        requireUniqueUri(source, candidates);
         const { sources: references } = await this.checks.requireStorable(content, null, candidates);
-        found.push({ name, content, bundle: { root: source, references } });
+        inspected.push({ name, content, bundle: { root: source, references } });
       } catch (error) {
         if (!(error instanceof Rejected) || error.code === 'overloaded') throw error;
         first ??= error;
-        errors.addAll(errorsOf(name, error));
+        errors.addAll(toFileErrors(name, error));
         if (errors.isFull) reject(first.code, { errors: errors.toUnfinishedArray() });
       }
     }
     if (first) reject(first.code, { errors: errors.toArray() });
-    return inCircles(found).flat();
+    return groupByCycle(inspected).flat();
   }
 
   /** Rejects invalid content in the same way as for a stored schema. */
@@ -81,23 +81,23 @@ export class MissingSchemas {
   }
 
   /** Creates each schema in its own log entry. Schemas that form a cycle share one entry. */
-  async make(
+  async create(
     missing: readonly MissingSchema[],
     projectId: string,
     note: string | null,
     context: RequestContext,
   ): Promise<void> {
     const owner = this.#ownerFor(projectId, context);
-    for (const circle of inCircles(missing)) {
-      const names = circle.map(({ name }) => name);
+    for (const cycle of groupByCycle(missing)) {
+      const names = cycle.map(({ name }) => name);
       const commandId = hash('sha256', JSON.stringify([context.commandId, 'schema', ...names]), 'base64url');
-      const deadline = Deadline.after(this.environment.requestTimeoutMs);
-      const { plainHash: _, isOfThisRequest: __, ...about } = context;
-      const own = { ...about, commandId, fingerprint: commandId, deadline };
-      const [first, ...others] = circle;
+      const deadline = Deadline.after(this.settings.requestTimeoutMs);
+      const { plainHash: _, matchesStored: __, ...baseContext } = context;
+      const commandContext = { ...baseContext, commandId, fingerprint: commandId, deadline };
+      const [first, ...others] = cycle;
       if (first && others.length === 0)
-        await this.schemas.create({ name: first.name, content: first.content, note, ...owner }, own);
-      else await this.schemas.createCircle(circle, { note, ...owner }, own);
+        await this.schemas.create({ name: first.name, content: first.content, note, ...owner }, commandContext);
+      else await this.schemas.createCycle(cycle, { note, ...owner }, commandContext);
     }
   }
 
@@ -108,9 +108,9 @@ export class MissingSchemas {
     return { projectId: environmentOf(state, projectId)?.parentId ?? projectId };
   }
 
-  #requireMaker(names: readonly string[], projectId: string, context: RequestContext): void {
+  #requireCreatePermission(names: readonly string[], projectId: string, context: RequestContext): void {
     try {
-      this.consensus.checkPermission(schemaMaker, context, this.#ownerFor(projectId, context));
+      this.consensus.checkPermission(schemaCreator, context, this.#ownerFor(projectId, context));
     } catch (error) {
       // An admin of an environment may have no role in its base project.
       if (!(error instanceof Rejected) || !['forbidden', 'project-not-found'].includes(error.code)) throw error;
@@ -121,14 +121,14 @@ export class MissingSchemas {
 }
 
 /** Schemas reference each other by `$id`, so it must also be unique within the file. */
-function requireOwnUri({ uri, schemaId: name }: SchemaCandidate, candidates: SchemaCandidates): void {
+function requireUniqueUri({ uri, schemaId: name }: SchemaCandidate, candidates: SchemaCandidates): void {
   const holder = candidates.get(uri)?.schemaId;
   if (uri !== '' && holder !== name)
     reject('schema-id-taken', `The $id ${uri} is also used by the schema "${holder}" in the file.`);
 }
 
 /** Groups schemas into strongly connected components, in dependency order. */
-function inCircles(missing: readonly MissingSchema[]): readonly (readonly MissingSchema[])[] {
+function groupByCycle(missing: readonly MissingSchema[]): readonly (readonly MissingSchema[])[] {
   const keyOf = ({ bundle }: MissingSchema): string => bundle.root.key;
   const all = new Set(missing.map(keyOf));
   const reached = new Map(
@@ -138,25 +138,25 @@ function inCircles(missing: readonly MissingSchema[]): readonly (readonly Missin
     }),
   );
   const reachOf = (key: string): ReadonlySet<string> => reached.get(key) ?? new Set();
-  const circles = new Map<string, MissingSchema[]>();
+  const cycles = new Map<string, MissingSchema[]>();
   // A schema reaches more schemas than any dependency outside its own cycle, so sorting by reach gives dependency
   // order.
   for (const schema of [...missing].sort((a, b) => reachOf(keyOf(a)).size - reachOf(keyOf(b)).size)) {
     const key = keyOf(schema);
-    const other = [...reachOf(key)].find((one) => circles.has(one) && reachOf(one).has(key));
-    const circle = circles.get(other ?? '') ?? [];
-    circle.push(schema);
-    circles.set(key, circle);
+    const other = [...reachOf(key)].find((candidate) => cycles.has(candidate) && reachOf(candidate).has(key));
+    const cycle = cycles.get(other ?? '') ?? [];
+    cycle.push(schema);
+    cycles.set(key, cycle);
   }
-  return [...new Set(circles.values())];
+  return [...new Set(cycles.values())];
 }
 
 /** Rewrites error pointers from `/content` to the schema's location in the file. */
-function errorsOf(name: string, { detail }: Rejected): readonly InputError[] {
-  const place = pointerOf(['schemas', name]);
+function toFileErrors(name: string, { detail }: Rejected): readonly InputError[] {
+  const prefix = pointerOf(['schemas', name]);
   const { errors = [{ message: detail.detail ?? 'cannot be stored' }] } = detail;
   return errors.map(({ pointer = '', ...error }) => ({
     ...error,
-    pointer: `${place}${pointer.replace(/^\/content/, '')}`,
+    pointer: `${prefix}${pointer.replace(/^\/content/, '')}`,
   }));
 }

@@ -5,15 +5,15 @@ import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import type { ConfigEntity } from '../configs/config.entity';
 import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
-import { placeOf } from '../projects/environment.rules';
+import { parseProjectName } from '../projects/environment.rules';
 import { requireProject } from '../projects/project.rules';
 import { closureOf } from '../schemas/schema.rules';
 import type { FileFormat, ProjectFile } from './project-file';
 import { jsonFile, yamlFile } from './project-file';
-import type { YamlMember } from './yaml-messages';
+import type { YamlEntry } from './yaml-messages';
 import { YamlThread } from './yaml-thread';
 
-const types: Readonly<Record<FileFormat, string>> = {
+const contentTypes: Readonly<Record<FileFormat, string>> = {
   json: 'application/json; charset=utf-8',
   yaml: 'application/yaml; charset=utf-8',
 };
@@ -28,12 +28,12 @@ export class ProjectExport {
 
   /** The response keeps streaming after this returns. A later error can only abort it. */
   send(projectId: string, prefix: string, format: FileFormat, response: Response): void {
-    this.consensus.requireUnderstood(applyChangeset);
+    this.consensus.requireSupported(applyChangeset);
     const { appliedIndex } = this.consensus;
-    const file = this.#fileOf(projectId, prefix);
+    const file = this.#snapshot(projectId, prefix);
     const name = file.project.replace(/[^\w.-]+/g, '-');
     response.set({
-      'Content-Type': types[format],
+      'Content-Type': contentTypes[format],
       'Content-Disposition': `attachment; filename="${name}.${format}"`,
       'Cache-Control': 'private, no-store',
       'X-Config-Index': String(appliedIndex),
@@ -45,7 +45,7 @@ export class ProjectExport {
   }
 
   /** Captures the rows synchronously. They are immutable, so even a slow client gets a consistent snapshot. */
-  #fileOf(projectId: string, prefix: string): ProjectFile {
+  #snapshot(projectId: string, prefix: string): ProjectFile {
     const { state } = this.consensus;
     const rows = [...state.of(configs).list('byProject', [projectId], { prefix })];
     const used = new Set(rows.map(({ schemaId }) => schemaId));
@@ -53,12 +53,12 @@ export class ProjectExport {
       [...used].flatMap((id) => closureOf(state, id)).map(({ name, content }) => [name, content]),
     );
     const names = new Map([...used].map((id) => [id, closureOf(state, id)[0]?.name ?? '']));
-    const configOf = ({ key, schemaId, content }: ConfigEntity): YamlMember => [
+    const configOf = ({ key, schemaId, content }: ConfigEntity): YamlEntry => [
       key,
       `{"schema":${JSON.stringify(names.get(schemaId))},"content":${content}}`,
     ];
     return {
-      project: placeOf(requireProject(state, projectId)).name,
+      project: parseProjectName(requireProject(state, projectId)).name,
       schemas: [...reached].sort(([one], [other]) => (one < other ? -1 : 1)),
       configs: {
         *[Symbol.iterator]() {

@@ -1,30 +1,30 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
-import { missingApproval, requireUrgent } from '../approvals/agreed-changes.rules';
-import type { ChangesetAnswer } from '../changesets/changeset-history';
-import type { WantedSeries } from '../changesets/changeset-series';
+import { approvalRequiredError, requireEmergencyAllowed } from '../change-requests/core/enforce-protection.rules';
+import type { ChangesetResponse } from '../changesets/changeset-history';
+import type { SeriesInput } from '../changesets/changeset-series';
 import { ChangesetSeries } from '../changesets/changeset-series';
-import { bytesOf } from '../changesets/changeset-size';
-import type { AttemptedItem } from '../changesets/dry-run-item';
-import { commandOf, lastVersionOf } from '../changesets/changeset.rules';
-import type { DryRunAnswer } from '../changesets/changesets.service';
+import { itemSizeBytes } from '../changesets/changeset-size';
+import type { SimulatedItem } from '../changesets/dry-run-item';
+import { commandByOperation, lastVersionOf } from '../changesets/changeset.rules';
+import type { DryRunResponse } from '../changesets/changesets.service';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
-import type { WantedChange } from '../changesets/wanted-change';
+import type { ChangeInput } from '../changesets/change-input';
 import type { ContextRequest, RequestContext } from '../common/http/request-context';
 import { JsonText, MalformedJson, pointerOf } from '@config-guardian/values';
 import { reject } from '../common/problems/rejected';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
-import { mapInSlices, Slices } from '../common/slices';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { mapInSlices, TimeSlicer } from '../common/time-slicer';
 import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import { Spool } from '../consensus/spool';
 import { protectionOf } from '../projects/protection.rules';
-import { RequestsService } from '../requests/requests.service';
+import { ChangeRequestsService } from '../change-requests/change-requests.service';
 import { SchemaChecks } from '../schemas/schema-checks';
-import { CheckedSecrets, hidingValues } from '../secrets/checked-secrets';
-import { membersOf } from './file-members';
-import { partsOf } from './file-parts';
+import { SecretValidation, withRedactedErrors } from '../secrets/core/secret-validation';
+import { parseEntries } from './file-entries';
+import { splitFile } from './file-parts';
 import { FileSchemas } from './file-schemas';
 import { ImportPlan } from './import-plan';
 import type { MissingSchema } from './missing-schemas';
@@ -34,18 +34,18 @@ import { SpooledConfigs } from './spooled-configs';
 import type { ImportQuery } from './transfer.dto';
 import { YamlThread } from './yaml-thread';
 
-export interface ImportAnswer {
+export interface ImportResponse {
   /** Only in a dry run: whether the import would currently succeed. */
   readonly valid?: boolean;
   /** The names of the schemas that were, or would be, created. */
   readonly schemas: readonly string[];
-  readonly changesets: readonly (ChangesetAnswer | DryRunAnswer)[];
+  readonly changesets: readonly (ChangesetResponse | DryRunResponse)[];
   /** The IDs of the change requests that were opened. */
   readonly requests?: readonly string[];
 }
 
 /** Each import uses disk space, memory and time on the YAML worker. */
-const mostAtOnce = 4;
+const maxConcurrentImports = 4;
 const title = 'Import';
 
 /**
@@ -60,12 +60,12 @@ export class ProjectImport {
     private readonly consensus: ConsensusService,
     private readonly checks: SchemaChecks,
     private readonly missing: MissingSchemas,
-    private readonly secrets: CheckedSecrets,
+    private readonly secrets: SecretValidation,
     private readonly series: ChangesetSeries,
-    private readonly requests: RequestsService,
+    private readonly requests: ChangeRequestsService,
     private readonly spool: Spool,
     private readonly yaml: YamlThread,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxDepth'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxDepth'>,
   ) {}
 
   async import(
@@ -73,11 +73,11 @@ export class ProjectImport {
     query: ImportQuery,
     request: ContextRequest,
     response: Response,
-  ): Promise<ImportAnswer> {
-    this.consensus.requireUnderstood(applyChangeset);
-    if (this.#running === mostAtOnce)
+  ): Promise<ImportResponse> {
+    this.consensus.requireSupported(applyChangeset);
+    if (this.#running === maxConcurrentImports)
       reject('overloaded', {
-        detail: `This node is already running ${mostAtOnce} imports. Try again shortly.`,
+        detail: `This node is already running ${maxConcurrentImports} imports. Try again shortly.`,
         retryAfterSeconds: 5,
       });
     this.#running += 1;
@@ -85,14 +85,14 @@ export class ProjectImport {
     let configs: SpooledConfigs | undefined;
     try {
       const directory = await this.spool.directory();
-      configs = await SpooledConfigs.in(directory);
-      received = await ReceivedFile.of(request, response, directory);
+      configs = await SpooledConfigs.create(directory);
+      received = await ReceivedFile.receive(request, response, directory);
       const finished = await this.series.findFinished(request.context);
       if (finished) return { schemas: [], changesets: finished };
       const schemas = await this.#read(received, request, configs);
       // Writing can take a long time and no longer needs the upload.
       await received.remove();
-      return await this.#carryOut(projectId, query, { file: configs, schemas }, request.context);
+      return await this.#run(projectId, query, { file: configs, schemas }, request.context);
     } finally {
       this.#running -= 1;
       await received?.remove();
@@ -102,13 +102,13 @@ export class ProjectImport {
 
   async #read(file: ReceivedFile, { headers }: ContextRequest, configs: SpooledConfigs): Promise<FileSchemas> {
     const schemas = new FileSchemas(() => this.consensus.state);
-    const slices = new Slices();
+    const slices = new TimeSlicer();
     try {
-      const parts = partsOf(file.text(), headers['content-type'] ?? '', this.yaml);
+      const parts = splitFile(file.text(), headers['content-type'] ?? '', this.yaml);
       // The content is nested one level deep in its config entry.
-      for await (const member of membersOf(parts, { maxDepth: this.environment.maxDepth, outerLevels: 1 })) {
-        if (member.kind === 'schema') schemas.add(member.name, member.content, this.checks.schemaText(member.content));
-        else await configs.add(member.key, member.schema, member.content);
+      for await (const entry of parseEntries(parts, { maxDepth: this.settings.maxDepth, outerLevels: 1 })) {
+        if (entry.kind === 'schema') schemas.add(entry.name, entry.content, this.checks.schemaText(entry.content));
+        else await configs.add(entry.key, entry.schema, entry.content);
         await slices.next();
       }
     } catch (error) {
@@ -119,76 +119,80 @@ export class ProjectImport {
     return schemas;
   }
 
-  async #carryOut(
+  async #run(
     projectId: string,
     { dryRun = false, onConflict = 'fail', note = null, emergency, request = false }: ImportQuery,
     { file, schemas }: { readonly file: SpooledConfigs; readonly schemas: FileSchemas },
     context: RequestContext,
-  ): Promise<ImportAnswer> {
-    const missing = await this.missing.inspect(schemas.requireNoneDiffers(), projectId, context);
+  ): Promise<ImportResponse> {
+    const missing = await this.missing.inspect(schemas.requireNoConflicts(), projectId, context);
     const byName = new Map(missing.map((schema) => [schema.name, schema]));
     const plan = new ImportPlan(projectId, file, new Set(byName.keys()), () => this.consensus.state);
-    await plan.make(onConflict);
+    await plan.build(onConflict);
     if (plan.differing.length > 0 && !dryRun) reject('import-differs', { errors: plan.differing });
-    const wanted: WantedSeries = {
+    const series: SeriesInput = {
       title,
       note: note || null,
       emergency,
       items: plan,
       pointerOf: ({ key }) => pointerOf(['configs', key]),
       attempt: (item) => this.#attempt(item, byName, emergency, context),
-      prepare: () => this.missing.make(missing, projectId, note || null, context),
+      prepare: () => this.missing.create(missing, projectId, note || null, context),
     };
     const names = [...byName.keys()];
-    if (request && !dryRun) return this.#ask(names, wanted, context);
-    if (!dryRun) return { schemas: names, changesets: await this.series.write(wanted, context) };
-    const found = await this.series.dryRun(wanted, context);
-    const changesets = await mapInSlices(found, (changeset) => refusing(changeset, onConflict));
+    if (request && !dryRun) return this.#openChangeRequests(names, series, context);
+    if (!dryRun) return { schemas: names, changesets: await this.series.write(series, context) };
+    const previews = await this.series.dryRun(series, context);
+    const changesets = await mapInSlices(previews, (changeset) => markConflicts(changeset, onConflict));
     return { valid: changesets.every(({ valid }) => valid), schemas: names, changesets };
   }
 
-  async #ask(missing: readonly string[], wanted: WantedSeries, context: RequestContext): Promise<ImportAnswer> {
+  async #openChangeRequests(
+    missing: readonly string[],
+    series: SeriesInput,
+    context: RequestContext,
+  ): Promise<ImportResponse> {
     const message = 'does not exist yet, and a change request cannot create schemas; create it first';
     const errors = missing.map((name) => ({ pointer: pointerOf(['schemas', name]), message }));
     if (errors.length > 0) reject('schema-not-found', { errors });
     const times = { publishAt: null, until: null, timeZone: null };
-    const about = { title: wanted.title, note: wanted.note, ...times, authors: [], source: null };
-    const requests = await this.requests.openAll(about, this.series.pieces(wanted, context), context);
+    const metadata = { title: series.title, note: series.note, ...times, authors: [], source: null };
+    const requests = await this.requests.openAll(metadata, this.series.toBatches(series, context), context);
     return { schemas: [], changesets: [], requests };
   }
 
   /** Validates an item whose schema is not stored yet. Returns undefined for all other items. */
   #attempt(
-    item: WantedChange,
+    item: ChangeInput,
     missing: ReadonlyMap<string, MissingSchema>,
     emergency: string | undefined,
     context: RequestContext,
-  ): Promise<AttemptedItem> | undefined {
+  ): Promise<SimulatedItem> | undefined {
     if ((item.operation !== 'create' && item.operation !== 'update') || item.schemaId === undefined) return undefined;
     const schema = missing.get(item.schemaId);
     if (!schema) return undefined;
     const { projectId, key } = item;
-    const attempt = async (): Promise<AttemptedItem> => {
-      this.consensus.checkPermission(commandOf.create.requires, context, { projectId });
+    const attempt = async (): Promise<SimulatedItem> => {
+      this.consensus.checkPermission(commandByOperation.create.requires, context, { projectId });
       const content = this.checks.contentText(item.content);
       const written = { ...item, content };
-      const checked = new JsonText(this.secrets.fill(projectId, content)?.text ?? content);
-      await hidingValues(content, this.missing.requireValid(schema, checked));
+      const resolved = new JsonText(this.secrets.resolve(projectId, content)?.text ?? content);
+      await withRedactedErrors(content, this.missing.requireValid(schema, resolved));
       const { state } = this.consensus;
       const replaced = state.of(configs).get(projectId, key)?.content ?? null;
       const newSchema = { id: null, name: schema.name, version: 1 };
       const protection = protectionOf(state, projectId);
-      if (protection && emergency !== undefined) requireUrgent(protection, state, context);
-      const refusal = protection && emergency === undefined ? { refusal: missingApproval(protection) } : {};
+      if (protection && emergency !== undefined) requireEmergencyAllowed(protection, state, context);
+      const rejection = protection && emergency === undefined ? { rejection: approvalRequiredError(protection) } : {};
       const version = lastVersionOf(state, item) + 1;
-      return { content, version, replaced, bytes: bytesOf(state, written), newSchema, ...refusal };
+      return { content, version, replaced, bytes: itemSizeBytes(state, written), newSchema, ...rejection };
     };
     return attempt();
   }
 }
 
 /** With `onConflict=fail`, a dry run reports each config that would be replaced as an error. */
-function refusing(changeset: DryRunAnswer, onConflict: string): DryRunAnswer {
+function markConflicts(changeset: DryRunResponse, onConflict: string): DryRunResponse {
   if (onConflict !== 'fail') return changeset;
   const message =
     'conflicts with the existing config; use onConflict=replace to overwrite it, or onConflict=skip to keep it';

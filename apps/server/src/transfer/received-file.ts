@@ -5,14 +5,14 @@ import { open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Transform } from 'node:stream';
 import { createBrotliDecompress, createGunzip, createInflate } from 'node:zlib';
-import { beginHash, markRequest } from '../common/http/middleware/context.middleware';
+import { startRequestHash, fingerprintRequest } from '../common/http/middleware/context.middleware';
 import type { ContextRequest } from '../common/http/request-context';
-import { askForBody } from '../common/http/unreadable-requests';
+import { sendContinue } from '../common/http/unreadable-requests';
 import { Rejected, reject } from '../common/problems/rejected';
-import { textOf } from './file-text';
+import { decodeFile } from './decode-file';
 
-const mostBytes = 1024 ** 3;
-const codings: ReadonlyMap<string, () => Transform> = new Map<string, () => Transform>([
+const maxFileBytes = 1024 ** 3;
+const decompressors: ReadonlyMap<string, () => Transform> = new Map<string, () => Transform>([
   ['gzip', createGunzip],
   ['deflate', createInflate],
   ['br', createBrotliDecompress],
@@ -23,32 +23,32 @@ export class ReceivedFile {
   private constructor(private readonly path: string) {}
 
   /** Resolves when the upload is complete, and sets the request's fingerprint. */
-  static async of(request: ContextRequest, response: Response, directory: string): Promise<ReceivedFile> {
+  static async receive(request: ContextRequest, response: Response, directory: string): Promise<ReceivedFile> {
     const chunks = bodyOf(request);
-    askForBody(request, response);
+    sendContinue(request, response);
     const file = new ReceivedFile(join(directory, `received-${randomUUID()}`));
-    const hash = beginHash(request);
+    const hash = startRequestHash(request);
     const handle = await open(file.path, 'wx', 0o600);
     try {
       let bytes = 0;
       for await (const chunk of chunks) {
         bytes += chunk.byteLength;
-        if (bytes > mostBytes) reject('payload-too-large', tooLarge);
+        if (bytes > maxFileBytes) reject('payload-too-large', tooLargeMessage);
         hash.update(chunk);
         await handle.appendFile(chunk);
       }
     } catch (error) {
       await file.remove();
-      throw refusalOf(error, request);
+      throw toRejection(error, request);
     } finally {
       await handle.close();
     }
-    markRequest(request.context, hash);
+    fingerprintRequest(request.context, hash);
     return file;
   }
 
   text(): AsyncGenerator<string, void> {
-    return textOf(createReadStream(this.path));
+    return decodeFile(createReadStream(this.path));
   }
 
   async remove(): Promise<void> {
@@ -56,8 +56,8 @@ export class ReceivedFile {
   }
 }
 
-const tooLarge =
-  `The file is larger than ${mostBytes} bytes. Split it into several files; an import does not touch configs that ` +
+const tooLargeMessage =
+  `The file is larger than ${maxFileBytes} bytes. Split it into several files; an import does not touch configs that ` +
   'are not in the file.';
 
 /** Never destroys the request stream, because that would also prevent sending a response. */
@@ -69,23 +69,23 @@ function bodyOf(request: ContextRequest): AsyncIterable<Buffer> {
       'Send the file as the raw request body, not as a form. For example, use curl --data-binary @FILE.',
     );
   if (coding.toLowerCase() === 'identity') return request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>;
-  const unpack = codings.get(coding.toLowerCase());
-  if (!unpack)
+  const createDecompressor = decompressors.get(coding.toLowerCase());
+  if (!createDecompressor)
     return reject('unsupported-media-type', 'The Content-Encoding is not supported. Use gzip, deflate, br or none.');
-  const unpacked = unpack();
+  const decompressor = createDecompressor();
   request.once('close', () => {
-    if (!request.complete) unpacked.destroy(new Error('the request was aborted'));
+    if (!request.complete) decompressor.destroy(new Error('the request was aborted'));
   });
-  return request.pipe(unpacked);
+  return request.pipe(decompressor);
 }
 
-function refusalOf(error: unknown, request: ContextRequest): unknown {
+function toRejection(error: unknown, request: ContextRequest): unknown {
   if (error instanceof Rejected) return error;
   // The client disconnected.
   if (!request.complete && request.destroyed) return new Rejected('request-timeout');
-  const isPacked = request.headers['content-encoding'] !== undefined;
+  const isCompressed = request.headers['content-encoding'] !== undefined;
   const { code = '' } = error as NodeJS.ErrnoException;
   // Disk errors are not the client's fault.
-  if (!isPacked || /^E[A-Z]+$/.test(code)) return error;
+  if (!isCompressed || /^E[A-Z]+$/.test(code)) return error;
   return new Rejected('malformed-file', { detail: 'The body could not be decompressed. Check its Content-Encoding.' });
 }

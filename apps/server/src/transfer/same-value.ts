@@ -1,7 +1,7 @@
 import { parseStored, StructuralIds } from '@config-guardian/values';
 
 /** An order-independent checksum. Different checksums prove that two texts have different values. */
-function sumOf(text: string): number {
+function checksum(text: string): number {
   let sum = 0;
   for (let at = 0; at < text.length; at++) {
     const char = text.charCodeAt(at);
@@ -13,7 +13,7 @@ function sumOf(text: string): number {
 /** Returns whether two canonical JSON texts have the same value. As in a diff, field order is ignored. */
 export function isSameValue(one: string, other: string): boolean {
   if (one === other) return true;
-  if (one.length !== other.length || sumOf(one) !== sumOf(other)) return false;
+  if (one.length !== other.length || checksum(one) !== checksum(other)) return false;
   const ids = new StructuralIds();
   return ids.of(parseStored(one)) === ids.of(parseStored(other));
 }

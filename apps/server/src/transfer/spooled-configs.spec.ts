@@ -14,13 +14,15 @@ describe('SpooledConfigs', () => {
       place,
       text: 'ü\t\n"😀'.repeat(length / 10) + 'x'.repeat(length),
     }));
-    const file = await SpooledConfigs.in(directory);
+    const file = await SpooledConfigs.create(directory);
     for (const content of contents) await file.add(`key-${content.place}`, 'a\tschema', content);
     await file.flush();
     const expected = contents.map((content) => ({
-      ...{ key: `key-${content.place}`, schema: 'a\tschema', content: JSON.stringify(content) },
+      key: `key-${content.place}`,
+      schema: 'a\tschema',
+      content: JSON.stringify(content),
     }));
-    for (let walk = 0; walk < 2; walk++) {
+    for (let pass = 0; pass < 2; pass++) {
       const found: SpooledConfig[] = [];
       for await (const config of file) found.push(config);
       expect(found).toEqual(expected);

@@ -13,7 +13,7 @@ export interface SpooledConfig {
   readonly content: string;
 }
 
-const bytesAtOnce = 256 * 1024;
+const bufferBytes = 256 * 1024;
 const [tab, lineFeed] = [0x09, 0x0a];
 
 /**
@@ -21,7 +21,7 @@ const [tab, lineFeed] = [0x09, 0x0a];
  * Buffers are reused, because V8 is slow to free off-heap memory.
  */
 export class SpooledConfigs {
-  readonly #waiting = Buffer.allocUnsafeSlow(bytesAtOnce);
+  readonly #writeBuffer = Buffer.allocUnsafeSlow(bufferBytes);
   #length = 0;
 
   private constructor(
@@ -29,7 +29,7 @@ export class SpooledConfigs {
     private readonly file: FileHandle,
   ) {}
 
-  static async in(directory: string): Promise<SpooledConfigs> {
+  static async create(directory: string): Promise<SpooledConfigs> {
     const path = join(directory, `import-${randomUUID()}`);
     return new SpooledConfigs(path, await open(path, 'wx+', 0o600));
   }
@@ -38,16 +38,16 @@ export class SpooledConfigs {
     // JSON text contains no raw tabs, so a tab is a safe separator.
     const line = `${JSON.stringify(key)}\t${JSON.stringify(schema)}\t${canonicalText(content)}\n`;
     const length = Buffer.byteLength(line);
-    if (this.#length + length > bytesAtOnce) await this.flush();
-    if (length > bytesAtOnce) await this.file.appendFile(line);
-    else this.#length += this.#waiting.write(line, this.#length);
+    if (this.#length + length > bufferBytes) await this.flush();
+    if (length > bufferBytes) await this.file.appendFile(line);
+    else this.#length += this.#writeBuffer.write(line, this.#length);
   }
 
   /** Call this before reading. */
   async flush(): Promise<void> {
     const length = this.#length;
     this.#length = 0;
-    if (length > 0) await this.file.appendFile(this.#waiting.subarray(0, length));
+    if (length > 0) await this.file.appendFile(this.#writeBuffer.subarray(0, length));
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<SpooledConfig, void> {
@@ -63,20 +63,20 @@ export class SpooledConfigs {
 
   /** A yielded line is valid only until the next one is requested, because the buffer is reused. */
   async *#lines(): AsyncGenerator<Buffer, void> {
-    let buffer = Buffer.allocUnsafeSlow(bytesAtOnce);
-    let [position, begun] = [0, 0];
+    let buffer = Buffer.allocUnsafeSlow(bufferBytes);
+    let [position, partialBytes] = [0, 0];
     for (;;) {
-      const { bytesRead } = await this.file.read(buffer, begun, buffer.length - begun, position);
+      const { bytesRead } = await this.file.read(buffer, partialBytes, buffer.length - partialBytes, position);
       if (bytesRead === 0) return;
       position += bytesRead;
-      const read = buffer.subarray(0, begun + bytesRead);
+      const read = buffer.subarray(0, partialBytes + bytesRead);
       let from = 0;
-      for (let end = read.indexOf(lineFeed, begun); end >= 0; end = read.indexOf(lineFeed, from)) {
+      for (let end = read.indexOf(lineFeed, partialBytes); end >= 0; end = read.indexOf(lineFeed, from)) {
         yield read.subarray(from, end);
         from = end + 1;
       }
-      begun = read.length - from;
-      const next = begun === buffer.length ? Buffer.allocUnsafeSlow(2 * begun) : buffer;
+      partialBytes = read.length - from;
+      const next = partialBytes === buffer.length ? Buffer.allocUnsafeSlow(2 * partialBytes) : buffer;
       read.copy(next, 0, from);
       buffer = next;
     }

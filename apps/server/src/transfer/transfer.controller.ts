@@ -1,10 +1,10 @@
 import { Controller, Get, HttpCode, Param, Post, Query, Req, Res } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
-import { TakesItsTime } from '../common/http/answer.interceptor';
-import { ReadsStream, TakesStream } from '../common/http/api-docs';
+import { LongRunning } from '../common/http/response.interceptor';
+import { ReadsStream, AcceptsStream } from '../common/http/api-docs';
 import type { ContextRequest } from '../common/http/request-context';
-import { Executes, ForPrograms, Requires } from '../consensus/access.decorators';
+import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { ProjectExport } from './project-export';
 import { ProjectImport } from './project-import';
@@ -12,16 +12,16 @@ import { ExportQuery, ImportDto, ImportQuery } from './transfer.dto';
 
 @ApiTags('Configs')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/projects/:projectId')
 export class TransferController {
   constructor(
-    private readonly outwards: ProjectExport,
-    private readonly inwards: ProjectImport,
+    private readonly exporter: ProjectExport,
+    private readonly importer: ProjectImport,
   ) {}
 
   @Get('export')
-  @TakesItsTime()
+  @LongRunning()
   @Requires(projectRole('viewer'))
   @ApiOperation({
     operationId: 'exportConfigs',
@@ -41,12 +41,12 @@ export class TransferController {
     @Query() { prefix = '', format = 'json' }: ExportQuery,
     @Res() response: Response,
   ) {
-    return this.outwards.send(projectId, prefix, format, response);
+    return this.exporter.send(projectId, prefix, format, response);
   }
 
   @Post('import')
   @HttpCode(200)
-  @TakesItsTime()
+  @LongRunning()
   @Executes({ requires: projectRole('editor') })
   @ApiOperation({
     operationId: 'importConfigs',
@@ -57,7 +57,7 @@ export class TransferController {
       '`editor` role, or `admin` to create configs and schemas. New schemas are owned by the project, unless a ' +
       'system administrator imports them.',
   })
-  @TakesStream(['application/json', 'application/yaml'], ImportDto, {
+  @AcceptsStream(['application/json', 'application/yaml'], ImportDto, {
     problems: [
       ...([
         'malformed-file',
@@ -79,6 +79,6 @@ export class TransferController {
     @Req() request: ContextRequest,
     @Res({ passthrough: true }) response: Response,
   ) {
-    return this.inwards.import(projectId, query, request, response);
+    return this.importer.import(projectId, query, request, response);
   }
 }

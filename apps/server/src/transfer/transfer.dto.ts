@@ -1,9 +1,9 @@
 import { ApiExtraModels, ApiProperty, ApiPropertyOptional, getSchemaPath } from '@nestjs/swagger';
 import { IsIn, IsOptional, IsString, MaxLength } from 'class-validator';
-import { TakesEmergency } from '../approvals/emergency.dto';
+import { EmergencyProperty } from '../change-requests/core/emergency.dto';
 import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
 import { IsFlag } from '../common/http/is-flag';
-import { TakesNote } from '../common/http/note';
+import { NoteProperty } from '../common/http/note';
 import { ReadQuery } from '../common/http/read-query';
 import type { ConflictRule } from './import-plan';
 import { conflictRules } from './import-plan';
@@ -47,7 +47,7 @@ export class ImportQuery {
   @IsIn(conflictRules)
   readonly onConflict?: ConflictRule;
 
-  @TakesNote()
+  @NoteProperty()
   readonly note?: string | null;
 
   @ApiPropertyOptional({
@@ -60,7 +60,7 @@ export class ImportQuery {
   @IsFlag()
   readonly request?: boolean;
 
-  @TakesEmergency()
+  @EmergencyProperty()
   readonly emergency?: string;
 }
 

@@ -1,8 +1,8 @@
 import { Module } from '@nestjs/common';
 import { ChangesetsModule } from '../changesets/changesets.module';
-import { RequestsModule } from '../requests/requests.module';
+import { ChangeRequestsModule } from '../change-requests/change-requests.module';
 import { SchemasModule } from '../schemas/schemas.module';
-import { SecretsModule } from '../secrets/secrets.module';
+import { SecretsCoreModule } from '../secrets/core/secrets-core.module';
 import { MissingSchemas } from './missing-schemas';
 import { ProjectExport } from './project-export';
 import { ProjectImport } from './project-import';
@@ -10,7 +10,7 @@ import { TransferController } from './transfer.controller';
 import { YamlThread } from './yaml-thread';
 
 @Module({
-  imports: [ChangesetsModule, RequestsModule, SchemasModule, SecretsModule],
+  imports: [ChangesetsModule, ChangeRequestsModule, SchemasModule, SecretsCoreModule],
   controllers: [TransferController],
   providers: [MissingSchemas, ProjectExport, ProjectImport, YamlThread],
 })

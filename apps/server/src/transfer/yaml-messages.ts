@@ -1,14 +1,14 @@
 import { canonicalText, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { Anchor } from '@config-guardian/values/yaml';
-import { readYaml, YamlMistake, yamlText } from '@config-guardian/values/yaml';
+import { readYaml, YamlSyntaxError, yamlText } from '@config-guardian/values/yaml';
 import { isTooDeepToIndent } from './indentation';
 
 /** A mapping entry with its value as JSON text. */
-export type YamlMember = readonly [name: string, text: string];
+export type YamlEntry = readonly [name: string, text: string];
 
 /** An anchor from an earlier mapping, with its value as JSON text, or null if the value was too large to retain. */
-export type KeptAnchor = readonly [name: string, text: string | null, depth: number];
+export type RetainedAnchor = readonly [name: string, text: string | null, depth: number];
 
 /** Requests to the YAML worker. */
 export type YamlRequest =
@@ -16,31 +16,31 @@ export type YamlRequest =
       readonly kind: 'read';
       readonly mappings: readonly string[];
       /** The anchors that the mappings may reference. */
-      readonly anchors: readonly KeptAnchor[];
+      readonly anchors: readonly RetainedAnchor[];
       /** The maximum total size of the new anchors to return, in characters. */
       readonly mostKept: number;
     }
-  | { readonly kind: 'write'; readonly members: readonly YamlMember[]; readonly margin: string };
+  | { readonly kind: 'write'; readonly members: readonly YamlEntry[]; readonly margin: string };
 
 export interface YamlMapping {
-  readonly members: readonly YamlMember[];
-  readonly anchors: readonly KeptAnchor[];
+  readonly members: readonly YamlEntry[];
+  readonly anchors: readonly RetainedAnchor[];
 }
 
 /** A parse error in a mapping. `line` and `column` start at 1. */
-export interface MappingMistake {
+export interface MappingError {
   readonly says: string;
   readonly line: number;
   readonly column: number | null;
 }
 
 export type YamlReply =
-  | { readonly kind: 'read'; readonly mappings: readonly (YamlMapping | MappingMistake)[] }
+  | { readonly kind: 'read'; readonly mappings: readonly (YamlMapping | MappingError)[] }
   | { readonly kind: 'written'; readonly texts: readonly string[] };
 
-export function answerYaml(request: YamlRequest): YamlReply {
+export function handleYamlRequest(request: YamlRequest): YamlReply {
   if (request.kind === 'write') {
-    const textOf = ([name, text]: YamlMember): string => {
+    const textOf = ([name, text]: YamlEntry): string => {
       const yaml = yamlText(
         { [name]: parseStored(text) } as JsonValue,
         isTooDeepToIndent(text) ? { flowLevel: 1 } : {},
@@ -50,23 +50,23 @@ export function answerYaml(request: YamlRequest): YamlReply {
     };
     return { kind: 'written', texts: request.members.map(textOf) };
   }
-  const before = new Map<string, Anchor | undefined>();
+  const knownAnchors = new Map<string, Anchor | undefined>();
   for (const [name, text, depth] of request.anchors)
-    before.set(name, text === null ? undefined : { value: parseStored(text), size: text.length, depth });
-  let left = request.mostKept;
-  const keep = ([name, { value, size, depth }]: readonly [string, Anchor]): KeptAnchor => {
-    left -= size;
-    return [name, left < 0 ? null : jsonText(value), depth];
+    knownAnchors.set(name, text === null ? undefined : { value: parseStored(text), size: text.length, depth });
+  let remainingChars = request.mostKept;
+  const retain = ([name, { value, size, depth }]: readonly [string, Anchor]): RetainedAnchor => {
+    remainingChars -= size;
+    return [name, remainingChars < 0 ? null : jsonText(value), depth];
   };
-  const read = (text: string): YamlMapping | MappingMistake => {
+  const read = (text: string): YamlMapping | MappingError => {
     try {
-      const { value, anchors } = readYaml(text, before);
+      const { value, anchors } = readYaml(text, knownAnchors);
       if (!isJsonObject(value)) return { says: 'Expected a mapping such as name: value', line: 1, column: null };
-      for (const [name, anchor] of anchors) before.set(name, anchor);
-      const members = Object.keys(value).map((name): YamlMember => [name, canonicalText(value[name] ?? null)]);
-      return { members, anchors: [...anchors].map(keep) };
+      for (const [name, anchor] of anchors) knownAnchors.set(name, anchor);
+      const members = Object.keys(value).map((name): YamlEntry => [name, canonicalText(value[name] ?? null)]);
+      return { members, anchors: [...anchors].map(retain) };
     } catch (error) {
-      if (!(error instanceof YamlMistake)) throw error;
+      if (!(error instanceof YamlSyntaxError)) throw error;
       return { says: error.message, line: error.line, column: error.column };
     }
   };

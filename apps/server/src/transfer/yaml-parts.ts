@@ -1,7 +1,7 @@
 import { canonicalText, isJsonObject, parseStored } from '@config-guardian/values';
 import { reject } from '../common/problems/rejected';
 import type { FilePart } from './file-part';
-import { mostCharacters, sections } from './file-part';
+import { maxPartChars, sections } from './file-part';
 import { YamlAnchors } from './yaml-anchors';
 import type { YamlThread } from './yaml-thread';
 
@@ -12,12 +12,12 @@ interface Mapping {
   text: string;
 }
 
-const lostBreaks = ' (the file has only one line: curl -d strips line breaks, so use --data-binary)';
+const singleLineHint = ' (the file has only one line: curl -d strips line breaks, so use --data-binary)';
 /**
  * The batch size for the worker. The results of larger batches would be promoted to V8's old generation, which is
  * rarely collected.
  */
-const charactersAtOnce = 64 * 1024;
+const batchChars = 64 * 1024;
 
 /**
  * Splits streaming YAML into its parts, based on indentation. Rejects with `malformed-file` and the line of the error.
@@ -25,25 +25,25 @@ const charactersAtOnce = 64 * 1024;
 export async function* yamlParts(chunks: AsyncIterable<string>, thread: YamlThread): AsyncGenerator<FilePart, void> {
   const anchors = new YamlAnchors();
   const file = { lines: 0 };
-  let [waiting, characters] = [[] as Mapping[], 0];
+  let [batch, characters] = [[] as Mapping[], 0];
   async function* read(): AsyncGenerator<FilePart, void> {
-    const texts = waiting.map(({ text }) => text);
-    const found = await thread.read(texts, anchors.in(texts), anchors.left);
+    const texts = batch.map(({ text }) => text);
+    const found = await thread.read(texts, anchors.referencedBy(texts), anchors.remainingChars);
     for (const [place, mapping] of found.entries()) {
-      const { section, line } = waiting[place] as Mapping;
+      const { section, line } = batch[place] as Mapping;
       if ('says' in mapping)
-        refuse(`${mapping.says}${file.lines === 1 ? lostBreaks : ''}`, line + mapping.line - 1, mapping.column);
+        rejectYaml(`${mapping.says}${file.lines === 1 ? singleLineHint : ''}`, line + mapping.line - 1, mapping.column);
       for (const [name, value] of mapping.members) yield* partsOf(section, name, value, line);
       anchors.add(mapping.anchors);
     }
-    [waiting, characters] = [[], 0];
+    [batch, characters] = [[], 0];
   }
   for await (const mapping of mappingsOf(linesOf(chunks, file), file)) {
-    waiting.push(mapping);
+    batch.push(mapping);
     characters += mapping.text.length;
-    if (characters >= charactersAtOnce) yield* read();
+    if (characters >= batchChars) yield* read();
   }
-  if (waiting.length > 0) yield* read();
+  if (batch.length > 0) yield* read();
 }
 
 /** A section can also be written inline, such as `configs: {}`. */
@@ -51,7 +51,8 @@ function* partsOf(section: string | null, name: string, text: string, line: numb
   const place = { line, column: 1, offset: 0 };
   const value = section === null && sections.has(name) ? parseStored(text) : null;
   if (isJsonObject(value))
-    for (const own of Object.keys(value)) yield { path: [name, own], text: canonicalText(value[own] ?? null), place };
+    for (const entryName of Object.keys(value))
+      yield { path: [name, entryName], text: canonicalText(value[entryName] ?? null), place };
   else yield { path: section === null ? [name] : [section, name], text, place };
 }
 
@@ -62,14 +63,14 @@ const isMarker = /^(?:(?:---|\.\.\.)(?:\s+#.*)?|%\w+ .*)$/;
  * Matches lines that continue the previous entry without further indentation: list items, the value of an explicit key,
  * and closing brackets.
  */
-const goesOn = /^(?:[-:](?:\s|$)|[}\]])/;
+const continuationLine = /^(?:[-:](?:\s|$)|[}\]])/;
 /** A Git merge conflict marker at the start of a line. No valid YAML looks like this. */
 const conflictMarker = /^(?:<{7}|={7}|>{7})(?: |$)/;
 
 async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }): AsyncGenerator<Mapping, void> {
   let mapping: Mapping | undefined;
   let section: string | null = null;
-  let isOver = false;
+  let isDocumentEnded = false;
   /** The indentation of the top-level fields and of the current section's entries. */
   let [outer, inner] = [undefined as number | undefined, undefined as number | undefined];
   for await (const text of lines) {
@@ -77,56 +78,60 @@ async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }
     const indent = text.search(/[^ ]/);
     const rest = text.trim();
     if (indent === 0 && conflictMarker.test(text))
-      refuse('Unresolved merge conflict marker: keep the lines of one side', line);
-    const isSilent = rest === '' || rest.startsWith('#');
-    if (!isSilent && indent === 0 && isMarker.test(rest)) {
-      if (outer !== undefined && !rest.startsWith('...')) refuse(anotherDocument, line);
-      isOver ||= outer !== undefined;
+      rejectYaml('Unresolved merge conflict marker: keep the lines of one side', line);
+    const isBlank = rest === '' || rest.startsWith('#');
+    if (!isBlank && indent === 0 && isMarker.test(rest)) {
+      if (outer !== undefined && !rest.startsWith('...')) rejectYaml(anotherDocument, line);
+      isDocumentEnded ||= outer !== undefined;
       continue;
     }
-    if (!isSilent && isOver) refuse(anotherDocument, line);
-    if (!isSilent && (outer === undefined || (indent <= outer && !goesOn.test(rest)))) {
-      if (/^ *\t/.test(text)) refuse('YAML must be indented with spaces, but found a tab', line);
+    if (!isBlank && isDocumentEnded) rejectYaml(anotherDocument, line);
+    if (!isBlank && (outer === undefined || (indent <= outer && !continuationLine.test(rest)))) {
+      if (/^ *\t/.test(text)) rejectYaml('YAML must be indented with spaces, but found a tab', line);
       if (mapping) yield mapping;
       outer ??= indent;
       inner = undefined;
       section = opensSection.exec(rest)?.[2] ?? null;
       mapping = section === null ? { section, line, text: '' } : undefined;
-    } else if (!isSilent && section !== null && (inner === undefined || (indent <= inner && !goesOn.test(rest)))) {
+    } else if (
+      !isBlank &&
+      section !== null &&
+      (inner === undefined || (indent <= inner && !continuationLine.test(rest)))
+    ) {
       if (mapping) yield mapping;
       inner ??= indent;
       mapping = { section, line, text: '' };
     }
     if (!mapping) continue;
     mapping.text += `${text}\n`;
-    if (mapping.text.length > mostCharacters)
-      refuse(`The entry is longer than ${mostCharacters} characters`, mapping.line);
+    if (mapping.text.length > maxPartChars)
+      rejectYaml(`The entry is longer than ${maxPartChars} characters`, mapping.line);
   }
   if (mapping) yield mapping;
 }
 
 async function* linesOf(chunks: AsyncIterable<string>, file: { readonly lines: number }): AsyncGenerator<string, void> {
-  let [begun, characters] = [[] as string[], 0];
+  let [partialLine, characters] = [[] as string[], 0];
   /** A trailing CR, whose LF may arrive in the next chunk. */
-  let half = '';
+  let pendingCr = '';
   for await (const chunk of chunks) {
-    const text = half + chunk;
-    half = text.endsWith('\r') ? '\r' : '';
-    const lines = text.slice(0, text.length - half.length).split(/\r\n|\n|\r/);
+    const text = pendingCr + chunk;
+    pendingCr = text.endsWith('\r') ? '\r' : '';
+    const lines = text.slice(0, text.length - pendingCr.length).split(/\r\n|\n|\r/);
     const last = lines.pop() ?? '';
     for (const line of lines) {
-      yield begun.join('') + line;
-      [begun, characters] = [[], 0];
+      yield partialLine.join('') + line;
+      [partialLine, characters] = [[], 0];
     }
-    begun.push(last);
+    partialLine.push(last);
     characters += last.length;
-    if (characters > mostCharacters) refuse(`The entry is longer than ${mostCharacters} characters`, file.lines + 1);
+    if (characters > maxPartChars) rejectYaml(`The entry is longer than ${maxPartChars} characters`, file.lines + 1);
   }
-  yield begun.join('');
-  if (half !== '') yield '';
+  yield partialLine.join('');
+  if (pendingCr !== '') yield '';
 }
 
-function refuse(says: string, line: number, column: number | null = null): never {
+function rejectYaml(message: string, line: number, column: number | null = null): never {
   const place = column === null ? `line ${line}` : `line ${line}, column ${column}`;
-  return reject('malformed-file', `${says}, at ${place}.`);
+  return reject('malformed-file', `${message}, at ${place}.`);
 }

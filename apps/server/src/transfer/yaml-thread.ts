@@ -2,28 +2,31 @@ import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy } from '@nestjs/common';
 import { reject } from '../common/problems/rejected';
 import { workerEntry } from '../common/threads/worker-entry';
-import { refusalOfPool } from '../common/threads/pool-refusal';
-import { JobCutOff, WorkerPool } from '../common/threads/worker-pool';
-import type { KeptAnchor, YamlMember, YamlReply, YamlRequest } from './yaml-messages';
+import { toPoolRejection } from '../common/threads/pool-rejection';
+import { JobLimitError, WorkerPool } from '../common/threads/worker-pool';
+import type { RetainedAnchor, YamlEntry, YamlReply, YamlRequest } from './yaml-messages';
 
 /** The CPU time limit per job, sized for a 2 MiB content. */
-const limitMs = 20_000;
-const threads = { size: 1, wallLimitMs: 60_000, maxWaiting: 32, maxHeapMb: 512 };
+const timeoutMs = 20_000;
+const poolOptions = { size: 1, wallLimitMs: 60_000, maxWaiting: 32, maxHeapMb: 512 };
 
 /** Parses and serializes YAML in a worker thread, so that it does not block other requests. */
 @Injectable()
 export class YamlThread implements OnModuleDestroy {
-  readonly #pool = new WorkerPool<YamlRequest, YamlReply>({ entry: workerEntry(__dirname, 'yaml.worker'), ...threads });
+  readonly #pool = new WorkerPool<YamlRequest, YamlReply>({
+    entry: workerEntry(__dirname, 'yaml.worker'),
+    ...poolOptions,
+  });
 
   /** Serializes each entry as a separate mapping that ends with a line break. */
-  async write(members: readonly YamlMember[], margin = ''): Promise<readonly string[]> {
-    const reply = await this.#ask({ kind: 'write', members, margin });
+  async write(members: readonly YamlEntry[], margin = ''): Promise<readonly string[]> {
+    const reply = await this.#send({ kind: 'write', members, margin });
     return reply.kind === 'written' ? reply.texts : failUnexpected(reply);
   }
 
   /** Returns the entries and anchors of each mapping, or its parse error. */
-  async read(mappings: readonly string[], anchors: readonly KeptAnchor[], mostKept: number) {
-    const reply = await this.#ask({ kind: 'read', mappings, anchors, mostKept });
+  async read(mappings: readonly string[], anchors: readonly RetainedAnchor[], mostKept: number) {
+    const reply = await this.#send({ kind: 'read', mappings, anchors, mostKept });
     return reply.kind === 'read' ? reply.mappings : failUnexpected(reply);
   }
 
@@ -32,16 +35,16 @@ export class YamlThread implements OnModuleDestroy {
     await this.#pool.close();
   }
 
-  async #ask(request: YamlRequest): Promise<YamlReply> {
+  async #send(request: YamlRequest): Promise<YamlReply> {
     try {
-      return await this.#pool.run(request, [limitMs]);
+      return await this.#pool.run(request, [timeoutMs]);
     } catch (error) {
-      if (error instanceof JobCutOff)
+      if (error instanceof JobLimitError)
         return reject(
           'payload-too-large',
           `Processing this YAML takes too long: ${error.message}. Send it as JSON instead.`,
         );
-      throw refusalOfPool(error);
+      throw toPoolRejection(error);
     }
   }
 }

@@ -1,4 +1,4 @@
-import { answerRequests } from '../common/threads/thread-messages';
-import { answerYaml } from './yaml-messages';
+import { handleJobs } from '../common/threads/thread-messages';
+import { handleYamlRequest } from './yaml-messages';
 
-answerRequests(answerYaml);
+handleJobs(handleYamlRequest);

@@ -21,13 +21,13 @@ export const accountOfUser: ReferenceDefinition<AccountEntity, UserEntity> = {
 };
 
 /** Whether the user signs in with SSO, and so may not have a password. */
-export function hasAccount(state: StateView, userId: string): boolean {
+export function hasSsoAccount(state: StateView, userId: string): boolean {
   for (const _account of state.of(accounts).list('byUser', [userId])) return true;
   return false;
 }
 
 /** Returns the user's name from the identity provider. Unlike `user.name`, it cannot be edited here. */
-export function accountNameOf(state: StateView, userId: string): string | undefined {
+export function ssoNameOf(state: StateView, userId: string): string | undefined {
   for (const { name } of state.of(accounts).list('byUser', [userId])) if (name) return name;
   return undefined;
 }

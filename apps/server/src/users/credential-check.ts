@@ -4,20 +4,20 @@ import { reject } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { FailureLimit } from '../limits/failure-limit';
 import { FailureLimits } from '../limits/failure-limit';
-import { PasswordWork } from './password-work';
+import { PasswordHasher } from './password-hasher';
 import type { UserEntity } from './user.entity';
 import { normalizeEmail } from './user.rules';
 import { users } from './users.table';
 import { networkOf } from '../limits/network-of';
 
 const windowSeconds = 15 * 60;
-const failuresOfPair = 10;
-const failuresOfNetwork = 100;
+const maxFailuresPerPair = 10;
+const maxFailuresPerNetwork = 100;
 /**
  * Counted per clock hour, so any 60 minutes allow at most twice as many (OWASP ASVS 4 allows 100). Higher than
  * `maxFailuresPerPair`, so that guessing from one network does not lock the owner out.
  */
-const failuresOfAccount = 50;
+const maxFailuresPerAccount = 50;
 const accountWindowSeconds = 60 * 60;
 
 /**
@@ -34,13 +34,13 @@ export class CredentialCheck {
   constructor(
     private readonly consensus: ConsensusService,
     limits: FailureLimits,
-    private readonly passwords: PasswordWork,
+    private readonly passwords: PasswordHasher,
   ) {
-    this.#pairs = limits.of({ name: 'login-pair', failures: failuresOfPair, windowSeconds });
-    this.#networks = limits.of({ name: 'login-network', failures: failuresOfNetwork, windowSeconds });
-    this.#accounts = limits.of({
+    this.#pairs = limits.create({ name: 'login-pair', failures: maxFailuresPerPair, windowSeconds });
+    this.#networks = limits.create({ name: 'login-network', failures: maxFailuresPerNetwork, windowSeconds });
+    this.#accounts = limits.create({
       name: 'login-account',
-      failures: failuresOfAccount,
+      failures: maxFailuresPerAccount,
       windowSeconds: accountWindowSeconds,
       nodes: () => consensus.memberCount,
     });
@@ -54,37 +54,37 @@ export class CredentialCheck {
   ): Promise<UserEntity> {
     const account = normalizeEmail(email);
     const network = networkOf(address);
-    const guessed = this.#accountWithPassword(account);
+    const accountKey = this.#accountKeyOf(account);
     // Reject locked-out callers before they take a slot in the queue.
-    await this.#pairs.refuseExhausted(pairOf(guessed, network));
-    await this.#networks.refuseExhausted(network);
-    await this.#accounts.refuseExhausted(guessed);
-    return this.passwords.checkInTurn(() => this.#attempt(account, password, network), deadline);
+    await this.#pairs.requireNotExhausted(pairKeyOf(accountKey, network));
+    await this.#networks.requireNotExhausted(network);
+    await this.#accounts.requireNotExhausted(accountKey);
+    return this.passwords.enqueueCheck(() => this.#attempt(account, password, network), deadline);
   }
 
   /**
    * Returns the key for counting failures. It includes the password hash, so that a reset clears the failures of a user
    * who forgot their password.
    */
-  #accountWithPassword(account: string): string {
+  #accountKeyOf(account: string): string {
     return `${account} ${this.consensus.state.of(users).find('email', account)?.passwordHash ?? ''}`;
   }
 
   async #attempt(account: string, password: string, network: string): Promise<UserEntity> {
-    const guessed = this.#accountWithPassword(account);
+    const accountKey = this.#accountKeyOf(account);
     // Count the attempt before the result is known, so that concurrent attempts cannot exceed the limit.
-    await this.#pairs.count(pairOf(guessed, network));
+    await this.#pairs.count(pairKeyOf(accountKey, network));
     await this.#networks.count(network);
-    await this.#accounts.count(guessed);
+    await this.#accounts.count(accountKey);
     const user = this.consensus.state.of(users).find('email', account);
     if (!(await this.passwords.matches(password, user?.passwordHash ?? null)) || !user)
       return reject('invalid-credentials');
-    await this.#pairs.clear(pairOf(guessed, network));
+    await this.#pairs.clear(pairKeyOf(accountKey, network));
     await this.#networks.forgive(network);
     // Do not clear this counter, or each login by the owner would reset it for an attacker elsewhere.
-    await this.#accounts.forgive(guessed);
+    await this.#accounts.forgive(accountKey);
     return user;
   }
 }
 
-const pairOf = (guessed: string, network: string): string => `${network} ${guessed}`;
+const pairKeyOf = (accountKey: string, network: string): string => `${network} ${accountKey}`;

@@ -1,7 +1,7 @@
 import { aMachineWithMembers, asRoot } from '../../../../test/support/members';
 import type { MachineWithLog } from '../../../../test/support/state-machine';
 import { beginSession } from '../auth/commands/begin-session.command';
-import { proposable } from '../consensus/command';
+import { selectCommandVersion } from '../consensus/command';
 import { deletions } from '../consensus/deletions/deletions.table';
 import { deleteProject } from '../projects/commands/delete-project.command';
 import { restoreProject } from '../projects/commands/restore-project.command';
@@ -17,10 +17,14 @@ import { updateUser } from './commands/update-user.command';
 import { refreshFamilies } from './refresh-families.table';
 import { users } from './users.table';
 
-const gone = (userId: string) => ({ userId, ifMatch: null });
+const target = (userId: string) => ({ userId, ifMatch: null });
 const adam = { userId: 'adam' };
 const session = (familyId: string) => ({
-  ...{ familyId, userId: 'adam', tokenHash: familyId, checkedPasswordHash: 'adam-hash', ttlMs: 60_000 },
+  familyId,
+  userId: 'adam',
+  tokenHash: familyId,
+  checkedPasswordHash: 'adam-hash',
+  ttlMs: 60_000,
 });
 
 /** `adam` is an administrator of `shop`, with a session and two API tokens. */
@@ -47,18 +51,23 @@ describe('a deleted user', () => {
     const machine = aMachineWithAdam();
     const { state } = machine;
     const [before, role] = [state.of(users).get('adam'), state.of(roles).get('shop', 'adam')];
-    machine.run(deleteUser, gone('adam'), asRoot);
+    machine.run(deleteUser, target('adam'), asRoot);
     expect([state.of(users).get('adam'), state.of(roles).get('shop', 'adam')]).toEqual([undefined, undefined]);
     expect([...rowsOf(machine, refreshFamilies.name), ...rowsOf(machine, tokens.name)]).toEqual([]);
-    expect(machine.refused(updateUser, { ...gone('adam'), name: 'Eve' }, { actor: 'adam' })).toBe('unauthenticated');
-    expect(machine.refused(beginSession, session('meanwhile'))).toBe('invalid-credentials');
+    expect(machine.expectRejection(updateUser, { ...target('adam'), name: 'Eve' }, { actor: 'adam' })).toBe(
+      'unauthenticated',
+    );
+    expect(machine.expectRejection(beginSession, session('meanwhile'))).toBe('invalid-credentials');
 
     const { events, outcome } = machine.append(restoreUser, adam, asRoot);
     expect(events).toMatchObject([{ type: 'user.restored', payload: { user: { email: 'adam@example.com' } } }]);
     expect(JSON.stringify([events, outcome])).not.toMatch(/adam-hash|returnedAt/);
     const { modIndex, updatedAt } = state.of(users).get('adam') ?? {};
     expect(state.of(users).get('adam')).toEqual({
-      ...{ ...before, modIndex, updatedAt, updatedBy: 'root' },
+      ...before,
+      modIndex,
+      updatedAt,
+      updatedBy: 'root',
       returnedAt: updatedAt,
     });
     expect(state.of(roles).get('shop', 'adam')).toEqual(role);
@@ -69,7 +78,7 @@ describe('a deleted user', () => {
   it('does not regain a token for a project that was deleted earlier', () => {
     const machine = aMachineWithAdam();
     machine.run(deleteProject, { projectId: 'shop', ifMatch: null }, asRoot);
-    machine.run(deleteUser, gone('adam'), asRoot);
+    machine.run(deleteUser, target('adam'), asRoot);
     machine.run(restoreUser, adam, asRoot);
     machine.run(restoreProject, { projectId: 'shop' }, asRoot);
     expect([...machine.state.of(tokens).all()]).toEqual([]);
@@ -78,41 +87,42 @@ describe('a deleted user', () => {
 
   it('frees the email address, and needs a new one if it is taken', () => {
     const machine = aMachineWithAdam();
-    machine.run(deleteUser, gone('adam'), asRoot);
+    machine.run(deleteUser, target('adam'), asRoot);
     const next = { userId: 'next', email: 'adam@example.com', name: null, passwordHash: '-', isAdmin: false };
     machine.run(createUser, next, asRoot);
     expect(machine.attempt(restoreUser, adam, asRoot)).toMatchObject({
-      ...{ code: 'email-taken', detail: { detail: expect.stringContaining('give "email"') } },
+      code: 'email-taken',
+      detail: { detail: expect.stringContaining('give "email"') },
     });
     machine.run(restoreUser, { ...adam, email: 'old@example.com' }, asRoot);
-    expect(machine.refused(restoreUser, adam, asRoot)).toBe('user-not-found');
+    expect(machine.expectRejection(restoreUser, adam, asRoot)).toBe('user-not-found');
   });
 
   it('does not count as an administrator in the last-admin check', () => {
     const machine = aMachineWithAdam();
-    machine.run(updateUser, { ...gone('adam'), isAdmin: true }, asRoot);
-    machine.run(deleteUser, gone('adam'), asRoot);
-    expect(machine.refused(deleteUser, gone('root'), asRoot)).toBe('last-admin');
-    expect(machine.refused(restoreUser, adam, { actor: 'edith' })).toBe('forbidden');
+    machine.run(updateUser, { ...target('adam'), isAdmin: true }, asRoot);
+    machine.run(deleteUser, target('adam'), asRoot);
+    expect(machine.expectRejection(deleteUser, target('root'), asRoot)).toBe('last-admin');
+    expect(machine.expectRejection(restoreUser, adam, { actor: 'edith' })).toBe('forbidden');
     machine.run(restoreUser, adam, asRoot);
-    machine.run(deleteUser, gone('root'), asRoot);
+    machine.run(deleteUser, target('root'), asRoot);
   });
 
   it('is purged after a day, leaving only the ID', () => {
     const machine = aMachineWithAdam();
-    machine.run(deleteUser, gone('adam'), asRoot);
-    expect(machine.refused(removeUser, adam)).toBe('user-not-found');
+    machine.run(deleteUser, target('adam'), asRoot);
+    expect(machine.expectRejection(removeUser, adam)).toBe('user-not-found');
     const late = { at: Date.UTC(2026, 0, 3) };
-    expect(machine.refused(restoreUser, adam, { ...asRoot, ...late })).toBe('user-not-found');
+    expect(machine.expectRejection(restoreUser, adam, { ...asRoot, ...late })).toBe('user-not-found');
     const { changes } = machine.append(removeUser, adam);
-    const left = [...machine.state.tables].flatMap((table) => [...table.rows()]);
-    expect(JSON.stringify(left)).not.toMatch(/adam@|adam-hash/);
+    const remainingRows = [...machine.state.tables].flatMap((table) => [...table.rows()]);
+    expect(JSON.stringify(remainingRows)).not.toMatch(/adam@|adam-hash/);
     const records = changes.filter(({ table }) => table.kind === 'history').map(({ after }) => after);
     expect(JSON.stringify(records)).toContain('remove a deleted user for good');
     expect(JSON.stringify(records)).not.toContain('adam@');
   });
 
   it('is deleted permanently while a node does not support restoring users', () => {
-    expect(proposable(deleteUser, gone('adam'), 2)).toMatchObject({ type: 'user.delete', version: 1 });
+    expect(selectCommandVersion(deleteUser, target('adam'), 2)).toMatchObject({ type: 'user.delete', version: 1 });
   });
 });

@@ -2,10 +2,10 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
-import { say } from '../common/say';
-import { WrongSetting } from '../common/settings/setting';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { printText } from '../common/print';
+import { InvalidSettingError } from '../common/settings/setting';
 import { readSecret, secretFile } from '../common/settings/secret-file';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { LeaderTask } from '../consensus/leader-tasks';
@@ -17,8 +17,8 @@ import { normalizeEmail } from './user.rules';
 import { users } from './users.table';
 
 /** The same minimum as for ADMIN_PASSWORD. */
-const shortestPassword = 8;
-const strictly = '12 to 128 characters, not a common password and not just names (AUTH_RULES=strict)';
+const minPasswordLength = 8;
+const strictRequirements = '12 to 128 characters, not a common password and not just names (AUTH_RULES=strict)';
 /** The path of the file that stores the generated password. */
 export const passwordFile = (dataDir: string): string => join(dataDir, 'admin-password');
 
@@ -31,35 +31,41 @@ export class FirstAdmin implements LeaderTask, OnModuleInit {
     private readonly consensus: ConsensusService,
     private readonly tasks: LeaderTasks,
     private readonly passwords: PasswordRules,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {
     // Check at startup. A failure in the task would only be retried forever.
-    if (environment.adminPassword === null) readSecret(passwordFile(environment.dataDir), shortestPassword);
+    if (settings.adminPassword === null) readSecret(passwordFile(settings.dataDir), minPasswordLength);
   }
 
   async onModuleInit(): Promise<void> {
-    const { adminEmail, adminPassword } = this.environment;
-    const fault = adminPassword === null ? undefined : await this.passwords.faultOf(adminPassword, [adminEmail]);
-    if (fault !== undefined) throw new WrongSetting('ADMIN_PASSWORD', `a password that ${fault}`, strictly);
+    const { adminEmail, adminPassword } = this.settings;
+    const violation =
+      adminPassword === null ? undefined : await this.passwords.findViolation(adminPassword, [adminEmail]);
+    if (violation !== undefined)
+      throw new InvalidSettingError('ADMIN_PASSWORD', `a password that ${violation}`, strictRequirements);
     this.tasks.register(this);
   }
 
   async perform(): Promise<void> {
     if (this.consensus.state.of(users).size > 0) return;
-    const { adminEmail, adminPassword, authRules, dataDir, passwordPeppers } = this.environment;
+    const { adminEmail, adminPassword, authRules, dataDir, passwordPeppers } = this.settings;
     // A generated password would stay valid indefinitely.
     if (adminPassword === null && authRules === 'strict')
-      throw new WrongSetting('ADMIN_PASSWORD', 'no value', strictly);
+      throw new InvalidSettingError('ADMIN_PASSWORD', 'no value', strictRequirements);
     // The file is written before the command, so that a retry after a crash uses the same password.
     const password =
-      adminPassword ?? secretFile(passwordFile(dataDir), shortestPassword, () => randomBytes(18).toString('base64url'));
+      adminPassword ??
+      secretFile(passwordFile(dataDir), minPasswordLength, () => randomBytes(18).toString('base64url'));
     await this.consensus.executeAsSystem(createFirstAdmin, {
       userId: randomUUID(),
       email: normalizeEmail(adminEmail),
       passwordHash: await hashPassword(password, passwordPeppers ?? []),
     });
     if (adminPassword === null && process.stdout.isTTY) {
-      say(process.stdout, `\n  First administrator: ${adminEmail}\n  Password (shown only once): ${password}\n\n`);
+      printText(
+        process.stdout,
+        `\n  First administrator: ${adminEmail}\n  Password (shown only once): ${password}\n\n`,
+      );
     }
   }
 }

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { aMachineWithUsers, asRoot } from '../../../../test/support/members';
 import { aMachine } from '../../../../test/support/state-machine';
-import type { Environment } from '../common/settings/env';
+import type { Settings } from '../common/settings/settings';
 import type { ConsensusService } from '../consensus/consensus.service';
 import { updateUser } from './commands/update-user.command';
 import { LoginHint } from './login-hint';
 import { hashPassword } from './password';
-import { PasswordWork } from './password-work';
+import { PasswordHasher } from './password-hasher';
 import { usersFeature } from './users.feature';
 
 describe('LoginHint', () => {
@@ -22,13 +22,13 @@ describe('LoginHint', () => {
   afterEach(() => rmSync(file, { force: true }));
   afterAll(() => rmSync(dataDir, { recursive: true }));
 
-  function hintFor(variables: Partial<Environment>, { state } = machine): Promise<string> {
+  function hintFor(variables: Partial<Settings>, { state } = machine): Promise<string> {
     const node = { adminEmail: 'Root@example.com', adminPassword: null, clusterPeers: null, clusterJoin: null };
-    const environment = { ...node, passwordPeppers: null, dataDir, ...variables } as Environment;
+    const environment = { ...node, passwordPeppers: null, dataDir, ...variables } as Settings;
     const consensus = { state, barrier: () => Promise.resolve(0) } as unknown as ConsensusService;
-    return new LoginHint(consensus, new PasswordWork(environment), environment).text();
+    return new LoginHint(consensus, new PasswordHasher(environment), environment).text();
   }
-  const setsNew = 'run config-guardian reset-password to set a new password)';
+  const resetHint = 'run config-guardian reset-password to set a new password)';
 
   it('says where the current password is stored', async () => {
     expect(await hintFor({ adminPassword: 'the current password' })).toBe(
@@ -41,20 +41,20 @@ describe('LoginHint', () => {
 
   it('reports an outdated password and how to reset it', async () => {
     writeFileSync(file, 'before it was changed\n');
-    expect(await hintFor({})).toBe(`Root@example.com (the password in ${file} is incorrect; ${setsNew}`);
+    expect(await hintFor({})).toBe(`Root@example.com (the password in ${file} is incorrect; ${resetHint}`);
   });
 
   it("points a cluster node to the first leader's password file", async () => {
-    expect(await hintFor({})).toBe(`Root@example.com (${setsNew}`);
+    expect(await hintFor({})).toBe(`Root@example.com (${resetHint}`);
     expect(await hintFor({ clusterJoin: ['node-1:7400'] } as object)).toBe(
-      `Root@example.com (see admin-password on the cluster's first leader, or ${setsNew}`,
+      `Root@example.com (see admin-password on the cluster's first leader, or ${resetHint}`,
     );
   });
 
   it('reports that ADMIN_EMAIL is not an administrator, as after restoring a backup', async () => {
-    const tells = 'is not one); run config-guardian reset-password to set a new password';
-    expect(await hintFor({ adminEmail: 'admin@example.com' })).toBe(`an administrator (admin@example.com ${tells}`);
-    expect(await hintFor({ adminEmail: 'vic@example.com' })).toBe(`an administrator (vic@example.com ${tells}`);
+    const suffix = 'is not one); run config-guardian reset-password to set a new password';
+    expect(await hintFor({ adminEmail: 'admin@example.com' })).toBe(`an administrator (admin@example.com ${suffix}`);
+    expect(await hintFor({ adminEmail: 'vic@example.com' })).toBe(`an administrator (vic@example.com ${suffix}`);
   });
 
   it('says to wait for a leader if there are no users yet', async () => {

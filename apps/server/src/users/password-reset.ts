@@ -3,11 +3,11 @@ import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { PinoLogger } from 'nestjs-pino';
 import { Deadline } from '../common/deadline';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { RequestContext } from '../common/http/request-context';
 import { linearizable } from '../common/http/request-context';
-import { answerLocally } from '../common/local-socket';
+import { serveLocalSocket } from '../common/local-socket';
 import type { RejectionCode } from '../common/problems/rejected';
 import { describeErrors, reject, Rejected } from '../common/problems/rejected';
 import { Readiness } from '../common/readiness';
@@ -16,7 +16,7 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { resetPassword } from './commands/reset-password.command';
 import { unlinkUser } from './commands/unlink-user.command';
 import { PasswordRules } from './password-rules';
-import { PasswordWork } from './password-work';
+import { PasswordHasher } from './password-hasher';
 import { SecurityNotices } from './security-notices';
 import type { UserEntity } from './user.entity';
 import { normalizeEmail } from './user.rules';
@@ -29,12 +29,12 @@ export interface PasswordResetRequest {
   readonly password: string | null;
 }
 
-export type PasswordResetAnswer =
+export type PasswordResetResponse =
   | { readonly email: string; readonly isAdmin: boolean; readonly generated: string | null }
   | { readonly code: RejectionCode | 'internal'; readonly detail: string };
 
-const patienceMs = 15_000;
-const mostNamed = 20;
+const timeoutMs = 15_000;
+const maxListedAdmins = 20;
 
 /**
  * Implements `reset-password`. The old password is not required, because anyone who can read DATA_DIR already has the
@@ -48,11 +48,11 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly node: ConsensusNode,
     private readonly consensus: ConsensusService,
     private readonly rules: PasswordRules,
-    private readonly work: PasswordWork,
+    private readonly work: PasswordHasher,
     private readonly notices: SecurityNotices,
     private readonly readiness: Readiness,
     private readonly logger: PinoLogger,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   async onApplicationBootstrap(): Promise<void> {
@@ -60,7 +60,7 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   async #listen(): Promise<void> {
-    this.#close = await answerLocally(this.environment.dataDir, (request) => this.#answer(request));
+    this.#close = await serveLocalSocket(this.settings.dataDir, (request) => this.#handleRequest(request));
   }
 
   /**
@@ -83,26 +83,26 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     this.#close();
   }
 
-  async #answer(request: string): Promise<string> {
-    return JSON.stringify(await this.reset(JSON.parse(request) as PasswordResetRequest).catch(refusalOf));
+  async #handleRequest(request: string): Promise<string> {
+    return JSON.stringify(await this.reset(JSON.parse(request) as PasswordResetRequest).catch(toErrorResponse));
   }
 
-  async reset({ email, password }: PasswordResetRequest): Promise<PasswordResetAnswer> {
+  async reset({ email, password }: PasswordResetRequest): Promise<PasswordResetResponse> {
     if (this.readiness.reason !== null) reject('not-ready', this.readiness.reason);
-    const deadline = Deadline.after(patienceMs);
+    const deadline = Deadline.after(timeoutMs);
     await this.consensus.barrier(linearizable, deadline);
     const user = this.#find(email);
     const { id: userId, isAdmin } = user;
-    if (password !== null) await this.#requireGood(password, user);
-    const chosen = password ?? randomBytes(18).toString('base64url');
-    const passwordHash = await this.work.hash(chosen, deadline);
+    if (password !== null) await this.#validatePassword(password, user);
+    const newPassword = password ?? randomBytes(18).toString('base64url');
+    const passwordHash = await this.work.hash(newPassword, deadline);
     const context = this.#context(userId, deadline);
-    const { nodeId } = this.environment;
+    const { nodeId } = this.settings;
     const { result } = await this.consensus.execute(resetPassword, { userId, passwordHash, nodeId }, context);
     if (result.suspendedAt) await this.consensus.executeAsSystem(unlinkUser, { userId });
     const { actorId, requestId } = context;
     this.notices.send({ kind: 'password-changed', userId, email: user.email, actorId, requestId });
-    return { email: user.email, isAdmin, generated: password === null ? chosen : null };
+    return { email: user.email, isAdmin, generated: password === null ? newPassword : null };
   }
 
   #find(email: string | null): UserEntity {
@@ -110,16 +110,16 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     const admins = [...all.list('byAdmin', ['true'])];
     if (email === null) {
       const [only, another] = admins;
-      return only && !another ? only : reject('user-not-found', `Specify an email address. ${listOf(admins)}`);
+      return only && !another ? only : reject('user-not-found', `Specify an email address. ${formatAdmins(admins)}`);
     }
     const address = normalizeEmail(email);
     return (
       all.find('email', address) ??
-      reject('user-not-found', `No user has the email address ${address}. ${listOf(admins)}`)
+      reject('user-not-found', `No user has the email address ${address}. ${formatAdmins(admins)}`)
     );
   }
 
-  async #requireGood(password: string, { email, name }: UserEntity): Promise<void> {
+  async #validatePassword(password: string, { email, name }: UserEntity): Promise<void> {
     const { length } = [...password];
     if (length < 8 || length > 128)
       reject('validation-failed', { errors: [{ pointer: '/password', message: 'must have 8 to 128 characters' }] });
@@ -129,13 +129,13 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
   /** The request ID appears in the audit record, so it identifies the node that the request came from. */
   #context(userId: string, deadline: Deadline): RequestContext {
     const id = randomUUID();
-    const isKnown = this.consensus.state.clusterVersion >= (resetPassword.since ?? 1);
+    const isSupported = this.consensus.state.clusterVersion >= (resetPassword.since ?? 1);
     return {
-      requestId: `reset-password-on-${this.environment.nodeId}-${id}`,
+      requestId: `reset-password-on-${this.settings.nodeId}-${id}`,
       commandId: id,
       fingerprint: id,
       // In an older cluster, the reset is recorded as a change by the user.
-      actorId: isKnown ? null : userId,
+      actorId: isSupported ? null : userId,
       deadline,
       trace: null,
       idempotencyKey: null,
@@ -147,13 +147,13 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
   }
 }
 
-function listOf(admins: readonly UserEntity[]): string {
-  const some = admins.slice(0, mostNamed).map(({ email }) => email);
-  const rest = admins.length - some.length;
-  return `The administrators are ${some.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}.`;
+function formatAdmins(admins: readonly UserEntity[]): string {
+  const listed = admins.slice(0, maxListedAdmins).map(({ email }) => email);
+  const rest = admins.length - listed.length;
+  return `The administrators are ${listed.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}.`;
 }
 
-function refusalOf(error: unknown): PasswordResetAnswer {
+function toErrorResponse(error: unknown): PasswordResetResponse {
   if (!(error instanceof Rejected)) return { code: 'internal', detail: String(error) };
   const { errors, detail = describeErrors(errors) } = error.detail;
   return { code: error.code, detail: detail ?? error.code };

@@ -6,16 +6,16 @@ describe('a password', () => {
   it('is stored as a bcrypt hash with cost 12 and a fresh salt', async () => {
     // All other tests use a lower cost, to save CPU time.
     process.env['TEST_PASSWORDS'] = 'real';
-    const [one, other, peppered] = await Promise.all([
+    const [first, second, peppered] = await Promise.all([
       hashPassword('correct horse'),
       hashPassword('correct horse'),
       hashPassword('correct horse', [{ kid: '2026', secret: 'n'.repeat(32) }]),
     ]);
-    expect(one).toMatch(/^\$2[aby]\$12\$[./A-Za-z0-9]{53}$/);
+    expect(first).toMatch(/^\$2[aby]\$12\$[./A-Za-z0-9]{53}$/);
     expect(peppered).toMatch(/^2026:\$2[aby]\$12\$/);
-    expect(other).not.toBe(one);
-    expect(await passwordMatches('correct horse', one)).toBe(true);
-    expect(await passwordMatches('correct horse', other)).toBe(true);
+    expect(second).not.toBe(first);
+    expect(await passwordMatches('correct horse', first)).toBe(true);
+    expect(await passwordMatches('correct horse', second)).toBe(true);
   });
 
   const first72 = 'p'.repeat(72);
@@ -24,9 +24,12 @@ describe('a password', () => {
     ['a password with the same first 72 bytes', `${first72}a`, `${first72}b`],
     ['its first 72 bytes', `${first72}a`, first72],
     ['a password that differs only after a NUL', 'a\0b', 'a\0c'],
-  ])('does not match %s', async (_what, password, given) => {
-    const kept = await hashPassword(password);
-    expect(await Promise.all([passwordMatches(given, kept), passwordMatches(password, kept)])).toEqual([false, true]);
+  ])('does not match %s', async (_label, password, attempt) => {
+    const stored = await hashPassword(password);
+    expect(await Promise.all([passwordMatches(attempt, stored), passwordMatches(password, stored)])).toEqual([
+      false,
+      true,
+    ]);
   });
 
   it('never matches for an unknown user, not even the decoy password', async () => {
@@ -53,9 +56,9 @@ describe('a pepper', () => {
   });
 
   it('can be rotated without invalidating older or unpeppered hashes', async () => {
-    const [before, none] = [await hashPassword('correct horse', [old]), await hashPassword('correct horse')];
+    const [before, unpeppered] = [await hashPassword('correct horse', [old]), await hashPassword('correct horse')];
     await expect(passwordMatches('correct horse', before, [current, old])).resolves.toBe(true);
-    await expect(passwordMatches('correct horse', none, [current, old])).resolves.toBe(true);
+    await expect(passwordMatches('correct horse', unpeppered, [current, old])).resolves.toBe(true);
     await expect(passwordMatches('correct horse', before, [current])).resolves.toBe(false);
   });
 });

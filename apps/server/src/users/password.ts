@@ -9,12 +9,12 @@ const cost = 12;
  * 5.1.1.2).
  */
 function digest(password: string, pepper?: NamedSecret): string {
-  const over = pepper ? createHmac('sha256', pepper.secret) : createHash('sha256');
-  return over.update(password, 'utf8').digest('base64');
+  const hasher = pepper ? createHmac('sha256', pepper.secret) : createHash('sha256');
+  return hasher.update(password, 'utf8').digest('base64');
 }
 
 /** Compared against when the user is unknown, so that response time does not reveal which email addresses exist. */
-const decoy = '$2b$12$.szq53TUIGtJvhD85PN86emrSTxbeO7uXZdnll7bDgi88TLrJtD.a';
+const decoyHash = '$2b$12$.szq53TUIGtJvhD85PN86emrSTxbeO7uXZdnll7bDgi88TLrJtD.a';
 
 /** Takes about 0.2 s on a pool thread. Uses the first pepper, and prefixes the hash with its key ID. */
 export async function hashPassword(password: string, [pepper]: readonly NamedSecret[] = []): Promise<string> {
@@ -28,15 +28,15 @@ export async function passwordMatches(
   passwordHash: string | null,
   peppers: readonly NamedSecret[] = [],
 ): Promise<boolean> {
-  const { kid, bcrypt } = parts(passwordHash ?? '');
-  const pepper = peppers.find((each) => each.kid === kid);
-  const isKnown = passwordHash !== null && (kid === null || pepper !== undefined);
-  const matches = await compare(digest(password, pepper), isKnown ? bcrypt : decoy);
-  return matches && isKnown;
+  const { kid, bcrypt } = parseHash(passwordHash ?? '');
+  const pepper = peppers.find((candidate) => candidate.kid === kid);
+  const isVerifiable = passwordHash !== null && (kid === null || pepper !== undefined);
+  const matches = await compare(digest(password, pepper), isVerifiable ? bcrypt : decoyHash);
+  return matches && isVerifiable;
 }
 
 /** Splits off the pepper's key ID. Neither a key ID nor a bcrypt hash contains a colon. */
-function parts(passwordHash: string): { readonly kid: string | null; readonly bcrypt: string } {
+function parseHash(passwordHash: string): { readonly kid: string | null; readonly bcrypt: string } {
   const colon = passwordHash.indexOf(':');
   return { kid: colon < 0 ? null : passwordHash.slice(0, colon), bcrypt: passwordHash.slice(colon + 1) };
 }

@@ -17,5 +17,5 @@ export const refreshFamilyOfUser: ReferenceDefinition<RefreshFamilyEntity, UserE
   index: 'byUser',
   to: users,
   onDelete: 'cascade',
-  endsAtOnce: true,
+  deletesImmediately: true,
 };

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import type { Circuit } from '../common/resilience/circuit';
 import { Circuits } from '../common/resilience/circuits';
 import { inSpan, tracing } from '../common/tracing';
@@ -29,13 +29,13 @@ export class SecurityNotices {
   readonly #circuit: Circuit | undefined;
 
   constructor(
-    @Inject(ENVIRONMENT) { securityNoticesUrl }: Pick<Environment, 'securityNoticesUrl'>,
+    @Inject(SETTINGS) { securityNoticesUrl }: Pick<Settings, 'securityNoticesUrl'>,
     circuits: Circuits,
     private readonly logger: PinoLogger,
   ) {
     this.#url = securityNoticesUrl;
     if (securityNoticesUrl === null) return;
-    const bounds = { restMs: [1_000, 60_000], atOnce: 4, waiting: 256 } as const;
+    const bounds = { cooldownMs: [1_000, 60_000], maxConcurrent: 4, maxQueued: 256 } as const;
     this.#circuit = circuits.add({ to: 'notices', use: 'tell', timeoutMs, attempts, failures: attempts, ...bounds });
   }
 
@@ -57,7 +57,7 @@ export class SecurityNotices {
 async function post(url: string, body: string): Promise<void> {
   const traceparent = tracing()?.traceparent();
   const headers = { 'Content-Type': 'application/json', ...(traceparent !== undefined && { traceparent }) };
-  const answer = await fetch(url, { method: 'POST', headers, body, redirect: 'error' });
-  await answer.body?.cancel();
-  if (!answer.ok) throw new Error(`received status ${answer.status}`);
+  const response = await fetch(url, { method: 'POST', headers, body, redirect: 'error' });
+  await response.body?.cancel();
+  if (!response.ok) throw new Error(`received status ${response.status}`);
 }

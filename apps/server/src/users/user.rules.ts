@@ -18,8 +18,8 @@ export function requireUser(state: StateView, userId: string): UserEntity {
 }
 
 export function requireFreeEmail(state: StateView, email: string, exceptUserId?: string): void {
-  const holder = state.of(users).find('email', email);
-  if (holder && holder.id !== exceptUserId) reject('email-taken');
+  const owner = state.of(users).find('email', email);
+  if (owner && owner.id !== exceptUserId) reject('email-taken');
 }
 
 /** Rejects unless another system administrator exists who is not suspended. */

@@ -2,10 +2,10 @@ import { Body, Controller, Delete, Get, HttpCode, Param, Patch, Post, Query } fr
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
-import { DryRunQuery, ShowsDeletion } from '../common/http/deletion-preview';
-import { OptionalBody, TakesOptionalBody } from '../common/http/optional-body';
+import { DryRunQuery, ApiDeletionPreview } from '../common/http/deletion-preview';
+import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
 import type { RequestContext } from '../common/http/request-context';
-import { Created, Tagged } from '../common/http/answer.interceptor';
+import { Created, WithEtag } from '../common/http/response.interceptor';
 import { Executes, Requires } from '../consensus/access.decorators';
 import { createUser } from './commands/create-user.command';
 import { deleteUser } from './commands/delete-user.command';
@@ -46,7 +46,7 @@ export class UsersController {
 
   @Get(':userId')
   @Requires(selfOrSystemAdmin)
-  @Tagged()
+  @WithEtag()
   @ApiOperation({
     operationId: 'getUser',
     summary: 'Get a user',
@@ -59,7 +59,7 @@ export class UsersController {
 
   @Patch(':userId')
   @Executes(updateUser)
-  @Tagged()
+  @WithEtag()
   @ApiOperation({
     operationId: 'updateUser',
     summary: 'Update a user',
@@ -82,7 +82,7 @@ export class UsersController {
       "Revokes the user's sessions and API tokens immediately. The user can be restored within 24 hours. The " +
       'last system administrator cannot be deleted.',
   })
-  @ShowsDeletion()
+  @ApiDeletionPreview()
   @Writes(null, { status: 204, problems: ['user-not-found', 'last-admin', 'version-conflict'] })
   delete(@Param('userId') userId: string, @Query() { dryRun }: DryRunQuery, @Ctx() context: RequestContext) {
     return dryRun ? this.users.previewDeletion(userId) : this.users.delete(userId, context);
@@ -91,7 +91,7 @@ export class UsersController {
   @Post(':userId/restore')
   @HttpCode(200)
   @Executes(restoreUser)
-  @Tagged()
+  @WithEtag()
   @ApiOperation({
     operationId: 'restoreUser',
     summary: 'Restore a deleted user',
@@ -100,7 +100,7 @@ export class UsersController {
       'not restored, so the user must log in again. To find restorable users, use `GET /v1/users?deleted=true`. ' +
       'System administrators only.',
   })
-  @TakesOptionalBody(RestoreUserDto)
+  @ApiOptionalBody(RestoreUserDto)
   @Writes(UserDto, { problems: ['cluster-upgrading', 'user-not-found', 'email-taken'] })
   restore(
     @Param('userId') userId: string,

@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsBoolean, IsEmail, IsOptional, IsString, Length, MaxLength, ValidateIf } from 'class-validator';
-import { RestorableDto, TakesDeleted } from '../common/http/deleted-items';
+import { RestorableDto, DeletedFlag } from '../common/http/deleted-items';
 import { IsName, nameSchema } from '../common/http/is-name';
 import { SearchQuery } from '../common/http/page';
 
@@ -64,13 +64,15 @@ export class UpdateUserDto {
 }
 
 export class ListUsersQuery extends SearchQuery {
-  @TakesDeleted('If true, lists only deleted users that can still be restored.')
+  @DeletedFlag('If true, lists only deleted users that can still be restored.')
   readonly deleted?: boolean;
 }
 
 export class RestoreUserDto {
   @ApiPropertyOptional({
-    ...{ format: 'email', maxLength: 254, example: 'ada@example.com' },
+    format: 'email',
+    maxLength: 254,
+    example: 'ada@example.com',
     description: 'A new email address, in case another user has taken the previous one.',
   })
   @ValidateIf((_dto, value) => value !== undefined)

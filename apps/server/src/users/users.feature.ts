@@ -2,7 +2,7 @@ import type { Feature } from '../consensus/command.registry';
 import { createFirstAdmin } from './commands/create-first-admin.command';
 import { createUser } from './commands/create-user.command';
 import { deleteUser } from './commands/delete-user.command';
-import { deleteUserAtOnce } from './commands/delete-user-at-once.command';
+import { hardDeleteUser } from './commands/hard-delete-user.command';
 import { removeUser } from './commands/remove-user.command';
 import { resetPassword } from './commands/reset-password.command';
 import { restoreUser } from './commands/restore-user.command';
@@ -18,8 +18,15 @@ import { users } from './users.table';
 export const usersFeature: Feature = {
   tables: [users, refreshFamilies, accounts, userGroups],
   commands: [
-    ...[createUser, createFirstAdmin, updateUser, resetPassword, unlinkUser],
-    ...[deleteUserAtOnce, deleteUser, restoreUser, removeUser],
+    createUser,
+    createFirstAdmin,
+    updateUser,
+    resetPassword,
+    unlinkUser,
+    hardDeleteUser,
+    deleteUser,
+    restoreUser,
+    removeUser,
   ],
   references: [refreshFamilyOfUser, accountOfUser, groupOfUser],
   permissions: userPermissions,

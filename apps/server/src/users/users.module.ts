@@ -4,7 +4,7 @@ import { FirstAdmin } from './first-admin';
 import { LoginHint } from './login-hint';
 import { PasswordReset } from './password-reset';
 import { PasswordRules } from './password-rules';
-import { PasswordWork } from './password-work';
+import { PasswordHasher } from './password-hasher';
 import { SecurityNotices } from './security-notices';
 import { UsersController } from './users.controller';
 import { UsersService } from './users.service';
@@ -18,9 +18,9 @@ import { UsersService } from './users.service';
     LoginHint,
     PasswordReset,
     PasswordRules,
-    PasswordWork,
+    PasswordHasher,
     SecurityNotices,
   ],
-  exports: [UsersService, CredentialCheck, PasswordWork, SecurityNotices],
+  exports: [UsersService, CredentialCheck, PasswordHasher, SecurityNotices],
 })
 export class UsersModule {}

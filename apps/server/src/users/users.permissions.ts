@@ -1,5 +1,5 @@
 import type { Caller } from '../common/caller';
-import { isNarrowed } from '../common/caller';
+import { hasRestrictedToken } from '../common/caller';
 import { reject } from '../common/problems/rejected';
 import type { Permission, PermissionRule } from '../consensus/command';
 import type { StateView } from '../consensus/state/state';
@@ -27,7 +27,7 @@ export function requireActor(state: StateView, caller: Caller): UserEntity {
   const { actorId } = caller;
   const user = (actorId === null ? undefined : state.of(users).get(actorId)) ?? reject('unauthenticated');
   requireNotSuspended(state, user.id);
-  const isAdmin = !isNarrowed(caller) && isAdministrator(state, user);
+  const isAdmin = !hasRestrictedToken(caller) && isAdministrator(state, user);
   return isAdmin === user.isAdmin ? user : { ...user, isAdmin };
 }
 

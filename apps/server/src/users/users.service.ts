@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { namedPage } from '../common/http/named-page';
 import type { DeletionPreviewDto } from '../common/http/deletion-preview';
 import { unusedPreview } from '../common/http/deletion-preview';
@@ -11,7 +11,7 @@ import { ifMatchOf, withEtagInRejection } from '../common/http/precondition';
 import type { RequestContext } from '../common/http/request-context';
 import { reject, Rejected } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
-import { aboutDeletion, deletedRows, restorableAfter } from '../consensus/deletions/deletion.rules';
+import { toDeletionView, deletedRows, projectedRestoreDeadline } from '../consensus/deletions/deletion.rules';
 import { createUser } from './commands/create-user.command';
 import { deleteUser } from './commands/delete-user.command';
 import { restoreUser } from './commands/restore-user.command';
@@ -19,7 +19,7 @@ import { unlinkUser } from './commands/unlink-user.command';
 import { updateUser } from './commands/update-user.command';
 import { CredentialCheck } from './credential-check';
 import { PasswordRules } from './password-rules';
-import { PasswordWork } from './password-work';
+import { PasswordHasher } from './password-hasher';
 import type { SecurityNotice } from './security-notices';
 import { SecurityNotices } from './security-notices';
 import { isSuspended } from './suspension.rules';
@@ -36,34 +36,34 @@ export class UsersService {
     private readonly consensus: ConsensusService,
     private readonly credentials: CredentialCheck,
     private readonly passwords: PasswordRules,
-    private readonly work: PasswordWork,
+    private readonly hasher: PasswordHasher,
     private readonly notices: SecurityNotices,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   list(query: ListUsersQuery): Page<PublicUser> {
     if (query.deleted) return this.#listDeleted(query);
-    return namedPage(query, this.environment.maxResponseBytes, {
+    return namedPage(query, this.settings.maxResponseBytes, {
       rowsAfter: (after) => this.consensus.state.of(users).all({ after }),
       nameOf: ({ email }) => email,
-      textsOf: ({ email, name }) => [email, name],
+      searchableTexts: ({ email, name }) => [email, name],
       present: publicUser,
     });
   }
 
   #listDeleted(query: ListUsersQuery): Page<PublicUser> {
     const { state } = this.consensus;
-    const asTheyWere = function* (after?: string) {
+    const deletedUsers = function* (after?: string) {
       for (const { deletion, row } of deletedRows(state, users, after))
         yield { ...row, email: deletion.name, deletion };
     };
-    return namedPage(query, this.environment.maxResponseBytes, {
-      rowsAfter: asTheyWere,
+    return namedPage(query, this.settings.maxResponseBytes, {
+      rowsAfter: deletedUsers,
       nameOf: ({ email }) => email,
-      textsOf: ({ email, name }) => [email, name],
+      searchableTexts: ({ email, name }) => [email, name],
       present: ({ deletion, ...user }) => ({
         ...publicUser(user),
-        ...aboutDeletion(state, deletion, state.of(users).get(deletion.deletedBy ?? '')?.email ?? null),
+        ...toDeletionView(state, deletion, state.of(users).get(deletion.deletedBy ?? '')?.email ?? null),
       }),
     });
   }
@@ -76,8 +76,8 @@ export class UsersService {
     const email = normalizeEmail(dto.email);
     await this.passwords.require(dto.password, [email, dto.name]);
     // Check before hashing, which takes about 0.2 s. Skip this for a retry, whose first attempt took the address.
-    if (!this.consensus.keptOutcome(context)) requireFreeEmail(this.consensus.state, email);
-    const passwordHash = await this.work.hash(dto.password, context.deadline);
+    if (!this.consensus.findStoredOutcome(context)) requireFreeEmail(this.consensus.state, email);
+    const passwordHash = await this.hasher.hash(dto.password, context.deadline);
     const payload = {
       userId: randomUUID(),
       email,
@@ -100,7 +100,7 @@ export class UsersService {
       userId,
       ifMatch: ifMatchOf(context, this.#etag(userId)),
       ...(email !== undefined && { email: normalizeEmail(email) }),
-      ...(password !== undefined && { passwordHash: await this.work.hash(password, context.deadline) }),
+      ...(password !== undefined && { passwordHash: await this.hasher.hash(password, context.deadline) }),
       ...(checkedPasswordHash !== undefined && { checkedPasswordHash }),
     };
     const before = this.consensus.state.of(users).get(userId);
@@ -128,7 +128,7 @@ export class UsersService {
     const { state } = this.consensus;
     const user = requireUser(state, userId);
     if (user.isAdmin) requireAnotherAdmin(state, user);
-    return unusedPreview(user.email, restorableAfter(state, deleteUser, this.consensus.now));
+    return unusedPreview(user.email, projectedRestoreDeadline(state, deleteUser, this.consensus.now));
   }
 
   async delete(userId: string, context: RequestContext): Promise<void> {
@@ -156,7 +156,7 @@ export class UsersService {
     dto: UpdateUserDto,
     context: RequestContext,
   ): Promise<string | undefined> {
-    if (this.consensus.keptOutcome(context)) return undefined;
+    if (this.consensus.findStoredOutcome(context)) return undefined;
     const user = requireUser(this.consensus.state, userId);
     const changed = this.#findChangedCredential(user, dto);
     if (changed === undefined) return undefined;
@@ -167,7 +167,7 @@ export class UsersService {
         errors: [{ pointer: '/currentPassword', message: `is required to change your own ${changed}` }],
       });
     }
-    const checked = this.credentials.check(user.email, currentPassword, context).catch(namingCurrentPassword);
+    const checked = this.credentials.check(user.email, currentPassword, context).catch(rethrowAsFieldError);
     return (await checked).passwordHash;
   }
 
@@ -177,13 +177,13 @@ export class UsersService {
     { password, email }: UpdateUserDto,
   ): 'password' | 'email address' | undefined {
     if (password !== undefined) return 'password';
-    if (email === undefined || this.environment.authRules === 'standard') return undefined;
+    if (email === undefined || this.settings.authRules === 'standard') return undefined;
     return normalizeEmail(email) === user.email ? undefined : 'email address';
   }
 }
 
 /** Points the error at `currentPassword`, because the request contains two passwords. */
-function namingCurrentPassword(error: unknown): never {
+function rethrowAsFieldError(error: unknown): never {
   if (!(error instanceof Rejected) || error.code !== 'invalid-credentials') throw error;
   throw new Rejected(error.code, { errors: [{ pointer: '/currentPassword', message: 'is incorrect' }] });
 }

@@ -13,42 +13,45 @@ type Machine = ReturnType<typeof aMachineWithUsers>;
 
 const asAdam = { actor: 'adam' };
 const carl = { userId: 'carl', email: 'carl@example.com', name: null, passwordHash: 'carl-hash', isAdmin: false };
-const change = (userId: string, members: object) => ({ userId, ifMatch: null, ...members });
+const change = (userId: string, fields: object) => ({ userId, ifMatch: null, ...fields });
 const remove = (userId: string, ifMatch: number | null = null) => ({ userId, ifMatch });
 const logIn = (machine: Machine, userId: string) =>
   machine.run(beginSession, {
-    ...{ familyId: `login of ${userId}`, userId, tokenHash: `${userId}-token`, ttlMs: 60_000 },
+    familyId: `login of ${userId}`,
+    userId,
+    tokenHash: `${userId}-token`,
+    ttlMs: 60_000,
     checkedPasswordHash: `${userId}-hash`,
   });
-const loginsOf = (machine: Machine) => Array.from(machine.state.of(refreshFamilies).all(), ({ userId }) => userId);
+const sessionOwners = (machine: Machine) => Array.from(machine.state.of(refreshFamilies).all(), ({ userId }) => userId);
 
 describe('a user', () => {
   it('is created without exposing the password hash', () => {
     const machine = aMachineWithUsers();
     const { outcome, events, changes } = machine.append(createUser, carl, asRoot);
-    const { userId: id, passwordHash, ...told } = carl;
-    expect(outcome).toMatchObject({ status: 'applied', result: { id, ...told, createdBy: 'root' } });
-    expect(events).toMatchObject([{ type: 'user.created', payload: { user: { id, ...told } } }]);
+    const { userId: id, passwordHash, ...publicFields } = carl;
+    expect(outcome).toMatchObject({ status: 'applied', result: { id, ...publicFields, createdBy: 'root' } });
+    expect(events).toMatchObject([{ type: 'user.created', payload: { user: { id, ...publicFields } } }]);
     expect(machine.state.of(users).get('carl')).toMatchObject({ passwordHash });
-    const shown = [outcome, events, changes.filter(({ table }) => table.kind === 'history')];
-    expect(JSON.stringify(shown)).not.toContain('carl-hash');
+    const published = [outcome, events, changes.filter(({ table }) => table.kind === 'history')];
+    expect(JSON.stringify(published)).not.toContain('carl-hash');
   });
 
   it('is updated only in the given fields, and the event has the new state', () => {
     const machine = aMachineWithUsers();
     const { outcome, events } = machine.append(updateUser, change('adam', { name: 'Adam' }), asAdam);
-    const now = { id: 'adam', email: 'adam@example.com', name: 'Adam', isAdmin: false, updatedBy: 'adam' };
-    expect(outcome).toMatchObject({ status: 'applied', result: now });
-    expect(events).toMatchObject([{ type: 'user.updated', payload: { user: now } }]);
+    const expected = { id: 'adam', email: 'adam@example.com', name: 'Adam', isAdmin: false, updatedBy: 'adam' };
+    expect(outcome).toMatchObject({ status: 'applied', result: expected });
+    expect(events).toMatchObject([{ type: 'user.updated', payload: { user: expected } }]);
     expect(JSON.stringify([outcome, events])).not.toContain('adam-hash');
-    expect(machine.state.of(users).get('adam')).toMatchObject({ ...now, passwordHash: 'adam-hash' });
+    expect(machine.state.of(users).get('adam')).toMatchObject({ ...expected, passwordHash: 'adam-hash' });
   });
 
   it('has a unique email address, which is freed by a change or deletion', () => {
     const machine = aMachineWithUsers();
     const email = 'adam@example.com';
-    expect(machine.refused(createUser, { ...carl, email }, asRoot)).toBe('email-taken');
-    expect(machine.refused(updateUser, change('vic', { email }), asRoot)).toBe('email-taken');
+    expect(machine.expectRejection(createUser, { ...carl, email }, asRoot)).toBe('email-taken');
+    expect(machine.expectRejection(updateUser, change('vic', { email }), asRoot)).toBe('email-taken');
     machine.run(updateUser, change('adam', { email }), asRoot);
     machine.run(updateUser, change('adam', { email: 'other@example.com' }), asRoot);
     machine.run(updateUser, change('vic', { email }), asRoot);
@@ -64,26 +67,28 @@ describe('a user', () => {
     expect(outcome).toMatchObject({ status: 'applied', result: null });
     expect(events).toMatchObject([{ type: 'user.deleted', payload: { userId: 'adam' } }]);
     expect(machine.state.of(users).get('adam')).toBeUndefined();
-    expect(loginsOf(machine)).toEqual(['vic']);
+    expect(sessionOwners(machine)).toEqual(['vic']);
     expect(Array.from(machine.state.of(roles).all(), ({ userId }) => userId).sort()).toEqual(['edith', 'vic']);
-    expect(machine.refused(deleteUser, remove('adam'), asRoot)).toBe('user-not-found');
-    expect(machine.refused(updateUser, change('adam', { name: 'Eve' }), asRoot)).toBe('user-not-found');
-    expect(machine.refused(updateUser, change('adam', { name: 'Eve' }), asAdam)).toBe('unauthenticated');
+    expect(machine.expectRejection(deleteUser, remove('adam'), asRoot)).toBe('user-not-found');
+    expect(machine.expectRejection(updateUser, change('adam', { name: 'Eve' }), asRoot)).toBe('user-not-found');
+    expect(machine.expectRejection(updateUser, change('adam', { name: 'Eve' }), asAdam)).toBe('unauthenticated');
   });
 
   it('is updated or deleted only if If-Match matches', () => {
     const machine = aMachineWithUsers();
     const { modIndex } = machine.run(updateUser, change('adam', { name: 'Adam' }), asRoot);
-    expect(machine.refused(updateUser, { userId: 'adam', ifMatch: modIndex - 1 }, asRoot)).toBe('version-conflict');
-    expect(machine.refused(deleteUser, remove('adam', modIndex - 1), asRoot)).toBe('version-conflict');
+    expect(machine.expectRejection(updateUser, { userId: 'adam', ifMatch: modIndex - 1 }, asRoot)).toBe(
+      'version-conflict',
+    );
+    expect(machine.expectRejection(deleteUser, remove('adam', modIndex - 1), asRoot)).toBe('version-conflict');
     machine.run(deleteUser, remove('adam', modIndex), asRoot);
   });
 
   it('is created and deleted only by system administrators, and can also update their own account', () => {
     const machine = aMachineWithUsers();
-    expect(machine.refused(createUser, carl, asAdam)).toBe('forbidden');
-    expect(machine.refused(deleteUser, remove('adam'), asAdam)).toBe('forbidden');
-    expect(machine.refused(updateUser, change('vic', { name: 'Vic' }), asAdam)).toBe('forbidden');
+    expect(machine.expectRejection(createUser, carl, asAdam)).toBe('forbidden');
+    expect(machine.expectRejection(deleteUser, remove('adam'), asAdam)).toBe('forbidden');
+    expect(machine.expectRejection(updateUser, change('vic', { name: 'Vic' }), asAdam)).toBe('forbidden');
     machine.run(updateUser, change('adam', { name: 'Adam' }), asAdam);
     machine.run(updateUser, change('adam', { name: null }), asRoot);
   });
@@ -92,10 +97,10 @@ describe('a user', () => {
 describe('a password', () => {
   it('is not changed if the confirmed password has changed in the meantime', () => {
     const machine = aMachineWithUsers();
-    const asSeen = { checkedPasswordHash: 'adam-hash' };
-    machine.run(updateUser, change('adam', { ...asSeen, passwordHash: 'second' }), asAdam);
-    const late = change('adam', { ...asSeen, passwordHash: 'third', name: 'Eve' });
-    expect(machine.refused(updateUser, late, asAdam)).toBe('invalid-credentials');
+    const confirmed = { checkedPasswordHash: 'adam-hash' };
+    machine.run(updateUser, change('adam', { ...confirmed, passwordHash: 'second' }), asAdam);
+    const late = change('adam', { ...confirmed, passwordHash: 'third', name: 'Eve' });
+    expect(machine.expectRejection(updateUser, late, asAdam)).toBe('invalid-credentials');
     expect(machine.state.of(users).get('adam')).toMatchObject({ passwordHash: 'second', name: null });
     machine.run(updateUser, change('adam', { checkedPasswordHash: 'second', passwordHash: 'third' }), asAdam);
   });
@@ -105,9 +110,9 @@ describe('a password', () => {
     logIn(machine, 'adam');
     logIn(machine, 'vic');
     machine.run(updateUser, change('adam', { name: 'Adam', email: 'other@example.com' }), asAdam);
-    expect(loginsOf(machine).sort()).toEqual(['adam', 'vic']);
+    expect(sessionOwners(machine).sort()).toEqual(['adam', 'vic']);
     machine.run(updateUser, change('adam', { passwordHash: 'second' }), asRoot);
-    expect(loginsOf(machine)).toEqual(['vic']);
+    expect(sessionOwners(machine)).toEqual(['vic']);
   });
 
   it("can be reset from a node's machine, and the audit record names the node", () => {
@@ -118,11 +123,11 @@ describe('a password', () => {
     const { events, changes } = machine.append(resetPassword, reset);
     expect(events).toMatchObject([{ type: 'user.updated', payload: { user: { id: 'root', isAdmin: true } } }]);
     expect(machine.state.of(users).get('root')).toMatchObject({ passwordHash: 'second', updatedBy: null });
-    expect(loginsOf(machine)).toEqual(['vic']);
+    expect(sessionOwners(machine)).toEqual(['vic']);
     const records = changes.filter(({ table }) => table.name === 'audit_records').map(({ after }) => after);
     expect(records).toMatchObject([{ actorId: null, summary: expect.stringContaining('on the machine of node-3') }]);
     expect(JSON.stringify([events, records])).not.toContain('second');
-    expect(machine.refused(resetPassword, { ...reset, userId: 'nobody' })).toBe('user-not-found');
+    expect(machine.expectRejection(resetPassword, { ...reset, userId: 'nobody' })).toBe('user-not-found');
   });
 });
 
@@ -139,7 +144,9 @@ describe('a system administrator', () => {
 
   it('can be appointed or removed only by another system administrator', () => {
     const machine = aMachineWithUsers();
-    expect(machine.refused(updateUser, change('adam', { isAdmin: true, name: 'Adam' }), asAdam)).toBe('forbidden');
+    expect(machine.expectRejection(updateUser, change('adam', { isAdmin: true, name: 'Adam' }), asAdam)).toBe(
+      'forbidden',
+    );
     expect(machine.state.of(users).get('adam')).toMatchObject({ isAdmin: false, name: null });
     // Sending the current value changes nothing, so it is allowed.
     machine.run(updateUser, change('adam', { isAdmin: false }), asAdam);
@@ -149,11 +156,11 @@ describe('a system administrator', () => {
 
   it('cannot be demoted or deleted if they are the last one', () => {
     const machine = aMachineWithUsers();
-    expect(machine.refused(updateUser, change('root', { isAdmin: false }), asRoot)).toBe('last-admin');
-    expect(machine.refused(deleteUser, remove('root'), asRoot)).toBe('last-admin');
+    expect(machine.expectRejection(updateUser, change('root', { isAdmin: false }), asRoot)).toBe('last-admin');
+    expect(machine.expectRejection(deleteUser, remove('root'), asRoot)).toBe('last-admin');
     machine.run(updateUser, change('adam', { isAdmin: true }), asRoot);
     machine.run(deleteUser, remove('root'), asRoot);
-    expect(machine.refused(deleteUser, remove('adam'), asAdam)).toBe('last-admin');
+    expect(machine.expectRejection(deleteUser, remove('adam'), asAdam)).toBe('last-admin');
   });
 
   it('loses their sessions and permissions when demoted', () => {
@@ -161,7 +168,7 @@ describe('a system administrator', () => {
     machine.run(updateUser, change('adam', { isAdmin: true }), asRoot);
     logIn(machine, 'adam');
     machine.run(updateUser, change('adam', { isAdmin: false }), asRoot);
-    expect(loginsOf(machine)).toEqual([]);
-    expect(machine.refused(createUser, carl, asAdam)).toBe('forbidden');
+    expect(sessionOwners(machine)).toEqual([]);
+    expect(machine.expectRejection(createUser, carl, asAdam)).toBe('forbidden');
   });
 });

@@ -1,10 +1,10 @@
-import { addressIn, isPublicAddress } from './address.rules';
+import { ipLiteralOf, isPublicAddress } from './address.rules';
 
 describe('isPublicAddress', () => {
   it.each([
     ['public', ['1.1.1.1', '93.184.215.14', '172.15.0.1', '172.32.0.1', '2606:4700:4700::1111']],
     ['mapped or translated public IPv4', ['::ffff:1.1.1.1', '::ffff:101:101', '64:ff9b::1.1.1.1']],
-  ])('accepts %s addresses', (_what, addresses) => {
+  ])('accepts %s addresses', (_label, addresses) => {
     expect(addresses.filter((address) => !isPublicAddress(address))).toEqual([]);
   });
 
@@ -26,12 +26,12 @@ describe('isPublicAddress', () => {
     ['NAT64-translated private', ['64:ff9b::127.0.0.1', '64:ff9b::a9fe:a9fe', '64:ff9b:1::a00:1']],
     ['IPv4-compatible and tunneled', ['::127.0.0.1', '::a00:1', '2002:7f00:1::', '2001:0:1::1']],
     ['malformed', ['', 'localhost', '1.2.3.4.5', ':::1', '1.1.1.1/8']],
-  ])('rejects %s addresses', (_what, addresses) => {
+  ])('rejects %s addresses', (_label, addresses) => {
     expect(addresses.filter(isPublicAddress)).toEqual([]);
   });
 
   it('recognizes an IP address in a URL in any notation', () => {
-    const inUrl = (host: string) => addressIn(new URL(`https://${host}/`).hostname);
+    const inUrl = (host: string) => ipLiteralOf(new URL(`https://${host}/`).hostname);
     const loopback = ['127.0.0.1', '127.1', '2130706433', '0x7f000001', '0177.0.0.1', '１２７.0.0.1'];
     expect(loopback.map(inUrl)).toEqual(loopback.map(() => '127.0.0.1'));
     expect(inUrl('[::FFFF:127.0.0.1]')).toBe('::ffff:7f00:1');

@@ -1,15 +1,19 @@
 import fc from 'fast-check';
-import { asText, chatTextOf } from './chat-text';
+import { escapeChatText, formatChatMessage } from './chat-text';
 import type { WebhookEvent } from './webhook-message';
 import { eventTypes } from './webhook.rules';
 
 const names = { actor: 'ada', places: ['shop / production'] };
 const event: WebhookEvent = {
-  ...{ type: 'config.changed', index: 42, at: '2026-06-01T12:00:00.000Z', actorId: 'ada', projectId: 'shop' },
+  type: 'config.changed',
+  index: 42,
+  at: '2026-06-01T12:00:00.000Z',
+  actorId: 'ada',
+  projectId: 'shop',
   changes: [{ key: 'http.port', operation: 'update', version: 3 }],
 };
 const request = { id: 'raise', title: 'Raise the port', state: 'open', note: null };
-const textOf = (more: Partial<WebhookEvent>): string => chatTextOf({ ...event, ...more }, names);
+const textOf = (overrides: Partial<WebhookEvent>): string => formatChatMessage({ ...event, ...overrides }, names);
 
 describe('escaping user input for chat', () => {
   it.each([
@@ -20,25 +24,25 @@ describe('escaping user input for chat', () => {
     ['#general ~town', '#\u200Bgeneral ~\u200Btown'],
     ['two\nlines and a `trap', "two lines and a 'trap"],
     ['At 10: done. Ω 👩‍🚀', 'At 10: done. Ω 👩‍🚀'],
-  ])('neutralizes %j', (written, text) => {
-    expect(asText(written)).toBe(text);
+  ])('neutralizes %j', (input, text) => {
+    expect(escapeChatText(input)).toBe(text);
   });
 
   it('removes all markup from any input without changing how it looks', () => {
-    const written = fc.string({
+    const input = fc.string({
       unit: fc.oneof(
         fc.constantFrom(...'@#~:.]<>&!|(/`\n ', 'http', 'here'),
         fc.string({ unit: 'grapheme', minLength: 1, maxLength: 1 }),
       ),
     });
     fc.assert(
-      fc.property(written, (given) => {
-        const text = asText(given);
+      fc.property(input, (value) => {
+        const text = escapeChatText(value);
         expect(text).not.toMatch(/[<>`\n]|&(?!(amp|lt|gt);)/);
         expect(text).not.toMatch(/[@#~:.\]][^\s\u200B]/);
-        const shown = text.replaceAll('\u200B', '').replaceAll('&lt;', '<').replaceAll('&gt;', '>');
-        const plain = given.replace(/[\s\p{Cc}\u200B\u202A-\u202E\u2066-\u2069]+/gu, ' ').trim();
-        expect(shown.replaceAll('&amp;', '&')).toBe(plain.replaceAll('`', "'"));
+        const rendered = text.replaceAll('\u200B', '').replaceAll('&lt;', '<').replaceAll('&gt;', '>');
+        const plain = value.replace(/[\s\p{Cc}\u200B\u202A-\u202E\u2066-\u2069]+/gu, ' ').trim();
+        expect(rendered.replaceAll('&amp;', '&')).toBe(plain.replaceAll('`', "'"));
       }),
     );
   });
@@ -77,8 +81,8 @@ describe('the chat message for an event', () => {
       'Emergency: ada changed `http.port` (version 3) in shop / production without approval: “Checkout is down.”',
       { type: 'config.emergency', request: { ...request, note: 'Checkout is down.' } },
     ],
-  ])('%s', (text, more) => {
-    expect(textOf(more)).toBe(text);
+  ])('%s', (text, overrides) => {
+    expect(textOf(overrides)).toBe(text);
   });
 
   it('is distinct for each event type', () => {
@@ -89,7 +93,11 @@ describe('the chat message for an event', () => {
 
   it('lists the first ten changes, names the system as the actor, and links to the console', () => {
     const changes = Array.from({ length: 200 }, (_, n) => ({ key: `k${n}`, operation: 'create', version: 1 }) as const);
-    const text = chatTextOf({ ...event, changes }, { ...names, actor: null }, 'https://config.example.com/console/');
+    const text = formatChatMessage(
+      { ...event, changes },
+      { ...names, actor: null },
+      'https://config.example.com/console/',
+    );
     expect(text).toMatch(/^Config Guardian created `k0`, .*, created `k9` and 190 more in shop/);
     expect(text).toMatch(/\. <https:\/\/config\.example\.com\/console\/\|View in the console>$/);
   });

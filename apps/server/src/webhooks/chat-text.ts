@@ -1,5 +1,5 @@
 import { truncate } from '@config-guardian/values';
-import type { ToldChange, WebhookEvent } from './webhook-message';
+import type { EventChange, WebhookEvent } from './webhook-message';
 
 /** Display names for the IDs in an event. */
 export interface ChatNames {
@@ -10,14 +10,14 @@ export interface ChatNames {
 }
 
 /** Limits that keep a message from flooding the channel. */
-const [mostShown, longestNote] = [10, 500];
+const [maxListedItems, maxNoteLength] = [10, 500];
 
 /**
  * Escapes user input for Slack, Mattermost and Rocket.Chat. A zero-width space stops URLs, mentions and links from
  * being recognized, without relying on `link_names` or any other setting.
  */
-export const asText = (written: string): string =>
-  written
+export const escapeChatText = (input: string): string =>
+  input
     .replace(/[\s\p{Cc}\u200B\u202A-\u202E\u2066-\u2069]+/gu, ' ')
     .trim()
     .replaceAll('`', "'")
@@ -26,40 +26,40 @@ export const asText = (written: string): string =>
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;');
 
-const quoted = (written: string): string => `“${asText(written)}”`;
+const quoted = (input: string): string => `“${escapeChatText(input)}”`;
 
 /** Formats an event as a human-readable chat message. */
-export function chatTextOf(event: WebhookEvent, names: ChatNames, link?: string): string {
+export function formatChatMessage(event: WebhookEvent, names: ChatNames, link?: string): string {
   const note = event.request?.note;
-  const end = note ? `: ${quoted(truncate(note, longestNote))}` : '.';
-  return `${sentenceOf(event, names)}${end}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+  const end = note ? `: ${quoted(truncate(note, maxNoteLength))}` : '.';
+  return `${describeEvent(event, names)}${end}${link === undefined ? '' : ` <${link}|View in the console>`}`;
 }
 
-function sentenceOf(
+function describeEvent(
   { type, changes = [], request, protection, secret }: WebhookEvent,
   { actor, places }: ChatNames,
 ): string {
-  const who = actor === null ? 'Config Guardian' : asText(actor);
-  const where = listed(places.map(asText));
-  const what = `${quoted(request?.title ?? '')} in ${where}`;
-  const keys = listed(changes.map(({ key }) => `\`${key}\``));
+  const who = actor === null ? 'Config Guardian' : escapeChatText(actor);
+  const where = formatList(places.map(escapeChatText));
+  const requestLabel = `${quoted(request?.title ?? '')} in ${where}`;
+  const keys = formatList(changes.map(({ key }) => `\`${key}\``));
   switch (type) {
     case 'config.changed':
-      return `${who} ${listed(changes.map(describe))} in ${where}`;
+      return `${who} ${formatList(changes.map(describeChange))} in ${where}`;
     case 'config.emergency':
-      return `Emergency: ${who} ${listed(changes.map(describe))} in ${where} without approval`;
+      return `Emergency: ${who} ${formatList(changes.map(describeChange))} in ${where} without approval`;
     case 'request.opened':
-      return `${who} ${request?.state === 'approved' ? 'prepared' : 'requested approval for'} ${what}, which changes ${keys}`;
+      return `${who} ${request?.state === 'approved' ? 'prepared' : 'requested approval for'} ${requestLabel}, which changes ${keys}`;
     case 'request.approved':
-      return `${who} approved ${what}${request?.state === 'approved' ? '' : ', which needs more approvals'}`;
+      return `${who} approved ${requestLabel}${request?.state === 'approved' ? '' : ', which needs more approvals'}`;
     case 'request.rejected':
-      return `${who} rejected ${what}`;
+      return `${who} rejected ${requestLabel}`;
     case 'request.published':
-      return `${who} published ${what}${changes.length === 0 ? '' : `, which changed ${keys}`}`;
+      return `${who} published ${requestLabel}${changes.length === 0 ? '' : `, which changed ${keys}`}`;
     case 'request.failed':
-      return `${what} could not be published`;
+      return `${requestLabel} could not be published`;
     case 'request.ended':
-      return `${what} has ended${changes.length === 0 ? '' : `, which changed ${keys}`}`;
+      return `${requestLabel} has ended${changes.length === 0 ? '' : `, which changed ${keys}`}`;
     case 'protection.changed':
       return `${who} set the protection of ${where}${protection ? `: ${describeProtection(protection)}` : ''}`;
     case 'protection.lifted':
@@ -77,12 +77,12 @@ function sentenceOf(
   }
 }
 
-const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
+const pluralize = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
 const describeProtection = ({ approvals, undoHours, emergency }: NonNullable<WebhookEvent['protection']>): string =>
-  `${count(approvals, 'approval')}, undo for ${count(undoHours, 'hour')}, emergency changes by ${emergency}`;
+  `${pluralize(approvals, 'approval')}, undo for ${pluralize(undoHours, 'hour')}, emergency changes by ${emergency}`;
 
-function describe({ key, operation, version }: ToldChange): string {
+function describeChange({ key, operation, version }: EventChange): string {
   switch (operation) {
     case 'create':
       return `created \`${key}\``;
@@ -97,11 +97,11 @@ function describe({ key, operation, version }: ToldChange): string {
   }
 }
 
-const list = new Intl.ListFormat('en-GB');
+const listFormat = new Intl.ListFormat('en-GB');
 
 /** Returns "nothing" for an empty list, because an emergency change may have changed no configs. */
-function listed(all: readonly string[]): string {
-  const more = all.length - mostShown;
-  if (all.length === 0) return 'nothing';
-  return list.format(more > 0 ? [...all.slice(0, mostShown), `${more} more`] : all);
+function formatList(items: readonly string[]): string {
+  const more = items.length - maxListedItems;
+  if (items.length === 0) return 'nothing';
+  return listFormat.format(more > 0 ? [...items.slice(0, maxListedItems), `${more} more`] : items);
 }

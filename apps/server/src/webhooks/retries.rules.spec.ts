@@ -1,4 +1,4 @@
-import { pauseFrom } from './retries.rules';
+import { parseRetryAfter } from './retries.rules';
 
 const [second, minute, hour] = [1_000, 60_000, 3_600_000];
 
@@ -17,15 +17,15 @@ describe('parseRetryAfter', () => {
     ['-5', undefined],
     ['1.5', undefined],
     ['', undefined],
-  ])('parses %j as %s ms', (after, pause) => {
-    const headers = { 'retry-after': after, date: 'Tue, 01 Dec 2026 12:00:00 GMT' };
-    for (const statusCode of [429, 503]) expect(pauseFrom({ statusCode, headers }, 0)).toBe(pause);
-    for (const statusCode of [200, 301, 500]) expect(pauseFrom({ statusCode, headers }, 0)).toBeUndefined();
+  ])('parses %j as %s ms', (retryAfter, pause) => {
+    const headers = { 'retry-after': retryAfter, date: 'Tue, 01 Dec 2026 12:00:00 GMT' };
+    for (const statusCode of [429, 503]) expect(parseRetryAfter({ statusCode, headers }, 0)).toBe(pause);
+    for (const statusCode of [200, 301, 500]) expect(parseRetryAfter({ statusCode, headers }, 0)).toBeUndefined();
   });
 
   it('measures from the local clock if the response has no Date header', () => {
     const now = Date.UTC(2026, 11, 1, 12);
     const headers = { 'retry-after': 'Tue, 01 Dec 2026 12:10:00 GMT' };
-    expect(pauseFrom({ statusCode: 429, headers }, now)).toBe(10 * minute);
+    expect(parseRetryAfter({ statusCode: 429, headers }, now)).toBe(10 * minute);
   });
 });

@@ -3,7 +3,7 @@ import type { Page, PageQuery } from '../common/http/page';
 import { decodeCursor, toPage } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
-import { roleFinder } from '../configs/schema-audience.rules';
+import { roleFinder } from '../configs/impact-visibility.rules';
 import { ConsensusService } from '../consensus/consensus.service';
 import { redeliverWebhook } from './commands/redeliver-webhook.command';
 import { testWebhook } from './commands/test-webhook.command';
@@ -22,7 +22,7 @@ import type { WebhookDeliveryDto, WebhookMessageDto } from './webhooks.dto';
  * batches.
  */
 @Injectable()
-export class WebhookDeliveries {
+export class WebhookDeliveriesService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly ids: WebhookMessageIds,
@@ -32,7 +32,7 @@ export class WebhookDeliveries {
   ) {}
 
   list(projectId: string, webhookId: string, { limit, cursor }: PageQuery): Page<WebhookDeliveryDto> {
-    this.consensus.requireUnderstood(testWebhook);
+    this.consensus.requireSupported(testWebhook);
     const { state } = this.consensus;
     const { enabled } = viewOf(state, requireWebhook(state, projectId, webhookId));
     const before = cursor === undefined ? Infinity : Number(decodeCursor(cursor, 1)[0]);
@@ -41,7 +41,7 @@ export class WebhookDeliveries {
       newestFirst,
       { limit, maxBytes: Infinity },
       // A disabled webhook keeps its pending deliveries, but does not attempt them.
-      (delivery) => ({ ...this.#present(delivery), ...(!enabled && { nextAttemptAt: null }) }),
+      (delivery) => ({ ...this.#toDto(delivery), ...(!enabled && { nextAttemptAt: null }) }),
       ({ index }) => [index],
     );
   }
@@ -53,18 +53,18 @@ export class WebhookDeliveries {
     deliveryId: string,
     context: RequestContext,
   ): Promise<WebhookMessageDto> {
-    this.consensus.requireUnderstood(testWebhook);
+    this.consensus.requireSupported(testWebhook);
     const { state } = this.consensus;
     const webhook = requireWebhook(state, projectId, webhookId);
     const delivery = this.#find(webhookId, deliveryId);
     const event = (await this.history.at(scopeOf(state, webhook), delivery)) ?? reject('delivery-not-found');
     this.#requireVisible(event, context);
-    return { ...this.#present(delivery), url: this.urls.show(webhook), body: this.bodies.of(webhook, event) };
+    return { ...this.#toDto(delivery), url: this.urls.show(webhook), body: this.bodies.of(webhook, event) };
   }
 
   async test(projectId: string, webhookId: string, context: RequestContext): Promise<WebhookDeliveryDto> {
     const { result } = await this.consensus.execute(testWebhook, { projectId, webhookId }, context);
-    return this.#present(result);
+    return this.#toDto(result);
   }
 
   async redeliver(
@@ -73,7 +73,7 @@ export class WebhookDeliveries {
     deliveryId: string,
     context: RequestContext,
   ): Promise<WebhookDeliveryDto> {
-    this.consensus.requireUnderstood(redeliverWebhook);
+    this.consensus.requireSupported(redeliverWebhook);
     const { state } = this.consensus;
     const scope = scopeOf(state, requireWebhook(state, projectId, webhookId));
     const { index, type } = this.#find(webhookId, deliveryId);
@@ -81,7 +81,7 @@ export class WebhookDeliveries {
     const event = scope.environmentIds.length > 0 ? await this.history.at(scope, { index, type }) : undefined;
     if (event) this.#requireVisible(event, context);
     const { result } = await this.consensus.execute(redeliverWebhook, { projectId, webhookId, index }, context);
-    return this.#present(result);
+    return this.#toDto(result);
   }
 
   /** A project administrator may have no role in some of the project's environments. */
@@ -92,11 +92,11 @@ export class WebhookDeliveries {
   }
 
   #find(webhookId: string, deliveryId: string): WebhookDeliveryEntity {
-    const isMeant = ({ index }: WebhookDeliveryEntity): boolean => this.ids.of(webhookId, index) === deliveryId;
-    return deliveriesOf(this.consensus.state, webhookId).find(isMeant) ?? reject('delivery-not-found');
+    const hasId = ({ index }: WebhookDeliveryEntity): boolean => this.ids.of(webhookId, index) === deliveryId;
+    return deliveriesOf(this.consensus.state, webhookId).find(hasId) ?? reject('delivery-not-found');
   }
 
-  #present(delivery: WebhookDeliveryEntity): WebhookDeliveryDto {
+  #toDto(delivery: WebhookDeliveryEntity): WebhookDeliveryDto {
     const { webhookId, index, type, attempts, lastAttemptAt, lastResult, nextAttemptAt, lastDurationMs } = delivery;
     const status = isWaiting(delivery) ? 'waiting' : 'delivered';
     const pausedUntil = pauseOf(this.consensus.state, webhookId) ?? '';

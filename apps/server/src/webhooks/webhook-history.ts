@@ -2,9 +2,9 @@ import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { Deadline } from '../common/deadline';
 import { History } from '../consensus/history';
-import { joinEvents } from './joined-events';
-import type { HistoryPart, NewsRange } from './project-news';
-import { newsOf } from './project-news';
+import { mergeEvents } from './merge-events';
+import type { EventBatch, EventRange } from './project-events';
+import { readProjectEvents } from './project-events';
 import type { WebhookEvent } from './webhook-message';
 import { eventFor } from './webhook-message';
 import type { WebhookScope } from './webhook-scope.rules';
@@ -12,14 +12,14 @@ import type { WebhookScope } from './webhook-scope.rules';
 const timeoutMs = 10_000;
 
 /** Finds the projects with new events in a single query, because most have none. */
-const withNews = `
+const projectsWithEventsSql = `
   SELECT place FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS wanted (project_id, after, place)
   WHERE EXISTS (SELECT FROM config_revisions r WHERE r.project_id = wanted.project_id AND r.mod_index > wanted.after)
     OR EXISTS (SELECT FROM audit_records a WHERE a.project_id = wanted.project_id AND a.index > wanted.after)
     OR EXISTS (SELECT FROM request_events e WHERE e.project_id = wanted.project_id AND e.index > wanted.after)`;
 
 /** A purged environment has no row in the state, but its last events may still need to be delivered. */
-const removedEnvironments = `
+const removedEnvironmentsSql = `
   SELECT place, subject_id FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS wanted (project_id, after, place)
   CROSS JOIN LATERAL (
     SELECT a.subject_id FROM audit_records a WHERE a.project_id = wanted.project_id AND a.index > wanted.after
@@ -27,7 +27,7 @@ const removedEnvironments = `
       AND split_part(a.command, '@', 1) IN ('project.delete', 'project.remove') OFFSET 0
   ) AS removed`;
 
-export interface HistoryRange extends Omit<NewsRange, 'projectId'> {
+export interface HistoryRange extends Omit<EventRange, 'projectId'> {
   readonly scope: WebhookScope;
 }
 
@@ -40,23 +40,23 @@ export class WebhookHistory {
   constructor(private readonly history: History) {}
 
   /** Reads the next batch of events for each range. */
-  read(ranges: readonly HistoryRange[]): Promise<readonly HistoryPart[]> {
+  read(ranges: readonly HistoryRange[]): Promise<readonly EventBatch[]> {
     const newest = Math.max(...ranges.map(({ upTo }) => upTo));
     return this.history.at(newest, Deadline.after(timeoutMs), async (transaction) => {
       const removed = await findRemoved(transaction, ranges.filter(includesEnvironments));
-      const wanted = ranges.map((range) => projectsIn(range, removed.get(range) ?? []));
-      const all = wanted.flatMap((one) => one.ranges);
-      const news = await transaction.query<{ place: string }[]>(withNews, [
+      const plans = ranges.map((range) => planRead(range, removed.get(range) ?? []));
+      const all = plans.flatMap((item) => item.ranges);
+      const activeProjects = await transaction.query<{ place: string }[]>(projectsWithEventsSql, [
         all.map(({ projectId }) => projectId),
         all.map(({ after }) => after),
       ]);
-      const parts = new Map<NewsRange, HistoryPart>();
-      for (const { place } of news) {
+      const batches = new Map<EventRange, EventBatch>();
+      for (const { place } of activeProjects) {
         const range = all[Number(place) - 1];
-        if (range) parts.set(range, await newsOf(transaction, range));
+        if (range) batches.set(range, await readProjectEvents(transaction, range));
       }
-      const partOf = (range: NewsRange): HistoryPart => parts.get(range) ?? { events: [], upTo: range.upTo };
-      return wanted.map((one) => (one.isJoined ? joinParts : onlyPart)(one.ranges.map(partOf)));
+      const batchOf = (range: EventRange): EventBatch => batches.get(range) ?? { events: [], upTo: range.upTo };
+      return plans.map((item) => (item.isMerged ? mergeBatches : onlyBatch)(item.ranges.map(batchOf)));
     });
   }
 
@@ -67,34 +67,34 @@ export class WebhookHistory {
   ): Promise<WebhookEvent | undefined> {
     const range = { after: index - 1, upTo: index, withUnchanged: type === 'config.changed' };
     // The webhook may have included environments at the time, even if it no longer does.
-    for (const one of [scope, { ...scope, environmentsSince: 0 }]) {
-      const [part] = await this.read([{ ...range, scope: one }]);
-      const told = eventFor(part?.events[0], (event) => event.type === type);
-      if (told) return told;
+    for (const item of [scope, { ...scope, environmentsSince: 0 }]) {
+      const [batch] = await this.read([{ ...range, scope: item }]);
+      const delivered = eventFor(batch?.events[0], (event) => event.type === type);
+      if (delivered) return delivered;
     }
     return undefined;
   }
 }
 
-interface Wanted {
+interface ReadPlan {
   /** One range per project. */
-  readonly ranges: readonly NewsRange[];
+  readonly ranges: readonly EventRange[];
   /** Whether the webhook includes environments, whose events are merged. */
-  readonly isJoined: boolean;
+  readonly isMerged: boolean;
 }
 
 /** Events from before the webhook included environments are read first, for the project alone. */
 const includesEnvironments = ({ scope: { environmentsSince = Infinity }, after }: HistoryRange): boolean =>
   after >= environmentsSince;
 
-function projectsIn(given: HistoryRange, removed: readonly string[]): Wanted {
-  const { scope, ...range } = given;
+function planRead(input: HistoryRange, removed: readonly string[]): ReadPlan {
+  const { scope, ...range } = input;
   const { projectId, environmentIds, environmentsSince = Infinity } = scope;
-  if (!includesEnvironments(given))
-    return { ranges: [{ ...range, projectId, upTo: Math.min(range.upTo, environmentsSince) }], isJoined: false };
+  if (!includesEnvironments(input))
+    return { ranges: [{ ...range, projectId, upTo: Math.min(range.upTo, environmentsSince) }], isMerged: false };
   const ids = [...new Set([...environmentIds, ...removed])].sort();
   const visible = new Set([projectId, ...ids]);
-  return { ranges: Array.from(visible, (id) => ({ ...range, projectId: id, visible })), isJoined: true };
+  return { ranges: Array.from(visible, (id) => ({ ...range, projectId: id, visible })), isMerged: true };
 }
 
 async function findRemoved(
@@ -103,7 +103,7 @@ async function findRemoved(
 ): Promise<ReadonlyMap<HistoryRange, readonly string[]>> {
   const removed = new Map<HistoryRange, readonly string[]>();
   if (ranges.length === 0) return removed;
-  const rows = await transaction.query<{ place: string; subject_id: string }[]>(removedEnvironments, [
+  const rows = await transaction.query<{ place: string; subject_id: string }[]>(removedEnvironmentsSql, [
     ranges.map(({ scope }) => scope.projectId),
     ranges.map(({ after }) => after),
   ]);
@@ -114,13 +114,13 @@ async function findRemoved(
   return removed;
 }
 
-const onlyPart = ([part]: readonly HistoryPart[]): HistoryPart => part as HistoryPart;
+const onlyBatch = ([batch]: readonly EventBatch[]): EventBatch => batch as EventBatch;
 
-function joinParts(parts: readonly HistoryPart[]): HistoryPart {
-  const upTo = Math.min(...parts.map((part) => part.upTo));
+function mergeBatches(batches: readonly EventBatch[]): EventBatch {
+  const upTo = Math.min(...batches.map((batch) => batch.upTo));
   const entries = new Map<number, WebhookEvent[]>();
-  for (const event of parts.flatMap(({ events }) => events))
+  for (const event of batches.flatMap(({ events }) => events))
     if (event.index <= upTo) entries.set(event.index, [...(entries.get(event.index) ?? []), event]);
-  const events = [...entries.values()].flatMap((some) => joinEvents(some) ?? []);
+  const events = [...entries.values()].flatMap((entryEvents) => mergeEvents(entryEvents) ?? []);
   return { events: events.sort((a, b) => a.index - b.index), upTo };
 }

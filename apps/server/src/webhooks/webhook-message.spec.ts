@@ -3,7 +3,11 @@ import type { WebhookEvent } from './webhook-message';
 import { bodyOf, messageIdOf, mintSecret, signHeaders, eventFor } from './webhook-message';
 
 const event: WebhookEvent = {
-  ...{ type: 'config.changed', index: 42, at: '2026-06-01T12:00:00.000Z', actorId: 'ada', projectId: 'shop' },
+  type: 'config.changed',
+  index: 42,
+  at: '2026-06-01T12:00:00.000Z',
+  actorId: 'ada',
+  projectId: 'shop',
   changes: [{ key: 'app', operation: 'update', version: 3 }],
 };
 
@@ -43,21 +47,24 @@ describe('a webhook message', () => {
 
 describe('a log entry that published a change request', () => {
   const request = { id: 'raise', title: 'Raise the port', state: 'published', note: null };
-  const published: WebhookEvent = { ...event, type: 'request.published', request, instead: event };
-  const told = (...types: readonly string[]) => eventFor(published, ({ type }) => types.includes(type));
+  const published: WebhookEvent = { ...event, type: 'request.published', request, fallback: event };
+  const deliveredFor = (...types: readonly string[]) => eventFor(published, ({ type }) => types.includes(type));
 
   it('is delivered once, as the most specific event that the webhook subscribes to', () => {
-    expect(told('config.changed', 'request.published')).toBe(published);
-    expect(told('request.published')).toBe(published);
-    expect(told('config.changed', 'request.opened')).toBe(event);
-    expect(told('request.opened')).toBeUndefined();
+    expect(deliveredFor('config.changed', 'request.published')).toBe(published);
+    expect(deliveredFor('request.published')).toBe(published);
+    expect(deliveredFor('config.changed', 'request.opened')).toBe(event);
+    expect(deliveredFor('request.opened')).toBeUndefined();
   });
 
   it('includes the changes, the change request and its console URL', () => {
     const url = 'https://config.example.com/console/requests/raise';
     const { data } = JSON.parse(bodyOf(published, url));
     expect(data).toEqual({
-      ...{ projectId: 'shop', index: 42, actor: 'ada', changes: event.changes },
+      projectId: 'shop',
+      index: 42,
+      actor: 'ada',
+      changes: event.changes,
       request: { ...request, url },
     });
     expect(JSON.parse(bodyOf(published)).data.request).toEqual(request);

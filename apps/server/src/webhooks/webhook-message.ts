@@ -2,7 +2,7 @@ import { createHmac, randomBytes } from 'node:crypto';
 import type { RevisionOperation } from '../configs/config-revision.entity';
 import type { EventType } from './webhook.rules';
 
-export interface ToldChange {
+export interface EventChange {
   /** Set if the webhook includes environments. */
   readonly projectId?: string;
   readonly key: string;
@@ -12,7 +12,7 @@ export interface ToldChange {
 }
 
 /** A change request as it was at the time of the event. */
-export interface ToldRequest {
+export interface EventChangeRequest {
   readonly id: string;
   readonly title: string;
   readonly state: string;
@@ -27,12 +27,12 @@ export interface WebhookEvent {
   readonly actorId: string | null;
   readonly projectId: string;
   readonly webhookId?: string;
-  readonly changes?: readonly ToldChange[];
-  readonly request?: ToldRequest;
+  readonly changes?: readonly EventChange[];
+  readonly request?: EventChangeRequest;
   readonly protection?: { readonly approvals: number; readonly undoHours: number; readonly emergency: string };
   readonly secret?: { readonly name: string; readonly version: number };
   /** A more general event for the same log entry, for webhooks that do not subscribe to this type. */
-  readonly instead?: WebhookEvent;
+  readonly fallback?: WebhookEvent;
 }
 
 /**
@@ -41,17 +41,17 @@ export interface WebhookEvent {
  */
 export function eventFor(
   event: WebhookEvent | undefined,
-  isWanted: (event: WebhookEvent) => boolean,
+  isSubscribed: (event: WebhookEvent) => boolean,
 ): WebhookEvent | undefined {
-  return event === undefined || isWanted(event) ? event : eventFor(event.instead, isWanted);
+  return event === undefined || isSubscribed(event) ? event : eventFor(event.fallback, isSubscribed);
 }
 
 /** Builds the message body. Every attempt sends the same bytes. */
 export function bodyOf(event: WebhookEvent, link?: string): string {
   const { type, at, projectId, index, actorId, webhookId, changes, request, protection, secret } = event;
   const data = { projectId, index, actor: actorId, ...(webhookId && { webhookId }), ...(changes && { changes }) };
-  const about = request && { request: { ...request, ...(link !== undefined && { url: link }) } };
-  return JSON.stringify({ type, timestamp: at, data: { ...data, ...about, protection, secret } });
+  const requestData = request && { request: { ...request, ...(link !== undefined && { url: link }) } };
+  return JSON.stringify({ type, timestamp: at, data: { ...data, ...requestData, protection, secret } });
 }
 
 /**

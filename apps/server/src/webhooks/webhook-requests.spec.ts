@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { WebhookReceiver } from '../../../../test/support/webhook-receiver';
 import { WebhookRequests } from './webhook-requests';
-import type { HostNames } from './webhook-targets';
+import type { HostResolver } from './webhook-targets';
 import { WebhookTargets } from './webhook-targets';
 
 const message = [{ 'webhook-id': 'one' }, '{"type":"webhook.test"}'] as const;
@@ -10,12 +10,12 @@ const message = [{ 'webhook-id': 'one' }, '{"type":"webhook.test"}'] as const;
 const names = {
   resolve: () => Promise.resolve(['127.0.0.1']),
   resolveKnown: () => Promise.resolve(['127.0.0.1']),
-} as unknown as HostNames;
+} as unknown as HostResolver;
 
 describe('WebhookRequests', () => {
   let receiver: WebhookReceiver;
   let requests: WebhookRequests;
-  const at = (host: string): string => receiver.url.replace('127.0.0.1', host);
+  const urlAt = (host: string): string => receiver.url.replace('127.0.0.1', host);
 
   beforeEach(async () => {
     receiver = await WebhookReceiver.start();
@@ -34,7 +34,7 @@ describe('WebhookRequests', () => {
     };
     // A connection is reusable only after its response has been drained, which can lag on a busy machine.
     for (let n = 0; n < 3 || (n < 50 && ports.size === n); n += 1) {
-      await expect(requests.post(at('hooks.test'), ...message)).resolves.toEqual({ result: '202' });
+      await expect(requests.post(urlAt('hooks.test'), ...message)).resolves.toEqual({ result: '202' });
       await wait(20);
     }
     expect(receiver.received[0]).toMatchObject({ body: message[1], id: 'one' });
@@ -48,17 +48,17 @@ describe('WebhookRequests', () => {
   it('does not follow redirects', async () => {
     const other = await WebhookReceiver.start();
     receiver.answer = (response) => void response.writeHead(307, { location: other.url }).end();
-    await expect(requests.post(at('hooks.test'), ...message)).resolves.toEqual({ result: '307' });
+    await expect(requests.post(urlAt('hooks.test'), ...message)).resolves.toEqual({ result: '307' });
     expect(other.received).toEqual([]);
     await other.stop();
   });
 
   it('never connects to a private address that is not allowed, by name or by IP', async () => {
     for (const host of ['moved.test', '127.0.0.1', '[::ffff:127.0.0.1]']) {
-      const url = at(host).replace('http:', 'https:');
+      const url = urlAt(host).replace('http:', 'https:');
       await expect(requests.post(url, ...message)).resolves.toEqual({ result: 'webhook-address-refused' });
     }
-    await expect(requests.post(at('moved.test'), ...message)).resolves.toEqual({ result: 'validation-failed' });
+    await expect(requests.post(urlAt('moved.test'), ...message)).resolves.toEqual({ result: 'validation-failed' });
     expect(receiver.received).toEqual([]);
   });
 
@@ -67,7 +67,7 @@ describe('WebhookRequests', () => {
       doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask', 'performance', 'Date', 'setInterval'],
     });
     const arrived = new Promise<void>((resolve) => (receiver.answer = () => resolve()));
-    const result = requests.post(at('hooks.test'), ...message);
+    const result = requests.post(urlAt('hooks.test'), ...message);
     await arrived;
     jest.advanceTimersByTime(15_000);
     jest.useRealTimers();
@@ -76,19 +76,19 @@ describe('WebhookRequests', () => {
 
   it('limits the size of response headers and how much of the body it drains', async () => {
     receiver.answer = (response) => void response.writeHead(200, { 'x-long': 'x'.repeat(20_000) }).end();
-    await expect(requests.post(at('hooks.test'), ...message)).resolves.toEqual({ result: 'HPE_HEADER_OVERFLOW' });
+    await expect(requests.post(urlAt('hooks.test'), ...message)).resolves.toEqual({ result: 'HPE_HEADER_OVERFLOW' });
     const closed = new Promise<void>((resolve) => {
       receiver.answer = (response) => {
         response.once('close', resolve);
-        const more = (): void => {
+        const writeMore = (): void => {
           while (!response.destroyed && response.write('x'.repeat(10_000)));
-          if (!response.destroyed) response.once('drain', more);
+          if (!response.destroyed) response.once('drain', writeMore);
         };
         response.writeHead(200);
-        more();
+        writeMore();
       };
     });
-    await expect(requests.post(at('hooks.test'), ...message)).resolves.toEqual({ result: '200' });
+    await expect(requests.post(urlAt('hooks.test'), ...message)).resolves.toEqual({ result: '200' });
     await closed;
   });
 
@@ -96,13 +96,13 @@ describe('WebhookRequests', () => {
     const closed = new Promise<void>((resolve) => {
       receiver.answer = (response) => void response.once('close', resolve);
     });
-    let isOver = false;
-    void requests.post(at('hooks.test'), ...message).then(() => (isOver = true));
-    await receiver.until('the message', () => true);
+    let isSettled = false;
+    void requests.post(urlAt('hooks.test'), ...message).then(() => (isSettled = true));
+    await receiver.waitFor('the message', () => true);
     requests.onModuleDestroy();
     await closed;
-    void requests.post(at('hooks.test'), ...message).then(() => (isOver = true));
+    void requests.post(urlAt('hooks.test'), ...message).then(() => (isSettled = true));
     await wait(20);
-    expect([isOver, receiver.received.length]).toEqual([false, 1]);
+    expect([isSettled, receiver.received.length]).toEqual([false, 1]);
   });
 });

@@ -5,18 +5,18 @@ import { Agent as HttpAgent, request as requestHttp } from 'node:http';
 import { Agent as HttpsAgent, request as requestHttps } from 'node:https';
 import { release } from '../common/release';
 import { Rejected } from '../common/problems/rejected';
-import { addressIn } from './address.rules';
-import { pauseFrom } from './retries.rules';
+import { ipLiteralOf } from './address.rules';
+import { parseRetryAfter } from './retries.rules';
 import { WebhookTargets } from './webhook-targets';
 
 /** Covers everything from the DNS lookup to the end of the response. */
-const mostMs = 15_000;
-const mostHeaderBytes = 16 * 1024;
+const timeoutMs = 15_000;
+const maxHeaderBytes = 16 * 1024;
 /** The connection is closed if the response body is longer. */
-const mostBodyBytes = 64 * 1024;
-const idleMs = 4_000;
+const maxBodyBytes = 64 * 1024;
+const idleTimeoutMs = 4_000;
 
-export interface AttemptAnswer {
+export interface AttemptResult {
   /** The response status code, or an error code if there was no response. */
   readonly result: string;
   /** The receiver's Retry-After, in milliseconds. */
@@ -28,26 +28,26 @@ export interface AttemptAnswer {
 /** Sends a message to a receiver. Redirects are not followed. */
 @Injectable()
 export class WebhookRequests implements OnModuleDestroy {
-  readonly #underWay = new Set<ClientRequest>();
+  readonly #inFlight = new Set<ClientRequest>();
   #isStopped = false;
   readonly #agents = {
-    'http:': new HttpAgent({ keepAlive: true, maxFreeSockets: 1, timeout: idleMs }),
-    'https:': new HttpsAgent({ keepAlive: true, maxFreeSockets: 1, timeout: idleMs }),
+    'http:': new HttpAgent({ keepAlive: true, maxFreeSockets: 1, timeout: idleTimeoutMs }),
+    'https:': new HttpsAgent({ keepAlive: true, maxFreeSockets: 1, timeout: idleTimeoutMs }),
   };
 
   constructor(private readonly targets: WebhookTargets) {}
 
   /** Never rejects. During shutdown it never resolves either, because the result would look like a receiver failure. */
-  async post(address: string, headers: Readonly<Record<string, string>>, body: string): Promise<AttemptAnswer> {
-    const answer = this.#isStopped ? undefined : await this.#post(address, headers, body);
-    return answer === undefined || this.#isStopped ? new Promise(() => undefined) : answer;
+  async post(address: string, headers: Readonly<Record<string, string>>, body: string): Promise<AttemptResult> {
+    const outcome = this.#isStopped ? undefined : await this.#post(address, headers, body);
+    return outcome === undefined || this.#isStopped ? new Promise(() => undefined) : outcome;
   }
 
-  async #post(address: string, headers: Readonly<Record<string, string>>, body: string): Promise<AttemptAnswer> {
+  async #post(address: string, headers: Readonly<Record<string, string>>, body: string): Promise<AttemptResult> {
     try {
       const url = this.targets.urlOf(address);
       // `lookup` checks host names when connecting. IP literals skip it, so they are checked here.
-      if (addressIn(url.hostname) !== undefined) await this.targets.addressesOf(url.hostname);
+      if (ipLiteralOf(url.hostname) !== undefined) await this.targets.addressesOf(url.hostname);
       return await this.#send(url, headers, body);
     } catch (error) {
       return { result: codeOf(error) };
@@ -56,17 +56,17 @@ export class WebhookRequests implements OnModuleDestroy {
 
   onModuleDestroy(): void {
     this.#isStopped = true;
-    for (const request of this.#underWay) request.destroy();
+    for (const request of this.#inFlight) request.destroy();
     for (const agent of Object.values(this.#agents)) agent.destroy();
   }
 
-  #send(url: URL, headers: Readonly<Record<string, string>>, body: string, isAgain = false): Promise<AttemptAnswer> {
+  #send(url: URL, headers: Readonly<Record<string, string>>, body: string, isRetry = false): Promise<AttemptResult> {
     const isSecure = url.protocol === 'https:';
     const options: RequestOptions = {
       method: 'POST',
       agent: this.#agents[isSecure ? 'https:' : 'http:'],
       lookup: this.targets.lookup,
-      maxHeaderSize: mostHeaderBytes,
+      maxHeaderSize: maxHeaderBytes,
       headers: {
         'content-type': 'application/json',
         'content-length': Buffer.byteLength(body),
@@ -76,20 +76,20 @@ export class WebhookRequests implements OnModuleDestroy {
     };
     return new Promise((resolve) => {
       const request = (isSecure ? requestHttps : requestHttp)(url, options);
-      const timer = setTimeout(() => request.destroy(Object.assign(new Error(), { code: 'timeout' })), mostMs);
-      this.#underWay.add(request);
+      const timer = setTimeout(() => request.destroy(Object.assign(new Error(), { code: 'timeout' })), timeoutMs);
+      this.#inFlight.add(request);
       request.once('response', (response) => {
-        resolve({ result: String(response.statusCode), pauseMs: pauseFrom(response, Date.now()) });
+        resolve({ result: String(response.statusCode), pauseMs: parseRetryAfter(response, Date.now()) });
         discard(response);
       });
       request.once('error', (error: NodeJS.ErrnoException) => {
         // The receiver closed the idle connection before it saw the message, so retry once.
-        const isStale = request.reusedSocket && error.code === 'ECONNRESET' && !isAgain;
+        const isStale = request.reusedSocket && error.code === 'ECONNRESET' && !isRetry;
         resolve(isStale ? this.#send(url, headers, body, true) : { result: codeOf(error) });
       });
       request.once('close', () => {
         clearTimeout(timer);
-        this.#underWay.delete(request);
+        this.#inFlight.delete(request);
         resolve({ result: 'closed' });
       });
       request.end(body);
@@ -102,7 +102,7 @@ function discard(response: IncomingMessage): void {
   response.on('error', () => undefined);
   response.on('data', (chunk: Buffer) => {
     bytes += chunk.length;
-    if (bytes > mostBodyBytes) response.destroy();
+    if (bytes > maxBodyBytes) response.destroy();
   });
 }
 

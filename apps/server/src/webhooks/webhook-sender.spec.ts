@@ -15,7 +15,7 @@ import { WebhookBodies } from './webhook-bodies';
 import type { HistoryRange, WebhookHistory } from './webhook-history';
 import type { WebhookEvent } from './webhook-message';
 import { WebhookMessageIds } from './webhook-message-ids';
-import type { AttemptAnswer, WebhookRequests } from './webhook-requests';
+import type { AttemptResult, WebhookRequests } from './webhook-requests';
 import { WebhookSender } from './webhook-sender';
 import { WebhookUrls } from './webhook-urls';
 import { deliveriesOf } from './webhook.rules';
@@ -23,30 +23,39 @@ import { webhooksFeature } from './webhooks.feature';
 import { webhookSenders } from './webhooks.table';
 
 const hour = 3_600_000;
-const accepted: AttemptAnswer = { result: '200' };
+const accepted: AttemptResult = { result: '200' };
 const aHook = (webhookId: string) => ({
-  ...{ projectId: 'shop', webhookId, url: `https://${webhookId}.example.com/`, description: null },
-  ...{ secret: 'whsec_AAAA', events: ['config.changed'] },
+  projectId: 'shop',
+  webhookId,
+  url: `https://${webhookId}.example.com/`,
+  description: null,
+  secret: 'whsec_AAAA',
+  events: ['config.changed'],
 });
 
 /** Builds a sender with a mock history and mock receivers. Nothing is sent over the network. */
-function aSender(machine: MachineWithLog, answer: (url: string) => Promise<AttemptAnswer>, made: WebhookEvent[] = []) {
+function aSender(
+  machine: MachineWithLog,
+  respond: (url: string) => Promise<AttemptResult>,
+  eventLog: WebhookEvent[] = [],
+) {
   machine.state.clusterVersion = newestClusterVersion;
   const { consensus, events } = aConsensus(machine);
   const sent: { readonly url: string; readonly headers: Readonly<Record<string, string>> }[] = [];
   const history = {
-    at: (_scope: unknown, { index: at }: WebhookEvent) => Promise.resolve(made.find(({ index }) => index === at)),
+    at: (_scope: unknown, { index: at }: WebhookEvent) => Promise.resolve(eventLog.find(({ index }) => index === at)),
     read: (ranges: readonly HistoryRange[]) =>
       Promise.resolve(
         ranges.map(({ after, upTo }) => ({
-          ...{ events: made.filter(({ index }) => index > after && index <= upTo), upTo },
+          events: eventLog.filter(({ index }) => index > after && index <= upTo),
+          upTo,
         })),
       ),
   } as unknown as WebhookHistory;
   const requests = {
     post: (url: string, headers: Readonly<Record<string, string>>) => {
       sent.push({ url, headers });
-      return answer(url);
+      return respond(url);
     },
   } as unknown as WebhookRequests;
   const tasks = { register: () => undefined, wake: () => undefined } as unknown as LeaderTasks;
@@ -60,15 +69,15 @@ function aSender(machine: MachineWithLog, answer: (url: string) => Promise<Attem
     for (let n = 0; n < count; n += 1) {
       machine.append(createWebhook, { ...aHook('-'), projectId: 'nothing' });
       const at = new Date().toISOString();
-      made.push({ type: 'config.changed', index: machine.index, at, actorId: null, projectId: 'shop' });
+      eventLog.push({ type: 'config.changed', index: machine.index, at, actorId: null, projectId: 'shop' });
     }
   };
   const round = async (): Promise<void> => {
     await sender.perform();
-    for (let turns = 0; turns < 20 * made.length + 20; turns += 1) await turn();
+    for (let turns = 0; turns < 20 * eventLog.length + 20; turns += 1) await turn();
   };
   const sentTo = (webhookId: string): number => sent.filter(({ url }) => url === aHook(webhookId).url).length;
-  return { consensus, sender, sent, sentTo, change, round, made };
+  return { consensus, sender, sent, sentTo, change, round, made: eventLog };
 }
 
 const asAdam = { actor: 'adam' };
@@ -78,7 +87,7 @@ describe('WebhookSender', () => {
     const machine = aMachineWithMembers(webhooksFeature);
     const others = Array.from({ length: 9 }, (_, n) => `hook-${n}`);
     for (const webhookId of ['hangs', ...others]) machine.run(createWebhook, aHook(webhookId), asAdam);
-    const never = new Promise<AttemptAnswer>(() => undefined);
+    const never = new Promise<AttemptResult>(() => undefined);
     const { sentTo, change, round } = aSender(machine, (url) =>
       url.includes('hangs') ? never : Promise.resolve(accepted),
     );
@@ -94,21 +103,21 @@ describe('WebhookSender', () => {
     const machine = aMachineWithMembers(webhooksFeature);
     machine.run(createWebhook, aHook('hook'), asAdam);
     const { change, round, sentTo } = aSender(machine, () => Promise.resolve(accepted));
-    const noted = () => deliveriesOf(machine.state, 'hook').length;
+    const recordedCount = () => deliveriesOf(machine.state, 'hook').length;
     change(3);
     await round();
-    expect([sentTo('hook'), noted()]).toEqual([3, 0]);
+    expect([sentTo('hook'), recordedCount()]).toEqual([3, 0]);
     await round();
-    expect(noted()).toBe(3);
+    expect(recordedCount()).toBe(3);
     change(3);
     const { index } = machine;
     await round();
     await round();
-    expect([sentTo('hook'), noted(), machine.index]).toEqual([6, 3, index]);
+    expect([sentTo('hook'), recordedCount(), machine.index]).toEqual([6, 3, index]);
     const clock = jest.spyOn(performance, 'now').mockReturnValue(performance.now() + 10_000);
     await round();
     clock.mockRestore();
-    expect(noted()).toBe(6);
+    expect(recordedCount()).toBe(6);
     expect(machine.state.of(webhookSenders).get('hook')).toMatchObject({ position: index });
   });
 

@@ -11,31 +11,31 @@ import type { WebhookRow } from './webhook.rules';
 import { webhooks } from './webhooks.table';
 
 /** The settings added in version 2 of the webhook commands. */
-export interface LaterSettings {
+export interface V2Settings {
   readonly format?: WebhookFormat;
   readonly includeEnvironments?: boolean;
 }
 
 /** Strips these settings for nodes that do not support them. Rejects if a non-default value would be lost. */
-export function withoutLaterSettings<Payload extends LaterSettings>(given: Payload): object {
-  const { format, includeEnvironments, ...payload } = given;
+export function withoutV2Settings<Payload extends V2Settings>(input: Payload): object {
+  const { format, includeEnvironments, ...payload } = input;
   if (format === 'slack' || includeEnvironments) reject('cluster-upgrading', { retryAfterSeconds: 5 });
   return payload;
 }
 
-export function putLaterSettings(
+export function applyV2Settings(
   state: WritableState,
   webhook: WebhookRow,
-  { format = webhook.format ?? 'standard', includeEnvironments }: LaterSettings,
+  { format = webhook.format ?? 'standard', includeEnvironments }: V2Settings,
   context: ApplyContext,
 ): WebhookRow {
   const since = webhook.environmentsSince ?? null;
-  const isWanted = includeEnvironments ?? since !== null;
-  if (isWanted && since === null) requireAdminEverywhere(state, webhook, context);
+  const includesEnvironments = includeEnvironments ?? since !== null;
+  if (includesEnvironments && since === null) requireAdminEverywhere(state, webhook, context);
   return state.of(webhooks).put({
     ...webhook,
     format: format === 'slack' ? format : null,
-    environmentsSince: isWanted ? (since ?? context.index) : null,
+    environmentsSince: includesEnvironments ? (since ?? context.index) : null,
   });
 }
 

@@ -1,22 +1,22 @@
 import type { LookupAddress } from 'node:dns';
 import type { Rejected } from '../common/problems/rejected';
 import { WebhookTargets } from './webhook-targets';
-import type { HostNames } from './webhook-targets';
+import type { HostResolver } from './webhook-targets';
 
 /** Uses a mock resolver, so there are no DNS queries or connections. */
-function aTarget(answers: readonly (readonly string[])[], allowed: readonly string[] | null = null) {
-  const asked: string[] = [];
+function setUp(answers: readonly (readonly string[])[], allowed: readonly string[] | null = null) {
+  const queries: string[] = [];
   const next = (kind: string) => (name: string) => {
-    asked.push(`${kind} ${name}`);
-    return Promise.resolve(answers[Math.min(asked.length, answers.length) - 1] ?? []);
+    queries.push(`${kind} ${name}`);
+    return Promise.resolve(answers[Math.min(queries.length, answers.length) - 1] ?? []);
   };
-  const names = { resolve: next('anybody'), resolveKnown: next('operator') } as unknown as HostNames;
+  const names = { resolve: next('anybody'), resolveKnown: next('operator') } as unknown as HostResolver;
   const targets = new WebhookTargets(names, { webhookAllowedHosts: allowed });
   const lookup = (name: string) =>
     new Promise<string | readonly LookupAddress[]>((resolve) =>
       targets.lookup(name, { all: true }, (error, found) => resolve(error?.code ?? (found as LookupAddress[]))),
     );
-  return { targets, asked, lookup };
+  return { targets, asked: queries, lookup };
 }
 
 describe('WebhookTargets', () => {
@@ -26,9 +26,9 @@ describe('WebhookTargets', () => {
     'http://hooks.example.com/',
     'https://a:b@hooks.example.com/',
   ])('rejects %s', async (url) => {
-    const { targets, asked } = aTarget([['1.1.1.1']]);
+    const { targets, asked: queries } = setUp([['1.1.1.1']]);
     await expect(targets.require(url)).rejects.toMatchObject({ code: 'validation-failed' });
-    expect(asked).toEqual([]);
+    expect(queries).toEqual([]);
   });
 
   it.each([
@@ -36,14 +36,14 @@ describe('WebhookTargets', () => {
     ['https://127.0.0.1:18440/x', 'webhook-address-refused'],
     ['https://localhost/', 'webhook-address-refused'],
   ])('rejects %s with a hint about WEBHOOK_ALLOWED_HOSTS', async (url, code) => {
-    const { targets } = aTarget([]);
-    const refusal: unknown = await targets.require(url).catch((error: unknown) => error);
-    expect(refusal).toMatchObject({ code });
-    expect(JSON.stringify((refusal as Rejected).detail)).toContain('WEBHOOK_ALLOWED_HOSTS');
+    const { targets } = setUp([]);
+    const rejection: unknown = await targets.require(url).catch((error: unknown) => error);
+    expect(rejection).toMatchObject({ code });
+    expect(JSON.stringify((rejection as Rejected).detail)).toContain('WEBHOOK_ALLOWED_HOSTS');
   });
 
   it('normalizes the URL', async () => {
-    const { targets } = aTarget([['1.1.1.1']]);
+    const { targets } = setUp([['1.1.1.1']]);
     await expect(targets.require('HTTPS:\\\\Hooks.Example.com')).resolves.toBe('https://hooks.example.com/');
   });
 
@@ -52,30 +52,34 @@ describe('WebhookTargets', () => {
     ['that resolves to loopback', ['127.0.0.1']],
     ['with one private address', ['1.1.1.1', '10.0.0.1']],
     ['that resolves to an IPv4-mapped metadata address', ['::ffff:a9fe:a9fe']],
-  ])('rejects a name %s, both on creation and on delivery', async (_what, addresses) => {
-    const { targets, lookup } = aTarget([addresses]);
+  ])('rejects a name %s, both on creation and on delivery', async (_label, addresses) => {
+    const { targets, lookup } = setUp([addresses]);
     const refused = { code: 'webhook-address-refused' };
     await expect(targets.require('https://hooks.example.com/')).rejects.toMatchObject(refused);
     await expect(lookup('hooks.example.com')).resolves.toBe('webhook-address-refused');
   });
 
   it('checks the addresses that it connects to, in case DNS has changed', async () => {
-    const { targets, asked, lookup } = aTarget([['1.1.1.1'], ['2606:4700:4700::1111', '1.1.1.1'], ['127.0.0.1']]);
+    const {
+      targets,
+      asked: queries,
+      lookup,
+    } = setUp([['1.1.1.1'], ['2606:4700:4700::1111', '1.1.1.1'], ['127.0.0.1']]);
     await targets.require('https://hooks.example.com/');
     await expect(lookup('hooks.example.com')).resolves.toEqual([
       { address: '2606:4700:4700::1111', family: 6 },
       { address: '1.1.1.1', family: 4 },
     ]);
     await expect(lookup('hooks.example.com')).resolves.toBe('webhook-address-refused');
-    expect(asked).toHaveLength(3);
+    expect(queries).toHaveLength(3);
   });
 
   it('allows private addresses and HTTP for allowed hosts, and uses the system resolver for them', async () => {
-    const { targets, asked, lookup } = aTarget([['10.0.0.1']], ['hooks.internal', '::1']);
+    const { targets, asked: queries, lookup } = setUp([['10.0.0.1']], ['hooks.internal', '::1']);
     await targets.require('http://hooks.internal:8080/');
     await targets.require('http://[::1]:8080/');
     await expect(lookup('hooks.internal')).resolves.toEqual([{ address: '10.0.0.1', family: 4 }]);
-    expect(asked).toEqual(['operator hooks.internal', 'operator hooks.internal']);
+    expect(queries).toEqual(['operator hooks.internal', 'operator hooks.internal']);
     await expect(targets.require('http://sub.hooks.internal/')).rejects.toMatchObject({ code: 'validation-failed' });
     await expect(targets.require('https://10.0.0.1/')).rejects.toMatchObject({ code: 'webhook-address-refused' });
   });

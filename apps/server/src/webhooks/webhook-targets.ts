@@ -3,16 +3,16 @@ import { Resolver, lookup } from 'node:dns/promises';
 import type { LookupFunction } from 'node:net';
 import { isIPv6 } from 'node:net';
 import { reject, Rejected } from '../common/problems/rejected';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
-import { addressIn, isPublicAddress, withoutBrackets } from './address.rules';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { ipLiteralOf, isPublicAddress, withoutBrackets } from './address.rules';
 
 /**
  * Resolves host names. User-supplied names avoid `getaddrinfo`, because a slow DNS server could block its small shared
  * thread pool.
  */
 @Injectable()
-export class HostNames {
+export class HostResolver {
   readonly #resolver = new Resolver({ timeout: 2_000, tries: 2 });
 
   /** Resolves a user-supplied name through DNS. */
@@ -28,7 +28,7 @@ export class HostNames {
   }
 }
 
-const operatorsSetting = "the server's WEBHOOK_ALLOWED_HOSTS setting";
+const allowedHostsSetting = "the server's WEBHOOK_ALLOWED_HOSTS setting";
 
 /** Decides which URLs and addresses webhooks may target. */
 @Injectable()
@@ -36,8 +36,8 @@ export class WebhookTargets {
   readonly #allowed: ReadonlySet<string>;
 
   constructor(
-    private readonly names: HostNames,
-    @Inject(ENVIRONMENT) { webhookAllowedHosts }: Pick<Environment, 'webhookAllowedHosts'>,
+    private readonly resolver: HostResolver,
+    @Inject(SETTINGS) { webhookAllowedHosts }: Pick<Settings, 'webhookAllowedHosts'>,
   ) {
     this.#allowed = new Set(webhookAllowedHosts);
   }
@@ -51,10 +51,10 @@ export class WebhookTargets {
 
   urlOf(text: string): URL {
     const url = URL.canParse(text) ? new URL(text) : undefined;
-    if (url && this.#mayUse(url)) return url;
+    if (url && this.#isAllowedUrl(url)) return url;
     const message = 'must be an https URL without a username, password or fragment';
-    const wayOut = url?.protocol === 'http:' ? `; to use http, add the host to ${operatorsSetting}` : '';
-    return reject('validation-failed', { errors: [{ pointer: '/url', message: message + wayOut }] });
+    const hint = url?.protocol === 'http:' ? `; to use http, add the host to ${allowedHostsSetting}` : '';
+    return reject('validation-failed', { errors: [{ pointer: '/url', message: message + hint }] });
   }
 
   /**
@@ -63,17 +63,17 @@ export class WebhookTargets {
    */
   async addressesOf(hostname: string): Promise<readonly string[]> {
     const isAllowed = this.#allowed.has(withoutBrackets(hostname));
-    const literal = addressIn(hostname);
+    const literal = ipLiteralOf(hostname);
     const addresses =
       literal !== undefined
         ? [literal]
         : isAllowed
-          ? await this.names.resolveKnown(hostname)
-          : await this.names.resolve(hostname);
-    const wayOut = isAllowed ? '' : ` To use a private host, add it to ${operatorsSetting}.`;
-    if (addresses.length === 0) reject('webhook-address-refused', `${hostname} could not be resolved.${wayOut}`);
+          ? await this.resolver.resolveKnown(hostname)
+          : await this.resolver.resolve(hostname);
+    const hint = isAllowed ? '' : ` To use a private host, add it to ${allowedHostsSetting}.`;
+    if (addresses.length === 0) reject('webhook-address-refused', `${hostname} could not be resolved.${hint}`);
     if (!isAllowed && !addresses.every(isPublicAddress))
-      reject('webhook-address-refused', `${hostname} is or resolves to a non-public address.${wayOut}`);
+      reject('webhook-address-refused', `${hostname} is or resolves to a non-public address.${hint}`);
     return addresses;
   }
 
@@ -93,7 +93,7 @@ export class WebhookTargets {
     );
   };
 
-  #mayUse({ protocol, hostname, username, password, hash }: URL): boolean {
+  #isAllowedUrl({ protocol, hostname, username, password, hash }: URL): boolean {
     const isSecure = protocol === 'https:' || (protocol === 'http:' && this.#allowed.has(withoutBrackets(hostname)));
     return isSecure && username === '' && password === '' && hash === '';
   }

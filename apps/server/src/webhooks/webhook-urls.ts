@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
-import { kidOf } from '../common/sealing';
+import { kidOf } from '../common/string-cipher';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { LeaderTask } from '../consensus/leader-tasks';
 import { LeaderTasks } from '../consensus/leader-tasks';
@@ -41,8 +41,8 @@ export class WebhookUrls implements LeaderTask, OnModuleInit {
    * it later.
    */
   encrypt({ id, url }: StoredUrl): string {
-    const sealed = this.#isSupported ? this.keyring.tryEncrypt(url, purposeOf(id)) : undefined;
-    return sealed === undefined ? url : withFragment(url, sealed);
+    const encrypted = this.#isSupported ? this.keyring.tryEncrypt(url, purposeOf(id)) : undefined;
+    return encrypted === undefined ? url : withFragment(url, encrypted);
   }
 
   /** Returns undefined if this node lacks the key. */

@@ -7,13 +7,13 @@ import type { DisabledReason, WebhookEntity, WebhookFormat } from './webhook.ent
 import { webhookDeliveries, webhookSenders, webhooks } from './webhooks.table';
 
 /** The default subscriptions. Receivers that predate change requests know only these events. */
-export const usualEventTypes = ['config.changed', 'project.api-key-regenerated', 'webhook.disabled'] as const;
+export const defaultEventTypes = ['config.changed', 'project.api-key-regenerated', 'webhook.disabled'] as const;
 /** Sent only by nodes that support cluster version 4. */
 export const securityEventTypes = ['protection.changed', 'protection.lifted', 'secret.rotated'] as const;
 
 /** The events that a webhook can subscribe to. `webhook.test` is sent only on request. */
 export const eventTypes = [
-  ...usualEventTypes,
+  ...defaultEventTypes,
   ...(['request.opened', 'request.approved', 'request.rejected', 'request.published'] as const),
   ...(['request.failed', 'request.ended', 'config.emergency'] as const),
   ...securityEventTypes,
@@ -21,10 +21,10 @@ export const eventTypes = [
 export type EventType = (typeof eventTypes)[number] | 'webhook.test';
 
 /** Per project. The leader holds a connection for each webhook that it is delivering to. */
-export const mostWebhooks = 20;
+export const maxWebhooksPerProject = 20;
 /** The maximum number of deliveries per webhook that wait for a retry. At the limit, no new events are sent. */
-export const mostWaiting = 100;
-export const mostDelivered = 100;
+export const maxPendingDeliveries = 100;
+export const maxRetainedDeliveries = 100;
 
 export const secretOverlapMs = 24 * 3_600_000;
 
@@ -67,9 +67,10 @@ export function requireWebhook(state: StateView, projectId: string, webhookId: s
   return webhook?.projectId === projectId ? webhook : reject('webhook-not-found');
 }
 
-export function requireRoom(state: StateView, projectId: string): void {
-  const held = [...state.of(webhooks).list('byProject', [projectId])].length;
-  if (held >= mostWebhooks) reject('too-many-webhooks', `A project has at most ${mostWebhooks} webhooks.`);
+export function requireBelowWebhookLimit(state: StateView, projectId: string): void {
+  const count = [...state.of(webhooks).list('byProject', [projectId])].length;
+  if (count >= maxWebhooksPerProject)
+    reject('too-many-webhooks', `A project has at most ${maxWebhooksPerProject} webhooks.`);
 }
 
 export function requireEnabled(state: StateView, webhook: WebhookEntity): void {
@@ -94,9 +95,9 @@ export const isWaiting = ({ nextAttemptAt }: Pick<WebhookDeliveryEntity, 'nextAt
   nextAttemptAt !== null;
 
 /** Keeps only the most recent successful deliveries. */
-export function forgetDelivered(state: WritableState, webhookId: string): void {
+export function pruneDelivered(state: WritableState, webhookId: string): void {
   const delivered = deliveriesOf(state, webhookId).filter((delivery) => !isWaiting(delivery));
-  for (const { index } of delivered.slice(0, Math.max(0, delivered.length - mostDelivered)))
+  for (const { index } of delivered.slice(0, Math.max(0, delivered.length - maxRetainedDeliveries)))
     state.of(webhookDeliveries).delete(webhookId, String(index));
 }
 

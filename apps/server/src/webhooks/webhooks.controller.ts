@@ -1,9 +1,9 @@
 import { Body, Controller, Delete, Get, Header, HttpCode, Param, Patch, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { Created, Tagged } from '../common/http/answer.interceptor';
+import { Created, WithEtag } from '../common/http/response.interceptor';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
-import { DryRunQuery, ShowsDeletion } from '../common/http/deletion-preview';
+import { DryRunQuery, ApiDeletionPreview } from '../common/http/deletion-preview';
 import { PageQuery } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
 import type { ProblemCode } from '../common/problems/problems';
@@ -17,7 +17,7 @@ import { rotateWebhookSecret } from './commands/rotate-webhook-secret.command';
 import { testWebhook } from './commands/test-webhook.command';
 import { updateWebhook } from './commands/update-webhook.command';
 import { webhookEtag } from './webhook.rules';
-import { WebhookDeliveries } from './webhook-deliveries.service';
+import { WebhookDeliveriesService } from './webhook-deliveries.service';
 import {
   CreatedWebhookDto,
   CreateWebhookDto,
@@ -30,8 +30,8 @@ import {
 } from './webhooks.dto';
 import { WebhooksService } from './webhooks.service';
 
-const ofProject = ['project-not-found', 'cluster-upgrading'] as const satisfies readonly ProblemCode[];
-const ofWebhook = [...ofProject, 'webhook-not-found'] as const satisfies readonly ProblemCode[];
+const projectProblems = ['project-not-found', 'cluster-upgrading'] as const satisfies readonly ProblemCode[];
+const webhookProblems = [...projectProblems, 'webhook-not-found'] as const satisfies readonly ProblemCode[];
 
 @ApiTags('Webhooks')
 @ApiBearerAuth()
@@ -39,7 +39,7 @@ const ofWebhook = [...ofProject, 'webhook-not-found'] as const satisfies readonl
 export class WebhooksController {
   constructor(
     private readonly webhooks: WebhooksService,
-    private readonly deliveries: WebhookDeliveries,
+    private readonly deliveries: WebhookDeliveriesService,
   ) {}
 
   @Get()
@@ -49,7 +49,7 @@ export class WebhooksController {
     summary: 'List the webhooks of a project',
     description: 'With `deleted=true`, lists restorable deleted webhooks instead. Project administrators only.',
   })
-  @Reads(PageOf(WebhookDto), { list: true, problems: ['forbidden', ...ofProject] })
+  @Reads(PageOf(WebhookDto), { list: true, problems: ['forbidden', ...projectProblems] })
   list(@Param('projectId') projectId: string, @Query() query: ListWebhooksQuery, @Ctx() context: RequestContext) {
     return this.webhooks.list(projectId, query, context);
   }
@@ -67,7 +67,7 @@ export class WebhooksController {
   })
   @Writes(CreatedWebhookDto, {
     status: 201,
-    problems: [...ofProject, 'too-many-webhooks', 'webhook-address-refused'],
+    problems: [...projectProblems, 'too-many-webhooks', 'webhook-address-refused'],
   })
   create(@Param('projectId') projectId: string, @Body() dto: CreateWebhookDto, @Ctx() context: RequestContext) {
     return this.webhooks.create(projectId, dto, context);
@@ -75,23 +75,23 @@ export class WebhooksController {
 
   @Get(':webhookId')
   @Requires(projectRole('admin'))
-  @Tagged(webhookEtag)
+  @WithEtag(webhookEtag)
   @ApiOperation({ operationId: 'getWebhook', summary: 'Get a webhook', description: 'Project administrators only.' })
-  @Reads(WebhookDto, { tagged: true, problems: ['forbidden', ...ofWebhook] })
+  @Reads(WebhookDto, { tagged: true, problems: ['forbidden', ...webhookProblems] })
   get(@Param('projectId') projectId: string, @Param('webhookId') webhookId: string) {
     return this.webhooks.get(projectId, webhookId);
   }
 
   @Patch(':webhookId')
   @Executes(updateWebhook)
-  @Tagged(webhookEtag)
+  @WithEtag(webhookEtag)
   @ApiOperation({
     operationId: 'updateWebhook',
     summary: 'Update a webhook',
     description:
       'Omitted fields are left unchanged. Set `enabled` to disable or enable the webhook. Project administrators only.',
   })
-  @Writes(WebhookDto, { problems: [...ofWebhook, 'version-conflict', 'webhook-address-refused'] })
+  @Writes(WebhookDto, { problems: [...webhookProblems, 'version-conflict', 'webhook-address-refused'] })
   update(
     @Param('projectId') projectId: string,
     @Param('webhookId') webhookId: string,
@@ -110,8 +110,8 @@ export class WebhooksController {
     description:
       'Pending deliveries are not sent. The webhook can be restored within 24 hours. Project administrators only.',
   })
-  @ShowsDeletion()
-  @Writes(null, { status: 204, problems: [...ofWebhook, 'version-conflict'] })
+  @ApiDeletionPreview()
+  @Writes(null, { status: 204, problems: [...webhookProblems, 'version-conflict'] })
   delete(
     @Param('projectId') projectId: string,
     @Param('webhookId') webhookId: string,
@@ -126,7 +126,7 @@ export class WebhooksController {
   @Post(':webhookId/restore')
   @HttpCode(200)
   @Executes(restoreWebhook)
-  @Tagged(webhookEtag)
+  @WithEtag(webhookEtag)
   @ApiOperation({
     operationId: 'restoreWebhook',
     summary: 'Restore a deleted webhook',
@@ -135,7 +135,7 @@ export class WebhooksController {
       'that occur after the restore. To find restorable webhooks, use `GET .../webhooks?deleted=true`. Project ' +
       'administrators only.',
   })
-  @Writes(WebhookDto, { problems: [...ofWebhook, 'too-many-webhooks'] })
+  @Writes(WebhookDto, { problems: [...webhookProblems, 'too-many-webhooks'] })
   restore(
     @Param('projectId') projectId: string,
     @Param('webhookId') webhookId: string,
@@ -147,7 +147,7 @@ export class WebhooksController {
   @Post(':webhookId/rotate-secret')
   @HttpCode(200)
   @Executes(rotateWebhookSecret)
-  @Tagged(webhookEtag)
+  @WithEtag(webhookEtag)
   @Header('Cache-Control', 'no-store')
   @ApiOperation({
     operationId: 'rotateWebhookSecret',
@@ -156,7 +156,7 @@ export class WebhooksController {
       'Messages are signed with both the old and the new secret for 24 hours. For a webhook restored from a ' +
       'backup, this also resumes deliveries, starting with the next event. Project administrators only.',
   })
-  @Writes(RotatedWebhookSecretDto, { problems: [...ofWebhook, 'version-conflict'] })
+  @Writes(RotatedWebhookSecretDto, { problems: [...webhookProblems, 'version-conflict'] })
   rotateSecret(
     @Param('projectId') projectId: string,
     @Param('webhookId') webhookId: string,
@@ -174,7 +174,7 @@ export class WebhooksController {
     description:
       'The event is sent within a second, and its delivery shows the result within ten seconds. Project administrators only.',
   })
-  @Writes(WebhookDeliveryDto, { problems: [...ofWebhook, 'webhook-disabled', 'webhook-busy'] })
+  @Writes(WebhookDeliveryDto, { problems: [...webhookProblems, 'webhook-disabled', 'webhook-busy'] })
   test(@Param('projectId') projectId: string, @Param('webhookId') webhookId: string, @Ctx() context: RequestContext) {
     return this.deliveries.test(projectId, webhookId, context);
   }
@@ -188,7 +188,7 @@ export class WebhooksController {
       'Returns pending deliveries and the last 100 successful ones, newest first. The list may lag by up to ten ' +
       'seconds. Project administrators only.',
   })
-  @Reads(PageOf(WebhookDeliveryDto), { list: true, problems: ['forbidden', ...ofWebhook] })
+  @Reads(PageOf(WebhookDeliveryDto), { list: true, problems: ['forbidden', ...webhookProblems] })
   listDeliveries(
     @Param('projectId') projectId: string,
     @Param('webhookId') webhookId: string,
@@ -204,7 +204,7 @@ export class WebhooksController {
     summary: 'Get a webhook delivery',
     description: 'Returns the request body and the result of the last attempt. Project administrators only.',
   })
-  @Reads(WebhookMessageDto, { problems: ['forbidden', ...ofWebhook, 'delivery-not-found'] })
+  @Reads(WebhookMessageDto, { problems: ['forbidden', ...webhookProblems, 'delivery-not-found'] })
   getDelivery(
     @Param('projectId') projectId: string,
     @Param('webhookId') webhookId: string,
@@ -223,7 +223,9 @@ export class WebhooksController {
     description:
       'Sends a successful or pending delivery again immediately, with the same ID. Project administrators only.',
   })
-  @Writes(WebhookDeliveryDto, { problems: [...ofWebhook, 'delivery-not-found', 'webhook-disabled', 'webhook-busy'] })
+  @Writes(WebhookDeliveryDto, {
+    problems: [...webhookProblems, 'delivery-not-found', 'webhook-disabled', 'webhook-busy'],
+  })
   redeliver(
     @Param('projectId') projectId: string,
     @Param('webhookId') webhookId: string,

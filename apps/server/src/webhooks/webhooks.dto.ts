@@ -12,18 +12,18 @@ import {
   MaxLength,
   ValidateIf,
 } from 'class-validator';
-import { RestorableDto, TakesDeleted } from '../common/http/deleted-items';
+import { RestorableDto, DeletedFlag } from '../common/http/deleted-items';
 import { PageQuery } from '../common/http/page';
 import type { WebhookFormat } from './webhook.entity';
 import { webhookFormats } from './webhook.entity';
 import type { EventType } from './webhook.rules';
-import { eventTypes, usualEventTypes } from './webhook.rules';
+import { eventTypes, defaultEventTypes } from './webhook.rules';
 
 const webhookId = 'b7f6c1de-3c0b-4f0a-9f57-2f2d6f1c9e10';
-const longestUrl = 2000;
+const maxUrlLength = 2000;
 const url = {
   format: 'uri',
-  maxLength: longestUrl,
+  maxLength: maxUrlLength,
   example: 'https://hooks.example.com/config',
   description: 'An https URL with a public host, or a URL whose host is in WEBHOOK_ALLOWED_HOSTS.',
 };
@@ -54,7 +54,7 @@ const secret = {
 };
 
 const IsFormat = () => IsIn(webhookFormats, { message: `format must be one of ${webhookFormats.join(', ')}` });
-const AreEvents = () =>
+const IsEventList = () =>
   applyDecorators(
     IsArray(),
     ArrayNotEmpty(),
@@ -65,22 +65,22 @@ const AreEvents = () =>
   );
 
 export class ListWebhooksQuery extends PageQuery {
-  @TakesDeleted('If true, lists only deleted webhooks that can still be restored.')
+  @DeletedFlag('If true, lists only deleted webhooks that can still be restored.')
   readonly deleted?: boolean;
 }
 
 export class CreateWebhookDto {
   @ApiProperty(url)
   @IsString()
-  @MaxLength(longestUrl)
+  @MaxLength(maxUrlLength)
   readonly url: string;
 
   @ApiPropertyOptional({
     ...events,
-    description: `The event types to subscribe to. Defaults to ${usualEventTypes.join(', ')}.`,
+    description: `The event types to subscribe to. Defaults to ${defaultEventTypes.join(', ')}.`,
   })
   @ValidateIf((_dto, value) => value !== undefined)
-  @AreEvents()
+  @IsEventList()
   readonly events?: readonly EventType[];
 
   @ApiPropertyOptional(description)
@@ -104,12 +104,12 @@ export class UpdateWebhookDto {
   @ApiPropertyOptional(url)
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
-  @MaxLength(longestUrl)
+  @MaxLength(maxUrlLength)
   readonly url?: string;
 
   @ApiPropertyOptional(events)
   @ValidateIf((_dto, value) => value !== undefined)
-  @AreEvents()
+  @IsEventList()
   readonly events?: readonly EventType[];
 
   @ApiPropertyOptional(description)

@@ -1,16 +1,16 @@
 import type { Feature } from '../consensus/command.registry';
-import { createPlainWebhook, createWebhook } from './commands/create-webhook.command';
+import { createWebhookV1, createWebhook } from './commands/create-webhook.command';
 import { deleteWebhook } from './commands/delete-webhook.command';
-import { deleteWebhookAtOnce } from './commands/delete-webhook-at-once.command';
+import { hardDeleteWebhook } from './commands/hard-delete-webhook.command';
 import { disableWebhook } from './commands/disable-webhook.command';
 import { encryptWebhookUrls } from './commands/encrypt-webhook-urls.command';
-import { noteWebhookPosition, noteWebhookProgress } from './commands/note-webhook-progress.command';
+import { recordWebhookProgressV1, recordWebhookProgress } from './commands/record-webhook-progress.command';
 import { redeliverWebhook } from './commands/redeliver-webhook.command';
 import { removeWebhook } from './commands/remove-webhook.command';
 import { restoreWebhook } from './commands/restore-webhook.command';
 import { rotateWebhookSecret } from './commands/rotate-webhook-secret.command';
 import { testWebhook } from './commands/test-webhook.command';
-import { updatePlainWebhook, updateWebhook } from './commands/update-webhook.command';
+import { updateWebhookV1, updateWebhook } from './commands/update-webhook.command';
 import { encryptedUrls } from './stored-url';
 import { hostOf } from './webhook.rules';
 import {
@@ -25,11 +25,11 @@ import {
 export const webhooksFeature: Feature = {
   tables: [webhooks, webhookSenders, webhookDeliveries],
   commands: [
-    createPlainWebhook,
+    createWebhookV1,
     createWebhook,
-    updatePlainWebhook,
+    updateWebhookV1,
     updateWebhook,
-    deleteWebhookAtOnce,
+    hardDeleteWebhook,
     deleteWebhook,
     restoreWebhook,
     removeWebhook,
@@ -37,8 +37,8 @@ export const webhooksFeature: Feature = {
     testWebhook,
     redeliverWebhook,
     disableWebhook,
-    noteWebhookPosition,
-    noteWebhookProgress,
+    recordWebhookProgressV1,
+    recordWebhookProgress,
     encryptWebhookUrls,
   ],
   encrypted: [encryptedUrls],

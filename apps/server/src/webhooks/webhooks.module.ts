@@ -1,11 +1,11 @@
 import { Module } from '@nestjs/common';
 import { WebhookBodies } from './webhook-bodies';
-import { WebhookDeliveries } from './webhook-deliveries.service';
+import { WebhookDeliveriesService } from './webhook-deliveries.service';
 import { WebhookHistory } from './webhook-history';
 import { WebhookMessageIds } from './webhook-message-ids';
 import { WebhookRequests } from './webhook-requests';
 import { WebhookSender } from './webhook-sender';
-import { HostNames, WebhookTargets } from './webhook-targets';
+import { HostResolver, WebhookTargets } from './webhook-targets';
 import { WebhookUrls } from './webhook-urls';
 import { WebhooksController } from './webhooks.controller';
 import { WebhooksService } from './webhooks.service';
@@ -13,9 +13,9 @@ import { WebhooksService } from './webhooks.service';
 @Module({
   controllers: [WebhooksController],
   providers: [
-    HostNames,
+    HostResolver,
     WebhookBodies,
-    WebhookDeliveries,
+    WebhookDeliveriesService,
     WebhookHistory,
     WebhookMessageIds,
     WebhookRequests,

@@ -4,7 +4,7 @@ import { createWebhook } from './commands/create-webhook.command';
 import { disableWebhook } from './commands/disable-webhook.command';
 import { testWebhook } from './commands/test-webhook.command';
 import { updateWebhook } from './commands/update-webhook.command';
-import { WebhookDeliveries } from './webhook-deliveries.service';
+import { WebhookDeliveriesService } from './webhook-deliveries.service';
 import type { WebhookBodies } from './webhook-bodies';
 import type { WebhookHistory } from './webhook-history';
 import { WebhookMessageIds } from './webhook-message-ids';
@@ -21,22 +21,27 @@ it('shows no next attempt for a pending delivery while the webhook is disabled',
   const machine = aMachineWithMembers(webhooksFeature);
   machine.state.clusterVersion = 2;
   const { consensus } = aConsensus(machine);
-  const deliveries = new WebhookDeliveries(
+  const deliveries = new WebhookDeliveriesService(
     consensus,
     { of: () => 'delivery' } as unknown as WebhookMessageIds,
     {} as WebhookHistory,
     {} as WebhookBodies,
     {} as WebhookUrls,
   );
-  const [at, asAdam] = [{ projectId: 'shop', webhookId: 'hook' }, { actor: 'adam' }];
-  const about = { url: 'https://hooks.example.com/', description: null, secret: 'secret', events: ['config.changed'] };
-  machine.run(createWebhook, { ...at, ...about }, asAdam);
-  machine.run(testWebhook, at, asAdam);
+  const [target, asAdam] = [{ projectId: 'shop', webhookId: 'hook' }, { actor: 'adam' }];
+  const settings = {
+    url: 'https://hooks.example.com/',
+    description: null,
+    secret: 'secret',
+    events: ['config.changed'],
+  };
+  machine.run(createWebhook, { ...target, ...settings }, asAdam);
+  machine.run(testWebhook, target, asAdam);
   const listed = () => deliveries.list('shop', 'hook', { limit: 10 }).items;
   expect(listed()).toMatchObject([{ status: 'waiting', nextAttemptAt: expect.any(String) }]);
-  machine.run(disableWebhook, { ...at, reason: 'gone' });
+  machine.run(disableWebhook, { ...target, reason: 'gone' });
   expect(listed()).toMatchObject([{ status: 'waiting', nextAttemptAt: null }]);
-  machine.run(updateWebhook, { ...at, enabled: true, ifMatch: null }, asAdam);
+  machine.run(updateWebhook, { ...target, enabled: true, ifMatch: null }, asAdam);
   expect(listed()).toMatchObject([{ status: 'waiting', nextAttemptAt: expect.any(String) }]);
 });
 
@@ -44,7 +49,7 @@ describe('webhooks during an upgrade from a release without them', () => {
   const { consensus } = aConsensus(aMachineWithMembers(webhooksFeature));
   const webhooks = new WebhooksService(consensus, targets, {} as WebhookUrls, { maxResponseBytes: 1_000_000 });
   const ids = new WebhookMessageIds(consensus);
-  const deliveries = new WebhookDeliveries(
+  const deliveries = new WebhookDeliveriesService(
     consensus,
     ids,
     {} as WebhookHistory,
@@ -66,7 +71,7 @@ describe('webhooks during an upgrade from a release without them', () => {
     ['queried for deliveries', () => deliveries.list('shop', 'hook', page)],
     ['queried for one delivery', () => deliveries.get('shop', 'hook', 'delivery', context)],
     ['redelivered', () => deliveries.redeliver('shop', 'hook', 'delivery', context)],
-  ])('cannot be %s yet', async (_what, ask) => {
-    await expect((async () => ask())()).rejects.toMatchObject({ code: 'cluster-upgrading' });
+  ])('cannot be %s yet', async (_label, call) => {
+    await expect((async () => call())()).rejects.toMatchObject({ code: 'cluster-upgrading' });
   });
 });

@@ -6,11 +6,11 @@ import type { Page } from '../common/http/page';
 import { decodeCursor, toPage } from '../common/http/page';
 import { ifMatchOf, withEtagInRejection } from '../common/http/precondition';
 import type { RequestContext } from '../common/http/request-context';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
-import { aboutDeletion, findDeleted, restorableAfter } from '../consensus/deletions/deletion.rules';
-import { namedPlaceOf } from '../projects/project.rules';
+import { toDeletionView, findDeleted, projectedRestoreDeadline } from '../consensus/deletions/deletion.rules';
+import { projectNamesOf } from '../projects/project.rules';
 import { actorName } from '../roles/actor-name.rules';
 import { createWebhook } from './commands/create-webhook.command';
 import { deleteWebhook } from './commands/delete-webhook.command';
@@ -23,7 +23,7 @@ import { WebhookTargets } from './webhook-targets';
 import { WebhookUrls } from './webhook-urls';
 import type { WebhookEntity } from './webhook.entity';
 import type { WebhookRow, WebhookView } from './webhook.rules';
-import { requireWebhook, securityEventTypes, usualEventTypes, viewOf, webhookEtag } from './webhook.rules';
+import { requireWebhook, securityEventTypes, defaultEventTypes, viewOf, webhookEtag } from './webhook.rules';
 import type {
   CreatedWebhookDto,
   CreateWebhookDto,
@@ -39,11 +39,11 @@ export class WebhooksService {
     private readonly consensus: ConsensusService,
     private readonly targets: WebhookTargets,
     private readonly urls: WebhookUrls,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxResponseBytes'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
   list(projectId: string, query: ListWebhooksQuery, context: RequestContext): Page<WebhookView> {
-    this.consensus.requireUnderstood(createWebhook);
+    this.consensus.requireSupported(createWebhook);
     const { state } = this.consensus;
     const { limit, cursor, deleted = false } = query;
     const after = cursor === undefined ? undefined : decodeCursor(cursor, 1)[0];
@@ -51,25 +51,25 @@ export class WebhooksService {
     const rows = deleted
       ? [...state.withDeleted(webhooks).list('byProject', [projectId], { after })].filter(deletionOf)
       : state.of(webhooks).list('byProject', [projectId], { after });
-    const present = (webhook: WebhookEntity): WebhookView => {
+    const toView = (webhook: WebhookEntity): WebhookView => {
       const deletion = deletionOf(webhook);
       if (!deletion) return this.#view(webhook);
       const deletedByName = actorName(state, context, deletion.deletedBy, [projectId]);
-      return { ...this.#view(webhook), ...aboutDeletion(state, deletion, deletedByName) };
+      return { ...this.#view(webhook), ...toDeletionView(state, deletion, deletedByName) };
     };
-    return toPage(rows, { limit, maxBytes: this.environment.maxResponseBytes }, present, ({ id }) => [id]);
+    return toPage(rows, { limit, maxBytes: this.settings.maxResponseBytes }, toView, ({ id }) => [id]);
   }
 
   get(projectId: string, webhookId: string): WebhookView {
-    this.consensus.requireUnderstood(createWebhook);
+    this.consensus.requireSupported(createWebhook);
     const { state } = this.consensus;
     return this.#view(requireWebhook(state, projectId, webhookId));
   }
 
   async create(projectId: string, dto: CreateWebhookDto, context: RequestContext): Promise<CreatedWebhookDto> {
-    this.consensus.requireUnderstood(createWebhook);
-    const { events = usualEventTypes, description = null, format, includeEnvironments } = dto;
-    const url = await this.#targetOf(dto.url, context);
+    this.consensus.requireSupported(createWebhook);
+    const { events = defaultEventTypes, description = null, format, includeEnvironments } = dto;
+    const url = await this.#validateUrl(dto.url, context);
     this.#requireSupported(events);
     const [webhookId, secret] = [randomUUID(), mintSecret()];
     const payload = {
@@ -92,7 +92,7 @@ export class WebhooksService {
     dto: UpdateWebhookDto,
     context: RequestContext,
   ): Promise<WebhookView> {
-    this.consensus.requireUnderstood(updateWebhook);
+    this.consensus.requireSupported(updateWebhook);
     const { events, description, enabled, format, includeEnvironments } = dto;
     this.#requireSupported(events);
     const url = await this.#changedUrl(projectId, webhookId, dto, context);
@@ -109,8 +109,8 @@ export class WebhooksService {
   previewDeletion(projectId: string, webhookId: string): DeletionPreviewDto {
     const { state } = this.consensus;
     const url = this.urls.show(requireWebhook(state, projectId, webhookId));
-    const restorableUntil = restorableAfter(state, deleteWebhook, this.consensus.now);
-    return { ...unusedPreview(url, restorableUntil), ...namedPlaceOf(state, projectId) };
+    const restorableUntil = projectedRestoreDeadline(state, deleteWebhook, this.consensus.now);
+    return { ...unusedPreview(url, restorableUntil), ...projectNamesOf(state, projectId) };
   }
 
   async delete(projectId: string, webhookId: string, context: RequestContext): Promise<void> {
@@ -138,7 +138,7 @@ export class WebhooksService {
 
   /** A leader running an older release would skip these events permanently. */
   #requireSupported(events: readonly string[] = []): void {
-    if (securityEventTypes.some((type) => events.includes(type))) this.consensus.requireUnderstood({ since: 4 });
+    if (securityEventTypes.some((type) => events.includes(type))) this.consensus.requireSupported({ since: 4 });
   }
 
   /** Validates an updated URL and returns it in its stored form. */
@@ -160,7 +160,7 @@ export class WebhooksService {
   }
 
   /** Skips validation for a retry, which was validated the first time. The host may resolve differently now. */
-  async #targetOf(url: string, context: RequestContext): Promise<string> {
+  async #validateUrl(url: string, context: RequestContext): Promise<string> {
     return this.consensus.findRepeated(context) ? url : this.targets.require(url);
   }
 

@@ -13,25 +13,25 @@ import fs, {
 } from 'node:fs';
 import { join } from 'node:path';
 import { aTemporaryDirectory } from '../../test/a-log';
-import { lockDirectory, startOf, watchLock } from './directory-lock';
+import { lockDirectory, processStartTime, watchLock } from './directory-lock';
 import { DirectoryInUse } from './file-system';
 import { RealFileSystem } from './real-file-system';
 
 describe('lockDirectory', () => {
-  let world: ReturnType<typeof aTemporaryDirectory>;
+  let temp: ReturnType<typeof aTemporaryDirectory>;
 
   beforeEach(() => {
-    world = aTemporaryDirectory();
-    mkdirSync(world.directory);
+    temp = aTemporaryDirectory();
+    mkdirSync(temp.directory);
   });
-  afterEach(() => world.remove());
+  afterEach(() => temp.remove());
 
-  const path = (): string => join(world.directory, 'lock');
+  const path = (): string => join(temp.directory, 'lock');
   const owner = (): Record<string, unknown> => JSON.parse(readFileSync(path(), 'utf8')) as Record<string, unknown>;
 
   /** Writes a lock file with modified owner fields and a last heartbeat `secondsAgo` seconds ago. */
-  async function aLockOf(change: Record<string, unknown>, secondsAgo = 0): Promise<void> {
-    const unlock = await lockDirectory(world.directory);
+  async function writeLockFile(change: Record<string, unknown>, secondsAgo = 0): Promise<void> {
+    const unlock = await lockDirectory(temp.directory);
     const content = JSON.stringify({ ...owner(), ...change });
     unlock();
     writeFileSync(path(), content);
@@ -44,72 +44,72 @@ describe('lockDirectory', () => {
       closeSync(openSync(path as string, 'w'));
       throw Object.assign(new Error('ENOSPC: no space left on device, write'), { code: 'ENOSPC' });
     });
-    await expect(lockDirectory(world.directory)).rejects.toThrow(
+    await expect(lockDirectory(temp.directory)).rejects.toThrow(
       /disk that holds .* is full: free up space in DATA_DIR/,
     );
-    expect(readdirSync(world.directory)).toEqual([]);
+    expect(readdirSync(temp.directory)).toEqual([]);
     write.mockRestore();
-    (await lockDirectory(world.directory))();
+    (await lockDirectory(temp.directory))();
   });
 
   it('grants the lock to one caller at a time', async () => {
-    const unlock = await lockDirectory(world.directory);
-    await expect(lockDirectory(world.directory)).rejects.toThrow(DirectoryInUse);
-    await expect(lockDirectory(world.directory)).rejects.toThrow(`in use by process ${process.pid}`);
+    const unlock = await lockDirectory(temp.directory);
+    await expect(lockDirectory(temp.directory)).rejects.toThrow(DirectoryInUse);
+    await expect(lockDirectory(temp.directory)).rejects.toThrow(`in use by process ${process.pid}`);
     unlock();
-    (await lockDirectory(world.directory))();
-    expect(readdirSync(world.directory)).toEqual([]);
+    (await lockDirectory(temp.directory))();
+    expect(readdirSync(temp.directory)).toEqual([]);
   });
 
   it('grants the lock to exactly one of several concurrent callers', async () => {
-    await aLockOf({ pid: 2 ** 22 + 1, token: 'dead' });
-    const outcomes = await Promise.allSettled(Array.from({ length: 8 }, () => lockDirectory(world.directory)));
+    await writeLockFile({ pid: 2 ** 22 + 1, token: 'dead' });
+    const outcomes = await Promise.allSettled(Array.from({ length: 8 }, () => lockDirectory(temp.directory)));
     expect(outcomes.filter(({ status }) => status === 'fulfilled')).toHaveLength(1);
-    expect(readdirSync(world.directory)).toEqual(['lock']);
+    expect(readdirSync(temp.directory)).toEqual(['lock']);
   });
 
   it('automatically takes over the lock of a killed process', async () => {
     const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
     await once(child, 'spawn');
-    await aLockOf({ pid: child.pid, started: startOf(child.pid!), token: 'child' });
-    await expect(lockDirectory(world.directory)).rejects.toThrow(`in use by process ${child.pid}`);
+    await writeLockFile({ pid: child.pid, started: processStartTime(child.pid!), token: 'child' });
+    await expect(lockDirectory(temp.directory)).rejects.toThrow(`in use by process ${child.pid}`);
     child.kill('SIGKILL');
     await once(child, 'exit');
-    (await lockDirectory(world.directory))();
+    (await lockDirectory(temp.directory))();
   });
 
   it('waits for an owner that is being killed', async () => {
     const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
     await once(child, 'spawn');
-    await aLockOf({ pid: child.pid, started: startOf(child.pid!), token: 'child' });
+    await writeLockFile({ pid: child.pid, started: processStartTime(child.pid!), token: 'child' });
     // Freeze the clock, so that the wait cannot time out before the process is killed.
     const now = jest.spyOn(performance, 'now').mockReturnValue(performance.now());
-    const asked = lockDirectory(world.directory);
+    const locking = lockDirectory(temp.directory);
     setTimeout(() => child.kill('SIGKILL'), 100);
-    (await asked)();
+    (await locking)();
     now.mockRestore();
   });
 
   it("takes over the lock when the dead owner's PID has been reused", async () => {
-    await aLockOf({ pid: process.ppid, started: '1', token: 'dead' });
-    (await lockDirectory(world.directory))();
+    await writeLockFile({ pid: process.ppid, started: '1', token: 'dead' });
+    (await lockDirectory(temp.directory))();
   });
 
   it('takes over a lock from another container or boot once its heartbeat has stopped', async () => {
-    await aLockOf({ world: 'another boot', token: 'dead' }, 3600);
-    (await lockDirectory(world.directory))();
+    await writeLockFile({ world: 'another boot', token: 'dead' }, 3600);
+    (await lockDirectory(temp.directory))();
   });
 
   it('does not take over a lock from another container that is still sending heartbeats', async () => {
-    await aLockOf({ world: 'another container', token: 'alive' });
-    const beat = setInterval(() => utimesSync(path(), new Date(), new Date()), 100);
-    await expect(lockDirectory(world.directory)).rejects.toThrow(DirectoryInUse);
-    clearInterval(beat);
+    await writeLockFile({ world: 'another container', token: 'alive' });
+    const heartbeat = setInterval(() => utimesSync(path(), new Date(), new Date()), 100);
+    await expect(lockDirectory(temp.directory)).rejects.toThrow(DirectoryInUse);
+    clearInterval(heartbeat);
   });
 
   it('notifies a paused process that another container took its lock, and leaves the new lock alone', async () => {
     const lost: string[] = [];
-    const unlock = await lockDirectory(world.directory, (message) => lost.push(message));
+    const unlock = await lockDirectory(temp.directory, (message) => lost.push(message));
     const taken = JSON.stringify({ ...owner(), pid: 7, world: 'another container', token: 'taker' });
     writeFileSync(path(), taken);
     utimesSync(path(), new Date(0), new Date(0));
@@ -129,16 +129,16 @@ describe('lockDirectory', () => {
 
     it('checks the lock before any write, without waiting for the next heartbeat', async () => {
       const lost: string[] = [];
-      const unlock = await lockDirectory(world.directory);
-      const watch = watchLock(world.directory, (message) => lost.push(message))!;
-      const file = new RealFileSystem(watch).create(join(world.directory, 'file'), 8);
+      const unlock = await lockDirectory(temp.directory);
+      const watch = watchLock(temp.directory, (message) => lost.push(message))!;
+      const file = new RealFileSystem(watch).create(join(temp.directory, 'file'), 8);
       writeFileSync(path(), JSON.stringify({ ...owner(), token: 'taker' }));
       pause(3_000);
-      for (let again = 0; again < 2; again += 1) {
+      for (let attempt = 0; attempt < 2; attempt += 1) {
         expect(() => file.writeAt(0, Buffer.from('lost'))).toThrow(DirectoryInUse);
         expect(() => watch.assertHeld()).toThrow(DirectoryInUse);
       }
-      expect(readFileSync(join(world.directory, 'file'))).toEqual(Buffer.alloc(8));
+      expect(readFileSync(join(temp.directory, 'file'))).toEqual(Buffer.alloc(8));
       expect(lost).toHaveLength(1);
       file.close();
       unlock();
@@ -146,7 +146,7 @@ describe('lockDirectory', () => {
 
     it('treats the lock as lost even if the other process has already released it', async () => {
       const lost: string[] = [];
-      const unlock = await lockDirectory(world.directory, (message) => lost.push(message));
+      const unlock = await lockDirectory(temp.directory, (message) => lost.push(message));
       unlinkSync(path());
       pause(6_000);
       expect(() => unlock.assertHeld()).toThrow(DirectoryInUse);
@@ -155,7 +155,7 @@ describe('lockDirectory', () => {
     });
 
     it('keeps the lock if no other process took it', async () => {
-      const unlock = await lockDirectory(world.directory);
+      const unlock = await lockDirectory(temp.directory);
       pause(3_600_000);
       expect(() => unlock.assertHeld()).not.toThrow();
       unlock();
@@ -163,14 +163,14 @@ describe('lockDirectory', () => {
   });
 
   it('waits longer for an owner on another host whose clock is behind', async () => {
-    await aLockOf({ world: 'another-host pid:[1]', token: 'alive' }, 60);
+    await writeLockFile({ world: 'another-host pid:[1]', token: 'alive' }, 60);
     setTimeout(() => utimesSync(path(), new Date(Date.now() - 60_000), new Date(Date.now() - 55_000)), 7_000);
-    await expect(lockDirectory(world.directory)).rejects.toThrow(DirectoryInUse);
+    await expect(lockDirectory(temp.directory)).rejects.toThrow(DirectoryInUse);
   });
 
   it('takes over a lock file that a machine crash left empty', async () => {
     writeFileSync(path(), '');
     utimesSync(path(), new Date(0), new Date(0));
-    (await lockDirectory(world.directory))();
+    (await lockDirectory(temp.directory))();
   });
 });

@@ -5,16 +5,16 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DirectoryInUse } from './file-system';
 
-const BEAT_MS = 1_000;
-const PATIENCE_MS = 5_000;
+const HEARTBEAT_MS = 1_000;
+const STALE_AFTER_MS = 5_000;
 /** A lock from another host is watched for longer, because its heartbeat may be delayed and its clock may differ. */
-const PATIENCE_ELSEWHERE_MS = 10_000;
+const REMOTE_STALE_AFTER_MS = 10_000;
 /** Two hosts' clocks never differ by this much, so a lock with an older heartbeat is abandoned. */
 const ABANDONED_MS = 600_000;
 /** No other process can have taken over the lock within this time of a heartbeat. */
 const RECENT_MS = 2_500;
 /** A killed process lingers briefly while the OS reclaims its memory. */
-const DYING_MS = 2_000;
+const EXIT_GRACE_MS = 2_000;
 
 interface Owner {
   readonly token: string;
@@ -39,16 +39,21 @@ export type HeldLock = (() => void) & {
  */
 export async function lockDirectory(
   directory: string,
-  onLost: (message: string) => void = endAtOnce,
+  onLost: (message: string) => void = exitImmediately,
 ): Promise<HeldLock> {
   const path = join(directory, 'lock');
-  const mine: Owner = { token: randomUUID(), pid: process.pid, started: startOf(process.pid) ?? '', world: world() };
-  const began = performance.now();
+  const self: Owner = {
+    token: randomUUID(),
+    pid: process.pid,
+    started: processStartTime(process.pid) ?? '',
+    world: currentNamespace(),
+  };
+  const startedAt = performance.now();
   for (let attempt = 0; attempt < 5;) {
-    if (createExclusively(path, mine)) return hold(path, mine, onLost);
+    if (createExclusively(path, self)) return hold(path, self, onLost);
     const owner = read(path);
     if (owner !== 'missing' && owner !== 'unreadable' && (await isAlive(path, owner))) {
-      if (owner.pid !== process.pid && performance.now() - began < DYING_MS) {
+      if (owner.pid !== process.pid && performance.now() - startedAt < EXIT_GRACE_MS) {
         await sleep(20);
         continue;
       }
@@ -58,59 +63,62 @@ export async function lockDirectory(
       );
     }
     attempt += 1;
-    if (owner === 'missing' || (owner === 'unreadable' && (await beats(path)))) continue;
-    moveAway(path, owner);
+    if (owner === 'missing' || (owner === 'unreadable' && (await hasHeartbeat(path)))) continue;
+    removeStaleLock(path, owner);
   }
   throw new DirectoryInUse(
     `The directory ${directory} is being locked by another process: two nodes cannot share one data directory.`,
   );
 }
 
-export const fullDisk = (directory: string): string =>
+export const diskFullMessage = (directory: string): string =>
   `The disk that holds ${directory} is full: free up space in DATA_DIR and restart this node.`;
 
 /** Creates the file and its content atomically, so that no process can read a partial owner record. */
 function createExclusively(path: string, owner: Owner): boolean {
-  const draft = `${path}.${owner.token}`;
+  const tempPath = `${path}.${owner.token}`;
   try {
-    fs.writeFileSync(draft, JSON.stringify(owner), { mode: 0o600 });
-    fs.linkSync(draft, path);
+    fs.writeFileSync(tempPath, JSON.stringify(owner), { mode: 0o600 });
+    fs.linkSync(tempPath, path);
     return true;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST') return false;
     if (code !== 'ENOSPC') throw error;
-    throw new Error(fullDisk(dirname(path)), { cause: error });
+    throw new Error(diskFullMessage(dirname(path)), { cause: error });
   } finally {
-    fs.rmSync(draft, { force: true });
+    fs.rmSync(tempPath, { force: true });
   }
 }
 
-function hold(path: string, mine: Owner, onLost: (message: string) => void): HeldLock {
-  const watch = new LockWatch(path, mine.token, onLost);
-  const beat = setInterval(() => {
+function hold(path: string, self: Owner, onLost: (message: string) => void): HeldLock {
+  const watch = new LockWatch(path, self.token, onLost);
+  const heartbeat = setInterval(() => {
     if (watch.check()) fs.utimes(path, new Date(), new Date(), () => undefined);
-    else clearInterval(beat);
-  }, BEAT_MS);
-  beat.unref();
+    else clearInterval(heartbeat);
+  }, HEARTBEAT_MS);
+  heartbeat.unref();
   const unlock = (): void => {
-    clearInterval(beat);
+    clearInterval(heartbeat);
     const owner = read(path);
-    if (typeof owner === 'object' && owner.token === mine.token) fs.unlinkSync(path);
+    if (typeof owner === 'object' && owner.token === self.token) fs.unlinkSync(path);
   };
   return Object.assign(unlock, { assertHeld: () => watch.assertHeld() });
 }
 
 /** Watches this process's lock from another thread. Returns undefined if the directory is not locked. */
-export function watchLock(directory: string, onLost: (message: string) => void = endAtOnce): LockWatch | undefined {
+export function watchLock(
+  directory: string,
+  onLost: (message: string) => void = exitImmediately,
+): LockWatch | undefined {
   const path = join(directory, 'lock');
   const owner = read(path);
   if (owner === 'missing') return undefined;
   const isOurs =
     owner !== 'unreadable' &&
     owner.pid === process.pid &&
-    owner.started === (startOf(process.pid) ?? '') &&
-    owner.world === world();
+    owner.started === (processStartTime(process.pid) ?? '') &&
+    owner.world === currentNamespace();
   const watch = new LockWatch(path, isOurs ? owner.token : '', onLost);
   watch.check();
   return watch;
@@ -142,22 +150,22 @@ export class LockWatch {
     if (this.lost) return false;
     const now = performance.now();
     const owner = read(this.path);
-    const stoodStill = now - this.checkedAt >= PATIENCE_MS;
+    const wasPaused = now - this.checkedAt >= STALE_AFTER_MS;
     // After a gap, another owner may have come and gone, so only our own token proves ownership. If the directory has
     // been deleted, there is no lock to lose.
-    if (typeof owner === 'object' ? owner.token === this.token : !stoodStill || !fs.existsSync(dirname(this.path))) {
+    if (typeof owner === 'object' ? owner.token === this.token : !wasPaused || !fs.existsSync(dirname(this.path))) {
       this.checkedAt = now;
       return true;
     }
     this.lost = true;
-    const taken = typeof owner === 'object' ? `was taken by process ${owner.pid}` : `is ${owner}`;
-    this.onLost(`${this.path} ${taken} after this process was paused. Exiting without writing anything more.`);
+    const status = typeof owner === 'object' ? `was taken by process ${owner.pid}` : `is ${owner}`;
+    this.onLost(`${this.path} ${status} after this process was paused. Exiting without writing anything more.`);
     return false;
   }
 }
 
 /** A graceful shutdown is not possible, because it would write to files that now belong to another process. */
-function endAtOnce(message: string): void {
+function exitImmediately(message: string): void {
   fs.writeSync(2, `${JSON.stringify({ level: 60, time: Date.now(), msg: 'the node must stop', err: message })}\n`);
   process.kill(process.pid, 'SIGKILL');
 }
@@ -174,50 +182,53 @@ function read(path: string): Owner | 'missing' | 'unreadable' {
  * Removes a stale lock. Two processes may find the same dead owner, so if this one accidentally moves a live lock, it
  * puts it back and retries.
  */
-function moveAway(path: string, judged: Owner | 'unreadable'): void {
-  const aside = `${path}.${randomUUID()}.stale`;
+function removeStaleLock(path: string, staleOwner: Owner | 'unreadable'): void {
+  const stalePath = `${path}.${randomUUID()}.stale`;
   try {
-    fs.renameSync(path, aside);
+    fs.renameSync(path, stalePath);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return;
     throw error;
   }
-  const moved = read(aside);
-  const wasJudged =
-    typeof judged === 'object' ? typeof moved === 'object' && moved.token === judged.token : moved === 'unreadable';
-  if (!wasJudged) {
+  const moved = read(stalePath);
+  const isSameLock =
+    typeof staleOwner === 'object'
+      ? typeof moved === 'object' && moved.token === staleOwner.token
+      : moved === 'unreadable';
+  if (!isSameLock) {
     try {
-      fs.linkSync(aside, path);
+      fs.linkSync(stalePath, path);
     } catch {
       // A third process created a lock in the meantime, and that lock wins.
     }
   }
-  fs.unlinkSync(aside);
+  fs.unlinkSync(stalePath);
 }
 
 async function isAlive(path: string, owner: Owner): Promise<boolean> {
-  if (owner.world !== world()) return beats(path, bootOf(owner.world) === bootOf(world()));
-  const started = startOf(owner.pid);
+  if (owner.world !== currentNamespace())
+    return hasHeartbeat(path, bootIdOf(owner.world) === bootIdOf(currentNamespace()));
+  const started = processStartTime(owner.pid);
   return started !== undefined && started === owner.started;
 }
 
-async function beats(path: string, sameClock = true): Promise<boolean> {
-  const patience = sameClock ? PATIENCE_MS : PATIENCE_ELSEWHERE_MS;
-  const abandoned = sameClock ? PATIENCE_MS : ABANDONED_MS;
+async function hasHeartbeat(path: string, sameClock = true): Promise<boolean> {
+  const timeoutMs = sameClock ? STALE_AFTER_MS : REMOTE_STALE_AFTER_MS;
+  const maxAgeMs = sameClock ? STALE_AFTER_MS : ABANDONED_MS;
   const before = touchedAt(path);
-  const began = performance.now();
-  while (performance.now() - began < patience) {
+  const startedAt = performance.now();
+  while (performance.now() - startedAt < timeoutMs) {
     const now = touchedAt(path);
     if (now === undefined) return false;
     if (now !== before) return true;
-    if (Date.now() - now > abandoned) return false;
+    if (Date.now() - now > maxAgeMs) return false;
     await sleep(250);
   }
   return false;
 }
 
-function bootOf(someWorld: string): string {
-  return someWorld.split(' ')[0]!;
+function bootIdOf(namespace: string): string {
+  return namespace.split(' ')[0]!;
 }
 
 function touchedAt(path: string): number | undefined {
@@ -228,7 +239,7 @@ function touchedAt(path: string): number | undefined {
  * Returns a process's start time, or undefined if it is not running. Without /proc, returns the same value for every
  * running process.
  */
-export function startOf(pid: number): string | undefined {
+export function processStartTime(pid: number): string | undefined {
   try {
     const stat = fs.readFileSync(`/proc/${pid}/stat`, 'latin1');
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
@@ -244,7 +255,7 @@ export function startOf(pid: number): string | undefined {
   }
 }
 
-function world(): string {
+function currentNamespace(): string {
   try {
     return `${fs.readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()} ${fs.readlinkSync('/proc/self/ns/pid')}`;
   } catch {

@@ -16,11 +16,11 @@ class RealFile implements OpenFile {
   ) {}
 
   readAt(position: number, length: number): Buffer {
-    const wanted = Math.max(0, Math.min(length, this.size - position));
-    const bytes = Buffer.allocUnsafe(wanted);
+    const toRead = Math.max(0, Math.min(length, this.size - position));
+    const bytes = Buffer.allocUnsafe(toRead);
     let filled = 0;
-    while (filled < wanted) {
-      const count = fs.readSync(this.descriptor, bytes, filled, wanted - filled, position + filled);
+    while (filled < toRead) {
+      const count = fs.readSync(this.descriptor, bytes, filled, toRead - filled, position + filled);
       if (count === 0) break;
       filled += count;
     }
@@ -49,12 +49,13 @@ class RealFile implements OpenFile {
  */
 export class RealFileSystem implements FileSystem {
   /** `directoryLock` is checked before each write, so nothing is written after the lock is lost. */
-  constructor(private readonly held?: Lock) {}
+  constructor(private readonly directoryLock?: Lock) {}
 
   makeDirectory(directory: string): void {
-    const firstMade = fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
-    if (firstMade === undefined) return;
-    for (let made = directory; made.length >= firstMade.length; made = dirname(made)) this.syncDirectory(dirname(made));
+    const firstCreated = fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
+    if (firstCreated === undefined) return;
+    for (let created = directory; created.length >= firstCreated.length; created = dirname(created))
+      this.syncDirectory(dirname(created));
   }
 
   list(directory: string): string[] {
@@ -62,7 +63,7 @@ export class RealFileSystem implements FileSystem {
   }
 
   create(path: string, size: number): OpenFile {
-    const file = new RealFile(fs.openSync(path, 'w+', 0o600), size, this.held);
+    const file = new RealFile(fs.openSync(path, 'w+', 0o600), size, this.directoryLock);
     for (let at = 0; at < size; at += ZEROES.length)
       file.writeAt(at, ZEROES.subarray(0, Math.min(ZEROES.length, size - at)));
     return file;
@@ -70,7 +71,7 @@ export class RealFileSystem implements FileSystem {
 
   open(path: string): OpenFile {
     const descriptor = fs.openSync(path, 'r+');
-    return new RealFile(descriptor, fs.fstatSync(descriptor).size, this.held);
+    return new RealFile(descriptor, fs.fstatSync(descriptor).size, this.directoryLock);
   }
 
   rename(from: string, to: string): void {

@@ -27,7 +27,7 @@ export class SimulatedContent {
   }
 
   /** Simulates a failed fsync on Linux: some writes reach the disk, and the kernel does not retry the others. */
-  forgetSome(random: () => number): void {
+  failSync(random: () => number): void {
     for (const write of this.unsynced) if (random() < 0.5) this.durable.set(write.bytes, write.position);
     this.unsynced = [];
   }
@@ -35,11 +35,11 @@ export class SimulatedContent {
   /** Simulates power loss. For each unsynced write, all, some or none of its sectors reach the disk. */
   losePower(random: () => number): void {
     for (const { position, bytes } of this.unsynced) {
-      const fate = random();
-      if (fate < 0.3) continue;
+      const roll = random();
+      if (roll < 0.3) continue;
       for (let at = 0; at < bytes.length;) {
         const next = Math.min(bytes.length, (Math.floor((position + at) / SECTOR) + 1) * SECTOR - position);
-        if (fate > 0.7 || random() < 0.5) this.durable.set(bytes.subarray(at, next), position + at);
+        if (roll > 0.7 || random() < 0.5) this.durable.set(bytes.subarray(at, next), position + at);
         at = next;
       }
     }

@@ -22,7 +22,7 @@ export class SimulatedDisk implements FileSystem {
   private cached: Names = new Map();
   private durable: Names = new Map();
   private unsyncedNames: { readonly directory: string; readonly change: DirectoryChange }[] = [];
-  private life = 0;
+  private generation = 0;
   private locks = new Set<string>();
   private operationsLeft = Infinity;
   private faults: { readonly on: 'sync' | 'write'; readonly code: string }[] = [];
@@ -91,7 +91,7 @@ export class SimulatedDisk implements FileSystem {
 
   /** Simulates killing the process. The page cache survives. */
   kill(): void {
-    this.life += 1;
+    this.generation += 1;
     this.operationsLeft = Infinity;
     this.locks.clear();
     this.faults = [];
@@ -112,23 +112,23 @@ export class SimulatedDisk implements FileSystem {
   }
 
   private handle(content: SimulatedContent): OpenFile {
-    const life = this.life;
-    const alive = (): void => {
-      if (life !== this.life) throw diskError('EBADF', 'access');
+    const generation = this.generation;
+    const assertOpen = (): void => {
+      if (generation !== this.generation) throw diskError('EBADF', 'access');
     };
     return {
       size: content.size,
-      readAt: (position, length) => (alive(), content.read(position, length)),
+      readAt: (position, length) => (assertOpen(), content.read(position, length)),
       writeAt: (position, bytes) => {
-        alive();
-        this.operate();
+        assertOpen();
+        this.countOperation();
         this.writes += 1;
-        this.meetFault('write');
+        this.injectFault('write');
         content.write(position, bytes);
       },
       sync: () => {
-        alive();
-        this.countSync(() => content.forgetSome(this.random));
+        assertOpen();
+        this.countSync(() => content.failSync(this.random));
         if (!this.ignoreSyncs) content.sync();
       },
       close: () => undefined,
@@ -142,23 +142,23 @@ export class SimulatedDisk implements FileSystem {
   }
 
   private changeNames(path: string, change: DirectoryChange): void {
-    this.operate();
+    this.countOperation();
     change(this.cached);
     this.unsyncedNames.push({ directory: dirname(path), change });
   }
 
-  private operate(): void {
+  private countOperation(): void {
     if (this.operationsLeft <= 0) throw diskError('ESHUTDOWN', 'access');
     this.operationsLeft -= 1;
   }
 
   private countSync(onFault?: () => void): void {
-    this.operate();
+    this.countOperation();
     this.syncs += 1;
-    this.meetFault('sync', onFault);
+    this.injectFault('sync', onFault);
   }
 
-  private meetFault(on: 'sync' | 'write', onFault?: () => void): void {
+  private injectFault(on: 'sync' | 'write', onFault?: () => void): void {
     const at = this.faults.findIndex((fault) => fault.on === on);
     if (at < 0) return;
     const [fault] = this.faults.splice(at, 1);

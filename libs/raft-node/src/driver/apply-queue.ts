@@ -5,9 +5,9 @@ import { HEADER_BYTES, timeOf } from './command-header';
 /** Small enough that a batch does not block the event loop noticeably. */
 const BATCH_ENTRIES = 256;
 /** A command of at least this size is prepared in a separate event loop turn and applied on its own. */
-const LONG_BYTES = 512 << 10;
+const LARGE_COMMAND_BYTES = 512 << 10;
 
-export interface ApplyParts<Result> {
+export interface ApplyQueueOptions<Result> {
   readonly consumer: LogConsumer<Result>;
   onApplied(entries: readonly Entry[], results: readonly Result[]): void;
   fail(error: unknown): void;
@@ -22,7 +22,7 @@ export class ApplyQueue<Result> {
   private running: Promise<void> | undefined;
   private stopped = false;
 
-  constructor(private readonly parts: ApplyParts<Result>) {}
+  constructor(private readonly parts: ApplyQueueOptions<Result>) {}
 
   add(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
@@ -62,7 +62,7 @@ export class ApplyQueue<Result> {
       while (this.waiting.length > 0 && !this.stopped) {
         await nextTurn();
         const [next] = this.waiting;
-        const prepared = next !== undefined && isLong(next) ? await this.prepare(next) : undefined;
+        const prepared = next !== undefined && isLarge(next) ? await this.prepare(next) : undefined;
         await this.parts.consumer.ready();
         if (!this.stopped) this.apply(this.nextBatch(), prepared);
       }
@@ -81,8 +81,8 @@ export class ApplyQueue<Result> {
   }
 
   private nextBatch(): readonly Entry[] {
-    const long = this.waiting.slice(0, BATCH_ENTRIES).findIndex(isLong);
-    return this.waiting.splice(0, long < 0 ? BATCH_ENTRIES : Math.max(1, long));
+    const firstLarge = this.waiting.slice(0, BATCH_ENTRIES).findIndex(isLarge);
+    return this.waiting.splice(0, firstLarge < 0 ? BATCH_ENTRIES : Math.max(1, firstLarge));
   }
 
   private apply(entries: readonly Entry[], prepared: CommittedEntry | undefined): void {
@@ -102,7 +102,7 @@ export class ApplyQueue<Result> {
   }
 }
 
-const isLong = (entry: Entry): boolean => entry.type === 'command' && entry.data.byteLength >= LONG_BYTES;
+const isLarge = (entry: Entry): boolean => entry.type === 'command' && entry.data.byteLength >= LARGE_COMMAND_BYTES;
 
 export function toCommittedEntry(entry: Entry): CommittedEntry {
   const { index, term } = entry;

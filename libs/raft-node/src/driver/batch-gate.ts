@@ -4,53 +4,53 @@ import type { Clock } from '../clock';
  * The maximum time that proposals wait for the previous batch. On a slow network or disk, several batches are in flight
  * at once.
  */
-export const LONGEST_WAIT_MS = 10;
+export const MAX_BATCH_WAIT_MS = 10;
 /**
  * How many event loop turns to wait after each batch, so that clients that just got a response can send their next
  * request. On an idle loop this takes microseconds.
  */
-export const REST_TURNS = 2;
+export const PAUSE_TURNS = 2;
 
 /**
  * Implements group commit by holding proposals back while a batch is in flight. They then form the next batch, which
  * needs only one message, one sync and one acknowledgement per member.
  */
 export class BatchGate {
-  private endsWith = 0;
+  private batchEndIndex = 0;
   private committed = 0;
   private since = -Infinity;
-  private restTurns = 0;
+  private pauseTurns = 0;
 
   constructor(private readonly clock: Pick<Clock, 'monotonic'>) {}
 
   get isClosed(): boolean {
-    return this.restTurns > 0 || this.isUnderWay;
+    return this.pauseTurns > 0 || this.isInFlight;
   }
 
-  private get isUnderWay(): boolean {
-    return this.committed < this.endsWith && this.clock.monotonic() - this.since <= LONGEST_WAIT_MS;
+  private get isInFlight(): boolean {
+    return this.committed < this.batchEndIndex && this.clock.monotonic() - this.since <= MAX_BATCH_WAIT_MS;
   }
 
   begin(lastIndex: number): void {
-    this.endsWith = lastIndex;
+    this.batchEndIndex = lastIndex;
     this.since = this.clock.monotonic();
   }
 
   commit(index: number): void {
-    if (this.committed < this.endsWith && index >= this.endsWith) this.restTurns = REST_TURNS;
+    if (this.committed < this.batchEndIndex && index >= this.batchEndIndex) this.pauseTurns = PAUSE_TURNS;
     this.committed = index;
   }
 
   /** Counts one turn of the pause after a batch. Returns false if the pause is over. */
-  rest(): boolean {
-    if (this.restTurns === 0) return false;
-    this.restTurns -= 1;
+  countPauseTurn(): boolean {
+    if (this.pauseTurns === 0) return false;
+    this.pauseTurns -= 1;
     return true;
   }
 
   /** Stops waiting for the current batch. Called when leadership changes. */
   open(): void {
-    this.restTurns = 0;
-    this.endsWith = 0;
+    this.pauseTurns = 0;
+    this.batchEndIndex = 0;
   }
 }

@@ -21,14 +21,14 @@ interface Range {
 export async function readLog(log: DurableLog, consumer: Pick<LogConsumer<unknown>, 'appliedIndex' | 'membership'>) {
   const { appliedIndex } = consumer;
   const range = await finishInstall(log, appliedIndex);
-  refuseMismatch(range, log.opened, appliedIndex);
+  requireMatch(range, log.opened, appliedIndex);
   const known = knownConfiguration(log.opened, consumer);
   const cache = new LogCache(known.configuration);
   cache.beginAfter({ index: range.firstIndex - 1, term: range.previousTerm }, known.configuration);
   while (cache.lastIndex() < range.lastIndex) {
     const entries = (await log.read(cache.lastIndex() + 1, READ_BYTES)).map(fromLogEntry);
     if (entries.length === 0) throw new Error(`The log ends before entry ${range.lastIndex}.`);
-    cache.wrote({ hardState: null, entries });
+    cache.onWritten({ hardState: null, entries });
   }
   cache.boot({ ...log.opened.hardState, commit: appliedIndex }, known);
   return cache;
@@ -44,19 +44,19 @@ async function finishInstall(log: DurableLog, appliedIndex: number): Promise<Ran
   return { firstIndex: index + 1, previousTerm: term, lastIndex: keepsSuffix ? lastIndex : index };
 }
 
-function refuseMismatch({ firstIndex, lastIndex }: Range, { identity }: OpenedLog, appliedIndex: number): void {
-  const held =
+function requireMatch({ firstIndex, lastIndex }: Range, { identity }: OpenedLog, appliedIndex: number): void {
+  const positions =
     `The log has entries ${firstIndex} to ${lastIndex} (cluster ${identity.clusterId}) and the database has ` +
     `applied ${appliedIndex}`;
   if (appliedIndex > lastIndex) {
     throw new LogMismatch(
-      `The database is ahead of the log. ${held}. The log was lost, replaced or restored from an older backup. ` +
+      `The database is ahead of the log. ${positions}. The log was lost, replaced or restored from an older backup. ` +
         'Restore DATA_DIR and the database from the same point in time. Nothing was changed.',
     );
   }
   if (appliedIndex < firstIndex - 1) {
     throw new LogMismatch(
-      `The database is behind the log's first entry. ${held}, so the entries in between are missing. The ` +
+      `The database is behind the log's first entry. ${positions}, so the entries in between are missing. The ` +
         'database was emptied or restored from an older backup. Restore DATA_DIR and the database from the same ' +
         'point in time. Nothing was changed.',
     );

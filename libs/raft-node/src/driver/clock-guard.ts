@@ -5,7 +5,7 @@ import type { LeaderView } from './leader-view';
 const JUMP_MS = 2_000;
 
 /** Detects jumps of the wall clock relative to the monotonic clock. */
-export class ClockWatch {
+export class ClockJumpDetector {
   private offset: number;
 
   constructor(private readonly clock: Clock) {
@@ -21,14 +21,14 @@ export class ClockWatch {
   }
 }
 
-export interface ClockGuardParts {
+export interface ClockGuardOptions {
   readonly clock: Clock;
   readonly view: LeaderView;
   /** How long a leader tries to transfer leadership before it carries on with its own clock. */
-  readonly patienceMs: number;
+  readonly transferTimeoutMs: number;
   /** Whether there are other voters that could take over. */
-  readonly hasOthers: () => boolean;
-  readonly handOver: () => void;
+  readonly hasOtherVoters: () => boolean;
+  readonly transferLeadership: () => void;
   readonly warn: (message: string) => void;
 }
 
@@ -37,26 +37,26 @@ export interface ClockGuardParts {
  * clock did not, and timestamps no entries in the meantime. A single node can only log a warning.
  */
 export class ClockGuard {
-  private readonly watch: ClockWatch;
-  private doubtedUntil: number | undefined;
+  private readonly watch: ClockJumpDetector;
+  private distrustedUntil: number | undefined;
 
-  constructor(private readonly parts: ClockGuardParts) {
-    this.watch = new ClockWatch(parts.clock);
+  constructor(private readonly parts: ClockGuardOptions) {
+    this.watch = new ClockJumpDetector(parts.clock);
   }
 
   mayStamp(): boolean {
     this.check();
-    return this.doubtedUntil === undefined;
+    return this.distrustedUntil === undefined;
   }
 
   tick(): void {
     this.check();
-    if (this.doubtedUntil === undefined) return;
-    const { clock, view, handOver, warn } = this.parts;
-    if (!view.leads) this.doubtedUntil = undefined;
-    else if (clock.monotonic() < this.doubtedUntil) handOver();
+    if (this.distrustedUntil === undefined) return;
+    const { clock, view, transferLeadership, warn } = this.parts;
+    if (!view.leads) this.distrustedUntil = undefined;
+    else if (clock.monotonic() < this.distrustedUntil) transferLeadership();
     else {
-      this.doubtedUntil = undefined;
+      this.distrustedUntil = undefined;
       warn('No other node took over after the wall clock jumped, so this leader is continuing with the new time.');
     }
   }
@@ -64,11 +64,11 @@ export class ClockGuard {
   private check(): void {
     const jump = this.watch.measureJump();
     if (jump === 0) return;
-    const { clock, view, hasOthers, patienceMs, handOver, warn } = this.parts;
-    const handsOver = view.leads && hasOthers();
-    warn(`The wall clock jumped by ${Math.round(jump)} ms.${handsOver ? ' Transferring leadership.' : ''}`);
-    if (!handsOver) return;
-    this.doubtedUntil = clock.monotonic() + patienceMs;
-    handOver();
+    const { clock, view, hasOtherVoters, transferTimeoutMs, transferLeadership, warn } = this.parts;
+    const shouldTransfer = view.leads && hasOtherVoters();
+    warn(`The wall clock jumped by ${Math.round(jump)} ms.${shouldTransfer ? ' Transferring leadership.' : ''}`);
+    if (!shouldTransfer) return;
+    this.distrustedUntil = clock.monotonic() + transferTimeoutMs;
+    transferLeadership();
   }
 }

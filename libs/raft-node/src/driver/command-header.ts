@@ -7,7 +7,7 @@ import { logMemory } from './log-memory';
  */
 export const HEADER_BYTES = 20;
 
-const SPAN = 2 ** 32;
+const UINT32_RANGE = 2 ** 32;
 
 /** Maps each not yet proposed buffer from `proposalMemory` to its backing buffer, which has room for the header. */
 const prepared = new WeakMap<Uint8Array, Buffer>();
@@ -24,40 +24,40 @@ export function proposalMemory(length: number): Buffer {
 }
 
 /** Prepends the header to a proposal. The leader fills in the timestamp later. */
-export function withHeader(origin: number, count: number, data: Uint8Array): Buffer {
-  const own = prepared.get(data);
+export function withHeader(origin: number, sequence: number, data: Uint8Array): Buffer {
+  const preallocated = prepared.get(data);
   // If the same buffer is proposed again it must be copied, because each proposal needs its own header.
   prepared.delete(data);
-  const out = own ?? logMemory(HEADER_BYTES + data.byteLength);
+  const out = preallocated ?? logMemory(HEADER_BYTES + data.byteLength);
   out.fill(0, 0, 8);
   out.writeUIntLE(origin, 8, 6);
-  out.writeUIntLE(count, 14, 6);
-  if (own === undefined) out.set(data, HEADER_BYTES);
+  out.writeUIntLE(sequence, 14, 6);
+  if (preallocated === undefined) out.set(data, HEADER_BYTES);
   return out;
 }
 
 export function stamp(command: Buffer, at: number): void {
-  command.writeUInt32LE(at % SPAN, 0);
-  command.writeUInt32LE(Math.floor(at / SPAN), 4);
+  command.writeUInt32LE(at % UINT32_RANGE, 0);
+  command.writeUInt32LE(Math.floor(at / UINT32_RANGE), 4);
 }
 
 /** Reads individual bytes, because creating a view for each entry would take longer than everything else done here. */
 export function timeOf(command: Uint8Array): number {
-  return lowFour(command, 0) + lowFour(command, 4) * SPAN;
+  return readUint32(command, 0) + readUint32(command, 4) * UINT32_RANGE;
 }
 
 export function originOf(command: Uint8Array): number {
-  return lowFour(command, 8) + lowTwo(command, 12) * SPAN;
+  return readUint32(command, 8) + readUint16(command, 12) * UINT32_RANGE;
 }
 
-export function countOf(command: Uint8Array): number {
-  return lowFour(command, 14) + lowTwo(command, 18) * SPAN;
+export function sequenceOf(command: Uint8Array): number {
+  return readUint32(command, 14) + readUint16(command, 18) * UINT32_RANGE;
 }
 
-function lowFour(bytes: Uint8Array, at: number): number {
-  return lowTwo(bytes, at) + lowTwo(bytes, at + 2) * 2 ** 16;
+function readUint32(bytes: Uint8Array, at: number): number {
+  return readUint16(bytes, at) + readUint16(bytes, at + 2) * 2 ** 16;
 }
 
-function lowTwo(bytes: Uint8Array, at: number): number {
+function readUint16(bytes: Uint8Array, at: number): number {
   return bytes[at]! + bytes[at + 1]! * 2 ** 8;
 }

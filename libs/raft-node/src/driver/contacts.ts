@@ -12,7 +12,7 @@ export class Contacts {
   }
 
   /** Returns the milliseconds since the last contact, or null if there has been none. */
-  silence(member: MemberId): number | null {
+  msSinceContact(member: MemberId): number | null {
     const at = this.heardAt.get(member);
     return at === undefined ? null : Math.max(0, this.clock.monotonic() - at);
   }

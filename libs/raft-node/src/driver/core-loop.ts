@@ -13,7 +13,7 @@ export interface LoopWork {
  * syncs.
  */
 export class CoreLoop {
-  private asked = false;
+  private isScheduled = false;
   private ended = false;
 
   constructor(
@@ -23,8 +23,8 @@ export class CoreLoop {
 
   /** Schedules a turn to run after all events that are already pending in the event loop. */
   wake(): void {
-    if (this.asked || this.ended) return;
-    this.asked = true;
+    if (this.isScheduled || this.ended) return;
+    this.isScheduled = true;
     setImmediate(() => this.turn());
   }
 
@@ -40,7 +40,7 @@ export class CoreLoop {
   }
 
   turn(): void {
-    this.asked = false;
+    this.isScheduled = false;
     if (this.ended) return;
     try {
       this.work.gather();

@@ -16,14 +16,14 @@ export function encodeForwarded(commands: readonly Uint8Array[]): Buffer {
 }
 
 /** Copies the body, because the commands outlive the request's buffer in the log. */
-export function decodeForwarded(body: Uint8Array, least: number, most: number): Buffer[] {
+export function decodeForwarded(body: Uint8Array, minBytes: number, maxBytes: number): Buffer[] {
   const bytes = logMemory(body.byteLength);
   bytes.set(body);
   const commands: Buffer[] = [];
   for (let at = 0; at < bytes.length;) {
     const length = at + 4 <= bytes.length ? bytes.readUInt32LE(at) : 0;
     const end = at + 4 + length;
-    if (length < least || length > most || end > bytes.length)
+    if (length < minBytes || length > maxBytes || end > bytes.length)
       throw new RangeError('a forwarded proposal is malformed');
     commands.push(bytes.subarray(at + 4, end));
     at = end;
@@ -32,14 +32,14 @@ export function decodeForwarded(body: Uint8Array, least: number, most: number): 
   return commands;
 }
 
-export function encodePlace(index: number, term: number): Buffer {
+export function encodePosition(index: number, term: number): Buffer {
   const out = Buffer.alloc(16);
   out.writeBigUInt64LE(BigInt(index), 0);
   out.writeBigUInt64LE(BigInt(term), 8);
   return out;
 }
 
-export function decodePlace(body: Uint8Array): { readonly index: number; readonly term: number } {
+export function decodePosition(body: Uint8Array): { readonly index: number; readonly term: number } {
   const view = Buffer.from(body.buffer, body.byteOffset, body.byteLength);
   return { index: Number(view.readBigUInt64LE(0)), term: Number(view.readBigUInt64LE(8)) };
 }

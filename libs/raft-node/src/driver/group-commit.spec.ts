@@ -8,7 +8,7 @@ async function turns(): Promise<void> {
 describe('group commit on the leader', () => {
   it('batches proposals that arrive while a batch is in flight', async () => {
     const world = await aCluster(3);
-    await world.untilEqual();
+    await world.waitUntilInSync();
     const leader = world.leader!;
     const { sent } = world.network;
     const before = sent.append!;
@@ -26,10 +26,10 @@ describe('group commit on the leader', () => {
 
   it('pipelines several batches on a slow network', async () => {
     const world = await aCluster(3);
-    await world.untilEqual();
+    await world.waitUntilInSync();
     const leader = world.leader!;
     const { sent } = world.network;
-    world.network.swallows = (_from, _to, what) => what === 'append-response';
+    world.network.shouldDrop = (_from, _to, what) => what === 'append-response';
     const before = sent.append!;
     const first = leader.log.propose(bytes('first'));
     await turns();
@@ -38,7 +38,7 @@ describe('group commit on the leader', () => {
     expect(sent.append! - before).toBe(2);
     await world.clock.advance(20);
     expect(sent.append! - before).toBe(4);
-    world.network.swallows = () => false;
+    world.network.shouldDrop = () => false;
     await world.clock.settled(Promise.all([first, second]));
   });
 
@@ -69,11 +69,11 @@ describe('group commit on the leader', () => {
   it('sends the commit index promptly when no entries follow', async () => {
     const world = await aCluster(3);
     const { index } = await world.clock.settled(world.leader!.log.propose(bytes('the last')));
-    const began = world.clock.time;
+    const startedAt = world.clock.time;
     await world.clock.until('all have applied it', () =>
       world.nodes.every(({ consumer }) => consumer.appliedIndex === index),
     );
-    expect(world.clock.time - began).toBeLessThanOrEqual(5);
+    expect(world.clock.time - startedAt).toBeLessThanOrEqual(5);
   });
 
   it('limits the data in flight to an unresponsive member to what its connection can buffer', async () => {
@@ -81,7 +81,7 @@ describe('group commit on the leader', () => {
     const leader = world.leader!;
     const silent = world.followers()[0]!.nodeId;
     let sent = 0;
-    world.network.swallows = (from, to, what) => {
+    world.network.shouldDrop = (from, to, what) => {
       if (to === silent && what === 'append') sent += 1;
       return from === silent && what === 'append-response';
     };
@@ -94,20 +94,20 @@ describe('group commit on the leader', () => {
   it('catches a member up in chunks, so that other work runs in between', async () => {
     const world = await aCluster(3);
     const leader = world.leader!;
-    const [away] = world.followers();
-    world.network.isolate(away!.nodeId);
+    const [isolated] = world.followers();
+    world.network.isolate(isolated!.nodeId);
     for (let n = 0; n < 20; n += 1) {
       await world.clock.settled(
         Promise.all(Array.from({ length: 10 }, () => leader.log.propose(Buffer.alloc(8 << 10)))),
       );
     }
     let sent = 0;
-    world.network.swallows = (_from, to, what) => {
-      if (to === away!.nodeId && what === 'append') sent += 1;
+    world.network.shouldDrop = (_from, to, what) => {
+      if (to === isolated!.nodeId && what === 'append') sent += 1;
       return false;
     };
     world.network.heal();
-    await world.untilEqual();
+    await world.waitUntilInSync();
     expect(sent).toBeGreaterThanOrEqual(7);
   });
 });
@@ -115,7 +115,7 @@ describe('group commit on the leader', () => {
 describe('proposal forwarding on a follower', () => {
   it('batches proposals that arrive while a request is in flight', async () => {
     const world = await aCluster(3);
-    await world.untilEqual();
+    await world.waitUntilInSync();
     const [follower] = world.followers();
     const { sent } = world.network;
     const before = sent.propose ?? 0;
@@ -132,10 +132,10 @@ describe('proposal forwarding on a follower', () => {
 
   it('does not block on a request that gets no response', async () => {
     const world = await aCluster(3);
-    await world.untilEqual();
+    await world.waitUntilInSync();
     const [follower] = world.followers();
-    let swallowed = 0;
-    world.network.swallows = (_from, _to, what) => what === 'propose' && (swallowed += 1) === 1;
+    let dropped = 0;
+    world.network.shouldDrop = (_from, _to, what) => what === 'propose' && (dropped += 1) === 1;
     const lost = follower!.log.propose(bytes('lost in transit'));
     await turns();
     await world.clock.settled(follower!.log.propose(bytes('next')), 100);

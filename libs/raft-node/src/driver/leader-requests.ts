@@ -11,7 +11,7 @@ export type LeaderRequest =
   | { readonly method: 'change-membership'; readonly change: MembershipChange }
   | { readonly method: 'transfer-leadership'; readonly to: string | null };
 
-export interface LeaderRequestParts {
+export interface LeaderRequestContext {
   readonly view: LeaderView;
   readonly clock: Clock;
   readonly link: Pick<Transport, 'request'> | undefined;
@@ -19,10 +19,14 @@ export interface LeaderRequestParts {
   readonly serve: (request: LeaderRequest, deadlineMs: number) => Promise<void>;
 }
 
-const PAUSE_MS = 50;
+const RETRY_DELAY_MS = 50;
 
 /** Sends a request to the leader, which may be this node. Waits for a leader if there is none. */
-export async function askLeader(parts: LeaderRequestParts, request: LeaderRequest, deadlineMs: number): Promise<void> {
+export async function sendToLeader(
+  parts: LeaderRequestContext,
+  request: LeaderRequest,
+  deadlineMs: number,
+): Promise<void> {
   const { view, clock, link, serve } = parts;
   for (;;) {
     try {
@@ -32,14 +36,14 @@ export async function askLeader(parts: LeaderRequestParts, request: LeaderReques
     } catch (error) {
       if (!(error instanceof LogError) || error.code !== 'no-leader') throw error;
     }
-    if (clock.monotonic() + PAUSE_MS >= deadlineMs)
+    if (clock.monotonic() + RETRY_DELAY_MS >= deadlineMs)
       throw new LogError('no-leader', 'No leader accepted the request in time.');
-    await new Promise<void>((resolve) => clock.after(PAUSE_MS, resolve));
+    await new Promise<void>((resolve) => clock.after(RETRY_DELAY_MS, resolve));
   }
 }
 
 async function send(
-  { clock, link }: LeaderRequestParts,
+  { clock, link }: LeaderRequestContext,
   to: string,
   request: LeaderRequest,
   deadlineMs: number,
@@ -89,8 +93,8 @@ function isChange(value: unknown): value is MembershipChange {
   const change = value as { type?: unknown; changes?: unknown; transition?: unknown } | null;
   if (change?.type !== 'change' || !Array.isArray(change.changes)) return false;
   if (!['auto', 'joint'].includes(String(change.transition))) return false;
-  return change.changes.every((each: { type?: unknown; member?: unknown } | null) => {
-    const known = ['add-voter', 'add-learner', 'remove'].includes(String(each?.type));
-    return known && typeof each?.member === 'string' && each.member !== '';
+  return change.changes.every((item: { type?: unknown; member?: unknown } | null) => {
+    const known = ['add-voter', 'add-learner', 'remove'].includes(String(item?.type));
+    return known && typeof item?.member === 'string' && item.member !== '';
   });
 }

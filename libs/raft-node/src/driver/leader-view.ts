@@ -9,7 +9,7 @@ export class LeaderView {
   role: SoftState['role'] = 'follower';
   term = 0;
   /** The term in which the leader asked this member to take over (TimeoutNow). */
-  invitedIn: number | null = null;
+  transferTerm: number | null = null;
   /** How many times this member was elected other than through a leadership transfer. */
   takeovers = 0;
   private readonly listeners: ((now: Leadership) => void)[] = [];
@@ -26,7 +26,7 @@ export class LeaderView {
   update({ role, leader }: SoftState, term: number): boolean {
     const leads = role === 'leader';
     const changed = leads !== this.leads || leader !== this.leader || term !== this.term;
-    if (leads && !this.leads && this.invitedIn !== term - 1) this.takeovers += 1;
+    if (leads && !this.leads && this.transferTerm !== term - 1) this.takeovers += 1;
     [this.role, this.leads, this.leader, this.term] = [role, leads, leader, term];
     if (changed) for (const listener of this.listeners) listener({ leads, leaderId: this.leaderId, term });
     return changed;

@@ -17,7 +17,7 @@ export interface LogLimits {
   readonly keptEntries: number;
   readonly keptBytes: number;
   /** While a snapshot is being sent, the log retains the entries after it, up to this many bytes. */
-  readonly heldBytes: number;
+  readonly snapshotRetainedBytes: number;
   /** How long `stop` waits for a new leader and for pending proposals. */
   readonly stopMs: number;
 }
@@ -30,9 +30,9 @@ export const DEFAULT_LIMITS: LogLimits = {
   maxUnappliedBytes: 64 << 20,
   keptEntries: 65_536,
   keptBytes: 64 << 20,
-  heldBytes: 512 << 20,
+  snapshotRetainedBytes: 512 << 20,
   stopMs: 5_000,
 };
 
 /** Used when a caller sets no deadline. */
-export const DEFAULT_WAIT_MS = 10_000;
+export const DEFAULT_TIMEOUT_MS = 10_000;

@@ -1,7 +1,7 @@
 import { entrySize, MemoryStorage } from '@config-guardian/raft';
 import type { Configuration, Entry, InitialState, LogStorage, Position, Ready, Snapshot } from '@config-guardian/raft';
 
-const nothing = new Uint8Array(0);
+const noData = new Uint8Array(0);
 const SLACK = 17 / 16;
 const CHUNK = 1024;
 
@@ -17,7 +17,7 @@ export interface CacheLimits {
 export class LogCache implements LogStorage {
   private readonly memory: MemoryStorage;
   /** Returns a snapshot for a member that needs one. */
-  giveSnapshot: () => Snapshot | null = () => null;
+  snapshotProvider: () => Snapshot | null = () => null;
   bytes = 0;
   /** The size of the entries that the consumer has not applied yet. */
   unappliedBytes = 0;
@@ -28,7 +28,7 @@ export class LogCache implements LogStorage {
 
   /** Makes the log start after `base`. Only for startup. */
   beginAfter(base: Position, configuration: Configuration): void {
-    if (base.index > 0) this.memory.install({ ...base, configuration, data: nothing });
+    if (base.index > 0) this.memory.install({ ...base, configuration, data: noData });
   }
 
   /**
@@ -36,7 +36,7 @@ export class LogCache implements LogStorage {
    * configuration.
    */
   boot(hardState: InitialState['hardState'], known: Position & { readonly configuration: Configuration }): void {
-    this.memory.keepSnapshot({ ...known, data: nothing });
+    this.memory.keepSnapshot({ ...known, data: noData });
     this.memory.setHardState(hardState);
     const { commit: applied } = hardState;
     if (applied >= this.firstIndex()) this.onApplied(this.entries(this.firstIndex(), applied + 1, Infinity));
@@ -63,11 +63,11 @@ export class LogCache implements LogStorage {
   }
 
   snapshot(): Snapshot | null {
-    return this.giveSnapshot();
+    return this.snapshotProvider();
   }
 
   /** Called when one of the core's writes is durable. */
-  wrote({ hardState, entries }: Pick<Ready, 'hardState' | 'entries'>): void {
+  onWritten({ hardState, entries }: Pick<Ready, 'hardState' | 'entries'>): void {
     if (hardState !== null) this.memory.setHardState(hardState);
     const first = entries[0]?.index;
     if (first === undefined) return;
@@ -78,23 +78,23 @@ export class LogCache implements LogStorage {
   }
 
   onInstalled(snapshot: Snapshot): void {
-    this.memory.install({ ...snapshot, data: nothing });
-    this.bytes = weightOf(this.memory.entries(this.firstIndex(), this.lastIndex() + 1, Infinity));
+    this.memory.install({ ...snapshot, data: noData });
+    this.bytes = totalSize(this.memory.entries(this.firstIndex(), this.lastIndex() + 1, Infinity));
     this.unappliedBytes = this.bytes;
   }
 
   onApplied(entries: readonly Entry[]): void {
-    this.unappliedBytes -= weightOf(entries);
+    this.unappliedBytes -= totalSize(entries);
   }
 
   /**
    * Returns the index up to which the log should be compacted, at most `upTo`, or undefined if it should not be. The
    * limits may be exceeded by 1/16, because the cost of a compaction is proportional to what remains.
    */
-  cutWithin({ keptEntries, keptBytes }: CacheLimits, upTo: number): number | undefined {
+  compactionIndex({ keptEntries, keptBytes }: CacheLimits, upTo: number): number | undefined {
     const [first, last] = [this.firstIndex(), Math.min(upTo, this.lastIndex())];
-    const over = this.lastIndex() - first + 1 > keptEntries * SLACK || this.bytes > keptBytes * SLACK;
-    if (!over || last < first) return undefined;
+    const isOverLimit = this.lastIndex() - first + 1 > keptEntries * SLACK || this.bytes > keptBytes * SLACK;
+    if (!isOverLimit || last < first) return undefined;
     let [index, bytes] = [first - 1, this.bytes];
     while (index < last) {
       for (const entry of this.memory.entries(index + 1, Math.min(index + CHUNK, last) + 1, Infinity)) {
@@ -110,20 +110,20 @@ export class LogCache implements LogStorage {
    * Discards all entries up to `index`. `consumer` is the consumer's applied position, which is at least `index`, and
    * its configuration.
    */
-  cut(index: number, consumer: Position & { readonly configuration: Configuration }): void {
-    this.bytes -= weightOf(this.memory.entries(this.firstIndex(), index + 1, Infinity));
-    this.memory.keepSnapshot({ ...consumer, data: nothing });
+  compact(index: number, consumer: Position & { readonly configuration: Configuration }): void {
+    this.bytes -= totalSize(this.memory.entries(this.firstIndex(), index + 1, Infinity));
+    this.memory.keepSnapshot({ ...consumer, data: noData });
     this.memory.compact(index);
   }
 
   /** Updates both totals, because entries that are being written or overwritten have never been applied. */
   private countSize(entries: readonly Entry[], sign: 1 | -1): void {
-    const weight = sign * weightOf(entries);
-    this.bytes += weight;
-    this.unappliedBytes += weight;
+    const delta = sign * totalSize(entries);
+    this.bytes += delta;
+    this.unappliedBytes += delta;
   }
 }
 
-function weightOf(entries: readonly Entry[]): number {
+function totalSize(entries: readonly Entry[]): number {
   return entries.reduce((sum, entry) => sum + entrySize(entry), 0);
 }

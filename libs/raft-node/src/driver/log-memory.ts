@@ -5,7 +5,7 @@ import type { Entry, Message } from '@config-guardian/raft';
  * `Buffer`'s shared pool, each command would also retain unrelated short-lived data.
  */
 export function logMemory(length: number): Buffer {
-  if (length > LONG_BYTES) return Buffer.allocUnsafeSlow(length);
+  if (length > LARGE_COMMAND_BYTES) return Buffer.allocUnsafeSlow(length);
   if (used + length > slab.length) {
     slab = Buffer.allocUnsafeSlow(SLAB_BYTES);
     used = 0;
@@ -20,11 +20,11 @@ export function logMemory(length: number): Buffer {
  */
 export function inLogMemory(message: Message): Message {
   if (message.type !== 'append' || message.entries.length === 0) return message;
-  return { ...message, entries: message.entries.map(copied) };
+  return { ...message, entries: message.entries.map(copyEntry) };
 }
 
-function copied(entry: Entry): Entry {
-  if (entry.type !== 'command' || entry.data.length > LONG_BYTES) return entry;
+function copyEntry(entry: Entry): Entry {
+  if (entry.type !== 'command' || entry.data.length > LARGE_COMMAND_BYTES) return entry;
   const data = logMemory(entry.data.length);
   data.set(entry.data);
   return { ...entry, data };
@@ -32,6 +32,6 @@ function copied(entry: Entry): Entry {
 
 const SLAB_BYTES = 256 << 10;
 /** Larger commands get their own allocation. Received ones are not copied, because they fill most of their buffer. */
-const LONG_BYTES = SLAB_BYTES / 8;
+const LARGE_COMMAND_BYTES = SLAB_BYTES / 8;
 let slab = Buffer.alloc(0);
 let used = 0;

@@ -10,7 +10,7 @@ export type InstallState = (snapshot: Snapshot) => Promise<void>;
 
 export type ObserveWrite = (entries: readonly LogEntry[]) => () => void;
 
-export interface WriterParts {
+export interface LogWriterOptions {
   readonly log: DurableLog;
   readonly cache: LogCache;
   readonly maxWriteBytes: number;
@@ -31,8 +31,8 @@ export class LogWriter {
   private ended = false;
 
   constructor(
-    private readonly parts: WriterParts,
-    private promised: HardState,
+    private readonly parts: LogWriterOptions,
+    private persistedState: HardState,
   ) {}
 
   add(ready: Ready): void {
@@ -65,7 +65,7 @@ export class LogWriter {
     if (first!.snapshot !== null) await this.install(first!, first!.snapshot);
     else await this.write(this.stepsOf(work));
     if (this.ended) return;
-    for (const ready of work) cache.wrote(ready);
+    for (const ready of work) cache.onWritten(ready);
     onPersisted(work.at(-1)!.receipt!);
   }
 
@@ -83,7 +83,7 @@ export class LogWriter {
   private nextWrites(): Ready[] {
     let [count, bytes] = [0, 0];
     for (const { snapshot, entries } of this.waiting) {
-      bytes += weightOf(entries);
+      bytes += totalSize(entries);
       if (count > 0 && (snapshot !== null || bytes > this.parts.maxWriteBytes)) break;
       count += 1;
       if (snapshot !== null) break;
@@ -98,8 +98,8 @@ export class LogWriter {
   private async install({ hardState, entries }: Ready, snapshot: Snapshot): Promise<void> {
     const { log, cache, install } = this.parts;
     const { index, term, configuration } = snapshot;
-    const promise = hardState === null ? null : this.newPromise(hardState);
-    if (promise !== null) await log.write([{ hardState: promise, entries: [] }]);
+    const changed = hardState === null ? null : this.changedHardState(hardState);
+    if (changed !== null) await log.write([{ hardState: changed, entries: [] }]);
     await log.beginInstall({ index, term, configuration: encodeConfiguration(configuration) });
     await install(snapshot);
     await log.endInstall(index, term);
@@ -111,11 +111,11 @@ export class LogWriter {
   private stepsOf(work: readonly Ready[]): LogWrite[] {
     const steps: { readonly hardState: LogWrite['hardState']; readonly entries: LogEntry[] }[] = [];
     for (const { hardState, entries } of work) {
-      const promise = hardState === null ? null : this.newPromise(hardState);
+      const changed = hardState === null ? null : this.changedHardState(hardState);
       const last = steps.at(-1);
       const follows = entries.length === 0 || last?.entries.at(-1)?.index === entries[0]!.index - 1;
-      if (last === undefined || promise !== null || !follows) {
-        steps.push({ hardState: promise, entries: entries.map(toLogEntry) });
+      if (last === undefined || changed !== null || !follows) {
+        steps.push({ hardState: changed, entries: entries.map(toLogEntry) });
       } else for (const entry of entries) last.entries.push(toLogEntry(entry));
     }
     return steps;
@@ -125,12 +125,12 @@ export class LogWriter {
    * Returns the hard state only if the term or vote changed. The commit index changes constantly and need not be
    * durable.
    */
-  private newPromise({ term, vote }: HardState): HardState | null {
-    if (term === this.promised.term && vote === this.promised.vote) return null;
-    return (this.promised = { term, vote });
+  private changedHardState({ term, vote }: HardState): HardState | null {
+    if (term === this.persistedState.term && vote === this.persistedState.vote) return null;
+    return (this.persistedState = { term, vote });
   }
 }
 
-function weightOf(entries: readonly Entry[]): number {
+function totalSize(entries: readonly Entry[]): number {
   return entries.reduce((sum, entry) => sum + entrySize(entry), 0);
 }

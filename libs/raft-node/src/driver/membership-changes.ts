@@ -2,20 +2,20 @@ import { isJoint } from '@config-guardian/raft';
 import type { Entry, MembershipChange, RawNode, RefusalReason } from '@config-guardian/raft';
 import { LogError } from '../replicated-log';
 
-interface Waiting {
+interface PendingChange {
   readonly change: MembershipChange;
   readonly deadlineMs: number;
-  place: { readonly index: number; readonly term: number } | null;
+  position: { readonly index: number; readonly term: number } | null;
   readonly resolve: () => void;
   readonly reject: (error: LogError) => void;
 }
 
 /** Transient rejections, after which the change is retried until its deadline. */
-const passing = new Set<RefusalReason>(['term-not-committed', 'transferring']);
+const transientReasons = new Set<RefusalReason>(['term-not-committed', 'transferring']);
 
 /** Handles membership change requests on the leader. */
 export class MembershipChanges {
-  private waiting: Waiting[] = [];
+  private waiting: PendingChange[] = [];
 
   constructor(
     private readonly node: RawNode,
@@ -24,69 +24,69 @@ export class MembershipChanges {
 
   change(change: MembershipChange, deadlineMs: number): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.waiting.push({ change, deadlineMs, place: null, resolve, reject });
+      this.waiting.push({ change, deadlineMs, position: null, resolve, reject });
       this.wake();
     });
   }
 
   gather(): void {
-    for (const each of [...this.waiting]) {
-      if (each.place !== null) continue;
-      const placed = this.node.proposeConfChange(each.change);
-      if (placed.ok) each.place = placed;
-      else if (!passing.has(placed.reason)) this.settle(each, refusal(placed.reason));
+    for (const pending of [...this.waiting]) {
+      if (pending.position !== null) continue;
+      const proposal = this.node.proposeConfChange(pending.change);
+      if (proposal.ok) pending.position = proposal;
+      else if (!transientReasons.has(proposal.reason)) this.settle(pending, toLogError(proposal.reason));
     }
   }
 
   onApplied(entries: readonly Entry[]): void {
     if (this.waiting.length === 0) return;
     for (const entry of entries) {
-      for (const each of [...this.waiting]) {
-        const { place } = each;
-        if (place === null) continue;
-        if (entry.term > place.term) this.settle(each, lost);
-        else if (entry.index >= place.index && entry.type === 'configuration') this.onCommitted(each, entry);
+      for (const pending of [...this.waiting]) {
+        const { position } = pending;
+        if (position === null) continue;
+        if (entry.term > position.term) this.settle(pending, leadershipLostError);
+        else if (entry.index >= position.index && entry.type === 'configuration') this.onCommitted(pending, entry);
       }
     }
   }
 
   expire(now: number): void {
-    for (const each of [...this.waiting]) {
-      if (now < each.deadlineMs) continue;
-      if (each.place === null)
-        this.settle(each, new LogError('no-leader', 'The leader could not start the change in time.'));
+    for (const pending of [...this.waiting]) {
+      if (now < pending.deadlineMs) continue;
+      if (pending.position === null)
+        this.settle(pending, new LogError('no-leader', 'The leader could not start the change in time.'));
       else
         this.settle(
-          each,
+          pending,
           new LogError('outcome-unknown', 'The change was not confirmed as committed before the deadline.'),
         );
     }
-    if (this.waiting.some(({ place }) => place === null)) this.wake();
+    if (this.waiting.some(({ position }) => position === null)) this.wake();
   }
 
   end(error: LogError): void {
-    for (const each of [...this.waiting]) this.settle(each, error);
+    for (const pending of [...this.waiting]) this.settle(pending, error);
   }
 
   /** A joint configuration is only the first half of a change. */
-  private onCommitted(each: Waiting, { configuration }: Entry & { readonly type: 'configuration' }): void {
-    if (!isJoint(configuration)) this.settle(each, undefined);
+  private onCommitted(pending: PendingChange, { configuration }: Entry & { readonly type: 'configuration' }): void {
+    if (!isJoint(configuration)) this.settle(pending, undefined);
   }
 
-  private settle(each: Waiting, error: LogError | undefined): void {
-    this.waiting = this.waiting.filter((other) => other !== each);
-    if (error === undefined) each.resolve();
-    else each.reject(error);
+  private settle(pending: PendingChange, error: LogError | undefined): void {
+    this.waiting = this.waiting.filter((other) => other !== pending);
+    if (error === undefined) pending.resolve();
+    else pending.reject(error);
   }
 }
 
 /** The next leader may or may not complete the change. */
-const lost = new LogError(
+const leadershipLostError = new LogError(
   'outcome-unknown',
   'Leadership changed while the change was in progress. Check the member list.',
 );
 
-function refusal(reason: RefusalReason): LogError {
+function toLogError(reason: RefusalReason): LogError {
   if (reason === 'not-leader') return new LogError('no-leader', 'Leadership changed.', reason);
   return new LogError('refused', `This membership change is not allowed: ${reason}.`, reason);
 }

@@ -5,7 +5,7 @@ import { PeerError } from '../transport/transport';
 import { asPeerError, decodeRequest } from './leader-requests';
 import type { RunningMember } from './running-member';
 
-const done = new Uint8Array(0);
+const emptyResponse = new Uint8Array(0);
 
 /**
  * Handles messages and requests from peers. The transport has already authenticated them, so this checks only
@@ -35,17 +35,17 @@ export class PeerHandlers<Result> implements TransportHandlers {
     }
     switch (method) {
       case 'propose':
-        return running.proposing.takeForwarded(body);
+        return running.proposer.acceptForwarded(body);
       case 'change-membership':
       case 'transfer-leadership': {
         const { request, timeoutMs } = decodeRequest(method, body);
         await running.serve(request, running.now() + timeoutMs).catch((error: unknown) => {
           throw asPeerError(error);
         });
-        return done;
+        return emptyResponse;
       }
       default:
-        if (method.startsWith('snapshot/')) return running.traffic.serve(method, body, member);
+        if (method.startsWith('snapshot/')) return running.snapshotTransfers.serve(method, body, member);
         throw new PeerError('unknown-method', `This node does not support ${method}.`);
     }
   };

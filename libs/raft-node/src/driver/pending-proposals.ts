@@ -1,7 +1,7 @@
 import type { Proposed } from '../replicated-log';
 import { LogError } from '../replicated-log';
 import type { Entry } from '@config-guardian/raft';
-import { countOf, HEADER_BYTES, originOf, withHeader } from './command-header';
+import { sequenceOf, HEADER_BYTES, originOf, withHeader } from './command-header';
 import type { LogLimits } from './limits';
 
 /** The state of the current attempt. A sent proposal may be in the leader's log, and an appended one is in a log. */
@@ -17,16 +17,16 @@ export interface Pending<Result> {
   readonly resolve: (proposed: Proposed<Result>) => void;
   readonly reject: (error: LogError) => void;
   attempt: Attempt;
-  tries: number;
+  attempts: number;
   /** Whether an earlier attempt may be in a log. */
   mayBeLogged: boolean;
 }
 
 /** This node's proposals that have no result yet, identified by their command header. */
 export class PendingProposals<Result> {
-  private readonly byCount = new Map<number, Pending<Result>>();
+  private readonly bySequence = new Map<number, Pending<Result>>();
   private readonly origin: number;
-  private count = 0;
+  private sequence = 0;
   private bytes = 0;
   private nextDeadline = Infinity;
 
@@ -38,19 +38,19 @@ export class PendingProposals<Result> {
   }
 
   get size(): number {
-    return this.byCount.size;
+    return this.bySequence.size;
   }
 
   values(): Iterable<Pending<Result>> {
-    return this.byCount.values();
+    return this.bySequence.values();
   }
 
   has(pending: Pending<Result>): boolean {
-    return this.byCount.has(pending.count);
+    return this.bySequence.has(pending.count);
   }
 
   /** Returns the error with which to reject a proposal of this size, or undefined if it is within the limits. */
-  refusal(bytes: number): LogError | undefined {
+  checkLimits(bytes: number): LogError | undefined {
     const { maxEntryBytes, maxPending, maxPendingBytes } = this.limits;
     if (bytes > maxEntryBytes)
       return new LogError('too-large', `A proposal of ${bytes} bytes exceeds the limit of ${maxEntryBytes}.`);
@@ -61,20 +61,20 @@ export class PendingProposals<Result> {
   }
 
   add(data: Uint8Array, deadlineMs: number, settle: Pick<Pending<Result>, 'resolve' | 'reject'>): Pending<Result> {
-    const count = (this.count += 1);
-    const command = withHeader(this.origin, count, data);
+    const sequence = (this.sequence += 1);
+    const command = withHeader(this.origin, sequence, data);
     const attempt: Attempt = { state: 'waiting', notBefore: 0 };
     const pending: Pending<Result> = {
-      count,
+      count: sequence,
       command,
       deadlineMs,
       resolve: settle.resolve,
       reject: settle.reject,
       attempt,
-      tries: 0,
+      attempts: 0,
       mayBeLogged: false,
     };
-    this.byCount.set(count, pending);
+    this.bySequence.set(sequence, pending);
     this.bytes += data.byteLength;
     this.nextDeadline = Math.min(this.nextDeadline, deadlineMs);
     return pending;
@@ -83,16 +83,16 @@ export class PendingProposals<Result> {
   /** Called for each applied entry. If it is a pending proposal, resolves it, whichever attempt the entry came from. */
   settle(entry: Entry, result: Result): void {
     if (entry.type !== 'command') return;
-    if (this.byCount.size === 0 || originOf(entry.data) !== this.origin) return;
-    const pending = this.byCount.get(countOf(entry.data));
+    if (this.bySequence.size === 0 || originOf(entry.data) !== this.origin) return;
+    const pending = this.bySequence.get(sequenceOf(entry.data));
     if (pending === undefined) return;
-    this.forget(pending);
+    this.remove(pending);
     pending.resolve({ index: entry.index, term: entry.term, result });
   }
 
   reject(pending: Pending<Result>, error: LogError): void {
     if (!this.has(pending)) return;
-    this.forget(pending);
+    this.remove(pending);
     pending.reject(error);
   }
 
@@ -110,8 +110,8 @@ export class PendingProposals<Result> {
     for (const pending of this.values()) this.reject(pending, error(pending));
   }
 
-  private forget(pending: Pending<Result>): void {
-    this.byCount.delete(pending.count);
+  private remove(pending: Pending<Result>): void {
+    this.bySequence.delete(pending.count);
     this.bytes -= pending.command.byteLength - HEADER_BYTES;
   }
 }

@@ -1,7 +1,7 @@
 import type { RawNode, ReadState } from '@config-guardian/raft';
 import type { Clock } from '../clock';
 import { LogError } from '../replicated-log';
-import { DEFAULT_WAIT_MS } from './limits';
+import { DEFAULT_TIMEOUT_MS } from './limits';
 
 interface Waiter {
   readonly deadlineMs: number;
@@ -14,7 +14,7 @@ interface Waiter {
  */
 export class Reads {
   private waiting: Waiter[] = [];
-  private readonly asked = new Map<number, readonly Waiter[]>();
+  private readonly inFlight = new Map<number, readonly Waiter[]>();
   private nextDeadline = Infinity;
 
   constructor(
@@ -23,7 +23,7 @@ export class Reads {
     private readonly wake: () => void,
   ) {}
 
-  ask(deadlineMs = this.clock.monotonic() + DEFAULT_WAIT_MS): Promise<number> {
+  readIndex(deadlineMs = this.clock.monotonic() + DEFAULT_TIMEOUT_MS): Promise<number> {
     this.nextDeadline = Math.min(this.nextDeadline, deadlineMs);
     return new Promise((resolve, reject) => {
       this.waiting.push({ deadlineMs, resolve, reject });
@@ -33,13 +33,13 @@ export class Reads {
 
   gather(): void {
     if (this.waiting.length === 0) return;
-    const asked = this.node.readIndex();
-    if (!asked.ok) return;
-    this.asked.set(asked.id, this.waiting);
+    const request = this.node.readIndex();
+    if (!request.ok) return;
+    this.inFlight.set(request.id, this.waiting);
     this.waiting = [];
   }
 
-  onAnswers(states: readonly ReadState[], aborted: readonly number[]): void {
+  onResults(states: readonly ReadState[], aborted: readonly number[]): void {
     for (const { id, index } of states) for (const { resolve } of this.removeWaiters(id)) resolve(index);
     for (const id of aborted) this.waiting.push(...this.removeWaiters(id));
   }
@@ -47,25 +47,25 @@ export class Reads {
   expire(now: number): void {
     if (this.waiting.length > 0) this.wake();
     if (now < this.nextDeadline) return;
-    this.waiting = this.within(now, this.waiting);
-    for (const [id, waiters] of this.asked) this.asked.set(id, this.within(now, waiters));
-    const left = [...this.waiting, ...[...this.asked.values()].flat()];
-    this.nextDeadline = left.reduce((least, { deadlineMs }) => Math.min(least, deadlineMs), Infinity);
+    this.waiting = this.rejectExpired(now, this.waiting);
+    for (const [id, waiters] of this.inFlight) this.inFlight.set(id, this.rejectExpired(now, waiters));
+    const remaining = [...this.waiting, ...[...this.inFlight.values()].flat()];
+    this.nextDeadline = remaining.reduce((earliest, { deadlineMs }) => Math.min(earliest, deadlineMs), Infinity);
   }
 
   end(error: LogError): void {
-    for (const waiters of [this.waiting, ...this.asked.values()]) for (const { reject } of waiters) reject(error);
+    for (const waiters of [this.waiting, ...this.inFlight.values()]) for (const { reject } of waiters) reject(error);
     this.waiting = [];
-    this.asked.clear();
+    this.inFlight.clear();
   }
 
   private removeWaiters(id: number): readonly Waiter[] {
-    const waiters = this.asked.get(id) ?? [];
-    this.asked.delete(id);
+    const waiters = this.inFlight.get(id) ?? [];
+    this.inFlight.delete(id);
     return waiters;
   }
 
-  private within(now: number, waiters: readonly Waiter[]): Waiter[] {
+  private rejectExpired(now: number, waiters: readonly Waiter[]): Waiter[] {
     return waiters.filter(({ deadlineMs, reject }) => {
       if (deadlineMs > now) return true;
       reject(new LogError('no-leader', 'No leader could confirm its leadership in time.'));

@@ -11,7 +11,7 @@ import { ApplyQueue } from './apply-queue';
 import { ClockGuard } from './clock-guard';
 import { Contacts } from './contacts';
 import { CoreLoop } from './core-loop';
-import { CommitNews } from './commit-news';
+import { CommitNotifier } from './commit-notifier';
 import type { LeaderRequest } from './leader-requests';
 import type { LeaderView } from './leader-view';
 import type { LogLimits } from './limits';
@@ -20,18 +20,18 @@ import { inLogMemory } from './log-memory';
 import { LogWriter } from './log-writer';
 import type { ObserveWrite } from './log-writer';
 import { MembershipChanges } from './membership-changes';
-import { Proposing } from './proposing';
+import { Proposer } from './proposer';
 import { Reads } from './reads';
-import { SnapshotTraffic } from './snapshots/snapshot-traffic';
+import { SnapshotTransfers } from './snapshots/snapshot-transfers';
 import { Ticker, TICK_MS } from './ticker';
-import { Transfers } from './transfers';
+import { LeadershipTransfers } from './leadership-transfers';
 
 export interface Timing {
   readonly heartbeatMs: number;
   readonly electionMs: number;
 }
 
-export interface MemberParts<Result> {
+export interface MemberOptions<Result> {
   readonly member: MemberId;
   readonly log: DurableLog;
   readonly cache: LogCache;
@@ -65,23 +65,23 @@ const MESSAGE_BYTES = 256 << 10;
 export class RunningMember<Result> {
   readonly node: RawNode;
   readonly loop: CoreLoop;
-  readonly proposing: Proposing<Result>;
+  readonly proposer: Proposer<Result>;
   readonly reads: Reads;
   readonly changes: MembershipChanges;
-  readonly transfers: Transfers;
+  readonly transfers: LeadershipTransfers;
   readonly appliedIndex: Watermark;
   readonly contacts: Contacts;
-  readonly traffic: SnapshotTraffic;
+  readonly snapshotTransfers: SnapshotTransfers;
   private readonly writer: LogWriter;
-  private readonly news: CommitNews;
+  private readonly commitNotifier: CommitNotifier;
   private readonly gate: BatchGate;
   private readonly queue: ApplyQueue<Result>;
   private readonly ticker: Ticker;
   private readonly guard: ClockGuard;
   private released = 0;
-  private readonly bootedAt: number;
+  private readonly bootIndex: number;
 
-  constructor(private readonly parts: MemberParts<Result>) {
+  constructor(private readonly parts: MemberOptions<Result>) {
     const { member, log, cache, consumer, view, limits, clock, random, link, warn, fail } = parts;
     const electionTicks = Math.max(2, Math.round(parts.timing.electionMs / TICK_MS));
     const node = new RawNode({
@@ -104,24 +104,30 @@ export class RunningMember<Result> {
       clock,
       view,
       warn,
-      patienceMs: 3 * parts.timing.electionMs,
-      hasOthers: () => votersOf(node.status().configuration).length > 1,
-      handOver: () => void this.transfers.begin(null),
+      transferTimeoutMs: 3 * parts.timing.electionMs,
+      hasOtherVoters: () => votersOf(node.status().configuration).length > 1,
+      transferLeadership: () => void this.transfers.begin(null),
     });
     const mayStamp = (): boolean => this.guard.mayStamp();
-    this.proposing = new Proposing({ node, cache, view, limits, clock, random, link, mayStamp, wake });
+    this.proposer = new Proposer({ node, cache, view, limits, clock, random, link, mayStamp, wake });
     this.reads = new Reads(node, clock, wake);
     this.changes = new MembershipChanges(node, wake);
-    this.transfers = new Transfers(node, view, wake);
+    this.transfers = new LeadershipTransfers(node, view, wake);
     const { snapshotsDirectory: directory } = parts;
-    const durableIndex = (): number => Math.max(this.released, this.bootedAt);
+    const durableIndex = (): number => Math.max(this.released, this.bootIndex);
     const shared = { node, cache, consumer, clock, link, warn };
-    this.bootedAt = consumer.appliedIndex;
-    this.traffic = new SnapshotTraffic({ ...shared, directory, durableIndex, nodeId: nodeOf(member), loop: this.loop });
+    this.bootIndex = consumer.appliedIndex;
+    this.snapshotTransfers = new SnapshotTransfers({
+      ...shared,
+      directory,
+      durableIndex,
+      nodeId: nodeOf(member),
+      loop: this.loop,
+    });
     const onPersisted: LogWriter['parts']['onPersisted'] = (receipt) => {
       this.node.markPersisted(receipt);
       this.loop.turn();
-      this.traffic.onSettled();
+      this.snapshotTransfers.onPersisted();
     };
     const { maxWriteBytes } = limits;
     const install = (snapshot: Snapshot): Promise<void> => this.install(snapshot);
@@ -131,9 +137,9 @@ export class RunningMember<Result> {
       log.opened.hardState,
     );
     this.gate = new BatchGate(clock);
-    this.news = new CommitNews({
+    this.commitNotifier = new CommitNotifier({
       send: (message) => link?.send(message),
-      isAppendComing: () => this.proposing.isWaiting && this.isHeldByBatch,
+      isAppendComing: () => this.proposer.isWaiting && this.isWaitingForBatch,
     });
     this.queue = new ApplyQueue({ consumer, fail, onApplied: (...done) => this.onApplied(...done) });
     // After a process pause, received messages must be read before a timeout can fire, because the peers may not have
@@ -148,11 +154,11 @@ export class RunningMember<Result> {
   }
 
   get isIdle(): boolean {
-    return this.proposing.pending.size === 0 && this.queue.isIdle;
+    return this.proposer.pending.size === 0 && this.queue.isIdle;
   }
 
   async start(): Promise<void> {
-    await this.traffic.begin();
+    await this.snapshotTransfers.begin();
     this.ticker.start();
     this.loop.change(() => {
       if (this.isAlone) this.node.campaign();
@@ -163,10 +169,10 @@ export class RunningMember<Result> {
     this.contacts.record(message.from);
     const { cache, limits } = this.parts;
     // This member's consumer cannot keep up. The leader sees a slow follower and resends the entries later.
-    const tooMuch = message.type === 'append' && message.entries.length > 0;
-    if (tooMuch && cache.unappliedBytes > 2 * limits.maxUnappliedBytes) return;
-    if (message.type === 'snapshot') return this.traffic.receive(message);
-    if (message.type === 'timeout-now') this.parts.view.invitedIn = message.term;
+    const hasEntries = message.type === 'append' && message.entries.length > 0;
+    if (hasEntries && cache.unappliedBytes > 2 * limits.maxUnappliedBytes) return;
+    if (message.type === 'snapshot') return this.snapshotTransfers.receive(message);
+    if (message.type === 'timeout-now') this.parts.view.transferTerm = message.term;
     this.loop.change(() => this.node.step(inLogMemory(message)));
   }
 
@@ -201,13 +207,13 @@ export class RunningMember<Result> {
     const { cache, log, limits, fail } = this.parts;
     const applied = this.appliedIndex.value;
     this.released = Math.max(this.released, Math.min(index, applied));
-    const held = cache.bytes > limits.heldBytes ? Infinity : this.traffic.heldIndex;
-    const cut = cache.cutWithin(limits, Math.min(this.released, held));
+    const retainFrom = cache.bytes > limits.snapshotRetainedBytes ? Infinity : this.snapshotTransfers.retainedIndex;
+    const compactTo = cache.compactionIndex(limits, Math.min(this.released, retainFrom));
     const configuration = this.node.configurationAt(applied);
     const term = cache.term(applied);
-    if (cut === undefined || configuration === undefined || term === undefined) return;
-    cache.cut(cut, { index: applied, term, configuration });
-    log.cutPrefix(cut).catch(fail);
+    if (compactTo === undefined || configuration === undefined || term === undefined) return;
+    cache.compact(compactTo, { index: applied, term, configuration });
+    log.cutPrefix(compactTo).catch(fail);
   }
 
   /** Resolves when all writes in progress are on disk. */
@@ -219,21 +225,21 @@ export class RunningMember<Result> {
     this.ticker.stop();
     this.loop.end();
     this.writer.end();
-    this.news.drop();
+    this.commitNotifier.drop();
     this.queue.suspend();
-    this.traffic.end();
-    this.proposing.end(error);
+    this.snapshotTransfers.end();
+    this.proposer.end(error);
     for (const part of [this.reads, this.changes, this.transfers, this.appliedIndex]) part.end(error);
   }
 
   private gather(): void {
-    if (!this.isHeldByBatch) this.proposing.gather();
-    else if (this.gate.rest()) this.loop.wake();
+    if (!this.isWaitingForBatch) this.proposer.gather();
+    else if (this.gate.countPauseTurn()) this.loop.wake();
     this.reads.gather();
     this.changes.gather();
   }
 
-  private get isHeldByBatch(): boolean {
+  private get isWaitingForBatch(): boolean {
     return this.parts.view.leads && this.gate.isClosed;
   }
 
@@ -242,12 +248,12 @@ export class RunningMember<Result> {
     this.parts.assertHeld?.();
     const { softState, receipt, messages, committed, readStates, abortedReads } = ready;
     if (softState !== null || ready.hardState !== null) this.updateView(ready);
-    if (ready.snapshot !== null) this.traffic.handedOut();
+    if (ready.snapshot !== null) this.snapshotTransfers.onAccepted();
     if (receipt !== null) this.writer.add(ready);
     this.updateGate(ready);
     for (const message of messages) this.send(message);
     this.queue.add(committed);
-    if (readStates.length > 0 || abortedReads.length > 0) this.reads.onAnswers(readStates, abortedReads);
+    if (readStates.length > 0 || abortedReads.length > 0) this.reads.onResults(readStates, abortedReads);
   }
 
   private updateGate({ entries, hardState }: Ready): void {
@@ -255,7 +261,7 @@ export class RunningMember<Result> {
     if (last !== undefined) this.gate.begin(last.index);
     if (hardState === null) return;
     this.gate.commit(hardState.commit);
-    if (this.proposing.isWaiting) this.loop.wake();
+    if (this.proposer.isWaiting) this.loop.wake();
   }
 
   private updateView({ softState, hardState }: Ready): void {
@@ -263,20 +269,20 @@ export class RunningMember<Result> {
     const now = softState ?? { role: view.role, leader: view.leader };
     if (!view.update(now, hardState?.term ?? view.term)) return;
     this.gate.open();
-    this.proposing.onLeaderChange();
+    this.proposer.onLeaderChange();
     this.transfers.onLeaderChange();
   }
 
   private send(message: Message): void {
-    if (message.type === 'snapshot') this.traffic.send(message);
-    else this.news.send(message);
+    if (message.type === 'snapshot') this.snapshotTransfers.send(message);
+    else this.commitNotifier.send(message);
   }
 
   private onApplied(entries: readonly Entry[], results: readonly Result[]): void {
     const { index } = entries.at(-1)!;
     this.parts.cache.onApplied(entries);
     this.node.markApplied(index);
-    this.proposing.onApplied(entries, results);
+    this.proposer.onApplied(entries, results);
     this.changes.onApplied(entries);
     this.appliedIndex.raise(index);
     this.loop.wake();
@@ -285,21 +291,21 @@ export class RunningMember<Result> {
   /** Earlier entries are covered by the snapshot, and nothing else is applied until it is durable. */
   private async install(snapshot: Snapshot): Promise<void> {
     this.queue.suspend();
-    await this.traffic.install(snapshot);
+    await this.snapshotTransfers.install(snapshot);
     this.released = snapshot.index;
     this.appliedIndex.raise(snapshot.index);
-    this.proposing.onInstalled(snapshot);
+    this.proposer.onInstalled(snapshot);
     this.queue.resume();
   }
 
   private tick(count: number): void {
-    this.news.flush();
+    this.commitNotifier.flush();
     this.loop.change(() => {
       this.guard.tick();
       for (let ticks = 0; ticks < count; ticks += 1) this.node.tick();
       const now = this.parts.clock.monotonic();
-      this.traffic.tick(now);
-      for (const part of [this.proposing, this.reads, this.changes, this.transfers]) part.expire(now);
+      this.snapshotTransfers.tick(now);
+      for (const part of [this.proposer, this.reads, this.changes, this.transfers]) part.expire(now);
     });
   }
 }

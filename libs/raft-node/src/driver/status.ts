@@ -46,7 +46,7 @@ export function runningStatus<Result>(
     commitIndex: commit,
     appliedIndex: running.appliedIndex.value,
     installingIndex: null,
-    pendingProposals: running.proposing.pending.size,
+    pendingProposals: running.proposer.pending.size,
     takeovers: view.takeovers,
     voters: votersOf(configuration).map(nodeOf),
     learners: configuration.learners.map(nodeOf),
@@ -56,9 +56,9 @@ export function runningStatus<Result>(
 }
 
 /** Until a member has responded, `next` reflects where the log ended at the time of the election. */
-function missingOf({ match, next }: MemberStatus, { firstIndex, lastIndex }: Status): number {
-  const held = Math.max(match || next - 1, firstIndex - 1);
-  return Math.max(0, lastIndex - held);
+function countMissing({ match, next }: MemberStatus, { firstIndex, lastIndex }: Status): number {
+  const replicated = Math.max(match || next - 1, firstIndex - 1);
+  return Math.max(0, lastIndex - replicated);
 }
 
 function roleOf({ role, id, configuration }: Status): LogRole {
@@ -67,15 +67,15 @@ function roleOf({ role, id, configuration }: Status): LogRole {
 }
 
 function memberOf<Result>(member: string, status: Status, running: RunningMember<Result>): LogMember {
-  const progress = status.progress.find((one) => one.member === member);
-  const own = member === status.id;
+  const progress = status.progress.find((peer) => peer.member === member);
+  const isSelf = member === status.id;
   return {
     nodeId: nodeOf(member),
     member,
     role: isLearner(status.configuration, member) ? 'learner' : 'voter',
-    matchIndex: progress?.match ?? (own ? status.stableIndex : null),
-    missingEntries: progress ? missingOf(progress, status) : null,
-    lastContactMs: own ? 0 : running.contacts.silence(member),
+    matchIndex: progress?.match ?? (isSelf ? status.stableIndex : null),
+    missingEntries: progress ? countMissing(progress, status) : null,
+    lastContactMs: isSelf ? 0 : running.contacts.msSinceContact(member),
     state: progress?.state ?? null,
   };
 }

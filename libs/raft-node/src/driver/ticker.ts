@@ -13,7 +13,7 @@ export class Ticker {
 
   constructor(
     private readonly clock: Clock,
-    private readonly mostAtOnce: number,
+    private readonly maxTicksAtOnce: number,
     private readonly tick: (count: number) => void,
   ) {
     this.last = clock.monotonic();
@@ -30,10 +30,10 @@ export class Ticker {
 
   private schedule(): void {
     this.cancel = this.clock.after(TICK_MS, () => {
-      const passed = Math.floor((this.clock.monotonic() - this.last) / TICK_MS);
-      this.last += passed * TICK_MS;
+      const elapsedTicks = Math.floor((this.clock.monotonic() - this.last) / TICK_MS);
+      this.last += elapsedTicks * TICK_MS;
       this.schedule();
-      if (passed > 0) this.tick(Math.min(passed, this.mostAtOnce));
+      if (elapsedTicks > 0) this.tick(Math.min(elapsedTicks, this.maxTicksAtOnce));
     });
   }
 }

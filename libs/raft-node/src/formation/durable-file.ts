@@ -11,15 +11,15 @@ export class DurableFile<Content> {
   }
 
   write(content: Content): void {
-    const draft = `${this.path}.draft`;
-    const file = openSync(draft, 'w', 0o600);
+    const tempPath = `${this.path}.draft`;
+    const file = openSync(tempPath, 'w', 0o600);
     try {
       writeSync(file, JSON.stringify(content));
       fsyncSync(file);
     } finally {
       closeSync(file);
     }
-    renameSync(draft, this.path);
+    renameSync(tempPath, this.path);
     this.syncDirectory();
   }
 

@@ -13,19 +13,19 @@ export interface FormationPlan {
 }
 
 /** The values that a member's new log starts with. */
-export interface FirstLog {
+export interface InitialLog {
   readonly identity: LogIdentity;
   readonly configuration: Configuration;
   /** The index before the first entry. Defaults to 0. */
   readonly startIndex?: number;
 }
 
-export function newPlan(nodeIds: readonly string[], takeStartIndex = true): FormationPlan {
+export function newPlan(nodeIds: readonly string[], useStartIndex = true): FormationPlan {
   const clusterId = randomUUID();
   return {
     clusterId,
     incarnations: Object.fromEntries([...nodeIds].sort().map((nodeId) => [nodeId, randomUUID()])),
-    startIndex: takeStartIndex ? startIndexOf(clusterId) : 0,
+    startIndex: useStartIndex ? startIndexOf(clusterId) : 0,
   };
 }
 
@@ -33,7 +33,7 @@ export function membersOf({ incarnations }: FormationPlan): readonly MemberId[] 
   return Object.entries(incarnations).map(([nodeId, incarnation]) => memberId(nodeId, incarnation));
 }
 
-export function firstLogOf(plan: FormationPlan, nodeId: string): FirstLog {
+export function initialLogOf(plan: FormationPlan, nodeId: string): InitialLog {
   const incarnation = plan.incarnations[nodeId];
   if (incarnation === undefined) throw new Error(`${nodeId} is not a member of the cluster being formed`);
   return {
@@ -44,4 +44,4 @@ export function firstLogOf(plan: FormationPlan, nodeId: string): FirstLog {
 }
 
 /** Returns the initial log of a single-node cluster, which needs no agreement with peers. */
-export const loneMember = (nodeId: string): FirstLog => firstLogOf(newPlan([nodeId]), nodeId);
+export const singleNodeLog = (nodeId: string): InitialLog => initialLogOf(newPlan([nodeId]), nodeId);

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { memberId } from '@config-guardian/raft';
 import { eventually } from '../../../../test/support/eventually';
 import { PeerError } from '../transport/transport';
-import { Formation, FormationRefused } from './formation';
+import { Formation, FormationError } from './formation';
 import { decodeJson, encodeJson } from './formation-messages';
-import type { FirstLog } from './formation-plan';
+import type { InitialLog } from './formation-plan';
 import { membersOf } from './formation-plan';
 import { startIndexOf } from './start-index';
 
@@ -16,10 +16,10 @@ const peers = new Map(ids.map((id) => [id, `127.0.0.1:${id}`]));
 /** Nodes that call each other directly. A node can be down, and requests can be made to fail after a given number. */
 class Nodes {
   readonly root = mkdtempSync(join(tmpdir(), 'config-guardian-formation-'));
-  readonly answers = new Map<string, (method: string, body: Uint8Array) => Uint8Array>();
-  readonly logs = new Map<string, FirstLog>();
-  readonly told: string[] = [];
-  readonly over = new AbortController();
+  readonly handlers = new Map<string, (method: string, body: Uint8Array) => Uint8Array>();
+  readonly logs = new Map<string, InitialLog>();
+  readonly messages: string[] = [];
+  readonly shutdown = new AbortController();
   /** How many more requests are delivered before the network fails. Negative means no limit. */
   left = -1;
 
@@ -29,24 +29,29 @@ class Nodes {
   }
 
   formationIn(directory: string, nodeId: string, members: ReadonlyMap<string, string> = peers): Formation {
-    const formation = new Formation({ nodeId, peers: members, directory, log: (message) => this.told.push(message) });
-    this.answers.set(nodeId, (method, body) => formation.answer(method, body));
+    const formation = new Formation({
+      nodeId,
+      peers: members,
+      directory,
+      log: (message) => this.messages.push(message),
+    });
+    this.handlers.set(nodeId, (method, body) => formation.handleRequest(method, body));
     return formation;
   }
 
   /** Runs a node's formation and then marks the node as having a log. */
-  async run(nodeId: string, formation: Formation, signal = AbortSignal.timeout(120_000)): Promise<FirstLog> {
-    const first = await formation.run(this, AbortSignal.any([this.over.signal, signal]));
-    this.hasLog(nodeId, first);
+  async run(nodeId: string, formation: Formation, signal = AbortSignal.timeout(120_000)): Promise<InitialLog> {
+    const first = await formation.run(this, AbortSignal.any([this.shutdown.signal, signal]));
+    this.setLog(nodeId, first);
     formation.finish();
     return first;
   }
 
-  hasLog(nodeId: string, first: FirstLog): void {
+  setLog(nodeId: string, first: InitialLog): void {
     this.logs.set(nodeId, first);
     const { clusterId } = first.identity;
     const members = first.configuration.voters;
-    this.answers.set(nodeId, () => encodeJson({ state: 'formed', clusterId, members }));
+    this.handlers.set(nodeId, () => encodeJson({ state: 'formed', clusterId, members }));
   }
 
   setPeers(): void {
@@ -54,10 +59,10 @@ class Nodes {
   }
 
   request(nodeId: string, method: string, body: Uint8Array): Promise<Uint8Array> {
-    const answer = this.answers.get(nodeId);
-    if (!answer || this.left === 0) return Promise.reject(new PeerError('unreachable', `${nodeId} is down`));
+    const handler = this.handlers.get(nodeId);
+    if (!handler || this.left === 0) return Promise.reject(new PeerError('unreachable', `${nodeId} is down`));
     this.left -= 1;
-    return Promise.resolve().then(() => answer(method, body));
+    return Promise.resolve().then(() => handler(method, body));
   }
 }
 
@@ -65,7 +70,7 @@ describe('Formation', () => {
   let nodes: Nodes;
   beforeEach(() => (nodes = new Nodes()));
   afterEach(() => {
-    nodes.over.abort();
+    nodes.shutdown.abort();
     rmSync(nodes.root, { recursive: true });
   });
 
@@ -90,8 +95,10 @@ describe('Formation', () => {
   it('starts all logs at entry 1 if a peer runs release 0.1', async () => {
     const old = nodes.formation('node-3');
     const running = nodes.run('node-3', old);
-    nodes.answers.set('node-3', (method, body) => {
-      const { takesStartIndex: _, ...known } = decodeJson(old.answer(method, body)) as { takesStartIndex?: true };
+    nodes.handlers.set('node-3', (method, body) => {
+      const { takesStartIndex: _, ...known } = decodeJson(old.handleRequest(method, body)) as {
+        takesStartIndex?: true;
+      };
       return encodeJson(known);
     });
     const logs = await Promise.all([running, ...['node-1', 'node-2'].map((id) => nodes.run(id, nodes.formation(id)))]);
@@ -101,33 +108,33 @@ describe('Formation', () => {
   it('waits for every peer and logs which ones are missing', async () => {
     const waiting = nodes.run('node-1', nodes.formation('node-1'));
     const other = nodes.run('node-2', nodes.formation('node-2'));
-    await eventually(() => nodes.told.includes('waiting for node-3'));
+    await eventually(() => nodes.messages.includes('waiting for node-3'));
     expect(nodes.logs.size).toBe(0);
     await Promise.all([waiting, other, nodes.run('node-3', nodes.formation('node-3'))]);
   });
 
   it('rejects a node whose disk was wiped, without affecting the others', async () => {
     await Promise.all(ids.map((id) => nodes.run(id, nodes.formation(id))));
-    await expect(nodes.run('node-1', nodes.formation('node-1'))).rejects.toThrow(FormationRefused);
+    await expect(nodes.run('node-1', nodes.formation('node-1'))).rejects.toThrow(FormationError);
     await expect(nodes.run('node-3', nodes.formation('node-3'))).rejects.toThrow('must not vote again');
   });
 
   it('never forms two clusters, whenever the coordinator crashes, and resumes when it restarts', async () => {
-    for (let left = 0; left <= 6; left++) {
+    for (let deliveredRequests = 0; deliveredRequests <= 6; deliveredRequests++) {
       nodes = new Nodes();
       const directory = mkdtempSync(join(nodes.root, 'node-1-'));
-      const dying = new AbortController();
+      const crash = new AbortController();
       const others = ['node-2', 'node-3'].map((id) => nodes.run(id, nodes.formation(id), AbortSignal.timeout(120_000)));
-      nodes.left = left;
+      nodes.left = deliveredRequests;
       const formation = nodes.formationIn(directory, 'node-1');
-      const cut = formation.run(nodes, dying.signal).catch(() => undefined);
+      const interrupted = formation.run(nodes, crash.signal).catch(() => undefined);
       await new Promise((resolve) => setTimeout(resolve, 30));
-      dying.abort();
-      nodes.answers.delete('node-1');
-      await cut;
+      crash.abort();
+      nodes.handlers.delete('node-1');
+      await interrupted;
       nodes.left = -1;
-      const again = nodes.run('node-1', nodes.formationIn(directory, 'node-1'), AbortSignal.timeout(120_000));
-      const logs = await Promise.all([again, ...others]);
+      const restarted = nodes.run('node-1', nodes.formationIn(directory, 'node-1'), AbortSignal.timeout(120_000));
+      const logs = await Promise.all([restarted, ...others]);
       expect(new Set(logs.map(({ identity }) => identity.clusterId)).size).toBe(1);
       rmSync(nodes.root, { recursive: true });
     }
@@ -138,13 +145,13 @@ describe('Formation', () => {
     const directory = mkdtempSync(join(nodes.root, 'node-3-'));
     const promised = nodes.formationIn(directory, 'node-3');
     const plan = { clusterId: 'cluster-1', incarnations: { 'node-1': 'a', 'node-2': 'b', 'node-3': 'c' } };
-    promised.answer('formation/prepare', encodeJson(plan));
+    promised.handleRequest('formation/prepare', encodeJson(plan));
     const configuration = { voters: membersOf(plan), outgoing: [], learners: [], learnersNext: [], autoLeave: false };
     for (const [nodeId, incarnation] of [
       ['node-1', 'a'],
       ['node-2', 'b'],
     ] as const) {
-      nodes.hasLog(nodeId, { identity: { clusterId: 'cluster-1', nodeId, incarnation }, configuration });
+      nodes.setLog(nodeId, { identity: { clusterId: 'cluster-1', nodeId, incarnation }, configuration });
     }
     const { identity } = await nodes.run('node-3', nodes.formationIn(directory, 'node-3'));
     expect(identity).toEqual({ clusterId: 'cluster-1', nodeId: 'node-3', incarnation: 'c' });

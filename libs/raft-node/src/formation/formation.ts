@@ -6,8 +6,8 @@ import type { Transport } from '../transport/transport';
 import { DurableFile } from './durable-file';
 import type { FormationStatus } from './formation-messages';
 import { decodeJson, encodeJson, formationMethods } from './formation-messages';
-import type { FirstLog, FormationPlan } from './formation-plan';
-import { firstLogOf, newPlan } from './formation-plan';
+import type { InitialLog, FormationPlan } from './formation-plan';
+import { initialLogOf, newPlan } from './formation-plan';
 
 /** The part of the transport that formation uses. */
 type FormationTransport = Pick<Transport, 'request' | 'setPeers'>;
@@ -16,8 +16,8 @@ const retryMs = 250;
 const requestTimeoutMs = 2_000;
 
 /** This node must not form or join the cluster. The message says why and what to do. */
-export class FormationRefused extends Error {
-  override readonly name = 'FormationRefused';
+export class FormationError extends Error {
+  override readonly name = 'FormationError';
 }
 
 export interface FormationOptions {
@@ -43,18 +43,18 @@ export class Formation {
   }
 
   /** Resolves when this node may create its log. Call `finish` once the log exists. */
-  async run(transport: FormationTransport, signal: AbortSignal): Promise<FirstLog> {
+  async run(transport: FormationTransport, signal: AbortSignal): Promise<InitialLog> {
     const { nodeId, peers } = this.options;
     transport.setPeers(new Map([...peers].filter(([id]) => id !== nodeId)));
-    let told = '';
+    let lastLogged = '';
     for (;;) {
       signal.throwIfAborted();
       const plan = this.committed ?? (await this.attempt(transport));
-      if (plan) return firstLogOf(plan, nodeId);
+      if (plan) return initialLogOf(plan, nodeId);
       const waiting = this.missing.join(', ');
-      if (waiting !== told) {
+      if (waiting !== lastLogged) {
         this.options.log(waiting === '' ? 'all peers are reachable, forming the cluster' : `waiting for ${waiting}`);
-        told = waiting;
+        lastLogged = waiting;
       }
       await delay(retryMs, undefined, { signal });
     }
@@ -65,7 +65,7 @@ export class Formation {
   }
 
   /** Handles requests from peers while this node has no log. */
-  answer(method: string, body: Uint8Array): Uint8Array {
+  handleRequest(method: string, body: Uint8Array): Uint8Array {
     switch (method) {
       case formationMethods.status:
         return encodeJson(this.status());
@@ -107,15 +107,15 @@ export class Formation {
 
   private async attempt(transport: FormationTransport): Promise<FormationPlan | undefined> {
     const others = [...this.options.peers.keys()].filter((id) => id !== this.options.nodeId).sort();
-    const statuses = await Promise.all(others.map((id) => this.ask<FormationStatus>(transport, id, 'status', {})));
+    const statuses = await Promise.all(others.map((id) => this.request<FormationStatus>(transport, id, 'status', {})));
     this.missing = others.filter((_, at) => statuses[at] === undefined);
     for (const [at, status] of statuses.entries()) {
       if (status?.state === 'formed') return this.adopt(others[at] ?? '', status);
     }
-    const isFirst = others.every((id) => this.options.nodeId < id);
-    if (!isFirst || this.missing.length > 0) return undefined;
-    const takeStartIndex = statuses.every((status) => status && 'takesStartIndex' in status);
-    return this.lead(transport, others, takeStartIndex);
+    const isCoordinator = others.every((id) => this.options.nodeId < id);
+    if (!isCoordinator || this.missing.length > 0) return undefined;
+    const useStartIndex = statuses.every((status) => status && 'takesStartIndex' in status);
+    return this.coordinate(transport, others, useStartIndex);
   }
 
   /**
@@ -126,7 +126,7 @@ export class Formation {
     const plan = this.file.read();
     const own = plan === null ? '' : memberId(nodeId, plan.incarnations[nodeId] ?? '');
     if (plan?.clusterId === formed.clusterId && formed.members.includes(own)) return plan;
-    throw new FormationRefused(
+    throw new FormationError(
       `${peer} already belongs to cluster ${formed.clusterId}, but this node has no log: its disk was wiped, or ` +
         `it was never a member. The earlier votes of ${nodeId} are unknown, so it must not vote again. Remove ` +
         `${nodeId} from the cluster (DELETE /v1/cluster/members/{id}), then start it with a new NODE_ID and with ` +
@@ -134,32 +134,34 @@ export class Formation {
     );
   }
 
-  private async lead(
+  private async coordinate(
     transport: FormationTransport,
     others: readonly string[],
-    takeStartIndex: boolean,
+    useStartIndex: boolean,
   ): Promise<FormationPlan | undefined> {
-    const plan = this.file.read() ?? newPlan([...this.options.peers.keys()], takeStartIndex);
+    const plan = this.file.read() ?? newPlan([...this.options.peers.keys()], useStartIndex);
     this.file.write(plan);
-    const prepared = await Promise.all(others.map((id) => this.ask(transport, id, 'prepare', plan)));
-    if (prepared.some((answer) => answer === undefined)) return undefined;
+    const prepared = await Promise.all(others.map((id) => this.request(transport, id, 'prepare', plan)));
+    if (prepared.some((response) => response === undefined)) return undefined;
     // No other plan is possible from here on, because every disk has either this plan or a log.
-    await Promise.all(others.map((id) => this.ask(transport, id, 'commit', { clusterId: plan.clusterId })));
+    await Promise.all(others.map((id) => this.request(transport, id, 'commit', { clusterId: plan.clusterId })));
     return plan;
   }
 
-  private async ask<Answer>(
+  private async request<Response>(
     transport: FormationTransport,
     nodeId: string,
     method: keyof typeof formationMethods,
     body: unknown,
-  ): Promise<Answer | undefined> {
+  ): Promise<Response | undefined> {
     try {
       const timeout = { timeoutMs: requestTimeoutMs };
-      return decodeJson(await transport.request(nodeId, formationMethods[method], encodeJson(body), timeout)) as Answer;
+      return decodeJson(
+        await transport.request(nodeId, formationMethods[method], encodeJson(body), timeout),
+      ) as Response;
     } catch (error) {
       if (!(error instanceof PeerError)) throw error;
-      if (error.code === 'peers-differ') throw new FormationRefused(`${nodeId}: ${error.message}`);
+      if (error.code === 'peers-differ') throw new FormationError(`${nodeId}: ${error.message}`);
       return undefined;
     }
   }

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-const mostClusters = 4096;
+const maxClusters = 4096;
 
 /**
  * Returns the index before a new cluster's first log entry. It is far above the state that the cluster took over (0 for
@@ -9,7 +9,7 @@ const mostClusters = 4096;
  * so thousands can succeed one another.
  */
 export function startIndexOf(clusterId: string, takenOverIndex = 0): number {
-  const chance = createHash('sha256').update(clusterId).digest().readUIntBE(0, 6) / 2 ** 48;
-  const share = (Number.MAX_SAFE_INTEGER - takenOverIndex) / mostClusters;
-  return takenOverIndex + Math.floor(share * (1 + chance));
+  const fraction = createHash('sha256').update(clusterId).digest().readUIntBE(0, 6) / 2 ** 48;
+  const share = (Number.MAX_SAFE_INTEGER - takenOverIndex) / maxClusters;
+  return takenOverIndex + Math.floor(share * (1 + fraction));
 }

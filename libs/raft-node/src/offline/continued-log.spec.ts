@@ -10,7 +10,7 @@ import { writeContinuedLog } from './continued-log';
 import { StoppedLog } from './stopped-log';
 
 const identity = { clusterId: 'cluster-2', nodeId: 'node-1', incarnation: 'second' };
-const alone = configuration(['node-1#second']);
+const singleVoter = configuration(['node-1#second']);
 const command = (index: number, term = 7): LogEntry => ({
   index,
   term,
@@ -24,7 +24,7 @@ describe('writeContinuedLog', () => {
   afterEach(() => rmSync(directory, { recursive: true }));
 
   it("starts after the state's position, in the state's term", () => {
-    writeContinuedLog(directory, { identity, configuration: alone, after: { index: 1_000_000_041, term: 6 } });
+    writeContinuedLog(directory, { identity, configuration: singleVoter, after: { index: 1_000_000_041, term: 6 } });
     const log = WriteAheadLog.open(new RealFileSystem(), directory);
     expect(log.identity).toEqual(identity);
     expect([log.firstIndex, log.lastIndex, log.termAt(1_000_000_041)]).toEqual([1_000_000_042, 1_000_000_041, 6]);
@@ -35,7 +35,7 @@ describe('writeContinuedLog', () => {
 
   it('stores any number of entries and records their highest term', async () => {
     const entries = Array.from({ length: 2_500 }, (_, n) => command(42 + n, n < 2_000 ? 7 : 8));
-    writeContinuedLog(directory, { identity, configuration: alone, after: { index: 41, term: 6 }, entries });
+    writeContinuedLog(directory, { identity, configuration: singleVoter, after: { index: 41, term: 6 }, entries });
     const stopped = await StoppedLog.open(directory);
     expect([...stopped.after({ index: 41, term: 6 })]).toMatchObject(entries);
     expect([...stopped.after({ index: 2_040, term: 7 })]).toMatchObject(entries.slice(1_999));
@@ -46,7 +46,7 @@ describe('writeContinuedLog', () => {
   });
 
   it('can start at index 0', () => {
-    writeContinuedLog(directory, { identity, configuration: alone, after: { index: 0, term: 0 } });
+    writeContinuedLog(directory, { identity, configuration: singleVoter, after: { index: 0, term: 0 } });
     const log = WriteAheadLog.open(new RealFileSystem(), directory);
     expect([log.firstIndex, log.lastIndex]).toEqual([1, 0]);
     log.close();
@@ -55,7 +55,7 @@ describe('writeContinuedLog', () => {
   it('yields no entries after a position that is not in the log', async () => {
     writeContinuedLog(directory, {
       identity,
-      configuration: alone,
+      configuration: singleVoter,
       after: { index: 41, term: 6 },
       entries: [command(42), command(43)],
     });
@@ -66,7 +66,7 @@ describe('writeContinuedLog', () => {
   });
 
   it('cannot be read while a node has it open', async () => {
-    writeContinuedLog(directory, { identity, configuration: alone, after: { index: 1, term: 1 } });
+    writeContinuedLog(directory, { identity, configuration: singleVoter, after: { index: 1, term: 1 } });
     const unlock = await new RealFileSystem().lock(directory);
     await expect(StoppedLog.open(directory)).rejects.toThrow(DirectoryInUse);
     unlock();

@@ -16,7 +16,7 @@ export interface LogContinuation {
   readonly entries?: Iterable<LogEntry>;
 }
 
-const entriesInOneSync = 1_000;
+const entriesPerSync = 1_000;
 
 /** Durably writes such a log to an empty directory. Used by offline commands on a stopped node. */
 export function writeContinuedLog(
@@ -36,7 +36,7 @@ export function writeContinuedLog(
     let batch: LogEntry[] = [];
     for (const entry of entries) {
       batch.push(entry);
-      if (batch.length < entriesInOneSync) continue;
+      if (batch.length < entriesPerSync) continue;
       log.append(batch);
       log.sync();
       batch = [];

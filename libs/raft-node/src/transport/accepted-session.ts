@@ -6,8 +6,8 @@ import type { Agreement } from './handshake';
 import type { ConnectionLane } from './hello';
 import { decodeMessage } from './message-codec';
 import type { OutgoingFrame } from './outgoing-frame';
-import { Refusal } from './refusal';
-import { answerFrame, controlFrame, failureFrame, readRequest } from './request-frames';
+import { ConnectionRejection } from './connection-rejection';
+import { responseFrame, controlFrame, failureFrame, readRequest } from './request-frames';
 import { AuthenticatedConnection } from './authenticated-connection';
 import type { TransportCounters } from './transport-counters';
 import type { TransportLimits } from './transport-limits';
@@ -20,8 +20,8 @@ export class AcceptedSession {
   readonly from: MemberId;
   readonly lane: ConnectionLane;
   private readonly to: MemberId;
-  private readonly takesMessages: boolean;
-  private answering = 0;
+  private readonly acceptsMessages: boolean;
+  private requestsInFlight = 0;
   private retired = false;
 
   constructor(
@@ -36,7 +36,7 @@ export class AcceptedSession {
     this.from = memberId(agreement.peer.nodeId, agreement.peer.incarnation);
     this.to = memberId(agreement.own.nodeId, agreement.own.incarnation);
     this.lane = agreement.lane;
-    this.takesMessages = agreement.sameCluster && agreement.lane === 'messages';
+    this.acceptsMessages = agreement.sameCluster && agreement.lane === 'messages';
     this.connection = new AuthenticatedConnection(socket, agreement, limits, counters, {
       onFrame: (type, payload) => this.onFrame(type, payload),
       onTick: () => undefined,
@@ -47,7 +47,7 @@ export class AcceptedSession {
   /** Closes the connection once the requests in flight have been answered. The peer then reconnects. */
   retire(): void {
     this.retired = true;
-    if (this.answering === 0) this.connection.end('replaced');
+    if (this.requestsInFlight === 0) this.connection.end('replaced');
   }
 
   end(reason: string): void {
@@ -61,34 +61,34 @@ export class AcceptedSession {
   private onFrame(type: number, payload: Buffer): void {
     switch (type) {
       case FRAME.message:
-        if (!this.takesMessages)
-          throw new Refusal('cluster', 'received a message on a connection that does not carry messages');
+        if (!this.acceptsMessages)
+          throw new ConnectionRejection('cluster', 'received a message on a connection that does not carry messages');
         return this.handlers.onMessage(decodeMessage(payload, this.from, this.to), this.peer);
       case FRAME.request:
-        return this.answer(readRequest(payload));
+        return this.handleRequest(readRequest(payload));
       case FRAME.ping:
         return this.connection.push(controlFrame(FRAME.pong));
       default:
-        throw new Refusal('protocol', `unexpected frame type ${type} on an inbound connection`);
+        throw new ConnectionRejection('protocol', `unexpected frame type ${type} on an inbound connection`);
     }
   }
 
-  private answer({ id, method, body }: ReturnType<typeof readRequest>): void {
-    if (this.answering >= this.limits.requestsInFlight) {
+  private handleRequest({ id, method, body }: ReturnType<typeof readRequest>): void {
+    if (this.requestsInFlight >= this.limits.requestsInFlight) {
       this.connection.push(failureFrame(id, 'overloaded', 'too many requests in flight'));
       return;
     }
-    this.answering += 1;
-    void this.outcome(id, method, body).then((frame) => {
-      this.answering -= 1;
+    this.requestsInFlight += 1;
+    void this.buildResponse(id, method, body).then((frame) => {
+      this.requestsInFlight -= 1;
       this.connection.push(frame);
       if (this.retired) this.retire();
     });
   }
 
-  private async outcome(id: number, method: string, body: Buffer): Promise<OutgoingFrame> {
+  private async buildResponse(id: number, method: string, body: Buffer): Promise<OutgoingFrame> {
     try {
-      const frame = answerFrame(id, await this.handlers.onRequest(method, body, this.peer));
+      const frame = responseFrame(id, await this.handlers.onRequest(method, body, this.peer));
       if (frame.bound <= this.limits.frameBytes) return frame;
       return failureFrame(id, 'too-large', `the response of ${frame.bound} bytes is too large`);
     } catch (error) {

@@ -2,7 +2,7 @@ import { FRAME, readFrames } from './frame';
 import type { FrameSocket } from './frame-socket';
 import type { Agreement } from './handshake';
 import type { OutgoingFrame } from './outgoing-frame';
-import { Refusal } from './refusal';
+import { ConnectionRejection } from './connection-rejection';
 import { RecordVerifier, RecordSigner } from './record-tag';
 import { SendQueue } from './send-queue';
 import type { TransportCounters } from './transport-counters';
@@ -43,7 +43,7 @@ export class AuthenticatedConnection {
   ) {
     this.signer = new RecordSigner(sendKey);
     this.verifier = new RecordVerifier(receiveKey);
-    socket.handOver(
+    socket.switchHandlers(
       {
         onFrame: (type, payload) => this.onFrame(type, payload),
         onBytes: () => (this.silentTicks = 0),
@@ -81,9 +81,9 @@ export class AuthenticatedConnection {
     this.socket.end(reason);
   }
 
-  refuse(refusal: Refusal): void {
+  reject(rejection: ConnectionRejection): void {
     this.closing = true;
-    this.socket.refuse(refusal);
+    this.socket.reject(rejection);
   }
 
   destroy(reason: string): void {
@@ -94,21 +94,21 @@ export class AuthenticatedConnection {
   private flush(): void {
     this.flushing = false;
     while (!this.blocked && !this.closing && this.sendRecord());
-    this.holdBack();
+    this.applyBackpressure();
   }
 
   /** Returns false if no frame is queued. */
   private sendRecord(): boolean {
-    const taken = this.queue.nextRecord();
-    if (taken === null) return false;
-    this.signer.sign(taken.record);
-    this.counters.framesSent += taken.frames;
-    this.blocked = !this.socket.write(taken.record);
+    const next = this.queue.nextRecord();
+    if (next === null) return false;
+    this.signer.sign(next.record);
+    this.counters.framesSent += next.frames;
+    this.blocked = !this.socket.write(next.record);
     return true;
   }
 
   /** Applies backpressure: stops reading requests from a peer that is not reading its responses. */
-  private holdBack(): void {
+  private applyBackpressure(): void {
     const full = this.queue.bytes > this.limits.queueBytes;
     if (full === this.paused) return;
     this.paused = full;
@@ -123,7 +123,8 @@ export class AuthenticatedConnection {
   }
 
   private onFrame(type: number, payload: Buffer): void {
-    if (type !== FRAME.record) throw new Refusal('protocol', `unexpected frame type ${type} outside a record`);
+    if (type !== FRAME.record)
+      throw new ConnectionRejection('protocol', `unexpected frame type ${type} outside a record`);
     readFrames(this.verifier.verify(payload), (inner, body) => {
       if (this.closing) return;
       this.counters.framesReceived += 1;
@@ -137,7 +138,7 @@ export class AuthenticatedConnection {
     const silence = this.silentTicks * this.limits.pingMs;
     if (silence <= this.limits.silenceMs) return this.events.onTick();
     if (this.closing) this.socket.destroy('the peer did not read the remaining data');
-    else this.refuse(new Refusal('silent', `no traffic for ${silence} ms`));
+    else this.reject(new ConnectionRejection('silent', `no traffic for ${silence} ms`));
   }
 
   private onClose(): void {

@@ -1,6 +1,6 @@
 import { createHash, createHmac, createSecretKey, hkdfSync, timingSafeEqual } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { Refusal } from './refusal';
+import { ConnectionRejection } from './connection-rejection';
 
 /**
  * The sender's side of the connection. Each proof and session key is bound to it, which prevents reflection attacks.
@@ -9,35 +9,41 @@ export type Role = 'dialler' | 'acceptor';
 
 /** Proves that this node knows a cluster secret, and derives session keys from it. */
 export class ClusterKey {
-  private readonly proving: KeyObject;
-  private readonly deriving: KeyObject;
+  private readonly proofKey: KeyObject;
+  private readonly derivationKey: KeyObject;
 
   constructor(secret: string) {
     if (secret === '') throw new RangeError('A cluster secret must not be empty.');
-    this.proving = derive(createSecretKey(secret, 'utf8'), Buffer.alloc(0), 'proof');
-    this.deriving = derive(createSecretKey(secret, 'utf8'), Buffer.alloc(0), 'session');
+    this.proofKey = derive(createSecretKey(secret, 'utf8'), Buffer.alloc(0), 'proof');
+    this.derivationKey = derive(createSecretKey(secret, 'utf8'), Buffer.alloc(0), 'session');
   }
 
   proof(role: Role, transcript: Buffer): Buffer {
-    return createHmac('sha256', this.proving).update(`${role}\0`).update(transcript).digest();
+    return createHmac('sha256', this.proofKey).update(`${role}\0`).update(transcript).digest();
   }
 
-  proves(role: Role, transcript: Buffer, proof: Buffer): boolean {
+  verifyProof(role: Role, transcript: Buffer, proof: Buffer): boolean {
     const expected = this.proof(role, transcript);
     return proof.length === expected.length && timingSafeEqual(proof, expected);
   }
 
   /** Returns the key that authenticates the data that `role` sends in this session. */
   sessionKey(role: Role, transcript: Buffer): KeyObject {
-    return derive(this.deriving, transcript, role);
+    return derive(this.derivationKey, transcript, role);
   }
 }
 
 /** Always tries every key, so that timing does not reveal which one matches. */
-export function provenKey(keys: readonly ClusterKey[], role: Role, transcript: Buffer, proof: Buffer): ClusterKey {
-  const [proven] = keys.filter((key) => key.proves(role, transcript, proof));
-  if (proven === undefined) throw new Refusal('secret', "the peer does not know this node's cluster secret");
-  return proven;
+export function findMatchingKey(
+  keys: readonly ClusterKey[],
+  role: Role,
+  transcript: Buffer,
+  proof: Buffer,
+): ClusterKey {
+  const [matching] = keys.filter((key) => key.verifyProof(role, transcript, proof));
+  if (matching === undefined)
+    throw new ConnectionRejection('secret', "the peer does not know this node's cluster secret");
+  return matching;
 }
 
 /** Hashes the lengths too, because otherwise different pairs of hellos could concatenate to the same bytes. */

@@ -5,8 +5,8 @@ import type { FrameSocket } from './frame-socket';
 import type { Agreement } from './handshake';
 import { messageFrame } from './message-codec';
 import { PendingRequests } from './pending-requests';
-import { Refusal } from './refusal';
-import { controlFrame, readAnswer, readFailure, requestFrame } from './request-frames';
+import { ConnectionRejection } from './connection-rejection';
+import { controlFrame, readResponse, readFailure, requestFrame } from './request-frames';
 import { AuthenticatedConnection } from './authenticated-connection';
 import type { TransportCounters } from './transport-counters';
 import type { TransportLimits } from './transport-limits';
@@ -90,13 +90,13 @@ export class DialledSession {
 
   private onFrame(type: number, payload: Buffer): void {
     if (type === FRAME.answer) {
-      const { id, body } = readAnswer(payload);
-      this.pending.onAnswer(id, body);
+      const { id, body } = readResponse(payload);
+      this.pending.onResponse(id, body);
     } else if (type === FRAME.failure) {
       const { id, code, message } = readFailure(payload);
       this.pending.onFailure(id, new PeerError(code, message));
     } else if (type !== FRAME.pong) {
-      throw new Refusal('protocol', `unexpected frame type ${type} on an outbound connection`);
+      throw new ConnectionRejection('protocol', `unexpected frame type ${type} on an outbound connection`);
     }
   }
 

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { OnFrame } from './frame';
 import { FrameReader } from './frame';
-import { Refusal } from './refusal';
+import { ConnectionRejection } from './connection-rejection';
 import type { TransportCounters } from './transport-counters';
 import { HANDSHAKE_FRAME_BYTES } from './transport-limits';
 
@@ -18,7 +18,7 @@ export interface FrameSocketEvents {
 export class FrameSocket {
   /** Why the socket was closed, as far as this side knows. */
   reason = 'the peer closed the connection';
-  refusal: Refusal | null = null;
+  rejection: ConnectionRejection | null = null;
   private readonly reader = new FrameReader(HANDSHAKE_FRAME_BYTES);
   private events: FrameSocketEvents;
   private open = true;
@@ -38,7 +38,7 @@ export class FrameSocket {
   }
 
   /** Switches to new event handlers and a new size limit, starting with the next frame. */
-  handOver(events: FrameSocketEvents, limit: number): void {
+  switchHandlers(events: FrameSocketEvents, limit: number): void {
     this.events = events;
     this.reader.limit = limit;
   }
@@ -58,13 +58,13 @@ export class FrameSocket {
     this.socket.resume();
   }
 
-  refuse(refusal: Refusal): void {
-    if (this.noteRefusal(refusal)) this.destroy(refusal.message);
+  reject(rejection: ConnectionRejection): void {
+    if (this.recordRejection(rejection)) this.destroy(rejection.message);
   }
 
   /** Like `reject`, but first flushes what was written, so that the peer can work out the reason itself. */
-  refuseAfterAnswer(refusal: Refusal): void {
-    if (this.noteRefusal(refusal)) this.end(refusal.message);
+  rejectAfterFlush(rejection: ConnectionRejection): void {
+    if (this.recordRejection(rejection)) this.end(rejection.message);
   }
 
   /** Closes the socket once everything written has been sent. */
@@ -81,10 +81,10 @@ export class FrameSocket {
     this.socket.destroy();
   }
 
-  private noteRefusal(refusal: Refusal): boolean {
-    if (this.refusal !== null || !this.open) return false;
-    this.counters.refuse(refusal, this.peerName);
-    this.refusal = refusal;
+  private recordRejection(rejection: ConnectionRejection): boolean {
+    if (this.rejection !== null || !this.open) return false;
+    this.counters.recordRejection(rejection, this.peerName);
+    this.rejection = rejection;
     return true;
   }
 
@@ -101,8 +101,8 @@ export class FrameSocket {
     try {
       this.reader.push(chunk, (type, payload) => this.events.onFrame(type, payload));
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
-      this.refuse(error);
+      if (!(error instanceof ConnectionRejection)) throw error;
+      this.reject(error);
     }
   }
 

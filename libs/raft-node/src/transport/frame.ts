@@ -1,4 +1,4 @@
-import { Refusal } from './refusal';
+import { ConnectionRejection } from './connection-rejection';
 
 /** Each frame starts with its payload length (u32, little-endian) and its type (u8). */
 export const FRAME_HEADER = 5;
@@ -33,8 +33,8 @@ export function frame(type: number, payload: Uint8Array): Buffer {
 /** Reads frames from a stream of chunks. A frame that lies within one chunk is delivered as a view, without copying. */
 export class FrameReader {
   private chunks: Buffer[] = [];
-  private held = 0;
-  private needed = FRAME_HEADER;
+  private bufferedBytes = 0;
+  private neededBytes = FRAME_HEADER;
   private stopped = false;
 
   /** A payload longer than `limit` is rejected as soon as its header arrives. */
@@ -42,10 +42,10 @@ export class FrameReader {
 
   push(chunk: Buffer, onFrame: OnFrame): void {
     this.chunks.push(chunk);
-    this.held += chunk.length;
-    if (this.held < this.needed) return;
-    const data = this.chunks.length === 1 ? chunk : Buffer.concat(this.chunks, this.held);
-    this.keep(data.subarray(this.readFrames(data, onFrame)));
+    this.bufferedBytes += chunk.length;
+    if (this.bufferedBytes < this.neededBytes) return;
+    const data = this.chunks.length === 1 ? chunk : Buffer.concat(this.chunks, this.bufferedBytes);
+    this.retain(data.subarray(this.readFrames(data, onFrame)));
   }
 
   /** Stops delivering frames, including those that have already arrived. */
@@ -55,15 +55,18 @@ export class FrameReader {
 
   private readFrames(data: Buffer, onFrame: OnFrame): number {
     let at = 0;
-    this.needed = FRAME_HEADER;
+    this.neededBytes = FRAME_HEADER;
     while (!this.stopped && data.length - at >= FRAME_HEADER) {
       const length = data.readUInt32LE(at);
       if (length > this.limit) {
-        throw new Refusal('frame-too-large', `a frame of ${length} bytes exceeds the limit of ${this.limit}`);
+        throw new ConnectionRejection(
+          'frame-too-large',
+          `a frame of ${length} bytes exceeds the limit of ${this.limit}`,
+        );
       }
       const start = at + FRAME_HEADER;
       if (start + length > data.length) {
-        this.needed = FRAME_HEADER + length;
+        this.neededBytes = FRAME_HEADER + length;
         break;
       }
       at = start + length;
@@ -72,9 +75,9 @@ export class FrameReader {
     return at;
   }
 
-  private keep(rest: Buffer): void {
+  private retain(rest: Buffer): void {
     this.chunks = rest.length > 0 && !this.stopped ? [rest] : [];
-    this.held = this.chunks.length > 0 ? rest.length : 0;
+    this.bufferedBytes = this.chunks.length > 0 ? rest.length : 0;
   }
 }
 
@@ -84,7 +87,7 @@ export function readFrames(record: Buffer, onFrame: OnFrame): void {
   while (at < record.length) {
     const start = at + FRAME_HEADER;
     const end = start <= record.length ? start + record.readUInt32LE(at) : Infinity;
-    if (end > record.length) throw new Refusal('malformed', 'a frame is longer than its record');
+    if (end > record.length) throw new ConnectionRejection('malformed', 'a frame is longer than its record');
     onFrame(record[start - 1]!, record.subarray(start, end));
     at = end;
   }

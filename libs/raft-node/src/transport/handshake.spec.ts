@@ -16,30 +16,30 @@ function party(nodeId: string, { secrets = ['s'], clusterId = 'c', versions = [1
   return { identity: anIdentity(nodeId, clusterId), keys: secrets.map((secret) => new ClusterKey(secret)), versions };
 }
 
-const give = (to: Handshake, bytes: Buffer) => to.receive(bytes[FRAME_HEADER - 1]!, bytes.subarray(FRAME_HEADER));
+const deliver = (to: Handshake, bytes: Buffer) => to.receive(bytes[FRAME_HEADER - 1]!, bytes.subarray(FRAME_HEADER));
 
 /** Runs a handshake and returns its four frames and its result. Throws if either side rejects it. */
-function shake(dialler: DiallerHandshake, acceptor: AcceptorHandshake) {
+function runHandshake(dialler: DiallerHandshake, acceptor: AcceptorHandshake) {
   const hello = dialler.begin();
-  const answer = give(acceptor, hello);
-  const proof = give(dialler, answer.send!);
-  if (answer.refusal !== undefined) throw answer.refusal;
-  const accepted = give(acceptor, proof.send!);
-  const dialled = give(dialler, accepted.send!);
-  if (accepted.refusal !== undefined) throw accepted.refusal;
-  const frames = [hello, answer.send!, proof.send!, accepted.send!];
+  const reply = deliver(acceptor, hello);
+  const proof = deliver(dialler, reply.send!);
+  if (reply.rejection !== undefined) throw reply.rejection;
+  const accepted = deliver(acceptor, proof.send!);
+  const dialled = deliver(dialler, accepted.send!);
+  if (accepted.rejection !== undefined) throw accepted.rejection;
+  const frames = [hello, reply.send!, proof.send!, accepted.send!];
   return { frames, dialled: dialled.agreement!, accepted: accepted.agreement! };
 }
 
-const dialler = (of: Party = party('node-1'), expected: string | null = 'node-2') =>
-  new DiallerHandshake(of, 'messages', expected);
-const acceptor = (of: Party = party('node-2')) => new AcceptorHandshake(of);
+const dialler = (self: Party = party('node-1'), expected: string | null = 'node-2') =>
+  new DiallerHandshake(self, 'messages', expected);
+const acceptor = (self: Party = party('node-2')) => new AcceptorHandshake(self);
 const keys = ({ sendKey, receiveKey }: Agreement) => [sendKey, receiveKey].map((key) => key.export().toString('hex'));
 
 describe('handshake', () => {
   it('derives matching send and receive keys on both sides, and new keys for each session', () => {
-    const first = shake(dialler(), acceptor());
-    const second = shake(dialler(), acceptor());
+    const first = runHandshake(dialler(), acceptor());
+    const second = runHandshake(dialler(), acceptor());
     expect(keys(first.dialled)).toEqual(keys(first.accepted).reverse());
     expect(new Set([first, second].flatMap(({ dialled }) => keys(dialled))).size).toBe(4);
     expect(first.accepted).toMatchObject({
@@ -57,11 +57,11 @@ describe('handshake', () => {
     ["a peer with this node's own ID", [dialler(party('node-2'), null), acceptor()], 'identity'],
     ['only newer versions', [dialler(), acceptor(party('node-2', { versions: [2, 3] }))], 'protocol'],
   ] as const)('rejects %s', (_, [one, other], reason) => {
-    expect(() => shake(one, other)).toThrow(expect.objectContaining({ reason }));
+    expect(() => runHandshake(one, other)).toThrow(expect.objectContaining({ reason }));
   });
 
   it('negotiates the highest version that both sides support', () => {
-    const { dialled } = shake(
+    const { dialled } = runHandshake(
       dialler(party('node-1', { versions: [1, 4] })),
       acceptor(party('node-2', { versions: [2, 3] })),
     );
@@ -69,7 +69,7 @@ describe('handshake', () => {
   });
 
   it('reports the same cluster only if both sides belong to it', () => {
-    const { dialled } = shake(dialler(party('node-1', { clusterId: null })), acceptor());
+    const { dialled } = runHandshake(dialler(party('node-1', { clusterId: null })), acceptor());
     expect(dialled.sameCluster).toBe(false);
   });
 
@@ -85,39 +85,41 @@ describe('handshake', () => {
       [after, between],
     ];
     for (const [one, other] of pairs)
-      expect(shake(dialler(one![0]), acceptor(other![1])).dialled.sameCluster).toBe(true);
-    expect(() => shake(dialler(after[0]), acceptor(before[1]))).toThrow("does not know this node's cluster secret");
+      expect(runHandshake(dialler(one![0]), acceptor(other![1])).dialled.sameCluster).toBe(true);
+    expect(() => runHandshake(dialler(after[0]), acceptor(before[1]))).toThrow(
+      "does not know this node's cluster secret",
+    );
   });
 
   it('rejects a proof replayed from another session', () => {
-    const { frames } = shake(dialler(), acceptor());
-    const [hello, answer, proof, last] = frames as [Buffer, Buffer, Buffer, Buffer];
+    const { frames } = runHandshake(dialler(), acceptor());
+    const [hello, reply, proof, last] = frames as [Buffer, Buffer, Buffer, Buffer];
     const victim = acceptor();
-    give(victim, hello);
-    expect(() => give(victim, proof)).toThrow(expect.objectContaining({ reason: 'secret' }));
+    deliver(victim, hello);
+    expect(() => deliver(victim, proof)).toThrow(expect.objectContaining({ reason: 'secret' }));
     const caller = dialler();
-    give(caller, answer);
-    expect(() => give(caller, last)).toThrow(expect.objectContaining({ reason: 'secret' }));
+    deliver(caller, reply);
+    expect(() => deliver(caller, last)).toThrow(expect.objectContaining({ reason: 'secret' }));
   });
 
   it('rejects its own frames reflected back to it', () => {
     const caller = dialler(party('node-1'), null);
-    const { send } = give(caller, caller.begin());
-    expect(() => give(caller, send!)).toThrow(expect.objectContaining({ reason: 'secret' }));
+    const { send } = deliver(caller, caller.begin());
+    expect(() => deliver(caller, send!)).toThrow(expect.objectContaining({ reason: 'secret' }));
   });
 
   it('does not authenticate itself through a man in the middle', () => {
     // Relay the proof that the node creates as a dialler back to the same node as an acceptor.
     const node = party('node-1');
-    expect(() => shake(dialler(node, 'node-2'), acceptor(node))).toThrow(
+    expect(() => runHandshake(dialler(node, 'node-2'), acceptor(node))).toThrow(
       expect.objectContaining({ reason: 'identity' }),
     );
     const crossed = acceptor(node);
     const caller = dialler(node, null);
-    const other = give(acceptor(node), caller.begin());
-    const proof = give(caller, other.send!);
-    give(crossed, other.send!);
-    expect(() => give(crossed, proof.send!)).toThrow(expect.objectContaining({ reason: 'secret' }));
+    const other = deliver(acceptor(node), caller.begin());
+    const proof = deliver(caller, other.send!);
+    deliver(crossed, other.send!);
+    expect(() => deliver(crossed, proof.send!)).toThrow(expect.objectContaining({ reason: 'secret' }));
   });
 
   it.each([
@@ -134,14 +136,16 @@ describe('handshake', () => {
 
   it('rejects node IDs that could inject a log line or forge a member ID', () => {
     for (const nodeId of ['node-1\nwarn', 'node-1#x', '', 'n'.repeat(600)]) {
-      const odd = { ...party('node-1'), identity: anIdentity(nodeId) };
-      expect(() => give(acceptor(), dialler(odd).begin())).toThrow(expect.objectContaining({ reason: 'malformed' }));
+      const invalid = { ...party('node-1'), identity: anIdentity(nodeId) };
+      expect(() => deliver(acceptor(), dialler(invalid).begin())).toThrow(
+        expect.objectContaining({ reason: 'malformed' }),
+      );
     }
   });
 });
 
 describe('record authentication', () => {
-  const { dialled, accepted } = shake(dialler(), acceptor());
+  const { dialled, accepted } = runHandshake(dialler(), acceptor());
   const signed = (signer: RecordSigner, text: string): Buffer => {
     const record = Buffer.concat([Buffer.alloc(RECORD_HEADER), Buffer.from(text)]);
     signer.sign(record);

@@ -3,11 +3,11 @@ import type { KeyObject } from 'node:crypto';
 import { memberId } from '@config-guardian/raft';
 import type { MemberId } from '@config-guardian/raft';
 import type { ClusterKey } from './cluster-key';
-import { provenKey, transcriptOf } from './cluster-key';
+import { findMatchingKey, transcriptOf } from './cluster-key';
 import { FRAME, frame } from './frame';
 import type { ConnectionLane, Hello, ProtocolRange } from './hello';
 import { agreeOnVersion, decodeHello, encodeHello, inSameCluster } from './hello';
-import { Refusal } from './refusal';
+import { ConnectionRejection } from './connection-rejection';
 import type { PeerIdentity } from './transport';
 
 /** One side's inputs to a handshake. */
@@ -39,7 +39,7 @@ export interface Agreement {
 export interface Step {
   readonly send?: Buffer;
   readonly agreement?: Agreement;
-  readonly refusal?: Refusal;
+  readonly rejection?: ConnectionRejection;
 }
 
 export interface Handshake {
@@ -48,7 +48,7 @@ export interface Handshake {
   receive(type: number, payload: Buffer): Step;
 }
 
-interface Heard {
+interface ReceivedHello {
   readonly hello: Hello;
   readonly transcript: Buffer;
 }
@@ -60,7 +60,7 @@ interface Heard {
  */
 export class DiallerHandshake implements Handshake {
   private readonly hello: Buffer;
-  private heard: Heard | null = null;
+  private received: ReceivedHello | null = null;
 
   /** `expected` is the ID of the node that must be at the other end, or null if it is not known yet. */
   constructor(
@@ -77,22 +77,22 @@ export class DiallerHandshake implements Handshake {
 
   receive(type: number, payload: Buffer): Step {
     const key = this.party.keys[0]!;
-    if (this.heard === null) {
+    if (this.received === null) {
       expectFrame(type, FRAME.hello);
-      this.heard = { hello: decodeHello(payload), transcript: transcriptOf(this.hello, payload) };
+      this.received = { hello: decodeHello(payload), transcript: transcriptOf(this.hello, payload) };
       // Check the version first, so that a peer without a common version gets no proof.
-      agreeOnVersion(this.party.versions, this.heard.hello.versions);
-      return { send: frame(FRAME.proof, key.proof('dialler', this.heard.transcript)) };
+      agreeOnVersion(this.party.versions, this.received.hello.versions);
+      return { send: frame(FRAME.proof, key.proof('dialler', this.received.transcript)) };
     }
     expectFrame(type, FRAME.proof);
-    const { hello, transcript } = this.heard;
-    provenKey([key], 'acceptor', transcript, payload);
+    const { hello, transcript } = this.received;
+    findMatchingKey([key], 'acceptor', transcript, payload);
     if (this.expected !== null && hello.identity.nodeId !== this.expected) {
-      throw new Refusal('identity', `the peer is ${hello.identity.nodeId}, not ${this.expected}`);
+      throw new ConnectionRejection('identity', `the peer is ${hello.identity.nodeId}, not ${this.expected}`);
     }
     return {
       agreement: {
-        ...terms(this.party, hello),
+        ...negotiate(this.party, hello),
         lane: this.lane,
         sendKey: key.sessionKey('dialler', transcript),
         receiveKey: key.sessionKey('acceptor', transcript),
@@ -102,7 +102,7 @@ export class DiallerHandshake implements Handshake {
 }
 
 export class AcceptorHandshake implements Handshake {
-  private heard: Heard | null = null;
+  private received: ReceivedHello | null = null;
 
   constructor(private readonly party: Party) {}
 
@@ -114,22 +114,22 @@ export class AcceptorHandshake implements Handshake {
    * Replies even when it is about to reject the dialler, so that the dialler can work out the reason and log it too.
    */
   receive(type: number, payload: Buffer): Step {
-    if (this.heard === null) {
+    if (this.received === null) {
       expectFrame(type, FRAME.hello);
       const hello = decodeHello(payload);
-      const answer = newHello(this.party, hello.lane);
-      this.heard = { hello, transcript: transcriptOf(payload, answer) };
-      return orRefusal(frame(FRAME.hello, answer), () => {
+      const ownHello = newHello(this.party, hello.lane);
+      this.received = { hello, transcript: transcriptOf(payload, ownHello) };
+      return sendOrReject(frame(FRAME.hello, ownHello), () => {
         agreeOnVersion(this.party.versions, hello.versions);
         return {};
       });
     }
     expectFrame(type, FRAME.proof);
-    const { hello, transcript } = this.heard;
-    const key = provenKey(this.party.keys, 'dialler', transcript, payload);
-    return orRefusal(frame(FRAME.proof, key.proof('acceptor', transcript)), () => ({
+    const { hello, transcript } = this.received;
+    const key = findMatchingKey(this.party.keys, 'dialler', transcript, payload);
+    return sendOrReject(frame(FRAME.proof, key.proof('acceptor', transcript)), () => ({
       agreement: {
-        ...terms(this.party, hello),
+        ...negotiate(this.party, hello),
         lane: hello.lane,
         sendKey: key.sessionKey('acceptor', transcript),
         receiveKey: key.sessionKey('dialler', transcript),
@@ -138,11 +138,11 @@ export class AcceptorHandshake implements Handshake {
   }
 }
 
-function orRefusal(send: Buffer, step: () => Step): Step {
+function sendOrReject(send: Buffer, step: () => Step): Step {
   try {
     return { send, ...step() };
   } catch (error) {
-    if (error instanceof Refusal) return { send, refusal: error };
+    if (error instanceof ConnectionRejection) return { send, rejection: error };
     throw error;
   }
 }
@@ -151,16 +151,16 @@ function newHello({ versions, identity }: Party, lane: ConnectionLane): Buffer {
   return encodeHello({ versions, lane, nonce: randomBytes(32), identity });
 }
 
-function terms(
+function negotiate(
   { identity, versions, removedPeers }: Party,
   hello: Hello,
 ): Pick<Agreement, 'own' | 'peer' | 'version' | 'sameCluster'> {
   if (hello.lane !== 'once' && hello.identity.nodeId === identity.nodeId) {
-    throw new Refusal('identity', `the peer claims this node's own ID, ${identity.nodeId}`);
+    throw new ConnectionRejection('identity', `the peer claims this node's own ID, ${identity.nodeId}`);
   }
   const { nodeId, incarnation } = hello.identity;
   if (hello.lane !== 'once' && removedPeers?.has(memberId(nodeId, incarnation))) {
-    throw new Refusal('removed', `${nodeId} was removed from the cluster`);
+    throw new ConnectionRejection('removed', `${nodeId} was removed from the cluster`);
   }
   return {
     own: identity,
@@ -171,5 +171,5 @@ function terms(
 }
 
 function expectFrame(type: number, expected: number): void {
-  if (type !== expected) throw new Refusal('protocol', `received frame type ${type}, expected ${expected}`);
+  if (type !== expected) throw new ConnectionRejection('protocol', `received frame type ${type}, expected ${expected}`);
 }

@@ -1,4 +1,4 @@
-import { Refusal } from './refusal';
+import { ConnectionRejection } from './connection-rejection';
 import type { PeerIdentity } from './transport';
 
 /** The inclusive range of protocol versions that a build supports. */
@@ -27,18 +27,18 @@ export function encodeHello({ versions, lane, nonce, identity }: Hello): Buffer 
 }
 
 export function decodeHello(payload: Buffer): Hello {
-  const hello = record(parse(payload), 'hello');
-  if (hello.protocol !== MAGIC) throw new Refusal('protocol', 'the peer does not speak this protocol');
+  const hello = requireObject(parse(payload), 'hello');
+  if (hello.protocol !== MAGIC) throw new ConnectionRejection('protocol', 'the peer does not speak this protocol');
   const [lowest, highest] = Array.isArray(hello.versions) ? (hello.versions as unknown[]) : [];
-  const versions = [count(lowest, 'version'), count(highest, 'version')] as const;
-  const nonce = Buffer.from(text(hello.nonce, 'nonce'), 'base64');
+  const versions = [requireCount(lowest, 'version'), requireCount(highest, 'version')] as const;
+  const nonce = Buffer.from(requireString(hello.nonce, 'nonce'), 'base64');
   if (nonce.length !== NONCE_BYTES) throw malformed('nonce');
   if (!LANES.includes(hello.lane)) throw malformed('lane');
   return {
     versions,
     nonce,
     lane: hello.lane as ConnectionLane,
-    identity: parseIdentity(record(hello.identity, 'identity')),
+    identity: parseIdentity(requireObject(hello.identity, 'identity')),
   };
 }
 
@@ -46,7 +46,7 @@ export function decodeHello(payload: Buffer): Hello {
 export function agreeOnVersion(own: ProtocolRange, peer: ProtocolRange): number {
   const version = Math.min(own[1], peer[1]);
   if (version >= own[0] && version >= peer[0]) return version;
-  throw new Refusal(
+  throw new ConnectionRejection(
     'protocol',
     `this node supports peer protocol versions ${own[0]} to ${own[1]}, but the peer supports ${peer[0]} to ` +
       `${peer[1]}: upgrade the older node`,
@@ -58,25 +58,29 @@ export function inSameCluster(own: string | null, peer: PeerIdentity): boolean {
   const { clusterId } = peer;
   if (own === null || clusterId === null) return false;
   if (own !== clusterId)
-    throw new Refusal('cluster', `the peer belongs to cluster ${clusterId}, but this node belongs to ${own}`, peer);
+    throw new ConnectionRejection(
+      'cluster',
+      `the peer belongs to cluster ${clusterId}, but this node belongs to ${own}`,
+      peer,
+    );
   return true;
 }
 
 function parseIdentity(fields: Readonly<Record<string, unknown>>): PeerIdentity {
   return {
     nodeId: parseNodeId(fields.nodeId),
-    incarnation: text(fields.incarnation, 'incarnation'),
-    clusterId: fields.clusterId === null ? null : text(fields.clusterId, 'clusterId'),
-    raftAddress: text(fields.raftAddress, 'raftAddress'),
-    apiAddress: text(fields.apiAddress, 'apiAddress'),
-    version: text(fields.version, 'version'),
-    clusterVersion: count(fields.clusterVersion, 'clusterVersion'),
+    incarnation: requireString(fields.incarnation, 'incarnation'),
+    clusterId: fields.clusterId === null ? null : requireString(fields.clusterId, 'clusterId'),
+    raftAddress: requireString(fields.raftAddress, 'raftAddress'),
+    apiAddress: requireString(fields.apiAddress, 'apiAddress'),
+    version: requireString(fields.version, 'version'),
+    clusterVersion: requireCount(fields.clusterVersion, 'clusterVersion'),
   };
 }
 
 /** A member ID is `node#incarnation`, so a `#` in a node ID could be used to impersonate another node. */
 function parseNodeId(value: unknown): string {
-  const name = text(value, 'nodeId');
+  const name = requireString(value, 'nodeId');
   if (name === '' || name.includes('#')) throw malformed('nodeId');
   return name;
 }
@@ -85,26 +89,26 @@ function parse(payload: Buffer): unknown {
   try {
     return JSON.parse(payload.toString('utf8'));
   } catch {
-    throw new Refusal('malformed', 'the hello is not valid JSON');
+    throw new ConnectionRejection('malformed', 'the hello is not valid JSON');
   }
 }
 
-function record(value: unknown, name: string): Readonly<Record<string, unknown>> {
+function requireObject(value: unknown, name: string): Readonly<Record<string, unknown>> {
   if (typeof value !== 'object' || value === null) throw malformed(name);
   return value as Readonly<Record<string, unknown>>;
 }
 
 /** These strings are logged, so they must be short and free of control characters. */
-function text(value: unknown, name: string): string {
+function requireString(value: unknown, name: string): string {
   if (typeof value !== 'string' || value.length > 512 || /[\p{Cc}\p{Zl}\p{Zp}]/u.test(value)) throw malformed(name);
   return value;
 }
 
-function count(value: unknown, name: string): number {
+function requireCount(value: unknown, name: string): number {
   if (!Number.isSafeInteger(value) || (value as number) < 0) throw malformed(name);
   return value as number;
 }
 
-function malformed(name: string): Refusal {
-  return new Refusal('malformed', `invalid ${name}`);
+function malformed(name: string): ConnectionRejection {
+  return new ConnectionRejection('malformed', `invalid ${name}`);
 }

@@ -10,8 +10,8 @@ import { AcceptorHandshake } from './handshake';
 import type { TransportTls } from './network';
 import { SOCKET_OPTIONS, tlsServerOptions } from './network';
 import type { OpenSockets } from './open-sockets';
-import { Refusal } from './refusal';
-import { shakeHands } from './shaking-hands';
+import { ConnectionRejection } from './connection-rejection';
+import { runHandshake } from './run-handshake';
 import type { PeerIdentity } from './transport';
 import type { TransportCounters } from './transport-counters';
 import type { TransportLimits } from './transport-limits';
@@ -23,11 +23,11 @@ export interface ListenerContext {
   readonly tls: TransportTls | undefined;
   readonly sockets: OpenSockets;
   readonly onAgreed: (socket: FrameSocket, agreement: Agreement) => void;
-  readonly onForeigner: (peer: PeerIdentity) => void;
+  readonly onForeignPeer: (peer: PeerIdentity) => void;
 }
 
 /** An inbound connection that has not completed its handshake. */
-interface Stranger {
+interface PendingConnection {
   readonly socket: Socket;
   readonly deadline: NodeJS.Timeout;
   frames?: FrameSocket;
@@ -38,7 +38,7 @@ export class Listener {
   private readonly server: Server;
   private readonly tlsServer: TlsServer | null;
   /** Keyed by remote address and port, oldest first. */
-  private readonly strangers = new Map<string, Stranger>();
+  private readonly pending = new Map<string, PendingConnection>();
 
   constructor(private readonly context: ListenerContext) {
     const { tls, limits, counters } = context;
@@ -46,7 +46,7 @@ export class Listener {
     this.tlsServer = tls === undefined ? null : createTlsServer(tlsServerOptions(tls, limits.handshakeMs));
     this.tlsServer?.on('secureConnection', (socket) => this.begin(socket));
     this.tlsServer?.on('tlsClientError', ({ message }, socket) => {
-      counters.refuse(new Refusal('tls', message), nameOf(socket));
+      counters.recordRejection(new ConnectionRejection('tls', message), remoteNameOf(socket));
     });
   }
 
@@ -74,7 +74,7 @@ export class Listener {
   }
 
   async close(): Promise<void> {
-    for (const { socket, deadline } of this.strangers.values()) {
+    for (const { socket, deadline } of this.pending.values()) {
       clearTimeout(deadline);
       socket.destroy();
     }
@@ -82,33 +82,33 @@ export class Listener {
   }
 
   private accept(socket: Socket): void {
-    const name = nameOf(socket);
+    const name = remoteNameOf(socket);
     const { handshakeMs, unauthenticated } = this.context.limits;
-    if (this.strangers.size >= unauthenticated) this.makeRoom();
+    if (this.pending.size >= unauthenticated) this.evictOldest();
     const deadline = setTimeout(() => {
-      this.refuse(name, new Refusal('slow', `no handshake within ${handshakeMs} ms`));
+      this.reject(name, new ConnectionRejection('slow', `no handshake within ${handshakeMs} ms`));
     }, handshakeMs);
-    this.strangers.set(name, { socket, deadline });
+    this.pending.set(name, { socket, deadline });
     this.context.sockets.add(socket);
     socket.on('error', () => undefined);
-    socket.on('close', () => this.forget(name));
+    socket.on('close', () => this.removePending(name));
     if (this.tlsServer === null) this.begin(socket);
     else this.tlsServer.emit('connection', socket);
   }
 
   private begin(socket: Socket): void {
-    const name = nameOf(socket);
-    const stranger = this.strangers.get(name);
-    if (stranger === undefined) return void socket.destroy();
-    const { counters, party, onAgreed, onForeigner } = this.context;
-    stranger.frames = shakeHands(socket, new AcceptorHandshake(party()), counters, name, {
+    const name = remoteNameOf(socket);
+    const connection = this.pending.get(name);
+    if (connection === undefined) return void socket.destroy();
+    const { counters, party, onAgreed, onForeignPeer } = this.context;
+    connection.frames = runHandshake(socket, new AcceptorHandshake(party()), counters, name, {
       onAgreement: (frames, agreement) => {
-        this.forget(name);
+        this.removePending(name);
         onAgreed(frames, agreement);
       },
-      onFailure: (_reason, refusal) => {
-        this.forget(name);
-        if (refusal?.foreigner) onForeigner(refusal.foreigner);
+      onFailure: (_reason, rejection) => {
+        this.removePending(name);
+        if (rejection?.foreignPeer) onForeignPeer(rejection.foreignPeer);
       },
     });
   }
@@ -117,26 +117,26 @@ export class Listener {
    * Closes the oldest pending connection. A real peer needs only milliseconds, so the oldest is the least likely to be
    * one.
    */
-  private makeRoom(): void {
-    for (const name of this.strangers.keys()) {
-      return this.refuse(name, new Refusal('crowded', 'too many connections are waiting for a handshake'));
+  private evictOldest(): void {
+    for (const name of this.pending.keys()) {
+      return this.reject(name, new ConnectionRejection('crowded', 'too many connections are waiting for a handshake'));
     }
   }
 
-  private refuse(name: string, refusal: Refusal): void {
-    const stranger = this.strangers.get(name);
-    this.forget(name);
-    if (stranger?.frames !== undefined) stranger.frames.refuse(refusal);
-    else this.context.counters.refuse(refusal, name);
-    stranger?.socket.destroy();
+  private reject(name: string, rejection: ConnectionRejection): void {
+    const connection = this.pending.get(name);
+    this.removePending(name);
+    if (connection?.frames !== undefined) connection.frames.reject(rejection);
+    else this.context.counters.recordRejection(rejection, name);
+    connection?.socket.destroy();
   }
 
-  private forget(name: string): void {
-    clearTimeout(this.strangers.get(name)?.deadline);
-    this.strangers.delete(name);
+  private removePending(name: string): void {
+    clearTimeout(this.pending.get(name)?.deadline);
+    this.pending.delete(name);
   }
 }
 
-function nameOf({ remoteAddress, remotePort }: Socket): string {
+function remoteNameOf({ remoteAddress, remotePort }: Socket): string {
   return remoteAddress === undefined ? 'a closed socket' : formatAddress(remoteAddress, remotePort ?? 0);
 }

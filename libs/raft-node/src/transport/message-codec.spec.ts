@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import type { Entry, Message } from '@config-guardian/raft';
 import { configuration } from '@config-guardian/raft';
 import { decodeMessage, messageFrame } from './message-codec';
-import { Refusal } from './refusal';
+import { ConnectionRejection } from './connection-rejection';
 
 const envelope = { from: 'a#1', to: 'b#2' };
 const count = fc.oneof(
@@ -14,7 +14,10 @@ const members = fc.array(
   { maxLength: 5 },
 );
 const someConfiguration = fc.record({
-  ...{ voters: members, outgoing: members, learners: members, learnersNext: members },
+  voters: members,
+  outgoing: members,
+  learners: members,
+  learnersNext: members,
   autoLeave: fc.boolean(),
 });
 const data = fc.uint8Array({ maxLength: 400 }).map((bytes) => Buffer.from(bytes));
@@ -39,7 +42,11 @@ const withFlag = (of: fc.Arbitrary<object>, name: string, value?: boolean) =>
 const someEntries = fc
   .tuple(fc.nat(2 ** 50), fc.array(fc.oneof(data, someConfiguration, fc.constant(null)), { maxLength: 20 }))
   .map(([prevIndex, bodies]) => ({
-    ...{ type: 'append', term: 2 ** 50, prevIndex, prevTerm: 1, commit: prevIndex },
+    type: 'append',
+    term: 2 ** 50,
+    prevIndex,
+    prevTerm: 1,
+    commit: prevIndex,
     entries: bodies.map((body, n): Entry => {
       const position = { index: prevIndex + n + 1, term: n < 10 ? 1 : 2 ** 50 };
       if (body === null) return { type: 'no-op', ...position };
@@ -51,16 +58,21 @@ const someEntries = fc
 const someSnapshot = fc
   .tuple(fc.integer({ min: 1, max: 2 ** 52 }), count, someConfiguration, data)
   .map(([index, term, of, state]) => ({
-    ...{ type: 'snapshot', term: Number.MAX_SAFE_INTEGER - 1 },
+    type: 'snapshot',
+    term: Number.MAX_SAFE_INTEGER - 1,
     snapshot: { index, term, configuration: of, data: state },
   }));
 
 const anyMessage = fc
   .oneof(
-    ...[someEntries, someSnapshot, counts('timeout-now'), counts('read-index', 'context')],
+    someEntries,
+    someSnapshot,
+    counts('timeout-now'),
+    counts('read-index', 'context'),
     withFlag(counts('append-response', 'index'), 'reject', false),
     withFlag(counts('append-response', 'index', 'rejectHint', 'logTerm'), 'reject', true),
-    ...[counts('heartbeat', 'commit', 'context'), counts('heartbeat-response', 'context')],
+    counts('heartbeat', 'commit', 'context'),
+    counts('heartbeat-response', 'context'),
     ...(['vote', 'pre-vote'] as const).map((type) => withFlag(counts(type, 'lastIndex', 'lastTerm'), 'transfer')),
     ...(['vote-response', 'pre-vote-response'] as const).map((type) => withFlag(counts(type), 'reject')),
     counts('read-index-response', 'context', 'index'),
@@ -99,8 +111,10 @@ describe('message codec', () => {
         const carriesRest = message.type === 'snapshot';
         const cut = bytes.subarray(0, Math.floor(bytes.length * part));
         if (!carriesRest) {
-          expect(() => decodeMessage(cut, 'a#1', 'b#2')).toThrow(Refusal);
-          expect(() => decodeMessage(Buffer.concat([bytes, Buffer.alloc(1)]), 'a#1', 'b#2')).toThrow(Refusal);
+          expect(() => decodeMessage(cut, 'a#1', 'b#2')).toThrow(ConnectionRejection);
+          expect(() => decodeMessage(Buffer.concat([bytes, Buffer.alloc(1)]), 'a#1', 'b#2')).toThrow(
+            ConnectionRejection,
+          );
         }
       }),
     );
@@ -109,7 +123,7 @@ describe('message codec', () => {
         try {
           decodeMessage(Buffer.from(bytes), 'a#1', 'b#2');
         } catch (error) {
-          expect(error).toBeInstanceOf(Refusal);
+          expect(error).toBeInstanceOf(ConnectionRejection);
         }
       }),
       { numRuns: 5000 },

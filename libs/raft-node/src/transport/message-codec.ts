@@ -2,8 +2,8 @@ import { checkMessage, MalformedMessage } from '@config-guardian/raft';
 import type { AppendMessage, Configuration, Entry, MemberId, Message, SnapshotMessage } from '@config-guardian/raft';
 import { FRAME } from './frame';
 import type { OutgoingFrame } from './outgoing-frame';
-import { Refusal } from './refusal';
-import { COUNT_BYTES, textBound, WireReader, writeCount, writeText } from './wire-bytes';
+import { ConnectionRejection } from './connection-rejection';
+import { MAX_VARINT_BYTES, textBound, WireReader, writeVarint, writeText } from './wire-bytes';
 
 interface Shape {
   readonly type: Message['type'];
@@ -51,29 +51,29 @@ export function messageFrame(message: Message): OutgoingFrame {
 }
 
 function messageBound(message: Message): number {
-  const envelope = 1 + 6 * COUNT_BYTES;
+  const envelope = 1 + 6 * MAX_VARINT_BYTES;
   if (message.type === 'append') return message.entries.reduce((sum, entry) => sum + entryBound(entry), envelope);
   if (message.type !== 'snapshot') return envelope;
   return envelope + configurationBound(message.snapshot.configuration) + message.snapshot.data.length;
 }
 
 function entryBound(entry: Entry): number {
-  if (entry.type === 'command') return 1 + 2 * COUNT_BYTES + entry.data.length;
-  return 1 + COUNT_BYTES + (entry.type === 'configuration' ? configurationBound(entry.configuration) : 0);
+  if (entry.type === 'command') return 1 + 2 * MAX_VARINT_BYTES + entry.data.length;
+  return 1 + MAX_VARINT_BYTES + (entry.type === 'configuration' ? configurationBound(entry.configuration) : 0);
 }
 
 function configurationBound(configuration: Configuration): number {
   const members = MEMBER_LISTS.flatMap((name) => configuration[name]);
-  return members.reduce((sum, member) => sum + textBound(member), 1 + MEMBER_LISTS.length * COUNT_BYTES);
+  return members.reduce((sum, member) => sum + textBound(member), 1 + MEMBER_LISTS.length * MAX_VARINT_BYTES);
 }
 
 function writeMessage(out: Buffer, start: number, message: Message): number {
   const flagged = ('reject' in message && message.reject) || ('transfer' in message && message.transfer);
   const code = FIRST_CODE.get(message.type)! + (flagged ? 1 : 0);
   out[start] = code;
-  let at = writeCount(out, start + 1, message.term);
+  let at = writeVarint(out, start + 1, message.term);
   const numbers = message as unknown as Readonly<Record<string, number>>;
-  for (const name of SHAPES[code]!.counts) at = writeCount(out, at, numbers[name]!);
+  for (const name of SHAPES[code]!.counts) at = writeVarint(out, at, numbers[name]!);
   if (message.type === 'append') return writeEntries(out, at, message);
   if (message.type === 'snapshot') return writeSnapshot(out, at, message);
   return at;
@@ -81,12 +81,12 @@ function writeMessage(out: Buffer, start: number, message: Message): number {
 
 /** Indexes are omitted, because the first entry follows `prevIndex` and there are no gaps. */
 function writeEntries(out: Buffer, start: number, { entries }: AppendMessage): number {
-  let at = writeCount(out, start, entries.length);
+  let at = writeVarint(out, start, entries.length);
   for (const entry of entries) {
     out[at] = ENTRY[entry.type];
-    at = writeCount(out, at + 1, entry.term);
+    at = writeVarint(out, at + 1, entry.term);
     if (entry.type === 'command') {
-      at = writeCount(out, at, entry.data.length);
+      at = writeVarint(out, at, entry.data.length);
       out.set(entry.data, at);
       at += entry.data.length;
     } else if (entry.type === 'configuration') {
@@ -97,8 +97,8 @@ function writeEntries(out: Buffer, start: number, { entries }: AppendMessage): n
 }
 
 function writeSnapshot(out: Buffer, start: number, { snapshot }: SnapshotMessage): number {
-  let at = writeCount(out, start, snapshot.index);
-  at = writeCount(out, at, snapshot.term);
+  let at = writeVarint(out, start, snapshot.index);
+  at = writeVarint(out, at, snapshot.term);
   at = writeConfiguration(out, at, snapshot.configuration);
   out.set(snapshot.data, at);
   return at + snapshot.data.length;
@@ -107,7 +107,7 @@ function writeSnapshot(out: Buffer, start: number, { snapshot }: SnapshotMessage
 function writeConfiguration(out: Buffer, start: number, configuration: Configuration): number {
   let at = start;
   for (const name of MEMBER_LISTS) {
-    at = writeCount(out, at, configuration[name].length);
+    at = writeVarint(out, at, configuration[name].length);
     for (const member of configuration[name]) at = writeText(out, at, member);
   }
   out[at] = configuration.autoLeave ? 1 : 0;
@@ -118,29 +118,29 @@ export function decodeMessage(payload: Buffer, from: MemberId, to: MemberId): Me
   const reader = new WireReader(payload);
   const code = reader.byte();
   const shape = SHAPES[code];
-  if (shape === undefined) throw new Refusal('malformed', `unknown message code ${code}`);
-  const message: Record<string, unknown> = { type: shape.type, from, to, term: reader.count(), ...shape.flag };
-  for (const name of shape.counts) message[name] = reader.count();
+  if (shape === undefined) throw new ConnectionRejection('malformed', `unknown message code ${code}`);
+  const message: Record<string, unknown> = { type: shape.type, from, to, term: reader.varint(), ...shape.flag };
+  for (const name of shape.counts) message[name] = reader.varint();
   if (shape.type === 'append') message.entries = readEntries(reader, message.prevIndex as number);
   if (shape.type === 'snapshot') message.snapshot = readSnapshot(reader);
   reader.end();
   try {
     return checkMessage(message);
   } catch (error) {
-    throw error instanceof MalformedMessage ? new Refusal('malformed', error.message) : error;
+    throw error instanceof MalformedMessage ? new ConnectionRejection('malformed', error.message) : error;
   }
 }
 
 function readEntries(reader: WireReader, prevIndex: number): Entry[] {
-  const amount = reader.amount();
+  const entryCount = reader.length();
   const entries: Entry[] = [];
-  for (let n = 1; n <= amount; n++) entries.push(readEntry(reader, prevIndex + n));
+  for (let n = 1; n <= entryCount; n++) entries.push(readEntry(reader, prevIndex + n));
   return entries;
 }
 
 function readEntry(reader: WireReader, index: number): Entry {
   const code = reader.byte();
-  const term = reader.count();
+  const term = reader.varint();
   switch (code) {
     case ENTRY.command:
       return { type: 'command', index, term, data: reader.bytes() };
@@ -149,17 +149,17 @@ function readEntry(reader: WireReader, index: number): Entry {
     case ENTRY.configuration:
       return { type: 'configuration', index, term, configuration: readConfiguration(reader) };
     default:
-      throw new Refusal('malformed', `unknown entry code ${code}`);
+      throw new ConnectionRejection('malformed', `unknown entry code ${code}`);
   }
 }
 
 function readSnapshot(reader: WireReader): SnapshotMessage['snapshot'] {
-  const [index, term] = [reader.count(), reader.count()];
+  const [index, term] = [reader.varint(), reader.varint()];
   return { index, term, configuration: readConfiguration(reader), data: reader.rest() };
 }
 
 function readConfiguration(reader: WireReader): Configuration {
-  const list = (): MemberId[] => Array.from({ length: reader.amount() }, () => reader.text());
+  const list = (): MemberId[] => Array.from({ length: reader.length() }, () => reader.text());
   const [voters, outgoing, learners, learnersNext] = [list(), list(), list(), list()];
   return { voters, outgoing, learners, learnersNext, autoLeave: reader.byte() === 1 };
 }

@@ -16,8 +16,8 @@ export class OpenSockets {
   /** Resolves when all sockets are closed. Any still open after `graceMs` are destroyed. */
   async waitUntilClosed(graceMs: number): Promise<void> {
     if (this.sockets.size === 0) return;
-    const cutOff = setTimeout(() => this.sockets.forEach((socket) => socket.destroy()), graceMs);
+    const graceTimer = setTimeout(() => this.sockets.forEach((socket) => socket.destroy()), graceMs);
     await new Promise<void>((resolve) => (this.onEmpty = resolve));
-    clearTimeout(cutOff);
+    clearTimeout(graceTimer);
   }
 }

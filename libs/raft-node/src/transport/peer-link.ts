@@ -1,7 +1,7 @@
 import type { Message } from '@config-guardian/raft';
 import type { DialledSession } from './dialled-session';
-import type { DiallingContext } from './dialling';
-import { Dialling } from './dialling';
+import type { DialContext } from './dial-attempt';
+import { DialAttempt } from './dial-attempt';
 import type { Lane, PeerIdentity, RequestOptions } from './transport';
 import { PeerError } from './transport';
 
@@ -19,15 +19,15 @@ export interface LinkEvents {
  */
 export class PeerLink {
   private session: DialledSession | null = null;
-  private attempt: Dialling | null = null;
-  private retry: NodeJS.Timeout | null = null;
-  private stable: NodeJS.Timeout | null = null;
+  private attempt: DialAttempt | null = null;
+  private retryTimer: NodeJS.Timeout | null = null;
+  private stableTimer: NodeJS.Timeout | null = null;
   private failures = 0;
   private lastReason = '';
   private closed = false;
 
   constructor(
-    private readonly context: DiallingContext,
+    private readonly context: DialContext,
     readonly nodeId: string,
     readonly address: string,
     private readonly lane: Lane,
@@ -43,36 +43,36 @@ export class PeerLink {
 
   /** Waits for a connection attempt in progress, but fails immediately during backoff. */
   async request(method: string, body: Uint8Array, { timeoutMs }: RequestOptions): Promise<Uint8Array> {
-    if (this.session === null && this.retry === null) this.connect();
+    if (this.session === null && this.retryTimer === null) this.connect();
     if (this.session !== null) return this.session.request(method, body, timeoutMs);
     if (this.attempt === null) throw new PeerError('unreachable', `${this.nodeId} at ${this.address}: not connected`);
-    const begin = performance.now();
+    const startedAt = performance.now();
     const session = await withTimeout(timeoutMs, this.attempt.session);
-    return session.request(method, body, timeoutMs - (performance.now() - begin));
+    return session.request(method, body, timeoutMs - (performance.now() - startedAt));
   }
 
   /** Skips the rest of the backoff, because the peer has just connected to this node. */
   wake(): void {
-    if (this.retry === null) return;
-    clearTimeout(this.retry);
-    this.retry = null;
+    if (this.retryTimer === null) return;
+    clearTimeout(this.retryTimer);
+    this.retryTimer = null;
     this.connect();
   }
 
   /** Opens a new connection. The old one closes once its requests have been answered. */
-  renew(): void {
-    const was = this.session;
-    const wanted = this.lane === 'messages' || was !== null || this.attempt !== null;
-    this.leave();
-    was?.retire();
-    if (wanted) this.connect();
+  reconnect(): void {
+    const previous = this.session;
+    const shouldReconnect = this.lane === 'messages' || previous !== null || this.attempt !== null;
+    this.reset();
+    previous?.retire();
+    if (shouldReconnect) this.connect();
   }
 
   end(reason: string): void {
-    const was = this.session;
+    const previous = this.session;
     this.closed = true;
-    this.leave();
-    was?.end(reason);
+    this.reset();
+    previous?.end(reason);
   }
 
   private connect(): void {
@@ -81,17 +81,17 @@ export class PeerLink {
     this.attempt = attempt;
     attempt?.session.then(
       (session) => (this.attempt === attempt ? this.onOpen(session) : session.end('not needed')),
-      (error: PeerError) => this.attempt === attempt && this.down(error.message),
+      (error: PeerError) => this.attempt === attempt && this.onDisconnected(error.message),
     );
   }
 
-  private dial(): Dialling | null {
+  private dial(): DialAttempt | null {
     const { address, lane, nodeId: expected } = this;
     try {
-      return new Dialling(this.context, { address, lane, expected });
+      return new DialAttempt(this.context, { address, lane, expected });
     } catch (error) {
       if (!(error instanceof PeerError)) throw error;
-      this.down(error.message);
+      this.onDisconnected(error.message);
       return null;
     }
   }
@@ -102,20 +102,20 @@ export class PeerLink {
     this.lastReason = '';
     // Reset the backoff only once the connection has lasted, because a peer may accept each one and close it
     // immediately.
-    this.stable = setTimeout(() => (this.failures = 0), this.context.limits.backOffMaxMs);
-    session.onClose = (reason) => this.session === session && this.down(reason);
-    if (this.lane === 'bulk') session.onIdle = () => this.rest(session);
+    this.stableTimer = setTimeout(() => (this.failures = 0), this.context.limits.backOffMaxMs);
+    session.onClose = (reason) => this.session === session && this.onDisconnected(reason);
+    if (this.lane === 'bulk') session.onIdle = () => this.closeIdle(session);
     this.context.counters.log('info', `Connected to ${this.nodeId} at ${this.address} (${this.lane}).`);
     this.events.onPeer(session.peer);
   }
 
-  private rest(session: DialledSession): void {
-    this.leave();
+  private closeIdle(session: DialledSession): void {
+    this.reset();
     session.retire();
   }
 
-  private down(reason: string): void {
-    this.leave();
+  private onDisconnected(reason: string): void {
+    this.reset();
     if (reason !== this.lastReason) {
       this.context.counters.log(
         'info',
@@ -123,26 +123,26 @@ export class PeerLink {
       );
     }
     this.lastReason = reason;
-    this.retry = setTimeout(() => {
-      this.retry = null;
+    this.retryTimer = setTimeout(() => {
+      this.retryTimer = null;
       if (this.lane === 'messages') this.connect();
-    }, this.pause());
+    }, this.nextBackoffMs());
     this.events.onDown();
   }
 
-  private pause(): number {
+  private nextBackoffMs(): number {
     const { backOffMinMs, backOffMaxMs } = this.context.limits;
-    const longest = Math.min(backOffMaxMs, backOffMinMs * 2 ** this.failures);
+    const maxMs = Math.min(backOffMaxMs, backOffMinMs * 2 ** this.failures);
     this.failures += 1;
-    return longest * (0.5 + this.events.random() / 2);
+    return maxMs * (0.5 + this.events.random() / 2);
   }
 
-  private leave(): void {
+  private reset(): void {
     const attempt = this.attempt;
     this.session = null;
     this.attempt = null;
-    for (const timer of [this.retry, this.stable]) if (timer !== null) clearTimeout(timer);
-    this.retry = this.stable = null;
+    for (const timer of [this.retryTimer, this.stableTimer]) if (timer !== null) clearTimeout(timer);
+    this.retryTimer = this.stableTimer = null;
     attempt?.abort();
   }
 }
@@ -153,8 +153,8 @@ export class PeerLink {
  */
 export function withTimeout<T>(timeoutMs: number, outcome: Promise<T>): Promise<T> {
   let timer: NodeJS.Timeout;
-  const late = new Promise<never>((_, reject) => {
+  const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new PeerError('unreachable', 'timed out while connecting')), timeoutMs);
   });
-  return Promise.race([outcome, late]).finally(() => clearTimeout(timer));
+  return Promise.race([outcome, timeout]).finally(() => clearTimeout(timer));
 }

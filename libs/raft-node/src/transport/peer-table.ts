@@ -1,6 +1,6 @@
 import type { Message } from '@config-guardian/raft';
 import { nodeOf } from '@config-guardian/raft';
-import type { DiallingContext } from './dialling';
+import type { DialContext } from './dial-attempt';
 import { PeerLink } from './peer-link';
 import type { Lane, RequestOptions, TransportHandlers } from './transport';
 import { PeerError } from './transport';
@@ -15,7 +15,7 @@ export class PeerTable {
   private handlers: TransportHandlers | null = null;
 
   constructor(
-    private readonly context: DiallingContext,
+    private readonly context: DialContext,
     private readonly random: () => number,
   ) {}
 
@@ -26,8 +26,8 @@ export class PeerTable {
 
   /** `addresses` may include this node, which does not connect to itself. */
   set(addresses: ReadonlyMap<string, string>): void {
-    const own = this.context.party().identity.nodeId;
-    this.addresses = new Map([...addresses].filter(([nodeId]) => nodeId !== own));
+    const ownNodeId = this.context.party().identity.nodeId;
+    this.addresses = new Map([...addresses].filter(([nodeId]) => nodeId !== ownNodeId));
     if (this.handlers === null) return;
     for (const [nodeId, links] of this.links) {
       if (links.messages.address !== this.addresses.get(nodeId)) this.drop(nodeId, links, 'no longer a peer');
@@ -41,7 +41,7 @@ export class PeerTable {
     const nodeId = nodeOf(message.to);
     if (this.links.get(nodeId)?.messages.send(message) === true) return;
     this.context.counters.dropped += 1;
-    this.tellUnreachable(nodeId);
+    this.reportUnreachable(nodeId);
   }
 
   async request(nodeId: string, method: string, body: Uint8Array, options: RequestOptions): Promise<Uint8Array> {
@@ -56,10 +56,10 @@ export class PeerTable {
     links?.bulk.wake();
   }
 
-  renew(): void {
+  reconnect(): void {
     for (const { messages, bulk } of this.links.values()) {
-      messages.renew();
-      bulk.renew();
+      messages.reconnect();
+      bulk.reconnect();
     }
   }
 
@@ -73,7 +73,7 @@ export class PeerTable {
     const lane = (name: Lane, onDown: () => void): PeerLink =>
       new PeerLink(this.context, nodeId, address, name, { onPeer, onDown, random });
     return {
-      messages: lane('messages', () => this.tellUnreachable(nodeId)),
+      messages: lane('messages', () => this.reportUnreachable(nodeId)),
       bulk: lane('bulk', () => undefined),
     };
   }
@@ -85,12 +85,12 @@ export class PeerTable {
   }
 
   /** Reports in a microtask and only once per node, because `send` is called in the middle of other work. */
-  private tellUnreachable(nodeId: string): void {
-    if (this.unreachable.size === 0) queueMicrotask(() => this.tellAll());
+  private reportUnreachable(nodeId: string): void {
+    if (this.unreachable.size === 0) queueMicrotask(() => this.flushUnreachable());
     this.unreachable.add(nodeId);
   }
 
-  private tellAll(): void {
+  private flushUnreachable(): void {
     const nodeIds = [...this.unreachable];
     this.unreachable.clear();
     for (const nodeId of nodeIds) this.handlers?.onUnreachable(nodeId);

@@ -2,7 +2,7 @@ import type { OutgoingFrame } from './outgoing-frame';
 import { PeerError } from './transport';
 
 /** Node's timers fire immediately if given a longer delay. */
-const LONGEST_TIMEOUT_MS = 2 ** 31 - 1;
+const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 interface Pending {
   readonly frame: OutgoingFrame;
@@ -24,13 +24,13 @@ export class PendingRequests {
     const id = (this.lastId += 1);
     const frame = frameOf(id);
     const response = new Promise<Uint8Array>((resolve, reject) => {
-      const timer = setTimeout(() => this.timedOut(id, timeoutMs), Math.min(timeoutMs, LONGEST_TIMEOUT_MS));
+      const timer = setTimeout(() => this.timedOut(id, timeoutMs), Math.min(timeoutMs, MAX_TIMEOUT_MS));
       this.pending.set(id, { frame, timer, resolve, reject });
     });
     return { frame, response: response.finally(onSettled) };
   }
 
-  onAnswer(id: number, body: Uint8Array): void {
+  onResponse(id: number, body: Uint8Array): void {
     this.remove(id)?.resolve(body);
   }
 

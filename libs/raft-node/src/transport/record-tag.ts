@@ -1,7 +1,7 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { FRAME, FRAME_HEADER, writeFrameHeader } from './frame';
-import { Refusal } from './refusal';
+import { ConnectionRejection } from './connection-rejection';
 
 const ALGORITHM = 'aes-256-gcm';
 const TAG_BYTES = 16;
@@ -51,7 +51,7 @@ export class RecordVerifier {
     const frames = record.subarray(TAG_BYTES);
     const tag = record.subarray(0, TAG_BYTES);
     if (tag.length < TAG_BYTES || !this.matches(frames, tag)) {
-      throw new Refusal('tampered', 'a record has an invalid authentication tag');
+      throw new ConnectionRejection('tampered', 'a record has an invalid authentication tag');
     }
     return frames;
   }

@@ -1,29 +1,29 @@
 import { FRAME } from './frame';
 import type { OutgoingFrame } from './outgoing-frame';
-import { COUNT_BYTES, textBound, WireReader, writeCount, writeText } from './wire-bytes';
+import { MAX_VARINT_BYTES, textBound, WireReader, writeVarint, writeText } from './wire-bytes';
 
 /** A request consists of its ID, the method and the body. The sender numbers requests from 1 on each connection. */
 export function requestFrame(id: number, method: string, body: Uint8Array): OutgoingFrame {
   return {
     type: FRAME.request,
-    bound: COUNT_BYTES + textBound(method) + body.byteLength,
-    write: (out, at) => append(out, writeText(out, writeCount(out, at, id), method), body),
+    bound: MAX_VARINT_BYTES + textBound(method) + body.byteLength,
+    write: (out, at) => append(out, writeText(out, writeVarint(out, at, id), method), body),
   };
 }
 
-export function answerFrame(id: number, body: Uint8Array): OutgoingFrame {
+export function responseFrame(id: number, body: Uint8Array): OutgoingFrame {
   return {
     type: FRAME.answer,
-    bound: COUNT_BYTES + body.byteLength,
-    write: (out, at) => append(out, writeCount(out, at, id), body),
+    bound: MAX_VARINT_BYTES + body.byteLength,
+    write: (out, at) => append(out, writeVarint(out, at, id), body),
   };
 }
 
 export function failureFrame(id: number, code: string, message: string): OutgoingFrame {
   return {
     type: FRAME.failure,
-    bound: COUNT_BYTES + textBound(code) + textBound(message),
-    write: (out, at) => writeText(out, writeText(out, writeCount(out, at, id), code), message),
+    bound: MAX_VARINT_BYTES + textBound(code) + textBound(message),
+    write: (out, at) => writeText(out, writeText(out, writeVarint(out, at, id), code), message),
   };
 }
 
@@ -33,17 +33,17 @@ export function controlFrame(type: typeof FRAME.ping | typeof FRAME.pong): Outgo
 
 export function readRequest(payload: Buffer): { id: number; method: string; body: Buffer } {
   const reader = new WireReader(payload);
-  return { id: reader.count(), method: reader.text(), body: reader.rest() };
+  return { id: reader.varint(), method: reader.text(), body: reader.rest() };
 }
 
-export function readAnswer(payload: Buffer): { id: number; body: Buffer } {
+export function readResponse(payload: Buffer): { id: number; body: Buffer } {
   const reader = new WireReader(payload);
-  return { id: reader.count(), body: reader.rest() };
+  return { id: reader.varint(), body: reader.rest() };
 }
 
 export function readFailure(payload: Buffer): { id: number; code: string; message: string } {
   const reader = new WireReader(payload);
-  const failure = { id: reader.count(), code: reader.text(), message: reader.text() };
+  const failure = { id: reader.varint(), code: reader.text(), message: reader.text() };
   reader.end();
   return failure;
 }

@@ -9,10 +9,10 @@ const RECORD_BYTES = 256 << 10;
 export class SendQueue {
   private frames: OutgoingFrame[] = [];
   private next = 0;
-  private held = 0;
+  private queuedBytes = 0;
 
   get bytes(): number {
-    return this.held;
+    return this.queuedBytes;
   }
 
   get length(): number {
@@ -21,42 +21,42 @@ export class SendQueue {
 
   push(frame: OutgoingFrame): void {
     this.frames.push(frame);
-    this.held += frame.bound;
+    this.queuedBytes += frame.bound;
   }
 
   /** Returns the next record, with space reserved for its header and tag, or null if the queue is empty. */
   nextRecord(): { readonly record: Buffer; readonly frames: number } | null {
-    const taken = this.nextFrames();
-    if (taken.length === 0) return null;
-    const bound = taken.reduce((sum, frame) => sum + FRAME_HEADER + frame.bound, RECORD_HEADER);
+    const batch = this.nextFrames();
+    if (batch.length === 0) return null;
+    const bound = batch.reduce((sum, frame) => sum + FRAME_HEADER + frame.bound, RECORD_HEADER);
     const record = Buffer.allocUnsafe(bound);
     let at = RECORD_HEADER;
-    for (const frame of taken) {
+    for (const frame of batch) {
       const start = at + FRAME_HEADER;
       const end = frame.write(record, start);
       writeFrameHeader(record, at, frame.type, end - start);
       frame.sent = true;
       at = end;
     }
-    return { record: record.subarray(0, at), frames: taken.length };
+    return { record: record.subarray(0, at), frames: batch.length };
   }
 
   private nextFrames(): OutgoingFrame[] {
-    const taken: OutgoingFrame[] = [];
+    const batch: OutgoingFrame[] = [];
     for (let size = 0; this.next < this.frames.length; this.next++) {
       const frame = this.frames[this.next]!;
       if (frame.cancelled !== true) {
-        if (taken.length > 0 && size + frame.bound > RECORD_BYTES) break;
+        if (batch.length > 0 && size + frame.bound > RECORD_BYTES) break;
         size += frame.bound;
-        taken.push(frame);
+        batch.push(frame);
       }
-      this.held -= frame.bound;
+      this.queuedBytes -= frame.bound;
     }
-    this.forgetTaken();
-    return taken;
+    this.dropSent();
+    return batch;
   }
 
-  private forgetTaken(): void {
+  private dropSent(): void {
     if (this.next === this.frames.length) this.frames = [];
     else if (this.next < 1024) return;
     else this.frames = this.frames.slice(this.next);

@@ -1,9 +1,9 @@
 import { eventually } from '../../../../test/support/eventually';
 import { Tap } from '../../test/a-tap';
-import { anIdentity, aTransport, closeAll, closedAtTheEnd, twoTransports } from '../../test/a-transport';
+import { anIdentity, aTransport, closeAll, closeAfterTest, twoTransports } from '../../test/a-transport';
 import { PeerError } from './transport';
 
-const quick = { backOffMinMs: 5, backOffMaxMs: 20 };
+const fastBackoff = { backOffMinMs: 5, backOffMaxMs: 20 };
 
 describe('TcpTransport requests', () => {
   afterEach(closeAll);
@@ -15,23 +15,23 @@ describe('TcpTransport requests', () => {
       await new Promise((resolve) => setTimeout(resolve, 20 - Number(body.toString()) / 10));
       return Buffer.from(`${method} ${body.toString()}`);
     };
-    const ask = async (from: typeof one, to: string) => {
+    const send = async (from: typeof one, to: string) => {
       const numbers = Array.from({ length: 100 }, (_, n) => n);
       const options = { timeoutMs: 10_000 };
-      const answers = numbers.map((n) => from.transport.request(to, 'echo', Buffer.from(String(n)), options));
-      expect((await Promise.all(answers)).map(String)).toEqual(numbers.map((n) => `echo ${n}`));
+      const responses = numbers.map((n) => from.transport.request(to, 'echo', Buffer.from(String(n)), options));
+      expect((await Promise.all(responses)).map(String)).toEqual(numbers.map((n) => `echo ${n}`));
     };
-    await Promise.all([ask(one, 'node-2'), ask(two, 'node-1')]);
+    await Promise.all([send(one, 'node-2'), send(two, 'node-1')]);
   });
 
   it("passes a handler's error code and message to the caller", async () => {
     const { one, two } = await twoTransports();
     two.onRequest = () => Promise.reject(new PeerError('no-leader', 'no leader'));
-    const answer = one.transport.request('node-2', 'propose', Buffer.alloc(1), { timeoutMs: 10_000 });
-    await expect(answer).rejects.toMatchObject({ name: 'PeerError', code: 'no-leader', message: 'no leader' });
+    const response = one.transport.request('node-2', 'propose', Buffer.alloc(1), { timeoutMs: 10_000 });
+    await expect(response).rejects.toMatchObject({ name: 'PeerError', code: 'no-leader', message: 'no leader' });
     two.onRequest = () => Promise.reject(new Error('unexpected error'));
-    const surprise = one.transport.request('node-2', 'propose', Buffer.alloc(1), { timeoutMs: 10_000 });
-    await expect(surprise).rejects.toMatchObject({ code: 'failed', message: 'unexpected error' });
+    const unexpected = one.transport.request('node-2', 'propose', Buffer.alloc(1), { timeoutMs: 10_000 });
+    await expect(unexpected).rejects.toMatchObject({ code: 'failed', message: 'unexpected error' });
   });
 
   it('times out, and ignores a response that arrives late', async () => {
@@ -49,27 +49,27 @@ describe('TcpTransport requests', () => {
   it('does not send a request that timed out in the queue, and reports it as unreachable', async () => {
     const one = await aTransport('node-1');
     const two = await aTransport('node-2');
-    const tap = closedAtTheEnd(await new Tap(two.address).open());
-    one.reach(two, tap.address);
-    await one.firstMessageTo(two);
+    const tap = closeAfterTest(await new Tap(two.address).open());
+    one.connectTo(two, tap.address);
+    await one.waitUntilConnected(two);
     const seen: string[] = [];
     two.onRequest = (method) => {
       seen.push(method);
       return Promise.resolve(Buffer.alloc(0));
     };
     tap.connections[0]!.hold();
-    const ask = (method: string, timeoutMs: number, bytes = 0) =>
+    const send = (method: string, timeoutMs: number, bytes = 0) =>
       one.transport.request('node-2', method, Buffer.alloc(bytes), { timeoutMs }).then(
         () => 'answered',
         (error: PeerError) => error.code,
       );
     // Send more than the kernel buffers, so that the next request stays in the queue.
-    const large = [ask('large', 20_000, 7 << 20), ask('large', 20_000, 7 << 20)];
+    const large = [send('large', 20_000, 7 << 20), send('large', 20_000, 7 << 20)];
     await new Promise((resolve) => setImmediate(resolve));
-    expect(await ask('abandoned', 30)).toBe('unreachable');
+    expect(await send('abandoned', 30)).toBe('unreachable');
     tap.connections[0]!.release();
     expect(await Promise.all(large)).toEqual(['answered', 'answered']);
-    expect(await ask('last', 20_000)).toBe('answered');
+    expect(await send('last', 20_000)).toBe('answered');
     expect(seen).toEqual(['large', 'large', 'last']);
   });
 
@@ -77,23 +77,23 @@ describe('TcpTransport requests', () => {
     const one = await aTransport('node-1', { identity: anIdentity('node-1', null) });
     const two = await aTransport('node-2', { identity: anIdentity('node-2', null) });
     const body = Buffer.from('?');
-    const { from, body: answer } = await one.transport.requestAt(two.address, 'who', body, { timeoutMs: 10_000 });
-    expect([from, String(answer)]).toEqual([anIdentity('node-2', null), 'who:?']);
+    const { from, body: response } = await one.transport.requestAt(two.address, 'who', body, { timeoutMs: 10_000 });
+    expect([from, String(response)]).toEqual([anIdentity('node-2', null), 'who:?']);
     expect(two.peers).toEqual([anIdentity('node-1', null)]);
   });
 
   it('still receives responses to requests sent under its old identity', async () => {
-    const one = await aTransport('node-1', { identity: anIdentity('node-1', null), limits: quick });
-    const two = await aTransport('node-2', { limits: quick });
-    one.reach(two);
+    const one = await aTransport('node-1', { identity: anIdentity('node-1', null), limits: fastBackoff });
+    const two = await aTransport('node-2', { limits: fastBackoff });
+    one.connectTo(two);
     let respond = (_: Uint8Array): void => undefined;
     two.onRequest = () => new Promise((resolve) => (respond = resolve));
-    const asked = one.transport.request('node-2', 'join', Buffer.alloc(0), { timeoutMs: 10_000 });
+    const pending = one.transport.request('node-2', 'join', Buffer.alloc(0), { timeoutMs: 10_000 });
     await eventually(() => two.transport.stats().framesReceived > 0);
     one.transport.setIdentity(anIdentity('node-1'));
-    await one.firstMessageTo(two);
+    await one.waitUntilConnected(two);
     respond(Buffer.from('welcome'));
-    expect(String(await asked)).toBe('welcome');
+    expect(String(await pending)).toBe('welcome');
   });
 
   it('closes an idle bulk connection and reopens it for the next request', async () => {
@@ -111,12 +111,17 @@ describe('TcpTransport requests', () => {
   it('limits the requests in flight, both sent and received', async () => {
     const { one, two } = await twoTransports({ requestsInFlight: 3 });
     two.onRequest = () => new Promise(() => undefined);
-    const ask = (timeoutMs = 1_000): Promise<string> => {
-      const answer = one.transport.request('node-2', 'slow', Buffer.alloc(0), { timeoutMs });
-      return answer.then(String, (error: PeerError) => error.code);
+    const send = (timeoutMs = 1_000): Promise<string> => {
+      const response = one.transport.request('node-2', 'slow', Buffer.alloc(0), { timeoutMs });
+      return response.then(String, (error: PeerError) => error.code);
     };
-    expect(await Promise.all([ask(), ask(), ask(), ask()])).toEqual(['timeout', 'timeout', 'timeout', 'unreachable']);
-    expect(await ask(10_000)).toBe('overloaded');
+    expect(await Promise.all([send(), send(), send(), send()])).toEqual([
+      'timeout',
+      'timeout',
+      'timeout',
+      'unreachable',
+    ]);
+    expect(await send(10_000)).toBe('overloaded');
   });
 
   it('rejects an oversized request or response and stays connected', async () => {
@@ -125,8 +130,8 @@ describe('TcpTransport requests', () => {
     const large = one.transport.request('node-2', 'x', Buffer.alloc(10_001), options);
     await expect(large).rejects.toMatchObject({ code: 'too-large' });
     two.onRequest = () => Promise.resolve(Buffer.alloc(10_001));
-    const answer = one.transport.request('node-2', 'x', Buffer.alloc(1), options);
-    await expect(answer).rejects.toMatchObject({ code: 'too-large' });
+    const response = one.transport.request('node-2', 'x', Buffer.alloc(1), options);
+    await expect(response).rejects.toMatchObject({ code: 'too-large' });
     one.append('node-2', 1, 10_001);
     one.append('node-2', 2, 1000);
     await eventually(() => two.messages.length > 0);

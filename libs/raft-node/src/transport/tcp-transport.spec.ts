@@ -2,14 +2,14 @@ import { memberId } from '@config-guardian/raft';
 import type { LookupFunction } from 'node:net';
 import { eventually } from '../../../../test/support/eventually';
 import { Tap } from '../../test/a-tap';
-import { anIdentity, aTransport, closeAll, closedAtTheEnd, twoTransports } from '../../test/a-transport';
+import { anIdentity, aTransport, closeAll, closeAfterTest, twoTransports } from '../../test/a-transport';
 import { countOpenTimers } from '../../test/open-timers';
 import type { PeerError } from './transport';
 
-const quick = { backOffMinMs: 5, backOffMaxMs: 20 };
+const fastBackoff = { backOffMinMs: 5, backOffMaxMs: 20 };
 
 /** A DNS lookup that resolves every name to the address that `current` returns. */
-function aDirectory(current: () => string): LookupFunction {
+function aLookup(current: () => string): LookupFunction {
   return (_host, options, callback) => {
     const address = current();
     if (options.all === true) callback(null, [{ address, family: 4 }]);
@@ -25,15 +25,13 @@ describe('TcpTransport', () => {
     one.append('node-2', 7);
     await eventually(() => two.messages.length === 1);
     expect(two.messages[0]).toEqual({
-      ...{
-        type: 'append',
-        from: 'node-1#node-1-1',
-        to: 'node-2#node-2-1',
-        term: 3,
-        prevIndex: 7,
-        prevTerm: 2,
-        commit: 7,
-      },
+      type: 'append',
+      from: 'node-1#node-1-1',
+      to: 'node-2#node-2-1',
+      term: 3,
+      prevIndex: 7,
+      prevTerm: 2,
+      commit: 7,
       entries: [{ type: 'command', index: 8, term: 3, data: Buffer.alloc(16, 7) }],
     });
     expect(two.senders.at(-1)).toEqual(anIdentity('node-1'));
@@ -52,12 +50,12 @@ describe('TcpTransport', () => {
 
   it('reports a peer that is down as unreachable', async () => {
     const one = await aTransport('node-1');
-    const gone = await aTransport('node-2');
-    const { address } = gone;
-    await gone.transport.close();
+    const stopped = await aTransport('node-2');
+    const { address } = stopped;
+    await stopped.transport.close();
     const options = { timeoutMs: 10_000 };
-    const asked = one.transport.requestAt(address, 'who', Buffer.alloc(0), options);
-    await expect(asked).rejects.toMatchObject({ code: 'unreachable' });
+    const pending = one.transport.requestAt(address, 'who', Buffer.alloc(0), options);
+    await expect(pending).rejects.toMatchObject({ code: 'unreachable' });
     one.transport.setPeers(new Map([['node-2', address]]));
     const request = one.transport.request('node-2', 'who', Buffer.alloc(0), options);
     await expect(request).rejects.toMatchObject({ code: 'unreachable' });
@@ -75,38 +73,38 @@ describe('TcpTransport', () => {
       one.transport.setPeers(new Map([['node-2', address]]));
       one.append('node-2', 1);
       await eventually(() => one.unreachable.includes('node-2'));
-      const asked = one.transport.requestAt(address, 'who', Buffer.alloc(0), { timeoutMs: 10_000 });
-      await expect(asked).rejects.toMatchObject({ code: 'unreachable' });
+      const pending = one.transport.requestAt(address, 'who', Buffer.alloc(0), { timeoutMs: 10_000 });
+      await expect(pending).rejects.toMatchObject({ code: 'unreachable' });
       expect(one.log.join()).toContain(`"${address}" is not host:port`);
     },
   );
 
   it('reconnects after a peer restarts, and reports what it could not send', async () => {
-    const { one, two } = await twoTransports(quick);
+    const { one, two } = await twoTransports(fastBackoff);
     const { address } = two;
-    const asked = one.transport.request('node-2', 'slow', Buffer.alloc(0), { timeoutMs: 10_000 });
+    const pending = one.transport.request('node-2', 'slow', Buffer.alloc(0), { timeoutMs: 10_000 });
     two.onRequest = () => new Promise(() => undefined);
-    const outcome = asked.catch((error: PeerError) => error.code);
+    const outcome = pending.catch((error: PeerError) => error.code);
     await eventually(() => two.transport.stats().framesReceived > 1);
     await two.transport.close();
     expect(['disconnected', 'unreachable', Buffer.from('slow:')]).toContainEqual(await outcome);
     one.append('node-2', 1);
     await eventually(() => one.unreachable.includes('node-2'));
-    const again = await aTransport('node-2', { listen: address });
-    await one.firstMessageTo(again);
+    const restarted = await aTransport('node-2', { listen: address });
+    await one.waitUntilConnected(restarted);
     one.append('node-2', 5);
-    await eventually(() => again.indexes.includes(5));
+    await eventually(() => restarted.indexes.includes(5));
   });
 
   it.each([
     [0, [1.5, 3, 6, 12, 12, 12]],
     [0.5, [2.25, 4.5, 9, 18, 18, 18]],
-  ])('backs off exponentially up to a limit, with jitter (%p)', async (chance, pauses) => {
+  ])('backs off exponentially up to a limit, with jitter (%p)', async (jitter, pauses) => {
     const limits = { backOffMinMs: 3, backOffMaxMs: 24 };
     const timers = jest.spyOn(globalThis, 'setTimeout');
     const paused = (): unknown[] => timers.mock.calls.flatMap(([, ms]) => (pauses.includes(ms ?? 0) ? [ms] : []));
-    const one = await aTransport('node-1', { limits, random: () => chance });
-    one.reach({ nodeId: 'node-2', address: '127.0.0.1:1' });
+    const one = await aTransport('node-1', { limits, random: () => jitter });
+    one.connectTo({ nodeId: 'node-2', address: '127.0.0.1:1' });
     await eventually(() => paused().length >= pauses.length);
     expect(paused().slice(0, pauses.length)).toEqual(pauses);
     timers.mockRestore();
@@ -114,52 +112,52 @@ describe('TcpTransport', () => {
 
   it("resolves a peer's name again for each connection", async () => {
     let current = '127.0.0.1';
-    const limits = quick;
-    const one = await aTransport('node-1', { limits, lookup: aDirectory(() => current) });
+    const limits = fastBackoff;
+    const one = await aTransport('node-1', { limits, lookup: aLookup(() => current) });
     const before = await aTransport('node-2');
     const port = before.address.split(':')[1]!;
-    one.reach(before, `node-2.test:${port}`);
-    await one.firstMessageTo(before);
+    one.connectTo(before, `node-2.test:${port}`);
+    await one.waitUntilConnected(before);
     await before.transport.close();
     const after = await aTransport('node-2', { listen: `127.0.0.2:${port}` });
     current = '127.0.0.2';
-    await one.firstMessageTo(after);
+    await one.waitUntilConnected(after);
   });
 
   it('disconnects from a removed peer, and connects to a new address', async () => {
-    const { one, two } = await twoTransports(quick);
+    const { one, two } = await twoTransports(fastBackoff);
     one.transport.setPeers(new Map());
     one.append('node-2', 1);
     await eventually(() => one.unreachable.includes('node-2'));
     const moved = await aTransport('node-2');
-    one.reach(moved);
-    await one.firstMessageTo(moved);
+    one.connectTo(moved);
+    await one.waitUntilConnected(moved);
     expect(two.messages).toEqual([]);
   });
 
   it('disconnects and rejects a removed member, but still answers single requests', async () => {
-    const { one, two } = await twoTransports(quick);
+    const { one, two } = await twoTransports(fastBackoff);
     two.transport.setRemovedPeers(new Set([memberId('node-1', 'node-1-1')]));
     await eventually(() => (two.refused['removed'] ?? 0) > 0);
     one.append('node-2', 1);
-    const asked = await one.transport.requestAt(two.address, 'standing', Buffer.from('?'), { timeoutMs: 5_000 });
-    expect(Buffer.from(asked.body).toString()).toBe('standing:?');
+    const pending = await one.transport.requestAt(two.address, 'standing', Buffer.from('?'), { timeoutMs: 5_000 });
+    expect(Buffer.from(pending.body).toString()).toBe('standing:?');
     expect(two.messages).toEqual([]);
     two.transport.setRemovedPeers(new Set());
-    await one.firstMessageTo(two);
+    await one.waitUntilConnected(two);
   });
 
   it('uses its new identity on new connections, and still answers requests on the old ones', async () => {
-    const one = await aTransport('node-1', { limits: quick });
-    const two = await aTransport('node-2', { identity: anIdentity('node-2', null), limits: quick });
-    one.reach(two);
+    const one = await aTransport('node-1', { limits: fastBackoff });
+    const two = await aTransport('node-2', { identity: anIdentity('node-2', null), limits: fastBackoff });
+    one.connectTo(two);
     two.onRequest = (method) => {
       two.transport.setIdentity(anIdentity('node-2'));
       return Promise.resolve(Buffer.from(`${method} done`));
     };
-    const answer = await one.transport.request('node-2', 'formation/commit', Buffer.alloc(0), { timeoutMs: 10_000 });
-    expect(String(answer)).toBe('formation/commit done');
-    await one.firstMessageTo(two);
+    const response = await one.transport.request('node-2', 'formation/commit', Buffer.alloc(0), { timeoutMs: 10_000 });
+    expect(String(response)).toBe('formation/commit done');
+    await one.waitUntilConnected(two);
     expect(one.peers.at(-1)).toEqual(anIdentity('node-2'));
   });
 
@@ -170,8 +168,8 @@ describe('TcpTransport', () => {
     one.append('node-2', 1);
     await eventually(() => one.unreachable.includes('node-2'));
     one.transport.setIdentity({ ...anIdentity('node-1'), apiAddress: 'http://elsewhere' });
-    const again = await aTransport('node-2', { listen: address });
-    await one.firstMessageTo(again);
+    const restarted = await aTransport('node-2', { listen: address });
+    await one.waitUntilConnected(restarted);
   });
 
   it('replaces a connection whose handshake started before its identity changed', async () => {
@@ -185,10 +183,10 @@ describe('TcpTransport', () => {
         return chunk;
       };
     });
-    closedAtTheEnd(await tap.open());
-    const one = await aTransport('node-1', { limits: quick });
-    one.reach({ nodeId: 'node-2', address: tap.address });
-    await one.firstMessageTo(two);
+    closeAfterTest(await tap.open());
+    const one = await aTransport('node-1', { limits: fastBackoff });
+    one.connectTo({ nodeId: 'node-2', address: tap.address });
+    await one.waitUntilConnected(two);
   });
 
   it('sends no message to an incarnation other than the one in the handshake', async () => {
@@ -202,12 +200,12 @@ describe('TcpTransport', () => {
   });
 
   it('drops and reports messages when the queue is full, and delivers the rest in order', async () => {
-    const limits = { queueBytes: 64 << 10, queueFrames: 100, ...quick };
+    const limits = { queueBytes: 64 << 10, queueFrames: 100, ...fastBackoff };
     const one = await aTransport('node-1', { limits });
     const two = await aTransport('node-2', { limits });
-    const tap = closedAtTheEnd(await new Tap(two.address).open());
-    one.reach(two, tap.address);
-    await one.firstMessageTo(two);
+    const tap = closeAfterTest(await new Tap(two.address).open());
+    one.connectTo(two, tap.address);
+    await one.waitUntilConnected(two);
     const before = one.transport.stats().dropped;
     tap.connections[0]!.hold();
     let index = 0;
@@ -226,9 +224,9 @@ describe('TcpTransport', () => {
   it('does not let bulk requests delay messages', async () => {
     const one = await aTransport('node-1');
     const two = await aTransport('node-2');
-    const tap = closedAtTheEnd(await new Tap(two.address).open());
-    one.reach(two, tap.address);
-    await one.firstMessageTo(two);
+    const tap = closeAfterTest(await new Tap(two.address).open());
+    one.connectTo(two, tap.address);
+    await one.waitUntilConnected(two);
     expect(tap.connections).toHaveLength(1);
     const bulk = { timeoutMs: 20_000, lane: 'bulk' } as const;
     await one.transport.request('node-2', 'snapshot/chunk', Buffer.alloc(1), bulk);
@@ -250,7 +248,7 @@ describe('TcpTransport', () => {
     two.onRequest = () => new Promise(() => undefined);
     const waiting = one.transport.request('node-2', 'slow', Buffer.alloc(0), { timeoutMs: 60_000 });
     const single = one.transport.requestAt(two.address, 'slow', Buffer.alloc(0), { timeoutMs: 60_000 });
-    const outcomes = Promise.all([waiting, single].map((asked) => asked.catch((error: PeerError) => error.code)));
+    const outcomes = Promise.all([waiting, single].map((pending) => pending.catch((error: PeerError) => error.code)));
     await eventually(() => one.transport.stats().connections === 4);
     expect([timers.size > 5, sockets()]).toEqual([true, 10]);
     one.append('node-2', 99);

@@ -4,8 +4,8 @@ import type { MemberId, Message } from '@config-guardian/raft';
 import { AcceptedSession } from './accepted-session';
 import { parseAddress } from './address';
 import { ClusterKey } from './cluster-key';
-import type { DiallingContext } from './dialling';
-import { Dialling } from './dialling';
+import type { DialContext } from './dial-attempt';
+import { DialAttempt } from './dial-attempt';
 import type { FrameSocket } from './frame-socket';
 import type { Agreement } from './handshake';
 import type { ProtocolRange } from './hello';
@@ -39,16 +39,16 @@ export interface TcpTransportOptions {
 }
 
 /** How long to wait for unsent data when the transport closes. */
-const CLOSING_MS = 500;
+const CLOSE_GRACE_MS = 500;
 
 /** The TCP transport; see PROTOCOL.md. A node sends messages and requests only over connections that it opened. */
 export class TcpTransport implements Transport {
-  private readonly dialling: DiallingContext;
+  private readonly dialContext: DialContext;
   private readonly listener: Listener;
   private readonly peers: PeerTable;
   private readonly sockets = new OpenSockets();
   private readonly accepted = new Set<AcceptedSession>();
-  private readonly single = new Set<Dialling>();
+  private readonly oneOffAttempts = new Set<DialAttempt>();
   private tls: TransportTls | undefined;
   private identity: PeerIdentity;
   private removedPeers: ReadonlySet<MemberId> = new Set();
@@ -62,14 +62,16 @@ export class TcpTransport implements Transport {
     const limits = { ...DEFAULT_TRANSPORT_LIMITS, ...options.limits };
     this.identity = options.identity;
     const party = () => ({ identity: this.identity, keys, versions, removedPeers: this.removedPeers });
-    const both = { party, limits, counters: new TransportCounters(log), sockets: this.sockets };
+    const shared = { party, limits, counters: new TransportCounters(log), sockets: this.sockets };
     this.tls = tls;
-    this.dialling = { ...both, tls: () => this.tls, lookup };
+    this.dialContext = { ...shared, tls: () => this.tls, lookup };
     this.listener = new Listener({
-      ...{ ...both, tls, onAgreed: (socket, agreement) => this.accept(socket, agreement) },
-      onForeigner: (peer) => this.handlers?.onForeigner?.(peer),
+      ...shared,
+      tls,
+      onAgreed: (socket, agreement) => this.accept(socket, agreement),
+      onForeignPeer: (peer) => this.handlers?.onForeignPeer?.(peer),
     });
-    this.peers = new PeerTable(this.dialling, random);
+    this.peers = new PeerTable(this.dialContext, random);
   }
 
   /** The address that this node listens on. Available once `start` has resolved. */
@@ -98,7 +100,7 @@ export class TcpTransport implements Transport {
   setIdentity(identity: PeerIdentity): void {
     if (this.closing !== null || isDeepStrictEqual(identity, this.identity)) return;
     this.identity = identity;
-    this.peers.renew();
+    this.peers.reconnect();
     for (const session of [...this.accepted]) session.retire();
   }
 
@@ -127,22 +129,22 @@ export class TcpTransport implements Transport {
     { timeoutMs }: RequestOptions,
   ): Promise<{ readonly from: PeerIdentity; readonly body: Uint8Array }> {
     if (this.closing !== null) throw new PeerError('unreachable', 'this node is shutting down');
-    const begin = performance.now();
-    const attempt = new Dialling(this.dialling, { address, lane: 'once', expected: null });
-    this.single.add(attempt);
+    const startedAt = performance.now();
+    const attempt = new DialAttempt(this.dialContext, { address, lane: 'once', expected: null });
+    this.oneOffAttempts.add(attempt);
     try {
       const session = await withTimeout(timeoutMs, attempt.session);
       this.handlers?.onPeer(session.peer);
-      const answer = await session.request(method, body, timeoutMs - (performance.now() - begin));
-      return { from: session.peer, body: answer };
+      const response = await session.request(method, body, timeoutMs - (performance.now() - startedAt));
+      return { from: session.peer, body: response };
     } finally {
-      this.single.delete(attempt);
+      this.oneOffAttempts.delete(attempt);
       attempt.abort();
     }
   }
 
   stats(): TransportStats {
-    return this.dialling.counters.stats();
+    return this.dialContext.counters.stats();
   }
 
   /** Flushes queued data, but closes within a short grace period even if a peer does not read it. */
@@ -153,14 +155,14 @@ export class TcpTransport implements Transport {
   private async closeAll(): Promise<void> {
     this.peers.close();
     for (const session of [...this.accepted]) session.end('this node is shutting down');
-    for (const attempt of this.single) attempt.abort();
-    await Promise.all([this.listener.close(), this.sockets.waitUntilClosed(CLOSING_MS)]);
+    for (const attempt of this.oneOffAttempts) attempt.abort();
+    await Promise.all([this.listener.close(), this.sockets.waitUntilClosed(CLOSE_GRACE_MS)]);
   }
 
   private accept(socket: FrameSocket, agreement: Agreement): void {
     const { handlers, closing } = this;
     if (handlers === null || closing !== null) return socket.destroy('this node is shutting down');
-    const { limits, counters } = this.dialling;
+    const { limits, counters } = this.dialContext;
     const session: AcceptedSession = new AcceptedSession(socket, agreement, limits, counters, handlers, () =>
       this.accepted.delete(session),
     );

@@ -1,4 +1,4 @@
-import type { Refusal } from './refusal';
+import type { ConnectionRejection } from './connection-rejection';
 import type { TransportStats } from './transport';
 
 export type TransportLog = (level: 'info' | 'warn', text: string) => void;
@@ -18,7 +18,7 @@ export class TransportCounters {
   /**
    * Logs only the 1st, 2nd, 4th, 8th, ... rejection for each reason, so that repeated attempts cannot fill the disk.
    */
-  refuse({ reason, message }: Refusal, peer: string): void {
+  recordRejection({ reason, message }: ConnectionRejection, peer: string): void {
     const count = (this.refused.get(reason) ?? 0) + 1;
     this.refused.set(reason, count);
     if ((count & (count - 1)) === 0) {

@@ -30,7 +30,7 @@ export interface TransportHandlers {
   /** Called after each handshake with a peer, whichever side connected. */
   onPeer(peer: PeerIdentity): void;
   /** Called when this node rejects a connection from a member of another cluster that has the same secret. */
-  onForeigner?(peer: PeerIdentity): void;
+  onForeignPeer?(peer: PeerIdentity): void;
 }
 
 /** `bulk` has its own connection, so that large transfers do not delay appends and heartbeats. */

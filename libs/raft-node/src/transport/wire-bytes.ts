@@ -1,9 +1,9 @@
-import { Refusal } from './refusal';
+import { ConnectionRejection } from './connection-rejection';
 
 /** The maximum size of a safe integer encoded as a little-endian base-128 varint. */
-export const COUNT_BYTES = 8;
+export const MAX_VARINT_BYTES = 8;
 
-export function writeCount(out: Uint8Array, at: number, value: number): number {
+export function writeVarint(out: Uint8Array, at: number, value: number): number {
   let rest = value;
   while (rest >= 0x80) {
     out[at++] = (rest % 0x80) | 0x80;
@@ -15,54 +15,54 @@ export function writeCount(out: Uint8Array, at: number, value: number): number {
 
 /** An upper bound on the bytes that `writeText` needs. UTF-8 uses up to three bytes per UTF-16 code unit. */
 export function textBound(text: string): number {
-  return COUNT_BYTES + text.length * 3;
+  return MAX_VARINT_BYTES + text.length * 3;
 }
 
 export function writeText(out: Buffer, at: number, text: string): number {
-  const start = writeCount(out, at, Buffer.byteLength(text));
+  const start = writeVarint(out, at, Buffer.byteLength(text));
   return start + out.write(text, start);
 }
 
 /** Reads data from a peer. Throws a ConnectionRejection if it is malformed. */
 export class WireReader {
-  private at = 0;
+  private offset = 0;
 
-  constructor(private readonly from: Buffer) {}
+  constructor(private readonly buffer: Buffer) {}
 
   byte(): number {
-    this.need(1);
-    return this.from[this.at++]!;
+    this.requireBytes(1);
+    return this.buffer[this.offset++]!;
   }
 
-  count(): number {
+  varint(): number {
     let value = 0;
-    let digit = 1;
-    for (let length = 1; length <= COUNT_BYTES; length++) {
+    let multiplier = 1;
+    for (let length = 1; length <= MAX_VARINT_BYTES; length++) {
       const byte = this.byte();
-      value += (byte & 0x7f) * digit;
+      value += (byte & 0x7f) * multiplier;
       if (byte < 0x80) {
         if (Number.isSafeInteger(value)) return value;
         break;
       }
-      digit *= 0x80;
+      multiplier *= 0x80;
     }
-    throw new Refusal('malformed', 'a number exceeds the safe integer range');
+    throw new ConnectionRejection('malformed', 'a number exceeds the safe integer range');
   }
 
   /**
    * Reads the number of items that follow. Each takes at least one byte, so a count above the remaining bytes is
    * rejected.
    */
-  amount(): number {
-    const amount = this.count();
-    this.need(amount);
-    return amount;
+  length(): number {
+    const count = this.varint();
+    this.requireBytes(count);
+    return count;
   }
 
   bytes(): Buffer {
-    const length = this.amount();
-    this.at += length;
-    return this.from.subarray(this.at - length, this.at);
+    const length = this.length();
+    this.offset += length;
+    return this.buffer.subarray(this.offset - length, this.offset);
   }
 
   text(): string {
@@ -70,17 +70,17 @@ export class WireReader {
   }
 
   rest(): Buffer {
-    const rest = this.from.subarray(this.at);
-    this.at = this.from.length;
+    const rest = this.buffer.subarray(this.offset);
+    this.offset = this.buffer.length;
     return rest;
   }
 
   end(): void {
-    if (this.at !== this.from.length)
-      throw new Refusal('malformed', `${this.from.length - this.at} unexpected trailing bytes`);
+    if (this.offset !== this.buffer.length)
+      throw new ConnectionRejection('malformed', `${this.buffer.length - this.offset} unexpected trailing bytes`);
   }
 
-  private need(count: number): void {
-    if (count > this.from.length - this.at) throw new Refusal('malformed', 'a field is truncated');
+  private requireBytes(count: number): void {
+    if (count > this.buffer.length - this.offset) throw new ConnectionRejection('malformed', 'a field is truncated');
   }
 }

@@ -49,9 +49,9 @@ describe('WriteAheadLog under random crashes', () => {
       const path = segmentPath(DIRECTORY, sequences[Math.floor(random() * sequences.length)]!);
       disk.flipBit(path, Math.floor(random() * SMALL.segmentBytes * 8));
       try {
-        const again = WriteAheadLog.open(disk, DIRECTORY, SMALL);
-        expect(plain(again.entries(1, again.lastIndex))).toEqual(plain(entries.slice(0, again.lastIndex)));
-        outcomes[again.lastIndex === entries.length ? 'unused' : 'cutAtEnd'] += 1;
+        const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL);
+        expect(plain(reopened.entries(1, reopened.lastIndex))).toEqual(plain(entries.slice(0, reopened.lastIndex)));
+        outcomes[reopened.lastIndex === entries.length ? 'unused' : 'cutAtEnd'] += 1;
       } catch (error) {
         expect(error).toBeInstanceOf(LogDamaged);
         outcomes.refused += 1;
@@ -76,12 +76,12 @@ describe('WriteAheadLog under random crashes', () => {
       disk.dieAfter(operations);
       expect(() => log.cutPrefix(60)).toThrow('ESHUTDOWN');
       disk.losePower();
-      const again = WriteAheadLog.open(disk, DIRECTORY, SMALL);
-      expect(again.firstIndex).toBeLessThanOrEqual(61);
-      expect(plain(again.entries(61, 200))).toEqual(plain(entriesFrom(61, 64, 2)));
-      expect(again.termAt(again.firstIndex - 1)).toBe(again.firstIndex === 1 ? 0 : 2);
-      again.cutPrefix(60);
-      expect(plain(again.entries(61, 200))).toEqual(plain(entriesFrom(61, 64, 2)));
+      const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL);
+      expect(reopened.firstIndex).toBeLessThanOrEqual(61);
+      expect(plain(reopened.entries(61, 200))).toEqual(plain(entriesFrom(61, 64, 2)));
+      expect(reopened.termAt(reopened.firstIndex - 1)).toBe(reopened.firstIndex === 1 ? 0 : 2);
+      reopened.cutPrefix(60);
+      expect(plain(reopened.entries(61, 200))).toEqual(plain(entriesFrom(61, 64, 2)));
     }
   });
 
@@ -101,9 +101,9 @@ describe('WriteAheadLog under random crashes', () => {
       disk.dieAfter(operations);
       expect(() => log.cutPrefix(40)).toThrow('ESHUTDOWN');
       disk.losePower();
-      const again = WriteAheadLog.open(disk, DIRECTORY, SMALL);
-      expect(again.firstIndex).toBeLessThanOrEqual(41);
-      expect(plain(again.entries(41, 100))).toEqual(plain(entriesFrom(41, 19, 2)));
+      const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL);
+      expect(reopened.firstIndex).toBeLessThanOrEqual(41);
+      expect(plain(reopened.entries(41, 100))).toEqual(plain(entriesFrom(41, 19, 2)));
     }
   });
 
@@ -117,9 +117,9 @@ describe('WriteAheadLog under random crashes', () => {
       disk.dieAfter(seed % 6);
       expect(() => log.sync()).toThrow('ESHUTDOWN');
       disk.kill();
-      const again = WriteAheadLog.open(disk, DIRECTORY, SMALL);
-      again.append([anEntry(2)]);
-      again.sync();
+      const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL);
+      reopened.append([anEntry(2)]);
+      reopened.sync();
       disk.losePower();
       expect(WriteAheadLog.open(disk, DIRECTORY, SMALL).lastIndex).toBe(2);
     }

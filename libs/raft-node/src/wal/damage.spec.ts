@@ -223,8 +223,8 @@ describe('a failing disk', () => {
     const { lastIndex } = log;
     expect(lastIndex).toBeGreaterThan(50);
     disk.losePower();
-    const again = WriteAheadLog.open(disk, DIRECTORY, SMALL);
-    expect(plain(again.entries(1, lastIndex))).toEqual(plain(entriesFrom(1, lastIndex)));
+    const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL);
+    expect(plain(reopened.entries(1, lastIndex))).toEqual(plain(entriesFrom(1, lastIndex)));
   });
 
   it('syncs on open whatever a failed sync left only in the page cache', () => {

@@ -109,9 +109,9 @@ export function classifyTail(bytes: Buffer, offset: number): Tail {
     return { kind: 'damaged', reason: 'the frame is invalid but more data was written after it' };
   const limit = Math.min(frameEnd ?? offset + FRAME_HEADER, bytes.length);
   if (hasEmptySector(bytes, offset, limit)) return { kind: 'torn', end };
-  const isCut = frameEnd !== undefined && frameEnd > bytes.length;
-  const whole = 'the frame is complete but its checksum does not match';
-  return { kind: 'damaged', reason: isCut ? 'the file ends inside a frame' : whole };
+  const isTruncated = frameEnd !== undefined && frameEnd > bytes.length;
+  const badChecksum = 'the frame is complete but its checksum does not match';
+  return { kind: 'damaged', reason: isTruncated ? 'the file ends inside a frame' : badChecksum };
 }
 
 function hasEmptySector(bytes: Buffer, from: number, to: number): boolean {

@@ -16,10 +16,10 @@ export class LogDamaged extends Error {
   }
 }
 
-const isFull: ReadonlySet<unknown> = new Set(['ENOSPC', 'EDQUOT']);
+const diskFullCodes: ReadonlySet<unknown> = new Set(['ENOSPC', 'EDQUOT']);
 
-const wayOut = (cause: unknown): string =>
-  isFull.has((cause as NodeJS.ErrnoException | undefined)?.code)
+const remedyFor = (cause: unknown): string =>
+  diskFullCodes.has((cause as NodeJS.ErrnoException | undefined)?.code)
     ? '. Free up space in DATA_DIR and restart this node. No acknowledged writes were lost.'
     : '';
 
@@ -32,7 +32,7 @@ export class LogPoisoned extends Error {
 
   constructor(cause: unknown) {
     const detail = cause instanceof Error ? cause.message : String(cause);
-    super(`The write-ahead log failed and accepts no writes until the process restarts: ${detail}${wayOut(cause)}`, {
+    super(`The write-ahead log failed and accepts no writes until the process restarts: ${detail}${remedyFor(cause)}`, {
       cause,
     });
   }

@@ -1,7 +1,7 @@
 import type { Segment } from './segment';
 
 /** The location of a frame. */
-export interface Place {
+export interface FrameLocation {
   readonly segment: Segment;
   readonly start: number;
   readonly end: number;
@@ -58,7 +58,7 @@ export class LogPositions {
     return this.terms[low]?.term;
   }
 
-  add(index: number, term: number, place: Place): void {
+  add(index: number, term: number, location: FrameLocation): void {
     if (index > this.lastIndex + 1) throw new RangeError(`entry ${index} follows entry ${this.lastIndex}`);
     if (index <= this.lastIndex) this.truncateFrom(index);
     if (index < this.firstIndex) {
@@ -69,18 +69,18 @@ export class LogPositions {
     }
     this.lastIndex = index;
     if (this.terms.at(-1)?.term !== term) this.terms.push({ firstIndex: index, term });
-    this.place(index, place);
+    this.addToExtent(index, location);
   }
 
-  private place(index: number, place: Place): void {
+  private addToExtent(index: number, location: FrameLocation): void {
     const last = this.extents.at(-1);
     const follows =
-      last !== undefined && !last.closed && last.segment === place.segment && last.lastIndex === index - 1;
-    if (follows && last.end === place.end) last.lastIndex = index;
-    else if (follows && last.end === place.start && place.end - last.start <= EXTENT_BYTES) {
+      last !== undefined && !last.closed && last.segment === location.segment && last.lastIndex === index - 1;
+    if (follows && last.end === location.end) last.lastIndex = index;
+    else if (follows && last.end === location.start && location.end - last.start <= EXTENT_BYTES) {
       last.lastIndex = index;
-      last.end = place.end;
-    } else this.extents.push({ ...place, firstIndex: index, lastIndex: index, closed: false });
+      last.end = location.end;
+    } else this.extents.push({ ...location, firstIndex: index, lastIndex: index, closed: false });
   }
 
   truncateFrom(index: number): void {

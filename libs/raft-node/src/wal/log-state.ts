@@ -1,5 +1,5 @@
 import { LogPositions } from './log-positions';
-import type { Place } from './log-positions';
+import type { FrameLocation } from './log-positions';
 import type { Configuration, HardState, InstalledSnapshot, LogRecord, SegmentStart, SnapshotMark } from './record';
 import { encodeRecord } from './record-codec';
 
@@ -23,11 +23,11 @@ export class LogState {
     return this.configurations.at(-1) ?? null;
   }
 
-  apply(record: LogRecord, place: Place): void {
+  apply(record: LogRecord, location: FrameLocation): void {
     switch (record.type) {
       case 'entry':
         if (record.index <= this.positions.lastIndex) this.dropConfigurationsFrom(record.index);
-        return this.positions.add(record.index, record.term, place);
+        return this.positions.add(record.index, record.term, location);
       case 'hard-state':
         this.hardState = { term: record.term, vote: record.vote };
         return;

@@ -41,14 +41,14 @@ export class PendingBatches {
   }
 
   drain(): readonly (readonly Uint8Array[])[] {
-    const taken = this.batches.map((batch) => batch.parts);
+    const drained = this.batches.map((batch) => batch.parts);
     this.batches = [];
-    return taken;
+    return drained;
   }
 }
 
 /** Splits entries into chunks of at most `limit` bytes of data, each with at least one entry. */
-export function* portions(entries: readonly LogEntry[], limit: number): Generator<readonly LogEntry[]> {
+export function* splitBySize(entries: readonly LogEntry[], limit: number): Generator<readonly LogEntry[]> {
   let [from, bytes] = [0, 0];
   for (const [position, entry] of entries.entries()) {
     if (position > from && bytes + entry.data.byteLength > limit) {

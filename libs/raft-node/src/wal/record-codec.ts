@@ -116,15 +116,15 @@ function decodeBody(type: number, kindCode: number, body: Reader): LogRecord {
 }
 
 class Reader {
-  private at = 0;
+  private offset = 0;
 
   constructor(private readonly bytes: Buffer) {}
 
   integer(): number {
-    this.need(8);
-    const value = this.bytes.readUInt32LE(this.at) + this.bytes.readUInt32LE(this.at + 4) * 2 ** 32;
+    this.requireBytes(8);
+    const value = this.bytes.readUInt32LE(this.offset) + this.bytes.readUInt32LE(this.offset + 4) * 2 ** 32;
     if (!Number.isSafeInteger(value)) throw new MalformedRecord('a number exceeds the safe integer range');
-    this.at += 8;
+    this.offset += 8;
     return value;
   }
 
@@ -135,11 +135,11 @@ class Reader {
   }
 
   blob(): Buffer {
-    this.need(4);
-    const length = this.bytes.readUInt32LE(this.at);
-    this.need(4 + length);
-    this.at += 4 + length;
-    return this.bytes.subarray(this.at - length, this.at);
+    this.requireBytes(4);
+    const length = this.bytes.readUInt32LE(this.offset);
+    this.requireBytes(4 + length);
+    this.offset += 4 + length;
+    return this.bytes.subarray(this.offset - length, this.offset);
   }
 
   text(): string {
@@ -147,11 +147,11 @@ class Reader {
   }
 
   rest(): Buffer {
-    return this.bytes.subarray(this.at);
+    return this.bytes.subarray(this.offset);
   }
 
-  private need(count: number): void {
-    if (this.at + count > this.bytes.length) throw new MalformedRecord('a field is truncated');
+  private requireBytes(count: number): void {
+    if (this.offset + count > this.bytes.length) throw new MalformedRecord('a field is truncated');
   }
 }
 

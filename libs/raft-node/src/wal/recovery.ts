@@ -8,7 +8,7 @@ import { decodeRecords } from './record-codec';
 import type { Segment } from './segment';
 import { removeDrafts, segmentPath, segmentSequences } from './segment';
 
-export interface Recovered {
+export interface RecoveredLog {
   readonly identity: LogIdentity;
   readonly state: LogState;
   readonly segments: Segment[];
@@ -21,7 +21,7 @@ export interface Recovered {
 }
 
 /** Reads the whole log, throws if it is corrupt, truncates an incomplete last batch, and makes the rest durable. */
-export function recover(fileSystem: FileSystem, directory: string): Recovered {
+export function recover(fileSystem: FileSystem, directory: string): RecoveredLog {
   removeDrafts(fileSystem, directory);
   const reader = new SegmentReader();
   const segments: Segment[] = [];
@@ -81,8 +81,8 @@ class SegmentReader {
       if (frame === undefined) return { segment, tornBytes: this.end(opened.path, bytes, offset, isLast) };
       if (frame.kind === 'segment')
         throw new LogDamaged(opened.path, offset, 'found a segment header inside a segment');
-      const place = { segment, start: frame.offset, end: frame.end };
-      takeRecords(opened.path, frame, (record) => this.state!.apply(record, place));
+      const location = { segment, start: frame.offset, end: frame.end };
+      forEachRecord(opened.path, frame, (record) => this.state!.apply(record, location));
       offset = frame.end;
     }
   }
@@ -109,7 +109,7 @@ class SegmentReader {
   private begin(opened: Omit<Segment, 'firstIndex'>, header: Frame): Segment {
     let start: SegmentStart | undefined;
     const rest: LogRecord[] = [];
-    takeRecords(opened.path, header, (record) => {
+    forEachRecord(opened.path, header, (record) => {
       if (record.type === 'segment') start = record;
       else rest.push(record);
     });
@@ -147,7 +147,7 @@ class SegmentReader {
   }
 }
 
-function takeRecords(path: string, frame: Frame, onRecord: (record: LogRecord) => void): void {
+function forEachRecord(path: string, frame: Frame, onRecord: (record: LogRecord) => void): void {
   try {
     for (const record of decodeRecords(frame.payload)) onRecord(record);
   } catch (error) {

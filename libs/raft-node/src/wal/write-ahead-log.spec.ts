@@ -18,7 +18,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     return log;
   }
 
-  function held(): ReturnType<typeof plain> {
+  function storedEntries(): ReturnType<typeof plain> {
     return plain(log.entries(log.firstIndex, log.lastIndex));
   }
 
@@ -30,17 +30,17 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
   });
 
   it('round-trips every kind of entry', () => {
-    const every = Buffer.from(Array.from({ length: 256 }, (_, i) => i));
+    const allBytes = Buffer.from(Array.from({ length: 256 }, (_, i) => i));
     const entries = [
       { index: 1, term: 1, kind: 'no-op' as const, data: Buffer.alloc(0) },
-      { index: 2, term: 1, kind: 'command' as const, data: every },
+      { index: 2, term: 1, kind: 'command' as const, data: allBytes },
       { index: 3, term: 2 ** 52, kind: 'configuration' as const, data: Buffer.from([0]) },
     ];
     log.append(entries);
     log.sync();
-    expect(held()).toEqual(plain(entries));
+    expect(storedEntries()).toEqual(plain(entries));
     reopen();
-    expect(held()).toEqual(plain(entries));
+    expect(storedEntries()).toEqual(plain(entries));
   });
 
   it('writes everything appended since the last sync as one frame, with one sync', () => {
@@ -58,7 +58,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     expect(log.sync()).toBe(batch);
     expect(batch).toBeGreaterThan(3);
     reopen();
-    expect(held()).toEqual(plain(entries));
+    expect(storedEntries()).toEqual(plain(entries));
   });
 
   it('keeps the term and vote across any number of segments', () => {
@@ -88,9 +88,9 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     log.append(entriesFrom(7, 1, 4));
     log.sync();
     const expected = plain([...entriesFrom(1, 5, 1), ...entriesFrom(6, 1, 2), ...entriesFrom(7, 1, 4)]);
-    expect(held()).toEqual(expected);
+    expect(storedEntries()).toEqual(expected);
     reopen();
-    expect(held()).toEqual(expected);
+    expect(storedEntries()).toEqual(expected);
     expect([5, 6, 7, 8].map((index) => log.termAt(index))).toEqual([1, 2, 4, undefined]);
   });
 
@@ -125,7 +125,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     reopen();
     expect(log.firstIndex).toBe(firstIndex);
     log.cutPrefix(10_000);
-    expect(held().at(-1)).toEqual(plain([anEntry(500)])[0]);
+    expect(storedEntries().at(-1)).toEqual(plain([anEntry(500)])[0]);
   });
 
   it('reads at most the requested bytes, but at least one entry', () => {
@@ -170,7 +170,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     log.append(entriesFrom(901, 5, 4));
     log.sync();
     reopen();
-    expect(held()).toEqual(plain(entriesFrom(901, 5, 4)));
+    expect(storedEntries()).toEqual(plain(entriesFrom(901, 5, 4)));
   });
 
   it('keeps the entries after an installed snapshot whose last entry it contains', () => {
@@ -178,7 +178,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     log.beginInstall({ index: 6, term: 3, configuration: Buffer.from('three') });
     log.endInstall(6, 3);
     reopen();
-    expect(held()).toEqual(plain(entriesFrom(7, 4, 3)));
+    expect(storedEntries()).toEqual(plain(entriesFrom(7, 4, 3)));
     expect(log.termAt(6)).toBe(3);
   });
 
@@ -193,7 +193,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
       log.sync();
     }
     reopen();
-    expect(held()).toEqual(plain(entriesFrom(21, 120, 2)));
+    expect(storedEntries()).toEqual(plain(entriesFrom(21, 120, 2)));
     for (const index of [45, 60, 75, 100]) {
       log.cutPrefix(index);
       reopen();

@@ -2,10 +2,10 @@ import type { FileSystem } from '../disk/file-system';
 import { checksumOf, encodeFrame, FRAME_HEADER, frameSize, readFrame } from './frame';
 import { LogPoisoned, LogDamaged } from './log-damage';
 import { LogState } from './log-state';
-import { PendingBatches, portions } from './pending-batches';
+import { PendingBatches, splitBySize } from './pending-batches';
 import type { Configuration, HardState, LogEntry, LogIdentity, LogRecord, SnapshotMark } from './record';
 import { decodeRecords, encodeEntries, encodeRecord } from './record-codec';
-import type { Recovered } from './recovery';
+import type { RecoveredLog } from './recovery';
 import { recover } from './recovery';
 import type { Segment } from './segment';
 import { createSegment, removeDrafts, segmentSequences } from './segment';
@@ -40,7 +40,7 @@ export class WriteAheadLog {
     private readonly fileSystem: FileSystem,
     private readonly directory: string,
     private readonly options: LogOptions,
-    recovered: Recovered,
+    recovered: RecoveredLog,
   ) {
     ({ state: this.state, segments: this.segments, end: this.end, chain: this.chain, batch: this.batch } = recovered);
     ({ identity: this.identity, tornBytes: this.tornBytes } = recovered);
@@ -116,8 +116,8 @@ export class WriteAheadLog {
    * of the batch that will contain them.
    */
   append(entries: readonly LogEntry[], hardState?: HardState): number {
-    if (hardState !== undefined) this.collect({ type: 'hard-state', ...hardState });
-    for (const part of portions(entries, this.options.frameBytes)) {
+    if (hardState !== undefined) this.bufferRecord({ type: 'hard-state', ...hardState });
+    for (const part of splitBySize(entries, this.options.frameBytes)) {
       this.appendEncoded([encodeEntries(part)], part[0]!.index, part.at(-1)!.index);
     }
     return this.batch + this.pending.count;
@@ -140,12 +140,12 @@ export class WriteAheadLog {
 
   /** Buffers the membership that takes effect at `configuration.index`. */
   recordConfiguration(configuration: Configuration): number {
-    return this.collect({ type: 'configuration', ...configuration });
+    return this.bufferRecord({ type: 'configuration', ...configuration });
   }
 
   /** Buffers a record saying that a snapshot is about to be installed. */
   beginInstall(mark: SnapshotMark): number {
-    return this.collect({ type: 'installing', ...mark });
+    return this.bufferRecord({ type: 'installing', ...mark });
   }
 
   /**
@@ -154,13 +154,13 @@ export class WriteAheadLog {
    */
   endInstall(index: number, term: number): number {
     this.sync();
-    this.collect({ type: 'installed', index, term, keepsSuffix: this.termAt(index) === term });
+    this.bufferRecord({ type: 'installed', index, term, keepsSuffix: this.termAt(index) === term });
     return this.sync();
   }
 
   /** Writes everything buffered and makes it durable. Returns the number of the last durable batch. */
   sync(): number {
-    this.orPoisoned(() => {
+    this.poisonOnError(() => {
       for (const parts of this.pending.drain()) this.write(parts);
     });
     return this.batch;
@@ -170,17 +170,17 @@ export class WriteAheadLog {
   read(from: number, maxBytes: number): LogEntry[] {
     if (from < this.firstIndex)
       throw new RangeError(`Entry ${from} is no longer in the log, which starts at ${this.firstIndex}.`);
-    const found: LogEntry[] = [];
+    const result: LogEntry[] = [];
     let bytes = 0;
     for (const extent of this.state.positions.extentsFrom(from)) {
       for (const entry of entriesIn(extent)) {
         if (entry.index < from) continue;
         bytes += entry.data.byteLength;
-        if (found.length > 0 && bytes > maxBytes) return found;
-        found.push(entry);
+        if (result.length > 0 && bytes > maxBytes) return result;
+        result.push(entry);
       }
     }
-    return found;
+    return result;
   }
 
   /** Streams the entries from `from` to `to` inclusive, keeping one extent of about 64 KiB in memory at a time. */
@@ -199,7 +199,7 @@ export class WriteAheadLog {
    */
   cutPrefix(index: number): void {
     const limit = Math.min(index, this.lastIndex - 1);
-    this.orPoisoned(() => {
+    this.poisonOnError(() => {
       while (this.segments[1] !== undefined && this.segments[1].firstIndex - 1 <= limit) {
         const [oldest] = this.segments.splice(0, 1) as [Segment];
         this.state.dropBefore(this.segments[0]!.firstIndex);
@@ -216,7 +216,7 @@ export class WriteAheadLog {
     this.poison ??= new LogPoisoned('it is closed');
   }
 
-  private collect(record: LogRecord): number {
+  private bufferRecord(record: LogRecord): number {
     if (this.poison !== undefined) throw this.poison;
     this.pending.add([encodeRecord(record)]);
     return this.batch + this.pending.count;
@@ -229,11 +229,11 @@ export class WriteAheadLog {
     const frame = encodeFrame('batch', this.batch + 1, this.chain, parts);
     active.file.writeAt(this.end, frame);
     active.file.sync();
-    const place = { segment: active, start: this.end, end: this.end + frame.length };
+    const location = { segment: active, start: this.end, end: this.end + frame.length };
     const payload = frame.subarray(FRAME_HEADER, FRAME_HEADER + frame.readUInt32LE(4));
-    for (const record of decodeRecords(payload)) this.state.apply(record, place);
+    for (const record of decodeRecords(payload)) this.state.apply(record, location);
     this.batch += 1;
-    this.end = place.end;
+    this.end = location.end;
     this.chain = checksumOf(frame);
   }
 
@@ -249,19 +249,19 @@ export class WriteAheadLog {
     const header = this.state.header(start);
     const headerBytes = frameSize(header.reduce((sum, part) => sum + part.byteLength, 0));
     const bytes = Math.max(this.options.segmentBytes, headerBytes + frameBytes);
-    const begun = createSegment(this.fileSystem, this.directory, {
+    const created = createSegment(this.fileSystem, this.directory, {
       ...start,
       header,
       bytes,
       batch: this.batch,
       previous: this.chain,
     });
-    this.segments.push(begun.segment);
-    this.end = begun.end;
-    this.chain = begun.checksum;
+    this.segments.push(created.segment);
+    this.end = created.end;
+    this.chain = created.checksum;
   }
 
-  private orPoisoned(work: () => void): void {
+  private poisonOnError(work: () => void): void {
     if (this.poison !== undefined) throw this.poison;
     try {
       work();

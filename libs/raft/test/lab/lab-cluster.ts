@@ -13,7 +13,7 @@ export function seeded(seed: number): () => number {
 }
 
 export const commands = (count: number, prefix: string) => Array.from({ length: count }, (_, n) => `${prefix}${n}`);
-export const others = (cluster: LabCluster, ...but: string[]) => cluster.ids.filter((id) => !but.includes(id));
+export const others = (cluster: LabCluster, ...except: string[]) => cluster.ids.filter((id) => !except.includes(id));
 
 interface Server {
   node: RawNode;
@@ -26,22 +26,22 @@ interface Server {
 }
 
 /** A command that is proposed in the background, and retried until enough servers have applied it. */
-export interface Pursuit {
+export interface BackgroundProposal {
   readonly command: string;
   readonly expected: number;
   agreed: boolean;
   index: number | undefined;
   /** The tick at which to propose it again if it has not been applied. */
-  again: number;
+  retryAt: number;
 }
 
 /** The test harness of the MIT 6.5840 labs, using ticks instead of seconds. An election timeout is 10 to 20 ticks. */
 export class LabCluster {
   readonly servers = new Map<string, Server>();
-  private mail: { readonly message: Message; readonly due: number }[] = [];
+  private inFlight: { readonly message: Message; readonly due: number }[] = [];
   private now = 0;
   private readonly random: () => number;
-  private pursued: Pursuit[] = [];
+  private background: BackgroundProposal[] = [];
   private readonly agreed = new Map<number, string>();
   /** Drops one message in ten, and delays (and so reorders) the rest. */
   unreliable = false;
@@ -94,16 +94,16 @@ export class LabCluster {
       this.now++;
       for (const server of this.servers.values()) if (server.up) server.node.tick();
       this.exchange();
-      this.pursued = this.pursued.filter((one) => !this.advance(one));
+      this.background = this.background.filter((one) => !this.advance(one));
     }
   }
 
   /** Like `one`, but runs in the background. */
-  pursue(command: string, expected: number): Pursuit {
-    const pursuit: Pursuit = { command, expected, agreed: false, index: undefined, again: this.now };
-    this.pursued.push(pursuit);
-    this.advance(pursuit);
-    return pursuit;
+  proposeInBackground(command: string, expected: number): BackgroundProposal {
+    const proposal: BackgroundProposal = { command, expected, agreed: false, index: undefined, retryAt: this.now };
+    this.background.push(proposal);
+    this.advance(proposal);
+    return proposal;
   }
 
   /** Waits for a leader among the connected servers, and checks that no term has two. */
@@ -153,21 +153,21 @@ export class LabCluster {
     for (let busy = true; busy;) {
       busy = false;
       for (const id of this.ids) if (this.server(id).up && this.work(id)) busy = true;
-      const arriving = this.mail.filter((one) => one.due <= this.now);
-      this.mail = this.mail.filter((one) => one.due > this.now);
+      const arriving = this.inFlight.filter((one) => one.due <= this.now);
+      this.inFlight = this.inFlight.filter((one) => one.due > this.now);
       for (const { message } of arriving) this.arrive(message);
       busy ||= arriving.length > 0;
     }
   }
 
-  private advance(pursuit: Pursuit): boolean {
-    const { command, expected, index } = pursuit;
+  private advance(proposal: BackgroundProposal): boolean {
+    const { command, expected, index } = proposal;
     const holds = (id: string) => index !== undefined && this.server(id).applied.get(index) === command;
-    pursuit.agreed = this.ids.filter(holds).length >= expected;
+    proposal.agreed = this.ids.filter(holds).length >= expected;
     const leader = this.leaders()[0];
-    if (pursuit.agreed || this.now < pursuit.again || leader === undefined) return pursuit.agreed;
-    pursuit.index = this.start(leader, command);
-    pursuit.again = this.now + 40;
+    if (proposal.agreed || this.now < proposal.retryAt || leader === undefined) return proposal.agreed;
+    proposal.index = this.start(leader, command);
+    proposal.retryAt = this.now + 40;
     return false;
   }
 
@@ -206,8 +206,8 @@ export class LabCluster {
 
   private snapshot({ node, storage, appliedIndex: index }: Server): void {
     if (this.snapshotEvery === 0 || index - storage.snapshot().index < this.snapshotEvery) return;
-    const of = node.configurationAt(index)!;
-    storage.keepSnapshot({ index, term: storage.term(index)!, configuration: of, data: new Uint8Array(0) });
+    const config = node.configurationAt(index)!;
+    storage.keepSnapshot({ index, term: storage.term(index)!, configuration: config, data: new Uint8Array(0) });
     storage.compact(index);
   }
 
@@ -219,7 +219,7 @@ export class LabCluster {
     const lost = this.unreliable && this.random() < 0.1;
     if (lost || !this.reachable(message.from)) return this.lose(message);
     const delay = this.unreliable ? Math.floor(this.random() * 4) : 0;
-    this.mail.push({ message, due: this.now + delay });
+    this.inFlight.push({ message, due: this.now + delay });
   }
 
   private arrive(message: Message): void {

@@ -59,8 +59,8 @@ describe('MIT 6.5840 3B: the log', () => {
   test('TestFollowerFailure3B: commits with one follower disconnected, but not with both', () => {
     const cluster = new LabCluster(3);
     cluster.one('a', 3);
-    const away = others(cluster, cluster.leader())[0]!;
-    cluster.disconnect(away);
+    const disconnected = others(cluster, cluster.leader())[0]!;
+    cluster.disconnect(disconnected);
     cluster.one('b', 2);
     cluster.run(20);
     const last = cluster.one('c', 2);
@@ -83,8 +83,8 @@ describe('MIT 6.5840 3B: the log', () => {
     expect(second).not.toBe(first);
     cluster.disconnect(second);
     // Propose on every server immediately, before the second leader can notice that it is isolated.
-    const taken = cluster.ids.filter((id) => cluster.start(id, 'never') !== undefined);
-    expect(taken).toEqual([second]);
+    const accepted = cluster.ids.filter((id) => cluster.start(id, 'never') !== undefined);
+    expect(accepted).toEqual([second]);
     cluster.run(40);
     expect(cluster.ids.filter((id) => [...cluster.server(id).applied.values()].includes('never'))).toEqual([]);
   });
@@ -92,10 +92,10 @@ describe('MIT 6.5840 3B: the log', () => {
   test('TestFailAgree3B: a reconnected follower catches up', () => {
     const cluster = new LabCluster(3);
     cluster.one('a', 3);
-    const away = others(cluster, cluster.leader())[0]!;
-    cluster.disconnect(away);
+    const disconnected = others(cluster, cluster.leader())[0]!;
+    cluster.disconnect(disconnected);
     for (const command of commands(4, 'b')) cluster.one(command, 2);
-    cluster.connect(away);
+    cluster.connect(disconnected);
     cluster.one('c', 3);
   });
 
@@ -103,12 +103,12 @@ describe('MIT 6.5840 3B: the log', () => {
     const cluster = new LabCluster(5);
     cluster.one('a', 5);
     const leader = cluster.leader();
-    const away = others(cluster, leader).slice(0, 3);
-    cluster.disconnect(...away);
+    const disconnected = others(cluster, leader).slice(0, 3);
+    cluster.disconnect(...disconnected);
     const index = cluster.start(leader, 'lost');
     cluster.run(50);
     expect(cluster.appliedAt(index!)).toBe(0);
-    cluster.connect(...away);
+    cluster.connect(...disconnected);
     cluster.one('b', 5);
   });
 
@@ -140,14 +140,14 @@ describe('MIT 6.5840 3B: the log', () => {
     const cluster = new LabCluster(5);
     cluster.one('a', 5);
     const first = cluster.leader();
-    const [with1, ...rest] = others(cluster, first);
+    const [companion, ...rest] = others(cluster, first);
     cluster.disconnect(...rest);
     for (const command of commands(50, 'lost')) cluster.start(first, command);
     cluster.run(5);
-    cluster.disconnect(first, with1!);
+    cluster.disconnect(first, companion!);
     cluster.connect(...rest);
     for (const command of commands(50, 'b')) cluster.one(command, 3);
-    cluster.connect(first, with1!);
+    cluster.connect(first, companion!);
     const before = cluster.messages;
     cluster.one('c', 5);
     expect(cluster.messages - before).toBeLessThan(200);

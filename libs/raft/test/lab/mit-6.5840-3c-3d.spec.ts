@@ -1,5 +1,5 @@
 import { commands, LabCluster, others, seeded } from './lab-cluster';
-import type { Pursuit } from './lab-cluster';
+import type { BackgroundProposal } from './lab-cluster';
 
 describe('MIT 6.5840 3C: persistence', () => {
   test('TestPersist13C: all restart, the leader restarts, a follower restarts', () => {
@@ -63,19 +63,19 @@ describe('MIT 6.5840 3C: persistence', () => {
   test('TestUnreliableAgree3C: commits many concurrent commands over an unreliable network', () => {
     const cluster = new LabCluster(5, 3);
     cluster.unreliable = true;
-    const begun: Pursuit[] = [];
+    const proposals: BackgroundProposal[] = [];
     for (let round = 1; round < 50; round++) {
-      for (let n = 0; n < 4; n++) begun.push(cluster.pursue(`${100 * round + n}`, 1));
+      for (let n = 0; n < 4; n++) proposals.push(cluster.proposeInBackground(`${100 * round + n}`, 1));
       cluster.one(`${round}`, 1);
     }
     cluster.unreliable = false;
-    for (let n = 0; n < 200 && !begun.every(({ agreed }) => agreed); n++) cluster.run(1);
-    expect(begun.filter(({ agreed }) => !agreed)).toEqual([]);
+    for (let n = 0; n < 200 && !proposals.every(({ agreed }) => agreed); n++) cluster.run(1);
+    expect(proposals.filter(({ agreed }) => !agreed)).toEqual([]);
     cluster.one('end', 5);
-    const everywhere = (id: string) => [...cluster.server(id).applied.values()];
-    for (const id of cluster.ids) expect(everywhere(id)).toEqual(everywhere(cluster.ids[0]!));
-    const wanted = [...begun.map(({ command }) => command), ...Array.from({ length: 49 }, (_, n) => `${n + 1}`)];
-    expect(everywhere(cluster.ids[0]!)).toEqual(expect.arrayContaining(wanted));
+    const appliedOn = (id: string) => [...cluster.server(id).applied.values()];
+    for (const id of cluster.ids) expect(appliedOn(id)).toEqual(appliedOn(cluster.ids[0]!));
+    const expected = [...proposals.map(({ command }) => command), ...Array.from({ length: 49 }, (_, n) => `${n + 1}`)];
+    expect(appliedOn(cluster.ids[0]!)).toEqual(expect.arrayContaining(expected));
   });
 
   test.each([false, true])(
@@ -125,12 +125,12 @@ describe('MIT 6.5840 3D: log compaction', () => {
     cluster.one('a', 3);
     for (let round = 0; round < 6; round++) {
       const leader = cluster.leader();
-      const away = round % 3 === 1 ? leader : others(cluster, leader)[0]!;
-      if (crash) cluster.crash(away);
-      else cluster.disconnect(away);
+      const lagging = round % 3 === 1 ? leader : others(cluster, leader)[0]!;
+      if (crash) cluster.crash(lagging);
+      else cluster.disconnect(lagging);
       for (const command of commands(15, `r${round}.`)) cluster.one(command, 2);
-      if (crash) cluster.restart(away);
-      else cluster.connect(away);
+      if (crash) cluster.restart(lagging);
+      else cluster.connect(lagging);
       cluster.one(`s${round}`, 3);
     }
     expect(installed(cluster)).toBeGreaterThan(60);

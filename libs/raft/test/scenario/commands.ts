@@ -70,7 +70,7 @@ const commands: Record<string, Command> = {
   /** `given 2 1 1 4 term=4 commit=2` starts member 2 with a log whose entries have terms 1, 1 and 4. */
   given: ({ world, words: [id, ...terms], named }) => {
     const commit = Number(named.get('commit') ?? 0);
-    world.member(id).give(terms.map(Number), { term: Number(named.get('term')), vote: null, commit });
+    world.member(id).seedLog(terms.map(Number), { term: Number(named.get('term')), vote: null, commit });
   },
   campaign: ({ world, words }) => world.member(words[0]).node.campaign(),
   tick: ({ world, words }) => {
@@ -139,7 +139,7 @@ const commands: Record<string, Command> = {
    * `inject {"type": ...}` delivers an arbitrary message, such as a duplicate or a long-delayed one. `at=2` delivers it
    * to member 2.
    */
-  inject: ({ world, words, named }) => world.hand(JSON.parse(words.join(' ')) as Message, named.get('at')),
+  inject: ({ world, words, named }) => world.deliverMessage(JSON.parse(words.join(' ')) as Message, named.get('at')),
   state: (call) => {
     for (const id of everyone(call)) {
       const { node, running } = call.world.member(id);

@@ -17,12 +17,12 @@ export function entriesText(entries: readonly Entry[]): string {
   return entries.map(entryText).join(', ');
 }
 
-export function configurationText(of: Configuration): string {
+export function configurationText(config: Configuration): string {
   const half = (members: readonly string[]) => `(${members.join(' ')})`;
-  const joint = of.outgoing.length > 0 ? `${half(of.voters)}&&${half(of.outgoing)}` : half(of.voters);
-  const learners = of.learners.length > 0 ? ` learners=${half(of.learners)}` : '';
-  const next = of.learnersNext.length > 0 ? ` learners-next=${half(of.learnersNext)}` : '';
-  return `voters=${joint}${learners}${next}${of.autoLeave ? ' auto-leave' : ''}`;
+  const joint = config.outgoing.length > 0 ? `${half(config.voters)}&&${half(config.outgoing)}` : half(config.voters);
+  const learners = config.learners.length > 0 ? ` learners=${half(config.learners)}` : '';
+  const next = config.learnersNext.length > 0 ? ` learners-next=${half(config.learnersNext)}` : '';
+  return `voters=${joint}${learners}${next}${config.autoLeave ? ' auto-leave' : ''}`;
 }
 
 export function messageText(message: Message): string {
@@ -88,14 +88,14 @@ export function stateText(status: Status): string {
 }
 
 export function progressText(status: Status): readonly string[] {
-  return status.progress.map((one) => {
+  return status.progress.map((member) => {
     const flags = [
-      one.learner ? 'learner' : '',
-      one.paused ? 'paused' : '',
-      one.recentActive ? '' : 'silent',
-      one.pendingSnapshot > 0 ? `pending snapshot ${one.pendingSnapshot}` : '',
-      one.inflightMsgs > 0 ? `${one.inflightMsgs} in flight` : '',
+      member.learner ? 'learner' : '',
+      member.paused ? 'paused' : '',
+      member.recentActive ? '' : 'silent',
+      member.pendingSnapshot > 0 ? `pending snapshot ${member.pendingSnapshot}` : '',
+      member.inflightMsgs > 0 ? `${member.inflightMsgs} in flight` : '',
     ].filter((flag) => flag !== '');
-    return `${one.member}: ${[`${one.state} match ${one.match} next ${one.next}`, ...flags].join(', ')}`;
+    return `${member.member}: ${[`${member.state} match ${member.match} next ${member.next}`, ...flags].join(', ')}`;
   });
 }

@@ -33,7 +33,7 @@ export class ScenarioMember {
   }
 
   /** Restarts with a log whose entries have these terms. */
-  give(terms: readonly number[], hardState: HardState): void {
+  seedLog(terms: readonly number[], hardState: HardState): void {
     this.storage.append(
       terms.map((term, at) => ({ type: 'command', index: at + 1, term, data: Buffer.from(`t${term}`) })),
     );

@@ -19,10 +19,10 @@ export function transcribe(script: string): string {
 }
 
 function run(world: ScenarioWorld, step: Step): string[] {
-  const said: string[] = [];
-  world.say = (line) => said.push(line);
+  const output: string[] = [];
+  world.say = (line) => output.push(line);
   for (const command of step.commands) runCommand(world, command);
-  return said.length > 0 ? said : ['ok'];
+  return output.length > 0 ? output : ['ok'];
 }
 
 function parse(script: string): Step[] {

@@ -7,15 +7,15 @@ import type { MemberOptions } from './member';
 /** All members and the network between them. Every event is reported to `say`. */
 export class ScenarioWorld {
   readonly members = new Map<string, ScenarioMember>();
-  private mail: Message[] = [];
+  private inFlight: Message[] = [];
   /** Links that drop, and links that delay, every message. A link is written as "1->2". */
   private readonly cut = new Set<string>();
   private readonly slow = new Set<string>();
   say: (line: string) => void = () => {};
 
   form(voters: readonly string[], learners: readonly string[], options: MemberOptions): void {
-    const formedWith = configuration(voters, learners);
-    for (const id of [...voters, ...learners]) this.add(id, new MemoryStorage(formedWith), options);
+    const initialConfiguration = configuration(voters, learners);
+    for (const id of [...voters, ...learners]) this.add(id, new MemoryStorage(initialConfiguration), options);
   }
 
   add(id: string, storage: MemoryStorage, options: MemberOptions): void {
@@ -50,20 +50,20 @@ export class ScenarioWorld {
   }
 
   deliver(to: string, from?: string, limit = Infinity): number {
-    const arriving = this.mail
+    const arriving = this.inFlight
       .filter((message) => message.to === to && (from === undefined || message.from === from))
       .filter((message) => !this.slow.has(linkOf(message)))
       .slice(0, limit);
-    this.mail = this.mail.filter((message) => !arriving.includes(message));
-    for (const message of arriving) this.hand(message);
+    this.inFlight = this.inFlight.filter((message) => !arriving.includes(message));
+    for (const message of arriving) this.deliverMessage(message);
     return arriving.length;
   }
 
   /** Drops the messages in flight on one link. */
   drop(link: string): void {
-    for (const message of this.mail.filter((one) => linkOf(one) === link))
+    for (const message of this.inFlight.filter((message) => linkOf(message) === link))
       this.say(`lost ${link} ${messageText(message)}`);
-    this.mail = this.mail.filter((message) => linkOf(message) !== link);
+    this.inFlight = this.inFlight.filter((message) => linkOf(message) !== link);
   }
 
   /** Delivers messages and processes Readys until these members have nothing left to do. */
@@ -83,7 +83,7 @@ export class ScenarioWorld {
     }
   }
 
-  hand(message: Message, arrivesAt = message.to): void {
+  deliverMessage(message: Message, arrivesAt = message.to): void {
     const member = this.members.get(arrivesAt);
     if (member === undefined || !member.running) return;
     this.say(`${arrivesAt} <- ${message.from} ${messageText(message)}`);
@@ -94,7 +94,7 @@ export class ScenarioWorld {
     const lost = this.cut.has(linkOf(message)) || !this.members.get(message.to)?.running;
     const fate = lost ? '  (lost)' : this.slow.has(linkOf(message)) ? '  (delayed)' : '';
     this.say(`${message.from} -> ${message.to} ${messageText(message)}${fate}`);
-    if (!lost) this.mail.push(message);
+    if (!lost) this.inFlight.push(message);
   }
 }
 

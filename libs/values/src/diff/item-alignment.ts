@@ -1,5 +1,5 @@
-import type { Places } from './fewest-edits';
-import { keepByFewestEdits } from './fewest-edits';
+import type { IndexPair } from './myers-diff';
+import { myersDiff } from './myers-diff';
 
 export type AlignmentStep = 'keep' | 'change' | 'remove' | 'add';
 
@@ -31,7 +31,7 @@ class AlignmentWriter {
     private readonly budget: number,
   ) {}
 
-  align(from: Places, to: Places, mayCut: boolean): void {
+  align(from: IndexPair, to: IndexPair, maySplit: boolean): void {
     let [old, now] = [from.old, from.now];
     let [oldEnd, nowEnd] = [to.old, to.now];
     for (; old < oldEnd && now < nowEnd && this.before[old] === this.after[now]; old++, now++) this.steps.push('keep');
@@ -40,11 +40,11 @@ class AlignmentWriter {
       oldEnd--;
       nowEnd--;
     }
-    this.#alignMiddle({ old, now }, { old: oldEnd, now: nowEnd }, mayCut);
+    this.#alignMiddle({ old, now }, { old: oldEnd, now: nowEnd }, maySplit);
     for (; tail > 0; tail--) this.steps.push('keep');
   }
 
-  #alignMiddle(from: Places, to: Places, mayCut: boolean): void {
+  #alignMiddle(from: IndexPair, to: IndexPair, maySplit: boolean): void {
     const [removed, added] = [to.old - from.old, to.now - from.now];
     const cells = (removed + 1) * (added + 1);
     if (removed === 0 || added === 0) return this.#replace(removed, added);
@@ -52,8 +52,8 @@ class AlignmentWriter {
       this.work += cells;
       return this.#alignBySubsequence(from, to);
     }
-    if (this.#alignByFewestEdits(from, to)) return;
-    if (!mayCut) return this.#replace(removed, added);
+    if (this.#alignByMyers(from, to)) return;
+    if (!maySplit) return this.#replace(removed, added);
     let at = from;
     for (const anchor of this.#anchors(from, to)) {
       this.align(at, anchor, false);
@@ -64,9 +64,9 @@ class AlignmentWriter {
   }
 
   /** Returns false if too many items differ. Uses at most half of the remaining budget. */
-  #alignByFewestEdits(from: Places, to: Places): boolean {
+  #alignByMyers(from: IndexPair, to: IndexPair): boolean {
     const [before, after] = [this.before.slice(from.old, to.old), this.after.slice(from.now, to.now)];
-    const { pairs, work } = keepByFewestEdits(before, after, Math.floor((this.budget - this.work) / 2));
+    const { pairs, work } = myersDiff(before, after, Math.floor((this.budget - this.work) / 2));
     this.work += work;
     if (!pairs) return false;
     let [old, now] = [0, 0];
@@ -79,17 +79,17 @@ class AlignmentWriter {
   }
 
   /** The longest common subsequence of the items that occur exactly once on each side. */
-  #anchors(from: Places, to: Places): readonly Places[] {
-    const once = placesOfUnique(this.before, from.old, to.old);
-    const pairs: Places[] = [];
-    for (const [item, now] of placesOfUnique(this.after, from.now, to.now)) {
+  #anchors(from: IndexPair, to: IndexPair): readonly IndexPair[] {
+    const once = indexesOfUnique(this.before, from.old, to.old);
+    const pairs: IndexPair[] = [];
+    for (const [item, now] of indexesOfUnique(this.after, from.now, to.now)) {
       const old = once.get(item);
       if (old !== undefined) pairs.push({ old, now });
     }
-    return longestRising(pairs.sort((one, other) => one.now - other.now));
+    return longestIncreasing(pairs.sort((a, b) => a.now - b.now));
   }
 
-  #alignBySubsequence(from: Places, to: Places): void {
+  #alignBySubsequence(from: IndexPair, to: IndexPair): void {
     const { before, after } = this;
     const width = to.now - from.now + 1;
     // lengths[i * width + j] is the LCS length of before[from.old + i..] and after[from.now + j..].
@@ -128,18 +128,18 @@ class AlignmentWriter {
   }
 }
 
-function placesOfUnique(items: readonly number[], start: number, end: number): ReadonlyMap<number, number> {
-  const places = new Map<number, number>();
-  for (let at = start; at < end; at++) places.set(items[at] ?? 0, places.has(items[at] ?? 0) ? -1 : at);
-  for (const [item, at] of places) if (at < 0) places.delete(item);
-  return places;
+function indexesOfUnique(items: readonly number[], start: number, end: number): ReadonlyMap<number, number> {
+  const indexes = new Map<number, number>();
+  for (let at = start; at < end; at++) indexes.set(items[at] ?? 0, indexes.has(items[at] ?? 0) ? -1 : at);
+  for (const [item, at] of indexes) if (at < 0) indexes.delete(item);
+  return indexes;
 }
 
 /**
  * The longest subsequence in which `old` also increases (patience sorting): each pair goes on the leftmost pile whose
  * top is not smaller.
  */
-function longestRising(pairs: readonly Places[]): readonly Places[] {
+function longestIncreasing(pairs: readonly IndexPair[]): readonly IndexPair[] {
   const tops: number[] = [];
   const previous = new Int32Array(pairs.length);
   const oldAt = (index: number | undefined): number => (index === undefined ? -1 : (pairs[index]?.old ?? -1));
@@ -153,10 +153,10 @@ function longestRising(pairs: readonly Places[]): readonly Places[] {
     previous[index] = tops[low - 1] ?? -1;
     tops[low] = index;
   }
-  const rising: Places[] = [];
+  const increasing: IndexPair[] = [];
   for (let index = tops.at(-1) ?? -1; index >= 0; index = previous[index] ?? -1) {
     const pair = pairs[index];
-    if (pair) rising.push(pair);
+    if (pair) increasing.push(pair);
   }
-  return rising.reverse();
+  return increasing.reverse();
 }

@@ -7,7 +7,7 @@ import { jsonText } from '../json/json-text';
 import { parseStored } from '../json/parse-json';
 import type { JsonDiff, PatchOperation } from './json-patch';
 import type { JsonValue } from '../json/json-value';
-import { isJsonArray, setMember } from '../json/json-value';
+import { isJsonArray, setOwnField } from '../json/json-value';
 import { StructuralIds } from './structural-ids';
 
 const diffJson = (from: JsonValue, to: JsonValue, maxBytes = 2 ** 23): JsonDiff => diffWithin(from, to, { maxBytes });
@@ -22,7 +22,7 @@ function jsonWith(names: fc.Arbitrary<string>): fc.Arbitrary<JsonValue> {
       fc.array(tie('value'), { maxLength: 6 }),
       fc.array(fc.tuple(names, tie('value')), { maxLength: 5 }).map((entries) => {
         const object: Record<string, JsonValue> = {};
-        for (const [name, item] of entries) setMember(object, name, item);
+        for (const [name, item] of entries) setOwnField(object, name, item);
         return object;
       }),
     ),
@@ -35,7 +35,7 @@ describe('diffJson', () => {
     const documents = jsonWith(fc.constantFrom('a', 'b', ...oddNames));
     fc.assert(
       fc.property(documents, documents, (from, to) => {
-        const patched = patchedBy(from, diffJson(from, to).patch);
+        const patched = applyOwnPatch(from, diffJson(from, to).patch);
         expect(areEqual(patched, to)).toBe(true);
       }),
       { numRuns: 2000 },
@@ -128,7 +128,7 @@ describe('diffJson', () => {
     const rows = (offset: number): JsonValue =>
       Array.from({ length: 200 }, (_, row) => [row, ...Array.from({ length: 500 }, (_, index) => index * 2 + offset)]);
     const { patch } = diffJson(rows(0), rows(1));
-    expect(areEqual(patchedBy(rows(0), patch), rows(1))).toBe(true);
+    expect(areEqual(applyOwnPatch(rows(0), patch), rows(1))).toBe(true);
   });
 
   describe('when the changes exceed the limits', () => {
@@ -162,7 +162,7 @@ describe('diffJson', () => {
       fc.assert(
         fc.property(documents, documents, fc.integer({ min: 1, max: 1500 }), (from, to, maxBytes) => {
           const diff = diffJson(from, to, maxBytes);
-          expect(areEqual(patchedBy(from, diff.patch), to)).toBe(true);
+          expect(areEqual(applyOwnPatch(from, diff.patch), to)).toBe(true);
           expect(diff.changes).toHaveLength(diff.patch.length);
           if (diff.patch.length > 1) expect(Buffer.byteLength(JSON.stringify(diff))).toBeLessThanOrEqual(maxBytes + 30);
         }),
@@ -182,7 +182,7 @@ function areEqual(one: JsonValue, other: JsonValue): boolean {
 }
 
 /** Applies RFC 6902 add, remove and replace using own properties only, because libraries reject or drop `__proto__`. */
-function patchedBy(document: JsonValue, patch: readonly PatchOperation[]): JsonValue {
+function applyOwnPatch(document: JsonValue, patch: readonly PatchOperation[]): JsonValue {
   const holder: Record<string, JsonValue> = { root: copyOf(document) };
   for (const operation of patch) {
     const tokens = ['root', ...(tokensOf(operation.path) ?? [])];
@@ -195,7 +195,7 @@ function patchedBy(document: JsonValue, patch: readonly PatchOperation[]): JsonV
     } else if (operation.op === 'remove') {
       if (!Object.hasOwn(parent, token)) throw new Error(`nothing to remove at ${operation.path}`);
       delete (parent as Record<string, JsonValue>)[token];
-    } else setMember(parent as Record<string, JsonValue>, token, operation.value);
+    } else setOwnField(parent as Record<string, JsonValue>, token, operation.value);
   }
   return holder['root'] ?? null;
 }

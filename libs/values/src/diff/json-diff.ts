@@ -1,9 +1,9 @@
 import { alignItems } from './item-alignment';
 import { DiffPlan } from './diff-plan';
-import type { Difference, DiffLimits, Place } from './diff-plan';
+import type { Difference, DiffLimits, DiffPath } from './diff-plan';
 import type { Change, JsonDiff, PatchOperation } from './json-patch';
 import type { JsonObject, JsonValue } from '../json/json-value';
-import { isJsonArray, isJsonObject, member } from '../json/json-value';
+import { isJsonArray, isJsonObject, getOwnField } from '../json/json-value';
 import { StructuralIds } from './structural-ids';
 
 /**
@@ -43,41 +43,45 @@ class DocumentComparison {
     return diff;
   }
 
-  #difference(before: JsonValue, after: JsonValue, place: Place | null): Difference | undefined {
+  #difference(before: JsonValue, after: JsonValue, path: DiffPath | null): Difference | undefined {
     if (this.#ids.of(before) === this.#ids.of(after)) return undefined;
     if (isJsonObject(before) && isJsonObject(after))
-      return this.#plan.within(place, before, after, this.#inMembers(before, after, place));
+      return this.#plan.nested(path, before, after, this.#diffFields(before, after, path));
     if (isJsonArray(before) && isJsonArray(after))
-      return this.#plan.within(place, before, after, this.#inItems(before, after, place));
-    return this.#plan.change('changed', place, before, after);
+      return this.#plan.nested(path, before, after, this.#diffItems(before, after, path));
+    return this.#plan.change('changed', path, before, after);
   }
 
-  #inMembers(before: JsonObject, after: JsonObject, parent: Place | null): readonly Difference[] {
-    const found: Difference[] = [];
+  #diffFields(before: JsonObject, after: JsonObject, parent: DiffPath | null): readonly Difference[] {
+    const differences: Difference[] = [];
     for (const name of Object.keys(before)) {
-      const place = this.#plan.place(parent, name, name);
-      const old = member(before, name) ?? null;
-      const now = member(after, name);
+      const path = this.#plan.path(parent, name, name);
+      const old = getOwnField(before, name) ?? null;
+      const now = getOwnField(after, name);
       const difference =
-        now === undefined ? this.#plan.change('removed', place, old, null) : this.#difference(old, now, place);
-      if (difference) found.push(difference);
+        now === undefined ? this.#plan.change('removed', path, old, null) : this.#difference(old, now, path);
+      if (difference) differences.push(difference);
     }
     for (const name of Object.keys(after)) {
       if (Object.hasOwn(before, name)) continue;
-      const place = this.#plan.place(parent, name, name);
-      found.push(this.#plan.change('added', place, null, member(after, name) ?? null));
+      const path = this.#plan.path(parent, name, name);
+      differences.push(this.#plan.change('added', path, null, getOwnField(after, name) ?? null));
     }
-    return found;
+    return differences;
   }
 
-  #inItems(before: readonly JsonValue[], after: readonly JsonValue[], parent: Place | null): readonly Difference[] {
+  #diffItems(
+    before: readonly JsonValue[],
+    after: readonly JsonValue[],
+    parent: DiffPath | null,
+  ): readonly Difference[] {
     const { steps, work } = alignItems(
       before.map((item) => this.#ids.of(item)),
       after.map((item) => this.#ids.of(item)),
       alignmentBudget - this.#work,
     );
     this.#work += work;
-    const found: Difference[] = [];
+    const differences: Difference[] = [];
     let old = 0;
     let now = 0;
     for (const kind of steps) {
@@ -87,15 +91,15 @@ class DocumentComparison {
         continue;
       }
       // Everything before `now` already matches the new document, so `now` is also the index in the patched one.
-      const place = this.#plan.place(parent, old, now);
+      const path = this.#plan.path(parent, old, now);
       const difference =
         kind === 'remove'
-          ? this.#plan.change('removed', place, before[old++] ?? null, null)
+          ? this.#plan.change('removed', path, before[old++] ?? null, null)
           : kind === 'add'
-            ? this.#plan.change('added', place, null, after[now++] ?? null)
-            : this.#difference(before[old++] ?? null, after[now++] ?? null, place);
-      if (difference) found.push(difference);
+            ? this.#plan.change('added', path, null, after[now++] ?? null)
+            : this.#difference(before[old++] ?? null, after[now++] ?? null, path);
+      if (difference) differences.push(difference);
     }
-    return found;
+    return differences;
   }
 }

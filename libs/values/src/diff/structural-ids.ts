@@ -1,9 +1,9 @@
 import { utf8Length } from './utf8-length';
 import type { JsonValue } from '../json/json-value';
-import { isJsonArray, isJsonObject, member } from '../json/json-value';
-import { jsonText, KeptNumber } from '../json/json-text';
+import { isJsonArray, isJsonObject, getOwnField } from '../json/json-value';
+import { jsonText, RawNumber } from '../json/json-text';
 
-interface Known {
+interface Interned {
   readonly id: number;
   /** The length of the JSON text. */
   readonly bytes: number;
@@ -11,8 +11,8 @@ interface Known {
 
 /** Assigns the same ID to equal values, regardless of field order. Visits each container once. */
 export class StructuralIds {
-  readonly #byShape = new Map<string, Known>();
-  readonly #byContainer = new Map<object, Known>();
+  readonly #byShape = new Map<string, Interned>();
+  readonly #byContainer = new Map<object, Interned>();
 
   of(value: JsonValue): number {
     return this.#lookUp(value).id;
@@ -22,46 +22,46 @@ export class StructuralIds {
     return this.#lookUp(value).bytes;
   }
 
-  #lookUp(value: JsonValue): Known {
-    if (typeof value !== 'object' || value === null || value instanceof KeptNumber) {
+  #lookUp(value: JsonValue): Interned {
+    if (typeof value !== 'object' || value === null || value instanceof RawNumber) {
       const text = jsonText(value);
       return this.#byShape.get(text) ?? this.#intern(text, utf8Length(text));
     }
-    const known = this.#byContainer.get(value);
-    if (known) return known;
-    const found = isJsonArray(value) ? this.#lookAtItems(value) : this.#lookAtMembers(value);
+    const cached = this.#byContainer.get(value);
+    if (cached) return cached;
+    const found = isJsonArray(value) ? this.#internArray(value) : this.#internObject(value);
     this.#byContainer.set(value, found);
     return found;
   }
 
-  #lookAtItems(items: readonly JsonValue[]): Known {
+  #internArray(items: readonly JsonValue[]): Interned {
     let bytes = 1 + Math.max(1, items.length);
     const ids = items.map((item) => {
-      const { id, bytes: own } = this.#lookUp(item);
-      bytes += own;
+      const { id, bytes: childBytes } = this.#lookUp(item);
+      bytes += childBytes;
       return id;
     });
     return this.#intern(`[${ids.join(',')}]`, bytes);
   }
 
-  #lookAtMembers(value: JsonValue): Known {
+  #internObject(value: JsonValue): Interned {
     if (!isJsonObject(value)) return this.#intern('', 0);
     const names = Object.keys(value).sort();
     let bytes = 1 + Math.max(1, 2 * names.length);
-    const members = names.map((name) => {
+    const fields = names.map((name) => {
       const quoted = JSON.stringify(name);
-      const { id, bytes: own } = this.#lookUp(member(value, name) ?? null);
-      bytes += utf8Length(quoted) + own;
+      const { id, bytes: childBytes } = this.#lookUp(getOwnField(value, name) ?? null);
+      bytes += utf8Length(quoted) + childBytes;
       return `${quoted}:${id}`;
     });
-    return this.#intern(`{${members.join(',')}}`, bytes);
+    return this.#intern(`{${fields.join(',')}}`, bytes);
   }
 
-  #intern(shape: string, bytes: number): Known {
-    const known = this.#byShape.get(shape);
-    if (known) return known;
-    const made = { id: this.#byShape.size, bytes };
-    this.#byShape.set(shape, made);
-    return made;
+  #intern(shape: string, bytes: number): Interned {
+    const cached = this.#byShape.get(shape);
+    if (cached) return cached;
+    const created = { id: this.#byShape.size, bytes };
+    this.#byShape.set(shape, created);
+    return created;
   }
 }

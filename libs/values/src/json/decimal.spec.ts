@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { compareDecimals, decimalOf, decimalText, isExactNumber, isMultiple, isWhole } from './decimal';
+import { compareDecimals, decimalOf, decimalText, isExactNumber, isMultiple, isIntegerDecimal } from './decimal';
 
 const number = fc
   .tuple(fc.bigInt({ min: -(10n ** 25n), max: 10n ** 25n }), fc.integer({ min: -30, max: 30 }))
@@ -48,7 +48,7 @@ describe('decimals', () => {
   it('never expands an exponent', () => {
     const huge = decimalOf('1e999999999');
     expect(huge.digits).toBe('1');
-    expect(isWhole(huge)).toBe(true);
+    expect(isIntegerDecimal(huge)).toBe(true);
     expect(isMultiple(huge, decimalOf('7'))).toBe(false);
     expect(isMultiple(huge, decimalOf('0.25'))).toBe(true);
     expect(compareDecimals(huge, decimalOf('1e1000000000000000000000'))).toBeLessThan(0);

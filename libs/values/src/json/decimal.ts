@@ -23,15 +23,15 @@ export function decimalOf(token: string): Decimal {
 }
 
 /** A comparator: returns a negative number, zero or a positive number. */
-export function compareDecimals(one: Decimal, other: Decimal): number {
-  const [sign, otherSign] = [signOf(one), signOf(other)];
+export function compareDecimals(a: Decimal, b: Decimal): number {
+  const [sign, otherSign] = [signOf(a), signOf(b)];
   if (sign !== otherSign) return sign - otherSign;
-  if (one.exponent !== other.exponent) return one.exponent > other.exponent ? sign : -sign;
-  if (one.digits === other.digits) return 0;
-  return one.digits > other.digits ? sign : -sign;
+  if (a.exponent !== b.exponent) return a.exponent > b.exponent ? sign : -sign;
+  if (a.digits === b.digits) return 0;
+  return a.digits > b.digits ? sign : -sign;
 }
 
-export const isWhole = ({ digits, exponent }: Decimal): boolean => exponent >= BigInt(digits.length);
+export const isIntegerDecimal = ({ digits, exponent }: Decimal): boolean => exponent >= BigInt(digits.length);
 
 /** Whether `value` is an integer multiple of `divisor`, which must not be zero. */
 export function isMultiple(value: Decimal, divisor: Decimal): boolean {
@@ -47,8 +47,8 @@ export function isMultiple(value: Decimal, divisor: Decimal): boolean {
 /** 10^exponent modulo `modulus`, by squaring. */
 function powerOfTen(exponent: bigint, modulus: bigint): bigint {
   let [power, base] = [1n, 10n % modulus];
-  for (let left = exponent; left > 0n; left >>= 1n) {
-    if (left & 1n) power = (power * base) % modulus;
+  for (let remaining = exponent; remaining > 0n; remaining >>= 1n) {
+    if (remaining & 1n) power = (power * base) % modulus;
     base = (base * base) % modulus;
   }
   return power;

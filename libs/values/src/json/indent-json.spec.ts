@@ -18,8 +18,8 @@ describe('indentJson', () => {
 
   it('preserves every digit', () => {
     fc.assert(
-      fc.property(jsonTexts, ({ shown }) => {
-        expect(canonicalText(parseJson(indentJson(shown, '    '), { maxDepth: 100 }))).toBe(shown);
+      fc.property(jsonTexts, ({ canonical }) => {
+        expect(canonicalText(parseJson(indentJson(canonical, '    '), { maxDepth: 100 }))).toBe(canonical);
       }),
       { numRuns: cases(300) },
     );

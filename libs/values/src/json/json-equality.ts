@@ -6,18 +6,14 @@ import { isJsonArray, isJsonObject } from './json-value';
  * Deep equality of JSON values. Field order is ignored; item order and number notation are not (1.0 is not 1). Stops at
  * the first difference. `StructuralIds` reads both values completely, which pays off only for repeated comparisons.
  */
-export function isSameJsonValue(one: JsonValue, other: JsonValue): boolean {
-  if (one === other) return true;
-  if (isJsonArray(one))
-    return (
-      isJsonArray(other) &&
-      one.length === other.length &&
-      one.every((item, n) => isSameJsonValue(item, other[n] ?? null))
-    );
-  if (!isJsonObject(one) || !isJsonObject(other)) return jsonText(one) === jsonText(other);
-  const names = Object.keys(one);
+export function isSameJsonValue(a: JsonValue, b: JsonValue): boolean {
+  if (a === b) return true;
+  if (isJsonArray(a))
+    return isJsonArray(b) && a.length === b.length && a.every((item, n) => isSameJsonValue(item, b[n] ?? null));
+  if (!isJsonObject(a) || !isJsonObject(b)) return jsonText(a) === jsonText(b);
+  const names = Object.keys(a);
   return (
-    names.length === Object.keys(other).length &&
-    names.every((name) => Object.hasOwn(other, name) && isSameJsonValue(one[name] ?? null, other[name] ?? null))
+    names.length === Object.keys(b).length &&
+    names.every((name) => Object.hasOwn(b, name) && isSameJsonValue(a[name] ?? null, b[name] ?? null))
   );
 }

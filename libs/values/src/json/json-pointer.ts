@@ -1,5 +1,5 @@
 import type { JsonValue } from './json-value';
-import { isJsonArray, isJsonObject, member } from './json-value';
+import { isJsonArray, isJsonObject, getOwnField } from './json-value';
 
 /** JSON Pointer, RFC 6901. */
 export function appendToken(pointer: string, token: string | number): string {
@@ -21,7 +21,7 @@ export function valueAt(root: JsonValue, tokens: readonly string[]): JsonValue |
   let value: JsonValue | undefined = root;
   for (const token of tokens) {
     if (isJsonArray(value)) value = isArrayIndex(token) ? value[Number(token)] : undefined;
-    else if (isJsonObject(value)) value = member(value, token);
+    else if (isJsonObject(value)) value = getOwnField(value, token);
     else return undefined;
   }
   return value;

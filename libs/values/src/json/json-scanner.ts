@@ -1,5 +1,5 @@
 /// <reference lib="es2024.string" />
-import { mistakeAt, mistakeInString } from './json-mistakes';
+import { syntaxHintAt, explainInvalidString } from './syntax-hints';
 import { pointerOf } from './json-pointer';
 import { shorten } from '../text/shorten';
 
@@ -8,9 +8,13 @@ export class MalformedJson extends Error {
   constructor(
     /** A sentence without a full stop. */
     readonly reason: string,
-    readonly place?: TextPlace,
+    readonly position?: TextPosition,
   ) {
-    super(place ? `${reason}, at line ${place.line}, column ${place.column} (offset ${place.offset}).` : `${reason}.`);
+    super(
+      position
+        ? `${reason}, at line ${position.line}, column ${position.column} (offset ${position.offset}).`
+        : `${reason}.`,
+    );
   }
 }
 
@@ -23,28 +27,28 @@ export interface JsonProblem {
 }
 
 /** A position in the original input, even if only part of it is being read. */
-export interface TextPlace {
+export interface TextPosition {
   readonly line: number;
   readonly column: number;
   readonly offset: number;
 }
 
-export const firstPlace: TextPlace = { line: 1, column: 1, offset: 0 };
+export const startPosition: TextPosition = { line: 1, column: 1, offset: 0 };
 
 /** The position of an offset in a text that begins at `start`. */
-export function placeIn(text: string, at: number, start: TextPlace = firstPlace): TextPlace {
-  const before = text.slice(0, at);
+export function positionOf(text: string, offset: number, start: TextPosition = startPosition): TextPosition {
+  const before = text.slice(0, offset);
   const lines = before.split('\n').length - 1;
-  const column = lines === 0 ? start.column + at : at - before.lastIndexOf('\n');
-  return { line: start.line + lines, column, offset: start.offset + at };
+  const column = lines === 0 ? start.column + offset : offset - before.lastIndexOf('\n');
+  return { line: start.line + lines, column, offset: start.offset + offset };
 }
 
 /** Builds the syntax error for an offset, with a hint if one applies. */
-export function malformedAt(text: string, at: number, expected: string, start?: TextPlace): MalformedJson {
-  const char = text.codePointAt(at);
+export function malformedAt(text: string, offset: number, expected: string, start?: TextPosition): MalformedJson {
+  const char = text.codePointAt(offset);
   const found = char === undefined ? 'the end of the text' : JSON.stringify(String.fromCodePoint(char));
-  const says = mistakeAt(text, at, expected) ?? `Expected ${expected} but found ${found}`;
-  return new MalformedJson(says, placeIn(text, at, start));
+  const message = syntaxHintAt(text, offset, expected) ?? `Expected ${expected} but found ${found}`;
+  return new MalformedJson(message, positionOf(text, offset, start));
 }
 
 interface Container {
@@ -57,9 +61,10 @@ interface Container {
 const maxProblems = 20;
 const number = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 /** RFC 8259 section 7: control characters must be escaped. */
+// oxlint-disable-next-line no-control-regex -- JSON strings cannot contain raw control characters.
 const string = /"[^"\\\x00-\x1f]*(?:\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})[^"\\\x00-\x1f]*)*"/y;
 const literal = /true|false|null/y;
-const whiteSpace = /[ \t\n\r]*/y;
+const whitespace = /[ \t\n\r]*/y;
 
 /**
  * Finds the values in well-formed JSON that JavaScript would change. Stops after 20, or at the first one that is nested
@@ -70,7 +75,7 @@ export function locateProblems(text: string, maxDepth: number, outerLevels = 0):
 }
 
 /** Throws `MalformedJson` at the first syntax error (RFC 8259), if there is one. */
-export function requireGrammar(text: string, start?: TextPlace): void {
+export function assertValidSyntax(text: string, start?: TextPosition): void {
   new JsonScanner(text, Infinity, 0, 0, start).scan();
 }
 
@@ -78,7 +83,7 @@ export function requireGrammar(text: string, start?: TextPlace): void {
 class JsonScanner {
   private readonly stack: Container[] = [];
   private readonly problems: JsonProblem[] = [];
-  private at = 0;
+  private offset = 0;
   private tooDeep = false;
 
   constructor(
@@ -87,33 +92,33 @@ class JsonScanner {
     private readonly outerLevels: number,
     /** How many problems to collect. With 0, only the syntax is checked. */
     private readonly limit: number,
-    private readonly start?: TextPlace,
+    private readonly start?: TextPosition,
   ) {}
 
   scan(): JsonProblem[] {
-    this.skipWhiteSpace();
-    if (this.at === this.text.length) throw new MalformedJson('The text is empty: a JSON value is expected');
+    this.skipWhitespace();
+    if (this.offset === this.text.length) throw new MalformedJson('The text is empty: a JSON value is expected');
     do {
       this.readValue();
-      if (!this.tooDeep) this.leaveFinished();
+      if (!this.tooDeep) this.closeContainers();
     } while (this.stack.length > 0 && !this.tooDeep && !this.isFull());
-    if (this.stack.length === 0 && !this.tooDeep && this.at < this.text.length) this.fail('the end of the text');
+    if (this.stack.length === 0 && !this.tooDeep && this.offset < this.text.length) this.fail('the end of the text');
     return this.problems;
   }
 
   /** Reads a scalar or opens a container, leaving the position at the next value or a closing bracket. */
   private readValue(): void {
-    const char = this.text[this.at];
+    const char = this.text[this.offset];
     if (char === '{' || char === '[') return this.open(char);
     if (char === '"') this.checkSurrogates(this.readString('a string'));
     else if (char === '-' || (char !== undefined && char >= '0' && char <= '9')) this.match(number, 'a number');
     else this.match(literal, 'a value');
-    this.skipWhiteSpace();
+    this.skipWhitespace();
     this.next();
   }
 
   private open(char: '{' | '['): void {
-    this.at++;
+    this.offset++;
     this.stack.push(char === '{' ? { names: new Set(), token: '' } : { names: undefined, token: 0 });
     if (this.stack.length > this.maxDepth + this.outerLevels) {
       this.stack.length--;
@@ -122,18 +127,18 @@ class JsonScanner {
       this.tooDeep = true;
       return;
     }
-    this.skipWhiteSpace();
-    if (this.text[this.at] === (char === '{' ? '}' : ']')) return;
+    this.skipWhitespace();
+    if (this.text[this.offset] === (char === '{' ? '}' : ']')) return;
     if (char === '{') this.readName();
   }
 
   /** Closes the containers that end here. */
-  private leaveFinished(): void {
+  private closeContainers(): void {
     for (let top = this.stack.at(-1); top !== undefined; top = this.stack.at(-1)) {
-      if (this.text[this.at] !== (top.names ? '}' : ']')) return;
-      this.at++;
+      if (this.text[this.offset] !== (top.names ? '}' : ']')) return;
+      this.offset++;
       this.stack.pop();
-      this.skipWhiteSpace();
+      this.skipWhitespace();
       this.next();
     }
   }
@@ -144,15 +149,15 @@ class JsonScanner {
   private next(): void {
     const top = this.stack.at(-1);
     if (top === undefined) return;
-    const char = this.text[this.at];
+    const char = this.text[this.offset];
     if (char === (top.names ? '}' : ']')) return;
     if (char !== ',') this.fail(top.names ? "',' or '}'" : "',' or ']'");
-    this.at++;
-    this.skipWhiteSpace();
+    this.offset++;
+    this.skipWhitespace();
     if (top.names) this.readName();
     else {
       top.token = (top.token as number) + 1;
-      if (this.text[this.at] === ']') this.fail('a value');
+      if (this.text[this.offset] === ']') this.fail('a value');
     }
   }
 
@@ -165,11 +170,11 @@ class JsonScanner {
       top.names.add(name);
       this.checkSurrogates(name);
     }
-    this.skipWhiteSpace();
-    if (this.text[this.at] !== ':') this.fail("':'");
-    this.at++;
-    this.skipWhiteSpace();
-    if (this.text[this.at] === '}') this.fail('a value');
+    this.skipWhitespace();
+    if (this.text[this.offset] !== ':') this.fail("':'");
+    this.offset++;
+    this.skipWhitespace();
+    if (this.text[this.offset] === '}') this.fail('a value');
   }
 
   private readString(expected: string): string {
@@ -177,16 +182,16 @@ class JsonScanner {
   }
 
   private match(pattern: RegExp, expected: string): string {
-    pattern.lastIndex = this.at;
+    pattern.lastIndex = this.offset;
     const found = pattern.exec(this.text)?.[0];
     if (found === undefined || found === '') this.fail(expected);
-    this.at += found.length;
+    this.offset += found.length;
     return found;
   }
 
-  private skipWhiteSpace(): void {
-    whiteSpace.lastIndex = this.at;
-    this.at += whiteSpace.exec(this.text)?.[0].length ?? 0;
+  private skipWhitespace(): void {
+    whitespace.lastIndex = this.offset;
+    this.offset += whitespace.exec(this.text)?.[0].length ?? 0;
   }
 
   private checkSurrogates(value: string): void {
@@ -213,10 +218,10 @@ class JsonScanner {
   }
 
   private fail(expected: string): never {
-    if (this.text[this.at] === '"' && (expected === 'a string' || expected === 'a member name in double quotes')) {
-      const { at, says } = mistakeInString(this.text, this.at);
-      throw new MalformedJson(says, placeIn(this.text, at, this.start));
+    if (this.text[this.offset] === '"' && (expected === 'a string' || expected === 'a member name in double quotes')) {
+      const { at: offset, message } = explainInvalidString(this.text, this.offset);
+      throw new MalformedJson(message, positionOf(this.text, offset, this.start));
     }
-    throw malformedAt(this.text, this.at, expected, this.start);
+    throw malformedAt(this.text, this.offset, expected, this.start);
   }
 }

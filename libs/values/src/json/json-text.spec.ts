@@ -1,8 +1,8 @@
-import { JsonText, jsonText, KeptNumber } from './json-text';
+import { JsonText, jsonText, RawNumber } from './json-text';
 
 describe('jsonText', () => {
   it('inserts raw texts verbatim at any depth', () => {
-    const value = { content: new JsonText('{"a":1.0}'), list: [new KeptNumber('1e400'), 2, new JsonText('null')] };
+    const value = { content: new JsonText('{"a":1.0}'), list: [new RawNumber('1e400'), 2, new JsonText('null')] };
     expect(jsonText(value)).toBe('{"content":{"a":1.0},"list":[1e400,2,null]}');
   });
 

@@ -1,6 +1,6 @@
 /** A placeholder that `jsonText` replaces. It is unambiguous, because no other string is a lone surrogate. */
-const mark = '\ud800';
-const writtenMark = JSON.stringify(mark);
+const placeholder = '\ud800';
+const serializedPlaceholder = JSON.stringify(placeholder);
 
 let texts: string[] | undefined;
 
@@ -12,28 +12,28 @@ export class JsonText {
   toJSON(): unknown {
     if (!texts) return JSON.parse(this.text);
     texts.push(this.text);
-    return mark;
+    return placeholder;
   }
 }
 
 /** A number that JavaScript would print differently or round: `1.0`, `9223372036854775807`. */
-export class KeptNumber extends JsonText {}
+export class RawNumber extends JsonText {}
 
 /** Like `JSON.stringify`, but writes each `JsonText` verbatim. */
 export function jsonText(value: unknown): string {
   const outer = texts;
-  const own = (texts = [] as string[]);
+  const collected = (texts = [] as string[]);
   try {
-    const written = JSON.stringify(value);
-    if (own.length === 0) return written;
+    const serialized = JSON.stringify(value);
+    if (collected.length === 0) return serialized;
     let result = '';
     let from = 0;
-    for (const text of own) {
-      const at = written.indexOf(writtenMark, from);
-      result += written.slice(from, at) + text;
-      from = at + writtenMark.length;
+    for (const text of collected) {
+      const at = serialized.indexOf(serializedPlaceholder, from);
+      result += serialized.slice(from, at) + text;
+      from = at + serializedPlaceholder.length;
     }
-    return result + written.slice(from);
+    return result + serialized.slice(from);
   } finally {
     texts = outer;
   }

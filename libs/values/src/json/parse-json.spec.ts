@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { canonicalText } from './canonical-text';
-import { KeptNumber } from './json-text';
+import { RawNumber } from './json-text';
 import { MalformedJson } from './json-scanner';
 import { parseJson, parseStored, UnrepresentableJson } from './parse-json';
 
 const limits = { maxDepth: 100 };
 const backslash = '\\';
 
-function refusal(text: string, maxDepth = 100): { code: string; detail: string; pointers: unknown[] } {
+function errorFor(text: string, maxDepth = 100): { code: string; detail: string; pointers: unknown[] } {
   try {
     parseJson(text, { maxDepth });
   } catch (error) {
@@ -52,13 +52,13 @@ describe('parseJson', () => {
     const text = `{"a":[true,{"b/c~":${token}},${token}],"__proto__":${token}}`;
     expect(canonicalText(parseJson(text, limits))).toBe(text);
     expect(canonicalText(parseStored(text))).toBe(text);
-    expect(parseJson(` ${token} `, limits)).toEqual(new KeptNumber(token));
+    expect(parseJson(` ${token} `, limits)).toEqual(new RawNumber(token));
   });
 
   it.each(['{1.0:2}', '{"a":1,1.50:2}', '[1.0 2]', '[-01.0]', '[1.0.0]', '[1.e0]', '[1.0e]', '1.0"a"', '1.0[2]', '-'])(
     'still rejects %s as malformed',
     (text) => {
-      expect(refusal(text)).toMatchObject({
+      expect(errorFor(text)).toMatchObject({
         code: 'malformed',
         detail: expect.stringMatching(/offset/) as string,
       });
@@ -78,10 +78,10 @@ describe('parseJson', () => {
   });
 
   it('rejects a duplicate field name, however it is escaped', () => {
-    expect(refusal('{"a":1,"b":{"x":1,"y":2,"x":3}}').pointers).toEqual(['/b/x']);
-    expect(refusal(`{"a":1,"${backslash}u0061":2}`).pointers).toEqual(['/a']);
-    expect(refusal('{"__proto__":1,"__proto__":1}').pointers).toEqual(['/__proto__']);
-    expect(refusal('{"":1,"":1}').pointers).toEqual(['/']);
+    expect(errorFor('{"a":1,"b":{"x":1,"y":2,"x":3}}').pointers).toEqual(['/b/x']);
+    expect(errorFor(`{"a":1,"${backslash}u0061":2}`).pointers).toEqual(['/a']);
+    expect(errorFor('{"__proto__":1,"__proto__":1}').pointers).toEqual(['/__proto__']);
+    expect(errorFor('{"":1,"":1}').pointers).toEqual(['/']);
   });
 
   it('accepts the same name in different objects', () => {
@@ -94,8 +94,8 @@ describe('parseJson', () => {
     ['in upper case', `${backslash}uDFFF`],
     ['in reverse order', `${backslash}udc00${backslash}ud800`],
   ])('rejects a lone surrogate (%s) in values and names', (_how, surrogate) => {
-    expect(refusal(`{"a":["x${surrogate}y"]}`)).toMatchObject({ code: 'unrepresentable', pointers: ['/a/0'] });
-    expect(refusal(`{"a":{"${surrogate}":1}}`).code).toBe('unrepresentable');
+    expect(errorFor(`{"a":["x${surrogate}y"]}`)).toMatchObject({ code: 'unrepresentable', pointers: ['/a/0'] });
+    expect(errorFor(`{"a":{"${surrogate}":1}}`).code).toBe('unrepresentable');
   });
 
   it('accepts a surrogate pair, raw and escaped', () => {
@@ -105,10 +105,10 @@ describe('parseJson', () => {
 
   it('rejects one level too many and reports the container', () => {
     expect(parseJson('[[1]]', { maxDepth: 2 })).toEqual([[1]]);
-    expect(refusal('{"a":[0,[1]],"b":[[2]]}', 2).pointers).toEqual(['/a/1']);
+    expect(errorFor('{"a":[0,[1]],"b":[[2]]}', 2).pointers).toEqual(['/a/1']);
     for (const levels of [1, 2, 3, 100]) {
       const oneTooMany = '['.repeat(levels + 1) + ']'.repeat(levels + 1);
-      expect(refusal(oneTooMany, levels)).toMatchObject({
+      expect(errorFor(oneTooMany, levels)).toMatchObject({
         code: 'unrepresentable',
         pointers: ['/0'.repeat(levels)],
       });
@@ -124,7 +124,7 @@ describe('parseJson', () => {
       '['.repeat(million) + ']'.repeat(million),
       '{"a":'.repeat(million) + '1' + '}'.repeat(million),
     ])
-      expect(refusal(text)).toMatchObject({
+      expect(errorFor(text)).toMatchObject({
         code: 'unrepresentable',
         detail: expect.stringMatching(
           /^\/\S+ is nested more than 100 levels deep, counted from the outermost bracket$/,
@@ -132,11 +132,11 @@ describe('parseJson', () => {
       });
     expect(parse.mock.calls.filter(([text]) => text.length > 1000)).toEqual([]);
     parse.mockRestore();
-    expect(refusal(`[}${'['.repeat(million)}`).code).toBe('malformed');
+    expect(errorFor(`[}${'['.repeat(million)}`).code).toBe('malformed');
   });
 
   it('truncates pointers below field names that are megabytes long', () => {
-    const { pointers } = refusal(`{"${'k'.repeat(2_000_000)}":[${`"${backslash}ud800",`.repeat(30)}0]}`);
+    const { pointers } = errorFor(`{"${'k'.repeat(2_000_000)}":[${`"${backslash}ud800",`.repeat(30)}0]}`);
     expect(pointers).toEqual(new Array(20).fill(`/${'k'.repeat(254)}…`));
   });
 
@@ -163,15 +163,15 @@ describe('parseJson', () => {
     ['01', 'JSON numbers cannot have leading zeros: use 7, or the string "007", at line 1, column 2 (offset 1).'],
     ["{'a':1}", 'Single quotes are not JSON: strings and names need double quotes, at line 1, column 2 (offset 1).'],
   ])('reports the position of the error in %j', (text, detail) => {
-    expect(refusal(text)).toMatchObject({ code: 'malformed', detail });
+    expect(errorFor(text)).toMatchObject({ code: 'malformed', detail });
   });
 
   it('reports a syntax error that follows many unrepresentable values', () => {
-    expect(refusal(`[${`"${backslash}ud800",`.repeat(50)}]`).detail).toContain('offset 451');
+    expect(errorFor(`[${`"${backslash}ud800",`.repeat(50)}]`).detail).toContain('offset 451');
   });
 
   it('stops after 20 problems', () => {
-    expect(refusal(`[${`"${backslash}ud800",`.repeat(50)}1]`).pointers).toHaveLength(20);
+    expect(errorFor(`[${`"${backslash}ud800",`.repeat(50)}1]`).pointers).toHaveLength(20);
   });
 
   it('round-trips any output of JSON.stringify to the same canonical text', () => {
@@ -214,7 +214,7 @@ describe('parseJson', () => {
           accepted = false;
         }
         if (accepted) return;
-        const { code, detail } = refusal(text);
+        const { code, detail } = errorFor(text);
         expect(code).toBe('malformed');
         expect(detail).toMatch(/offset \d+|is empty/);
       }),

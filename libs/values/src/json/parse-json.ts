@@ -1,10 +1,10 @@
 /// <reference lib="es2024.string" />
-import { locateProblems, MalformedJson, requireGrammar } from './json-scanner';
+import { locateProblems, MalformedJson, assertValidSyntax } from './json-scanner';
 import type { JsonProblem } from './json-scanner';
 import type { JsonObject, JsonValue } from './json-value';
-import { KeptNumber } from './json-text';
-import type { NumberPlace } from './kept-numbers';
-import { endOfNumber, endOfString, isKept, placesOfKept, replaceNumbers } from './kept-numbers';
+import { RawNumber } from './json-text';
+import type { NumberRange } from './raw-numbers';
+import { endOfNumber, endOfString, needsRawNumber, findRawNumbers, replaceNumbers } from './raw-numbers';
 
 export interface ParseLimits {
   /** The maximum nesting depth: `[[1]]` has two levels. */
@@ -31,25 +31,30 @@ export class UnrepresentableJson extends Error {
  * full scanner, which reports positions, runs only if something was found.
  */
 export function parseJson(text: string, limits: ParseLimits): JsonValue {
-  const { isTooDeep, isSuspicious, members, kept } = glance(text, limits.maxDepth + (limits.outerLevels ?? 0));
-  if (isTooDeep) refuseProblems(text, limits);
+  const {
+    isTooDeep,
+    isSuspicious,
+    members: fields,
+    kept: rawNumbers,
+  } = prescan(text, limits.maxDepth + (limits.outerLevels ?? 0));
+  if (isTooDeep) throwOnProblems(text, limits);
   let value: JsonValue;
   try {
-    value = JSON.parse(kept.length === 0 ? text : withMarks(text, kept)) as JsonValue;
+    value = JSON.parse(rawNumbers.length === 0 ? text : withMarks(text, rawNumbers)) as JsonValue;
   } catch (error) {
     const unmarked = withoutByteOrderMarks(text);
     if (unmarked !== text) return parseJson(unmarked, limits);
-    refuseMalformed(text, error);
+    throwMalformed(text, error);
   }
-  if (isSuspicious || members !== countMembers(value)) refuseProblems(text, limits);
-  return kept.length === 0 ? value : withKeptNumbers(value);
+  if (isSuspicious || fields !== countFields(value)) throwOnProblems(text, limits);
+  return rawNumbers.length === 0 ? value : withRawNumbers(value);
 }
 
 /** Parses stored text, which is known to be valid. */
 export function parseStored(text: string): JsonValue {
-  const kept = placesOfKept(text);
-  if (kept.length === 0) return JSON.parse(text) as JsonValue;
-  return withKeptNumbers(JSON.parse(withMarks(text, kept)) as JsonValue);
+  const rawNumbers = findRawNumbers(text);
+  if (rawNumbers.length === 0) return JSON.parse(text) as JsonValue;
+  return withRawNumbers(JSON.parse(withMarks(text, rawNumbers)) as JsonValue);
 }
 
 /** Unambiguous, because no other string starts with a low surrogate. */
@@ -59,20 +64,20 @@ const mark = '\udfff';
  * Replaces each raw number with an array holding one marked string. As a field name, an array is just as invalid as a
  * number.
  */
-function withMarks(text: string, kept: readonly NumberPlace[]): string {
-  return replaceNumbers(text, kept, (token) => `[${JSON.stringify(mark + token)}]`);
+function withMarks(text: string, rawNumbers: readonly NumberRange[]): string {
+  return replaceNumbers(text, rawNumbers, (token) => `[${JSON.stringify(mark + token)}]`);
 }
 
-function withKeptNumbers(value: JsonValue): JsonValue {
+function withRawNumbers(value: JsonValue): JsonValue {
   if (typeof value !== 'object' || value === null) return value;
   if (isArray(value)) {
     const [first] = value;
-    if (typeof first === 'string' && first.startsWith(mark)) return new KeptNumber(first.slice(mark.length));
-    return value.map(withKeptNumbers);
+    if (typeof first === 'string' && first.startsWith(mark)) return new RawNumber(first.slice(mark.length));
+    return value.map(withRawNumbers);
   }
-  const members = value as Record<string, JsonValue>;
+  const fields = value as Record<string, JsonValue>;
   // These are already own properties, so assigning `__proto__` is safe.
-  for (const name in members) members[name] = withKeptNumbers(members[name] ?? null);
+  for (const name in fields) fields[name] = withRawNumbers(fields[name] ?? null);
   return value;
 }
 
@@ -83,12 +88,12 @@ function withKeptNumbers(value: JsonValue): JsonValue {
 function withoutByteOrderMarks(text: string): string {
   if (!text.includes(byteOrderMark)) return text;
   let [result, from] = ['', 0];
-  for (let at = 0; at < text.length; at++) {
-    const char = text[at];
-    if (char === '"') at = endOfString(text, at);
+  for (let offset = 0; offset < text.length; offset++) {
+    const char = text[offset];
+    if (char === '"') offset = endOfString(text, offset);
     else if (char === byteOrderMark) {
-      result += `${text.slice(from, at)} `;
-      from = at + 1;
+      result += `${text.slice(from, offset)} `;
+      from = offset + 1;
     }
   }
   return result + text.slice(from);
@@ -97,20 +102,20 @@ function withoutByteOrderMarks(text: string): string {
 const byteOrderMark = '\ufeff';
 
 /** Throws if the full scanner finds any problems. */
-function refuseProblems(text: string, { maxDepth, outerLevels }: ParseLimits): void {
+function throwOnProblems(text: string, { maxDepth, outerLevels }: ParseLimits): void {
   const problems = locateProblems(text, maxDepth, outerLevels);
   if (problems.length > 0) throw new UnrepresentableJson(problems);
 }
 
-function refuseMalformed(text: string, cause: unknown): never {
-  requireGrammar(text);
+function throwMalformed(text: string, cause: unknown): never {
+  assertValidSyntax(text);
   throw new MalformedJson(cause instanceof Error ? cause.message : 'The text is not JSON');
 }
 
-interface Glance {
+interface Prescan {
   readonly isTooDeep: boolean;
   /** The numbers that JavaScript would print differently. */
-  readonly kept: readonly NumberPlace[];
+  readonly kept: readonly NumberRange[];
   readonly isSuspicious: boolean;
   /** The number of object fields, assuming that the text is well-formed. */
   readonly members: number;
@@ -120,28 +125,28 @@ interface Glance {
  * A quick scan that looks only at a few structural characters. For malformed text the result is meaningless, but the
  * scan still terminates.
  */
-function glance(text: string, maxDepth: number): Glance {
+function prescan(text: string, maxDepth: number): Prescan {
   const isSuspicious = !text.isWellFormed() || /\\u[dD][89a-fA-F]/.test(text);
   let depth = 0;
-  let members = 0;
-  const kept: NumberPlace[] = [];
-  for (let at = 0; at < text.length; at++) {
-    const char = text.charCodeAt(at);
+  let fields = 0;
+  const rawNumbers: NumberRange[] = [];
+  for (let offset = 0; offset < text.length; offset++) {
+    const char = text.charCodeAt(offset);
     if (char === 0x22) {
-      at = endOfString(text, at);
+      offset = endOfString(text, offset);
     } else if (char === 0x3a) {
-      members++;
+      fields++;
     } else if (char === 0x7b || char === 0x5b) {
-      if (++depth > maxDepth) return { isTooDeep: true, isSuspicious, members, kept };
+      if (++depth > maxDepth) return { isTooDeep: true, isSuspicious, members: fields, kept: rawNumbers };
     } else if (char === 0x7d || char === 0x5d) {
       depth--;
     } else if (char === 0x2d || (char >= 0x30 && char <= 0x39)) {
-      const end = endOfNumber(text, at);
-      if (isKept(text, at, end)) kept.push({ at, end });
-      at = end - 1;
+      const end = endOfNumber(text, offset);
+      if (needsRawNumber(text, offset, end)) rawNumbers.push({ at: offset, end });
+      offset = end - 1;
     }
   }
-  return { isTooDeep: false, isSuspicious, members, kept };
+  return { isTooDeep: false, isSuspicious, members: fields, kept: rawNumbers };
 }
 
 const isArray: (value: JsonValue) => value is readonly JsonValue[] = Array.isArray;
@@ -149,21 +154,21 @@ const isArray: (value: JsonValue) => value is readonly JsonValue[] = Array.isArr
 /**
  * `JSON.parse` drops duplicate field names, so fewer fields than the text has colons means that there were duplicates.
  */
-function countMembers(root: JsonValue): number {
-  let members = 0;
-  const open: JsonValue[] = [root];
-  for (let value = open.pop(); value !== undefined; value = open.pop()) {
+function countFields(root: JsonValue): number {
+  let fields = 0;
+  const pending: JsonValue[] = [root];
+  for (let value = pending.pop(); value !== undefined; value = pending.pop()) {
     if (typeof value !== 'object' || value === null) continue;
     if (isArray(value)) {
-      for (const item of value) if (typeof item === 'object' && item !== null) open.push(item);
+      for (const item of value) if (typeof item === 'object' && item !== null) pending.push(item);
     } else {
       // For an object with many fields, `Object.values` would take longer than parsing.
       for (const name in value) {
-        members++;
+        fields++;
         const item = (value as JsonObject)[name];
-        if (typeof item === 'object' && item !== null) open.push(item);
+        if (typeof item === 'object' && item !== null) pending.push(item);
       }
     }
   }
-  return members;
+  return fields;
 }

@@ -3,13 +3,13 @@ import type { JsonValue } from './json-value';
 import { isJsonArray, isJsonObject } from './json-value';
 
 /** The name in a `{"$secret": "name"}` reference, which must have no other fields. Undefined for any other value. */
-export function secretNamed(value: JsonValue | undefined): string | undefined {
+export function referencedSecretName(value: JsonValue | undefined): string | undefined {
   if (!isJsonObject(value)) return undefined;
-  const [[member, name] = [], ...others] = Object.entries(value);
-  return member === '$secret' && typeof name === 'string' && name !== '' && others.length === 0 ? name : undefined;
+  const [[field, name] = [], ...others] = Object.entries(value);
+  return field === '$secret' && typeof name === 'string' && name !== '' && others.length === 0 ? name : undefined;
 }
 
-export interface SecretPlace {
+export interface SecretReferenceSite {
   readonly pointer: string;
   readonly name: string;
 }
@@ -18,11 +18,11 @@ export interface SecretPlace {
  * Finds the secret references in a value. They are references only in a project that uses secrets; elsewhere they are
  * ordinary content.
  */
-export function* secretPlaces(value: JsonValue, pointer = ''): Generator<SecretPlace> {
-  const name = secretNamed(value);
+export function* findSecretReferences(value: JsonValue, pointer = ''): Generator<SecretReferenceSite> {
+  const name = referencedSecretName(value);
   if (name !== undefined) yield { pointer, name };
   else if (isJsonArray(value))
-    for (const [at, item] of value.entries()) yield* secretPlaces(item, appendToken(pointer, at));
+    for (const [index, item] of value.entries()) yield* findSecretReferences(item, appendToken(pointer, index));
   else if (isJsonObject(value))
-    for (const [member, inner] of Object.entries(value)) yield* secretPlaces(inner, appendToken(pointer, member));
+    for (const [field, inner] of Object.entries(value)) yield* findSecretReferences(inner, appendToken(pointer, field));
 }

@@ -70,16 +70,17 @@ describe('mergeDocuments', () => {
       fc.property(shaped, shaped, shaped, (base, parent, own) => {
         const { content, kept, ended } = mergeDocuments(base, parent, own);
         const [before, now, mine] = [base, parent, own].map((value) => leaves(value));
-        const wanted = new Map<string, string>();
-        const told: Record<'kept' | 'ended', string[]> = { kept: [], ended: [] };
-        for (const place of new Set([...(now?.keys() ?? []), ...(mine?.keys() ?? []), ...(before?.keys() ?? [])])) {
-          const [was, is, has] = [before?.get(place), now?.get(place), mine?.get(place)];
-          const result = has === was ? is : has;
-          if (result !== undefined) wanted.set(place, result);
-          if (has !== was && is !== was) told[has === is ? 'ended' : 'kept'].push(place);
+        const expected = new Map<string, string>();
+        const expectedOverrides: Record<'kept' | 'ended', string[]> = { kept: [], ended: [] };
+        for (const path of new Set([...(now?.keys() ?? []), ...(mine?.keys() ?? []), ...(before?.keys() ?? [])])) {
+          const [baseValue, parentValue, ownValue] = [before?.get(path), now?.get(path), mine?.get(path)];
+          const result = ownValue === baseValue ? parentValue : ownValue;
+          if (result !== undefined) expected.set(path, result);
+          if (ownValue !== baseValue && parentValue !== baseValue)
+            expectedOverrides[ownValue === parentValue ? 'ended' : 'kept'].push(path);
         }
-        expect(Object.fromEntries(leaves(content))).toEqual(Object.fromEntries(wanted));
-        expect([kept.length, ended.length]).toEqual([told.kept.length, told.ended.length]);
+        expect(Object.fromEntries(leaves(content))).toEqual(Object.fromEntries(expected));
+        expect([kept.length, ended.length]).toEqual([expectedOverrides.kept.length, expectedOverrides.ended.length]);
       }),
       { numRuns: cases(500) },
     );
@@ -93,9 +94,11 @@ describe('mergeDocuments', () => {
         expect(second).toMatchObject({ kept: [], ended: [] });
         expect(overridesIn(first.content, second.content)).toEqual([]);
         expect(jsonText(mergeDocuments(base, parent, base).content)).toBe(jsonText(parent));
-        const left = overridesIn(parent, first.content).map(({ pointer }) => pointer);
+        const remaining = overridesIn(parent, first.content).map(({ pointer }) => pointer);
         for (const { pointer } of first.kept)
-          expect(left.filter((at) => at === pointer || at.startsWith(`${pointer}/`))).not.toEqual([]);
+          expect(
+            remaining.filter((candidate) => candidate === pointer || candidate.startsWith(`${pointer}/`)),
+          ).not.toEqual([]);
       }),
       { numRuns: cases(500) },
     );

@@ -1,6 +1,6 @@
 import { appendToken } from '../json/json-pointer';
 import type { JsonObject, JsonValue } from '../json/json-value';
-import { isJsonObject, member, setMember } from '../json/json-value';
+import { isJsonObject, getOwnField, setOwnField } from '../json/json-value';
 import { StructuralIds } from '../diff/structural-ids';
 
 /** Undefined for a missing value. */
@@ -37,20 +37,24 @@ export function mergeDocuments(base: MaybeJson, parent: MaybeJson, own: MaybeJso
   const ids = new StructuralIds();
   const kept: Override[] = [];
   const ended: Override[] = [];
-  const merge = (before: MaybeJson, now: MaybeJson, value: MaybeJson, pointer: string): MaybeJson => {
-    if (isSame(ids, value, before)) return now;
-    if (isJsonObject(before) && isJsonObject(now) && isJsonObject(value)) {
+  const merge = (before: MaybeJson, parentValue: MaybeJson, value: MaybeJson, pointer: string): MaybeJson => {
+    if (isSame(ids, value, before)) return parentValue;
+    if (isJsonObject(before) && isJsonObject(parentValue) && isJsonObject(value)) {
       const merged: Record<string, JsonValue> = {};
-      for (const name of namesOf(now, value, before)) {
-        const [was, is, has] = [member(before, name), member(now, name), member(value, name)];
-        const result = merge(was, is, has, appendToken(pointer, name));
-        if (result !== undefined) setMember(merged, name, result);
+      for (const name of namesOf(parentValue, value, before)) {
+        const [baseField, parentField, ownField] = [
+          getOwnField(before, name),
+          getOwnField(parentValue, name),
+          getOwnField(value, name),
+        ];
+        const result = merge(baseField, parentField, ownField, appendToken(pointer, name));
+        if (result !== undefined) setOwnField(merged, name, result);
       }
       return merged;
     }
-    const isEnded = isSame(ids, value, now);
-    if (isEnded || !isSame(ids, now, before)) (isEnded ? ended : kept).push({ pointer, value, parentValue: now });
-    return isEnded ? now : value;
+    const isEnded = isSame(ids, value, parentValue);
+    if (isEnded || !isSame(ids, parentValue, before)) (isEnded ? ended : kept).push({ pointer, value, parentValue });
+    return isEnded ? parentValue : value;
   };
   const content = merge(base, parent, own, '');
   return { content, kept, ended };
@@ -67,7 +71,7 @@ export function overridesIn(base: MaybeJson, own: MaybeJson): readonly Override[
     if (isSame(ids, value, parentValue)) return;
     if (isJsonObject(parentValue) && isJsonObject(value))
       for (const name of namesOf(parentValue, value))
-        compare(member(parentValue, name), member(value, name), appendToken(pointer, name));
+        compare(getOwnField(parentValue, name), getOwnField(value, name), appendToken(pointer, name));
     else overrides.push({ pointer, value, parentValue });
   };
   compare(base, own, '');
@@ -75,8 +79,8 @@ export function overridesIn(base: MaybeJson, own: MaybeJson): readonly Override[
 }
 
 /** Ignores field order. Numbers are compared as written. */
-const isSame = (ids: StructuralIds, one: MaybeJson, other: MaybeJson): boolean =>
-  one === undefined || other === undefined ? one === other : ids.of(one) === ids.of(other);
+const isSame = (ids: StructuralIds, a: MaybeJson, b: MaybeJson): boolean =>
+  a === undefined || b === undefined ? a === b : ids.of(a) === ids.of(b);
 
 const namesOf = (...objects: readonly JsonObject[]): Iterable<string> =>
   new Set(objects.flatMap((object) => Object.keys(object)));

@@ -5,9 +5,9 @@ import type { JsonObject, JsonValue } from '../json/json-value';
 import type { MaybeJson } from './merge-documents';
 
 /** An entry that both sides changed. */
-interface EntryOfBoth {
+interface ConflictingEntry {
   /** Its index in the merged list, which holds their version. */
-  readonly place: number;
+  readonly index: number;
   readonly base: JsonObject;
   readonly theirs: JsonObject;
   readonly mine: JsonObject;
@@ -15,7 +15,7 @@ interface EntryOfBoth {
 
 interface MergedList {
   readonly items: readonly JsonObject[];
-  readonly both: readonly EntryOfBoth[];
+  readonly conflicts: readonly ConflictingEntry[];
   /** True if neither side added, removed or moved an entry, so entries certainly correspond by index. */
   readonly isInPlace: boolean;
 }
@@ -36,29 +36,29 @@ const isEntries = (value: MaybeJson): value is Entries =>
 export function mergeLists(base: MaybeJson, theirs: MaybeJson, mine: MaybeJson): MergedList | undefined {
   if (!isEntries(base) || !isEntries(theirs) || !isEntries(mine)) return undefined;
   const ids = new StructuralIds();
-  const isSame = (one: JsonValue | undefined, other: JsonValue | undefined): boolean =>
-    one === undefined || other === undefined ? one === other : ids.of(one) === ids.of(other);
-  const [there, here] = [theirs, mine].map((side) => follow(ids, base, side)) as [Followed, Followed];
-  const added = new Set([...there.added.values()].flat().map((entry) => ids.of(entry)));
-  if ([...here.added.values()].flat().some((entry) => added.has(ids.of(entry)))) return undefined;
+  const isSame = (a: JsonValue | undefined, b: JsonValue | undefined): boolean =>
+    a === undefined || b === undefined ? a === b : ids.of(a) === ids.of(b);
+  const [theirEdits, myEdits] = [theirs, mine].map((side) => trackEdits(ids, base, side)) as [ListEdits, ListEdits];
+  const added = new Set([...theirEdits.added.values()].flat().map((entry) => ids.of(entry)));
+  if ([...myEdits.added.values()].flat().some((entry) => added.has(ids.of(entry)))) return undefined;
   const items: JsonObject[] = [];
-  const both: EntryOfBoth[] = [];
-  for (let place = 0; place <= base.length; place++) {
-    items.push(...(there.added.get(place) ?? []), ...(here.added.get(place) ?? []));
-    const [was, is, has] = [base[place], there.kept[place], here.kept[place]];
-    if (was === undefined) break;
-    const isMine = isSame(is, was);
-    const entry = isMine ? has : is;
-    if (!isMine && !isSame(has, was) && !isSame(has, is)) {
-      if (is === undefined || has === undefined) return undefined;
-      both.push({ place: items.length, base: was, theirs: is, mine: has });
+  const conflicts: ConflictingEntry[] = [];
+  for (let index = 0; index <= base.length; index++) {
+    items.push(...(theirEdits.added.get(index) ?? []), ...(myEdits.added.get(index) ?? []));
+    const [baseEntry, theirEntry, myEntry] = [base[index], theirEdits.kept[index], myEdits.kept[index]];
+    if (baseEntry === undefined) break;
+    const isMine = isSame(theirEntry, baseEntry);
+    const entry = isMine ? myEntry : theirEntry;
+    if (!isMine && !isSame(myEntry, baseEntry) && !isSame(myEntry, theirEntry)) {
+      if (theirEntry === undefined || myEntry === undefined) return undefined;
+      conflicts.push({ index: items.length, base: baseEntry, theirs: theirEntry, mine: myEntry });
     }
     if (entry) items.push(entry);
   }
-  return { items, both, isInPlace: there.isInPlace && here.isInPlace };
+  return { items, conflicts, isInPlace: theirEdits.isInPlace && myEdits.isInPlace };
 }
 
-interface Followed {
+interface ListEdits {
   /** The new version of each base entry, or undefined if it was removed. */
   readonly kept: readonly (JsonObject | undefined)[];
   /** New entries, keyed by the index of the base entry they precede. */
@@ -66,13 +66,13 @@ interface Followed {
   readonly isInPlace: boolean;
 }
 
-function follow(ids: StructuralIds, before: Entries, after: Entries): Followed {
+function trackEdits(ids: StructuralIds, before: Entries, after: Entries): ListEdits {
   const [old, now] = [before, after].map((entries) => entries.map((entry) => ids.of(entry))) as [number[], number[]];
   const kept: (JsonObject | undefined)[] = [];
   const added = new Map<number, Entries>();
-  let place = 0;
+  let index = 0;
   for (const step of alignItems(old, now, budget).steps) {
-    const entry = step === 'remove' ? undefined : after[place++];
+    const entry = step === 'remove' ? undefined : after[index++];
     if (step !== 'add') kept.push(entry);
     else if (entry) added.set(kept.length, [...(added.get(kept.length) ?? []), entry]);
   }

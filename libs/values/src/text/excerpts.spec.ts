@@ -10,10 +10,10 @@ const text = fc.string({
 describe('truncate', () => {
   it('stays within the limit and leaves short text alone', () => {
     fc.assert(
-      fc.property(text, fc.integer({ min: 1, max: 300 }), (given, maxLength) => {
-        const cut = truncate(given, maxLength);
+      fc.property(text, fc.integer({ min: 1, max: 300 }), (input, maxLength) => {
+        const cut = truncate(input, maxLength);
         expect(cut.length <= maxLength && cut.isWellFormed()).toBe(true);
-        expect(cut === given).toBe(given.length <= maxLength);
+        expect(cut === input).toBe(input.length <= maxLength);
       }),
     );
   });

@@ -31,8 +31,8 @@ it.each<[string, Buffer, string]>([
     Buffer.concat([Buffer.from('{"content":\n'), utf16('{}', '\ufeff'), Buffer.from('}')]),
     'UTF-16, at least from line 2 on',
   ],
-])('reports the encoding and position for %s', (_what, bytes, told) => {
-  expect(describeNotUtf8(bytes)).toContain(told);
+])('reports the encoding and position for %s', (_what, bytes, expected) => {
+  expect(describeNotUtf8(bytes)).toContain(expected);
   expect(describeNotUtf8(bytes)).toContain('Save the file as UTF-8.');
 });
 
@@ -44,14 +44,14 @@ it('names the missing header for a gzipped body', () => {
 
 it('reports the offset at which a decoder fails', () => {
   const bytes = fc.constantFrom(0x61, 0x7f, 0x80, 0x90, 0xa0, 0xbf, 0xc1, 0xc3, 0xe0, 0xe2, 0xed, 0xf0, 0xf4, 0xf5);
-  const isText = (text: Buffer): boolean => Buffer.from(text.toString()).equals(text);
-  const property = fc.property(fc.array(bytes, { minLength: 1, maxLength: 8 }), (given) => {
-    const whole = Buffer.from(given);
-    if (isText(whole)) return;
+  const isValidUtf8 = (text: Buffer): boolean => Buffer.from(text.toString()).equals(text);
+  const property = fc.property(fc.array(bytes, { minLength: 1, maxLength: 8 }), (input) => {
+    const whole = Buffer.from(input);
+    if (isValidUtf8(whole)) return;
     const offset = Number(/offset (\d+)/.exec(describeNotUtf8(whole))?.[1]);
-    expect(isText(whole.subarray(0, offset))).toBe(true);
+    expect(isValidUtf8(whole.subarray(0, offset))).toBe(true);
     const next = [1, 2, 3, 4].map((length) => whole.subarray(offset, offset + length));
-    expect(next.some((each) => isText(each) && offset + each.length <= whole.length)).toBe(false);
+    expect(next.some((each) => isValidUtf8(each) && offset + each.length <= whole.length)).toBe(false);
   });
   fc.assert(property, { numRuns: 2000 });
 });

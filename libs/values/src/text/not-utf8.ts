@@ -5,17 +5,17 @@
 export function describeNotUtf8(bytes: Uint8Array, firstLine = 1): string {
   if (bytes[0] === 0x1f && bytes[1] === 0x8b)
     return 'The body is compressed with gzip: add the header "Content-Encoding: gzip".';
-  const at = firstWrongByte(bytes);
+  const offset = firstInvalidByte(bytes);
   let [line, lineStart] = [firstLine, 0];
-  for (let end = bytes.indexOf(lineFeed); end >= 0 && end < at; end = bytes.indexOf(lineFeed, lineStart)) {
+  for (let end = bytes.indexOf(lineFeed); end >= 0 && end < offset; end = bytes.indexOf(lineFeed, lineStart)) {
     line++;
     lineStart = end + 1;
   }
   const wide = wideEncodingOf(bytes);
   if (wide) return `The body is ${wide}, at least from line ${line} on. Save the file as UTF-8.`;
-  const found = `0x${(bytes[at] ?? 0).toString(16).padStart(2, '0').toUpperCase()}`;
-  const place = `line ${line}, byte ${at - lineStart + 1} (offset ${at})`;
-  return `The body is not UTF-8: found ${found} at ${place}. Save the file as UTF-8.`;
+  const found = `0x${(bytes[offset] ?? 0).toString(16).padStart(2, '0').toUpperCase()}`;
+  const position = `line ${line}, byte ${offset - lineStart + 1} (offset ${offset})`;
+  return `The body is not UTF-8: found ${found} at ${position}. Save the file as UTF-8.`;
 }
 
 const lineFeed = 0x0a;
@@ -24,13 +24,13 @@ const [quote, colon] = [0x22, 0x3a];
  * Byte-order marks, and character sequences that are common in JSON. The UTF-32 marks contain the UTF-16 ones, so
  * UTF-32 is checked first.
  */
-const signsOfUtf32 = [
+const utf32Signatures = [
   [0xff, 0xfe, 0, 0],
   [0, 0, 0xfe, 0xff],
   [quote, 0, 0, 0, colon, 0, 0, 0],
   [0, 0, 0, quote, 0, 0, 0, colon],
 ];
-const signsOfUtf16 = [
+const utf16Signatures = [
   [0xff, 0xfe],
   [0xfe, 0xff],
   [quote, 0, colon, 0],
@@ -42,18 +42,20 @@ const signsOfUtf16 = [
  * contain zero bytes.
  */
 function wideEncodingOf(bytes: Uint8Array): string | undefined {
-  const has = (sign: readonly number[]): boolean =>
-    bytes.some((byte, at) => byte === sign[0] && sign.every((each, behind) => bytes[at + behind] === each));
+  const has = (signature: readonly number[]): boolean =>
+    bytes.some(
+      (byte, offset) => byte === signature[0] && signature.every((each, distance) => bytes[offset + distance] === each),
+    );
   if (!bytes.includes(0)) return undefined;
-  if (signsOfUtf32.some(has)) return 'UTF-32';
-  return signsOfUtf16.some(has) ? 'UTF-16' : undefined;
+  if (utf32Signatures.some(has)) return 'UTF-32';
+  return utf16Signatures.some(has) ? 'UTF-16' : undefined;
 }
 
 /**
  * For each range of lead bytes: the sequence length and the valid range of the second byte (RFC 3629 section 4). Later
  * bytes are 0x80 to 0xbf.
  */
-const characters: readonly (readonly [from: number, to: number, length: number, low: number, high: number])[] = [
+const sequences: readonly (readonly [from: number, to: number, length: number, low: number, high: number])[] = [
   [0x00, 0x7f, 1, 0, 0],
   [0xc2, 0xdf, 2, 0x80, 0xbf],
   [0xe0, 0xe0, 3, 0xa0, 0xbf],
@@ -65,15 +67,15 @@ const characters: readonly (readonly [from: number, to: number, length: number, 
   [0xf4, 0xf4, 4, 0x80, 0x8f],
 ];
 
-function firstWrongByte(bytes: Uint8Array): number {
-  for (let at = 0; at < bytes.length;) {
-    const first = bytes[at] ?? 0;
-    const [, , length, low, high] = characters.find(([from, to]) => first >= from && first <= to) ?? [0, 0, 0, 0, 0];
-    const isWhole = bytes
-      .subarray(at + 1, at + length)
-      .every((byte, place) => (place === 0 ? byte >= low && byte <= high : byte >= 0x80 && byte <= 0xbf));
-    if (length === 0 || at + length > bytes.length || !isWhole) return at;
-    at += length;
+function firstInvalidByte(bytes: Uint8Array): number {
+  for (let offset = 0; offset < bytes.length;) {
+    const first = bytes[offset] ?? 0;
+    const [, , length, low, high] = sequences.find(([from, to]) => first >= from && first <= to) ?? [0, 0, 0, 0, 0];
+    const isValid = bytes
+      .subarray(offset + 1, offset + length)
+      .every((byte, position) => (position === 0 ? byte >= low && byte <= high : byte >= 0x80 && byte <= 0xbf));
+    if (length === 0 || offset + length > bytes.length || !isValid) return offset;
+    offset += length;
   }
   return bytes.length;
 }

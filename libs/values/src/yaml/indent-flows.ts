@@ -29,7 +29,7 @@ class FlowIndenter {
   readonly #added = new Map<number, number>();
   readonly #parts: string[] = [];
   #copied = 0;
-  #at = 0;
+  #offset = 0;
   #lineStart = 0;
   #line = 1;
   /** The indentation of the sequence or mapping that contains the current entry. */
@@ -38,117 +38,117 @@ class FlowIndenter {
   constructor(private readonly text: string) {}
 
   indent(): IndentedText {
-    while (this.#at < this.text.length) this.#entry();
+    while (this.#offset < this.text.length) this.#readEntry();
     return { indented: this.#parts.join('') + this.text.slice(this.#copied), added: this.#added };
   }
 
   /** Reads one line of a mapping or sequence, plus the continuation lines of its last value. */
-  #entry(): void {
+  #readEntry(): void {
     if (this.#match(marker)) this.#parent = -1;
     for (;;) {
-      const space = this.#at;
+      const space = this.#offset;
       this.#match(blank);
-      const from = this.#at;
+      const from = this.#offset;
       const char = this.text[from] ?? '\n';
       if ('"\'[{'.includes(char)) {
         if (space !== this.#lineStart) this.#replaceTabs(space, from);
-        if (char === '[' || char === '{') this.#brackets();
-        else this.#quotes(from - this.#lineStart);
-        this.#parentIfName(from);
+        if (char === '[' || char === '{') this.#readFlow();
+        else this.#readQuoted(from - this.#lineStart);
+        this.#enterIfKey(from);
       } else if (this.#match(indicator)) this.#parent = from - this.#lineStart;
-      else if (this.#match(blockHeader)) return this.#leaveFurther();
+      else if (this.#match(blockHeader)) return this.#skipIndented();
       else if (!this.#match(property)) {
-        this.#plain('');
-        if (this.#at === from) return this.#leaveLine();
-        if (!this.#parentIfName(from)) return this.#leaveFurther();
+        this.#skipPlain('');
+        if (this.#offset === from) return this.#skipLine();
+        if (!this.#enterIfKey(from)) return this.#skipIndented();
       }
     }
   }
 
   /** A scalar followed by a colon is a key. */
-  #parentIfName(from: number): boolean {
+  #enterIfKey(from: number): boolean {
     this.#match(blank);
-    if (this.text[this.#at] !== ':') return false;
+    if (this.text[this.#offset] !== ':') return false;
     this.#parent = from - this.#lineStart;
-    this.#at++;
+    this.#offset++;
     return true;
   }
 
-  #brackets(): void {
-    const column = this.#at - this.#lineStart;
-    for (let depth = 0; this.#at < this.text.length; this.#space(column)) {
-      const char = this.text[this.#at] ?? '';
-      if (char === '"' || char === "'") this.#quotes(column);
+  #readFlow(): void {
+    const column = this.#offset - this.#lineStart;
+    for (let depth = 0; this.#offset < this.text.length; this.#skipSpace(column)) {
+      const char = this.text[this.#offset] ?? '';
+      if (char === '"' || char === "'") this.#readQuoted(column);
       else if ('[]{},:'.includes(char)) {
-        this.#at++;
+        this.#offset++;
         if (char === '[' || char === '{') depth++;
         if ((char === ']' || char === '}') && --depth === 0) return;
-      } else this.#plain(',[]{}');
+      } else this.#skipPlain(',[]{}');
     }
   }
 
   /** Skips whitespace, comments and line breaks inside a flow collection. */
-  #space(column: number): void {
+  #skipSpace(column: number): void {
     for (;;) {
-      const from = this.#at;
+      const from = this.#offset;
       this.#match(blank);
-      this.#replaceTabs(from, this.#at);
-      const char = this.text[this.#at] ?? '';
-      const isComment = char === '#' && isSpace(this.text[this.#at - 1]);
+      this.#replaceTabs(from, this.#offset);
+      const char = this.text[this.#offset] ?? '';
+      const isComment = char === '#' && isSpace(this.text[this.#offset - 1]);
       if (!isComment && char !== '\n' && char !== '\r') return;
-      this.#leaveLine();
-      this.#push(column);
+      this.#skipLine();
+      this.#indentLine(column);
     }
   }
 
-  #quotes(column: number): void {
-    const from = this.#at;
+  #readQuoted(column: number): void {
+    const from = this.#offset;
     const isClosed = this.#match(quoted);
-    const end = isClosed ? this.#at : this.text.length;
-    this.#at = from;
+    const end = isClosed ? this.#offset : this.text.length;
+    this.#offset = from;
     // If the quote is unclosed, indent to the end, so that the library reports the end of the text rather than bad
     // indentation.
-    while (this.#nextLine() < end || (!isClosed && this.#at < end)) {
-      this.#leaveLine();
-      this.#push(column);
+    while (this.#nextLine() < end || (!isClosed && this.#offset < end)) {
+      this.#skipLine();
+      this.#indentLine(column);
     }
-    this.#at = end;
+    this.#offset = end;
   }
 
   /** Skips a plain scalar, up to a comment, the end of the line, a key's colon, or one of `ends`. */
-  #plain(ends: string): void {
+  #skipPlain(ends: string): void {
     const { text } = this;
-    for (; this.#at < text.length; this.#at++) {
-      const char = text[this.#at] ?? '';
-      const next = text[this.#at + 1];
+    for (; this.#offset < text.length; this.#offset++) {
+      const char = text[this.#offset] ?? '';
+      const next = text[this.#offset + 1];
       if (char === '\n' || char === '\r' || ends.includes(char)) return;
       if (char === ':' && (isSpace(next) || ends.includes(next ?? ''))) return;
-      if (char === '#' && isSpace(text[this.#at - 1])) return;
+      if (char === '#' && isSpace(text[this.#offset - 1])) return;
     }
   }
 
   /** Skips the lines that belong to a value because they are indented further than its key. */
-  #leaveFurther(): void {
-    const further = new RegExp(` {${this.#parent + 1}}|[ \\t]*(?:[\\r\\n]|$)`, 'y');
+  #skipIndented(): void {
+    const indented = new RegExp(` {${this.#parent + 1}}|[ \\t]*(?:[\\r\\n]|$)`, 'y');
     do {
-      this.#leaveLine();
-      marker.lastIndex = further.lastIndex = this.#at;
-    } while (this.#at < this.text.length && !marker.test(this.text) && further.test(this.text));
+      this.#skipLine();
+      marker.lastIndex = indented.lastIndex = this.#offset;
+    } while (this.#offset < this.text.length && !marker.test(this.text) && indented.test(this.text));
   }
 
   #nextLine(): number {
-    restOfLine.lastIndex = this.#at;
-    return this.#at + (restOfLine.exec(this.text)?.[0].length ?? 0);
+    restOfLine.lastIndex = this.#offset;
+    return this.#offset + (restOfLine.exec(this.text)?.[0].length ?? 0);
   }
 
-  #leaveLine(): void {
-    this.#at = this.#nextLine();
-    this.#lineStart = this.#at;
+  #skipLine(): void {
+    this.#offset = this.#nextLine();
+    this.#lineStart = this.#offset;
     this.#line++;
   }
 
-  #push(column: number): void {
-    this.#copyTo(this.#at);
+  #indentLine(column: number): void {
+    this.#copyTo(this.#offset);
     this.#parts.push(' '.repeat(column));
     this.#added.set(this.#line, column);
   }
@@ -168,9 +168,9 @@ class FlowIndenter {
   }
 
   #match(pattern: RegExp): boolean {
-    pattern.lastIndex = this.#at;
+    pattern.lastIndex = this.#offset;
     const length = pattern.exec(this.text)?.[0].length ?? 0;
-    this.#at += length;
+    this.#offset += length;
     return length > 0;
   }
 }

@@ -1,10 +1,10 @@
-import { KeptNumber } from '../json/json-text';
+import { RawNumber } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
-import { isKept } from '../json/kept-numbers';
+import { needsRawNumber } from '../json/raw-numbers';
 import { specialSpaceInName, specialSpaceInValue } from '../text/special-spaces';
 
 /** YAML parsers disagree about an unquoted scalar. The message says how to write it instead. */
-export class Ambiguous extends Error {}
+export class AmbiguousScalar extends Error {}
 
 const constants = new Map<string, JsonValue>([
   ...['', '~', 'null', 'Null', 'NULL'].map((source): [string, JsonValue] => [source, null]),
@@ -12,19 +12,19 @@ const constants = new Map<string, JsonValue>([
   ...['false', 'False', 'FALSE'].map((source): [string, JsonValue] => [source, false]),
 ]);
 /** These are booleans in YAML 1.1. */
-const oldBoolean = /^(?:yes|Yes|YES|no|No|NO|on|On|ON|off|Off|OFF)$/;
+const yaml11Boolean = /^(?:yes|Yes|YES|no|No|NO|on|On|ON|off|Off|OFF)$/;
 /** So are these, but nearly all parsers treat them as strings: `axis: y`. */
 const shortBoolean = /^[yYnN]$/;
 
 const jsonNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** In YAML 1.1, an exponent needs a decimal point and a sign. */
-const sharedNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+(?:[eE][+-]\d+)?)?$/;
+const portableNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+(?:[eE][+-]\d+)?)?$/;
 /** Everything that is a number in YAML 1.1 or 1.2. */
 const anyNumber =
   /^(?:[-+]?(?:0b[01_]+|0o[0-7]+|0x[\da-fA-F_]+|\d[\d_]*(?:\.[\d_]*)?(?:[eE][-+]?\d+)?|\.\d[\d_]*(?:[eE][-+]?\d+)?|\.(?:inf|Inf|INF))|\.(?:nan|NaN|NAN))$/;
 
 /** Whether every YAML parser reads this JSON number as a number without a tag. */
-export const isNumberToAll = (digits: string): boolean => sharedNumber.test(digits);
+export const isPortableNumber = (digits: string): boolean => portableNumber.test(digits);
 
 /**
  * Word processors and chat apps replace straight quotes with “ and ”, which YAML treats as part of the string. Other
@@ -39,30 +39,32 @@ const typographicQuotes = /^[“”„‟][^“”„‟]*[“”„‟]$/u;
 export function valueOfPlain(source: string): JsonValue {
   const constant = constants.get(source);
   if (constant !== undefined) return constant;
-  if (sharedNumber.test(source)) return numberOf(source);
-  if (oldBoolean.test(source)) {
-    const meant = /^(?:yes|on)$/i.test(source);
-    throw new Ambiguous(
-      `${source} is ${meant} in some YAML parsers and a string in others: write ${meant}, or "${source}"`,
+  if (portableNumber.test(source)) return numberOf(source);
+  if (yaml11Boolean.test(source)) {
+    const booleanValue = /^(?:yes|on)$/i.test(source);
+    throw new AmbiguousScalar(
+      `${source} is ${booleanValue} in some YAML parsers and a string in others: write ${booleanValue}, or "${source}"`,
     );
   }
   if (anyNumber.test(source)) {
-    const better = jsonNumber.test(source) ? sharedFormOf(source) : 'it as in JSON (-1, 0.5, 1000)';
-    throw new Ambiguous(
-      `${source} is a number in some YAML parsers and a string in others: write ${better}, or "${source}"`,
+    const suggestion = jsonNumber.test(source) ? toPortableNumber(source) : 'it as in JSON (-1, 0.5, 1000)';
+    throw new AmbiguousScalar(
+      `${source} is a number in some YAML parsers and a string in others: write ${suggestion}, or "${source}"`,
     );
   }
   return textOfPlain(source, specialSpaceInValue(source));
 }
 
 /** An unquoted key is always a string, even if it looks like a number or boolean. */
-export const nameOfPlain = (source: string): string => textOfPlain(source, specialSpaceInName(source));
+export const keyOfPlain = (source: string): string => textOfPlain(source, specialSpaceInName(source));
 
 function textOfPlain(source: string, space: string | undefined): string {
   if (space !== undefined)
-    throw new Ambiguous(`Found the special space ${space}: use a regular space, or quote the value if it is intended`);
+    throw new AmbiguousScalar(
+      `Found the special space ${space}: use a regular space, or quote the value if it is intended`,
+    );
   if (typographicQuotes.test(source))
-    throw new Ambiguous(
+    throw new AmbiguousScalar(
       'Typographic quotes are part of the string in YAML: use " instead, or wrap the value in " if they are intended',
     );
   return source;
@@ -78,27 +80,27 @@ export function valueOfTagged(tag: string, source: string): JsonValue | undefine
   return isNumber ? numberOf(source) : undefined;
 }
 
-const numberOf = (digits: string): number | KeptNumber =>
-  isKept(digits, 0, digits.length) ? new KeptNumber(digits) : Number(digits);
+const numberOf = (digits: string): number | RawNumber =>
+  needsRawNumber(digits, 0, digits.length) ? new RawNumber(digits) : Number(digits);
 
 /** Rewrites 1e-9 as 1.0e-9. */
-function sharedFormOf(digits: string): string {
+function toPortableNumber(digits: string): string {
   const [mantissa = '', exponent = ''] = digits.split(/e/i);
   return `${mantissa.includes('.') ? mantissa : `${mantissa}.0`}e${/^[-+]/.test(exponent) ? '' : '+'}${exponent}`;
 }
 
 /** Strings that a popular YAML 1.1 parser reads as numbers, although the specification does not. */
-const supposedNumber = /^[-+]?[\d_]*(?:\.[\d_]*)?(?:[eE][-+]?\d+)?$/;
+const numberLookalike = /^[-+]?[\d_]*(?:\.[\d_]*)?(?:[eE][-+]?\d+)?$/;
 const documentMarker = /^(?:---|\.\.\.)(?=\s|$)/;
 const sexagesimal = /^[-+]?\d[\d_]*(?::[0-5]?\d)+(?:\.[\d_]*)?$/;
 
 /** Whether every parser reads this as a string when it is unquoted, both as a value and as a key. */
-export function isTextToAll(source: string): boolean {
-  if (constants.has(source) || oldBoolean.test(source) || anyNumber.test(source)) return false;
+export function isPortableString(source: string): boolean {
+  if (constants.has(source) || yaml11Boolean.test(source) || anyNumber.test(source)) return false;
   return !(
     shortBoolean.test(source) ||
     documentMarker.test(source) ||
-    supposedNumber.test(source) ||
+    numberLookalike.test(source) ||
     sexagesimal.test(source) ||
     typographicQuotes.test(source) ||
     specialSpaceInName(source) !== undefined

@@ -8,14 +8,14 @@ import type { JsonValue } from '../json/json-value';
 import { parseStored } from '../json/parse-json';
 import { readYaml } from './read-yaml';
 import { yamlText } from './write-yaml';
-import { YamlMistake } from './yaml-mistake';
+import { YamlSyntaxError } from './yaml-syntax-error';
 
 const read = (text: string): string => jsonText(readYaml(text).value);
-const mistakeIn = (text: string): readonly [string, number] => {
+const errorFor = (text: string): readonly [string, number] => {
   try {
     readYaml(text);
   } catch (error) {
-    if (error instanceof YamlMistake) return [error.message, error.line];
+    if (error instanceof YamlSyntaxError) return [error.message, error.line];
     throw error;
   }
   throw new Error(`accepted: ${text}`);
@@ -23,60 +23,88 @@ const mistakeIn = (text: string): readonly [string, number] => {
 
 /** Strings that some YAML parsers read as another value unless they are quoted. */
 const tricky = [
-  ...['no', 'Yes', 'on', 'OFF', 'y', 'n', 'true', 'False', 'null', 'Null', '~', '', ' ', '  lead', 'trail ', '\ttab'],
-  ...[
-    '1_000',
-    '012',
-    '0o17',
-    '0x1F',
-    '0b1',
-    '1:30',
-    '1:30:00.5',
-    '+1',
-    '.5',
-    '5.',
-    '1e3',
-    '1.0',
-    '.inf',
-    '-.Inf',
-    '.NaN',
-  ],
-  ...['2001-01-01', '2001-01-01T00:00:00Z', '<<', '=', '---', '...', '- x', '? x', ': x', 'a: b', 'a #b', '#c', '%x'],
-  ...[
-    '@x',
-    '`x',
-    '*x',
-    '&x',
-    '!x',
-    '|',
-    '>',
-    '[x',
-    '{x',
-    "it's",
-    '"x"',
-    'a\nb',
-    'a\nb\n',
-    '\na',
-    'a\n\n',
-    '\n',
-    ' \n x',
-  ],
-  ...[
-    'a\r\nb',
-    'a\rb',
-    '\u2028',
-    '\u0085',
-    '\ufeffx',
-    '\u0000',
-    '\u007f',
-    '😀',
-    'x'.repeat(2000),
-    '\\n',
-    'a\\',
-    'a \nb',
-    'a\n\tb',
-  ],
-  ...['“x”', '‘x’', '„x“', '«x»', '“'],
+  'no',
+  'Yes',
+  'on',
+  'OFF',
+  'y',
+  'n',
+  'true',
+  'False',
+  'null',
+  'Null',
+  '~',
+  '',
+  ' ',
+  '  lead',
+  'trail ',
+  '\ttab',
+
+  '1_000',
+  '012',
+  '0o17',
+  '0x1F',
+  '0b1',
+  '1:30',
+  '1:30:00.5',
+  '+1',
+  '.5',
+  '5.',
+  '1e3',
+  '1.0',
+  '.inf',
+  '-.Inf',
+  '.NaN',
+  '2001-01-01',
+  '2001-01-01T00:00:00Z',
+  '<<',
+  '=',
+  '---',
+  '...',
+  '- x',
+  '? x',
+  ': x',
+  'a: b',
+  'a #b',
+  '#c',
+  '%x',
+
+  '@x',
+  '`x',
+  '*x',
+  '&x',
+  '!x',
+  '|',
+  '>',
+  '[x',
+  '{x',
+  "it's",
+  '"x"',
+  'a\nb',
+  'a\nb\n',
+  '\na',
+  'a\n\n',
+  '\n',
+  ' \n x',
+
+  'a\r\nb',
+  'a\rb',
+  '\u2028',
+  '\u0085',
+  '\ufeffx',
+  '\u0000',
+  '\u007f',
+  '😀',
+  'x'.repeat(2000),
+  '\\n',
+  'a\\',
+  'a \nb',
+  'a\n\tb',
+  '“x”',
+  '‘x’',
+  '„x“',
+  '«x»',
+  '“',
 ];
 
 describe('YAML', () => {
@@ -97,8 +125,8 @@ describe('YAML', () => {
 
   it('round-trips every JSON text exactly', () => {
     fc.assert(
-      fc.property(jsonTexts, ({ shown }) => {
-        expect(read(yamlText({ value: parseStored(shown) } as JsonValue))).toBe(`{"value":${shown}}`);
+      fc.property(jsonTexts, ({ canonical }) => {
+        expect(read(yamlText({ value: parseStored(canonical) } as JsonValue))).toBe(`{"value":${canonical}}`);
       }),
       { numRuns: cases(500) },
     );
@@ -123,9 +151,15 @@ e: >-
   text
 `;
     expect(JSON.parse(read(text.replace('1.0e+400, ', '')))).toEqual({
-      ...{ base: { port: 80, host: 'x' }, a: { port: 81, host: 'x' }, b: { port: 80, host: 'x' }, d: null },
+      base: { port: 80, host: 'x' },
+      a: { port: 81, host: 'x' },
+      b: { port: 80, host: 'x' },
+      d: null,
       c: [null, null, true, 1.5, -0, '12:30', '2024-01-31', '1.2.3', '10.0.0.1', '0bee412', '0x', '10 €'],
-      ...{ quoted: ['“x”', '“x” and y', '“x” and “y”', '«x y»', '‘x’'], 8080: '5', on: 'yes', e: 'folded text' },
+      quoted: ['“x”', '“x” and y', '“x” and “y”', '«x y»', '‘x’'],
+      8080: '5',
+      on: 'yes',
+      e: 'folded text',
     });
     expect(read(text)).toContain('[null,null,true,1.50,-0,1.0e+400,"12:30"');
   });
@@ -139,8 +173,8 @@ e: >-
       '{"a":{"b":"x y","c":"it\'s [","d":"[ \\"\\n","e":1}}',
     ],
     ["a: [it's,\n{'b': 1}, c:d,\n]\n", '{"a":["it\'s",{"b":1},"c:d"]}'],
-  ])('reads the flow collections and quoted scalars in %j, regardless of indentation', (text, found) => {
-    expect(read(text)).toBe(found);
+  ])('reads the flow collections and quoted scalars in %j, regardless of indentation', (text, expected) => {
+    expect(read(text)).toBe(expected);
   });
 
   it('reads a very large number of such lines', () => {
@@ -173,7 +207,7 @@ e: >-
     ['a: "b\n  \u2028c"\n', expect.stringContaining('write "\\u2028" in double quotes'), 2],
     ['a: {<<: {b: 1}, <<: {b: 2}}', expect.stringContaining('which of two << keys applies to "b"'), 1],
     ['# nothing\n', expect.stringContaining('write null'), 1],
-  ])('explains the error in %j', (text, says, line) => expect(mistakeIn(text)).toEqual([says, line]));
+  ])('explains the error in %j', (text, message, line) => expect(errorFor(text)).toEqual([message, line]));
 
   it.each([
     ['host:\u00a0live', 'U+00A0', 1],
@@ -186,7 +220,7 @@ e: >-
     ['a: li\u200bve', 'U+200B', 1],
     ['a b\u00a0c: live', 'U+00A0', 1],
   ])('rejects the special space in %j', (text, code, line) => {
-    expect(mistakeIn(text)).toEqual([expect.stringContaining(`Found the special space ${code}`), line]);
+    expect(errorFor(text)).toEqual([expect.stringContaining(`Found the special space ${code}`), line]);
   });
 
   it('keeps an intended special space', () => {
@@ -199,9 +233,9 @@ e: >-
     const tens = (depth: number) =>
       Array.from({ length: depth }, (_, n) => `a${n + 1}: &a${n + 1} [${`*a${n},`.repeat(10)}]\n`).join('');
     expect(Object.keys(readYaml(`a0: &a0 [x]\n${tens(4)}`).value as object)).toHaveLength(5);
-    expect(mistakeIn(`a0: &a0 [x]\n${tens(9)}`)).toEqual([expect.stringContaining('16777216 characters'), 8]);
+    expect(errorFor(`a0: &a0 [x]\n${tens(9)}`)).toEqual([expect.stringContaining('16777216 characters'), 8]);
     const deeper = Array.from({ length: 2000 }, (_, n) => `a${n + 1}: &a${n + 1} [*a${n}]\n`).join('');
-    expect(mistakeIn(`a0: &a0 [x]\n${deeper}`)).toEqual([expect.stringContaining('nested too deeply'), 1000]);
+    expect(errorFor(`a0: &a0 [x]\n${deeper}`)).toEqual([expect.stringContaining('nested too deeply'), 1000]);
   });
 
   it('resolves anchors from earlier texts', () => {

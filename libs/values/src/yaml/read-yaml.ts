@@ -2,11 +2,11 @@ import type { AliasEvent, Event, MappingEvent, ScalarEvent, SequenceEvent } from
 import { EVENT_ID, getScalarValue, parseEvents, SCALAR_STYLE, YAMLException } from 'js-yaml';
 import { jsonText } from '../json/json-text';
 import type { JsonObject, JsonValue } from '../json/json-value';
-import { isJsonArray, isJsonObject, setMember } from '../json/json-value';
-import { mistakeAt, mistakeOf } from './explain-mistake';
+import { isJsonArray, isJsonObject, setOwnField } from '../json/json-value';
+import { yamlErrorAt, toYamlError } from './explain-error';
 import { indentFlows } from './indent-flows';
-import { Ambiguous, nameOfPlain, valueOfPlain, valueOfTagged } from './plain-scalar';
-import { YamlMistake } from './yaml-mistake';
+import { AmbiguousScalar, keyOfPlain, valueOfPlain, valueOfTagged } from './plain-scalar';
+import { YamlSyntaxError } from './yaml-syntax-error';
 
 /** The value that an alias refers to. */
 export interface Anchor {
@@ -28,7 +28,7 @@ export interface YamlText {
 
 const maxDepth = 1_000;
 /** The maximum size of a value with all aliases expanded. A few nested aliases could otherwise exhaust memory. */
-const mostCharacters = 16 * 1024 ** 2;
+const maxExpandedLength = 16 * 1024 ** 2;
 
 /**
  * Parses one value. Numbers keep their notation. Supports comments, anchors and merges (`<<`); an alias can also refer
@@ -39,23 +39,23 @@ export function readYaml(text: string, before: EarlierAnchors = new Map()): Yaml
   try {
     return new YamlReader(text, before).read();
   } catch (error) {
-    if (!(error instanceof YAMLException) || error.reason !== 'deficient indentation') throw mistakeOf(error, text);
+    if (!(error instanceof YAMLException) || error.reason !== 'deficient indentation') throw toYamlError(error, text);
   }
   const { indented, added } = indentFlows(text);
   try {
     return new YamlReader(indented, before).read();
   } catch (error) {
-    const mistake = mistakeOf(error, indented);
-    if (!(mistake instanceof YamlMistake)) throw mistake;
-    const column = Math.max(1, mistake.column - (added.get(mistake.line) ?? 0));
-    throw new YamlMistake(mistake.message, mistake.line, column);
+    const yamlError = toYamlError(error, indented);
+    if (!(yamlError instanceof YamlSyntaxError)) throw yamlError;
+    const column = Math.max(1, yamlError.column - (added.get(yamlError.line) ?? 0));
+    throw new YamlSyntaxError(yamlError.message, yamlError.line, column);
   }
 }
 
 /** Some parsers find no document after a leading end marker. */
-const endFirst = /^(?:[ \t]*(?:#.*)?(?:\r\n|\n|\r))*\.\.\.(?=\s|$)/;
+const leadingEndMarker = /^(?:[ \t]*(?:#.*)?(?:\r\n|\n|\r))*\.\.\.(?=\s|$)/;
 /** Characters that are line breaks in YAML 1.1 but not in 1.2. */
-const oldLineBreak = /[\u0085\u2028\u2029]/;
+const yaml11LineBreak = /[\u0085\u2028\u2029]/;
 
 class YamlReader {
   readonly #events: readonly Event[];
@@ -71,10 +71,10 @@ class YamlReader {
     private readonly text: string,
     private readonly before: EarlierAnchors,
   ) {
-    const { index, 0: found = '' } = oldLineBreak.exec(text) ?? {};
+    const { index, 0: found = '' } = yaml11LineBreak.exec(text) ?? {};
     if (index !== undefined) {
       const escape = `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`;
-      throw mistakeAt(
+      throw yamlErrorAt(
         text,
         index,
         `Some YAML parsers treat this character as a line break: write "${escape}" in double quotes`,
@@ -84,10 +84,11 @@ class YamlReader {
   }
 
   read(): YamlText {
-    if (endFirst.test(this.text)) this.#fail('A document end marker comes before any content: remove this line', 0);
+    if (leadingEndMarker.test(this.text))
+      this.#fail('A document end marker comes before any content: remove this line', 0);
     const [, first] = this.#events;
     if (!first || (first.type === EVENT_ID.SCALAR && first.valueStart < 0 && first.tagStart < 0))
-      throw mistakeAt(this.text, 0, 'The document is empty: write null if that is intended');
+      throw yamlErrorAt(this.text, 0, 'The document is empty: write null if that is intended');
     if (
       first.type === EVENT_ID.SCALAR &&
       /[|>][-+]?\d[-+]?[ \t]*(?:#.*)?[\r\n]+$/.test(this.text.slice(0, first.valueStart))
@@ -98,11 +99,11 @@ class YamlReader {
       );
     this.#next = 1;
     const value = this.#node(1);
-    if (this.#events.length > this.#next + 1) this.#refuseSecond();
+    if (this.#events.length > this.#next + 1) this.#rejectSecondDocument();
     return { value, anchors: this.#anchors as ReadonlyMap<string, Anchor> };
   }
 
-  #refuseSecond(): never {
+  #rejectSecondDocument(): never {
     const markers = [...this.text.matchAll(/^(?:---|\.\.\.)(?=\s|$)/gm)].filter(({ index }) => index >= this.#offset);
     this.#offset = (markers.find(([marker]) => marker === '---') ?? markers[0])?.index ?? this.#offset;
     return this.#fail('Another document starts here, but only one is allowed');
@@ -129,16 +130,16 @@ class YamlReader {
     this.#offset = anchorStart - 1;
     const name = this.text.slice(anchorStart, anchorEnd);
     const anchor = this.#anchors.has(name) ? this.#anchors.get(name) : this.before.get(name);
-    if (!anchor) return this.#refuseAlias(name);
+    if (!anchor) return this.#rejectAlias(name);
     this.#size += anchor.size;
     this.#deepest = Math.max(this.#deepest, level - 1 + anchor.depth);
-    if (this.#size > mostCharacters)
-      this.#fail(`With its aliases expanded, the value is longer than ${mostCharacters} characters`);
+    if (this.#size > maxExpandedLength)
+      this.#fail(`With its aliases expanded, the value is longer than ${maxExpandedLength} characters`);
     if (this.#deepest > maxDepth) this.#fail('With its aliases expanded, the value is nested too deeply');
     return anchor.value;
   }
 
-  #refuseAlias(name: string): never {
+  #rejectAlias(name: string): never {
     if (this.#anchors.has(name)) return this.#fail('An alias cannot be inside its own anchor');
     if (!this.before.has(name)) return this.#fail(`The anchor &${name} is not defined above`);
     return this.#fail(`The anchors above are too large to keep &${name}: write its value here`);
@@ -150,11 +151,11 @@ class YamlReader {
     this.#size += 2;
     this.#deepest = Math.max(this.#deepest, level);
     const isSequence = event.type === EVENT_ID.SEQUENCE;
-    if (event.tagStart >= 0 && !['', isSequence ? 'seq' : 'map'].includes(this.#tagOf(event))) this.#refuseTag(event);
-    return isSequence ? this.#items(level) : this.#members(level);
+    if (event.tagStart >= 0 && !['', isSequence ? 'seq' : 'map'].includes(this.#tagOf(event))) this.#rejectTag(event);
+    return isSequence ? this.#sequence(level) : this.#mapping(level);
   }
 
-  #items(level: number): readonly JsonValue[] {
+  #sequence(level: number): readonly JsonValue[] {
     const items: JsonValue[] = [];
     while (this.#events[this.#next]?.type !== EVENT_ID.POP) {
       this.#size++;
@@ -164,12 +165,12 @@ class YamlReader {
     return items;
   }
 
-  #members(level: number): JsonObject {
+  #mapping(level: number): JsonObject {
     const object: Record<string, JsonValue> = {};
     /** Keys set only by a merge. The mapping's own keys override them. */
     let merged: Map<string, JsonValue> | undefined;
     while (this.#events[this.#next]?.type !== EVENT_ID.POP) {
-      const name = this.#name(level);
+      const name = this.#key(level);
       if (name === undefined) {
         merged ??= new Map();
         this.#merge(object, merged, level);
@@ -177,21 +178,21 @@ class YamlReader {
       }
       if (Object.hasOwn(object, name) && !merged?.delete(name)) this.#fail('Duplicate key in this mapping');
       this.#size += name.length + 4;
-      setMember(object, name, this.#node(level + 1));
+      setOwnField(object, name, this.#node(level + 1));
     }
     this.#next++;
     return object;
   }
 
   /** Reads a key. Returns undefined for `<<`. */
-  #name(level: number): string | undefined {
+  #key(level: number): string | undefined {
     const event = this.#events[this.#next];
     if (event?.type === EVENT_ID.SCALAR) {
       this.#next++;
       const isPlain = event.style === SCALAR_STYLE.PLAIN && event.tagStart < 0;
       if (isPlain && event.valueEnd - event.valueStart === 2 && this.text.startsWith('<<', event.valueStart))
         return void (this.#offset = event.valueStart);
-      const name = String(this.#scalar(event, nameOfPlain));
+      const name = String(this.#scalar(event, keyOfPlain));
       if (event.anchorStart >= 0) {
         const value = isPlain ? this.#scalar(event, valueOfPlain) : name;
         this.#anchors.set(this.text.slice(event.anchorStart, event.anchorEnd), { value, size: name.length, depth: 0 });
@@ -207,12 +208,12 @@ class YamlReader {
     const offset = this.#offset;
     const source = this.#node(level + 1);
     const sources = isJsonArray(source) ? source : [source];
-    const own = new Map<string, JsonValue>();
+    const mergedValues = new Map<string, JsonValue>();
     for (const each of sources) {
       if (!isJsonObject(each)) return this.#fail('<< must be followed by a mapping or a list of mappings', offset);
-      for (const name of Object.keys(each)) if (!own.has(name)) own.set(name, each[name] ?? null);
+      for (const name of Object.keys(each)) if (!mergedValues.has(name)) mergedValues.set(name, each[name] ?? null);
     }
-    for (const [name, value] of own) {
+    for (const [name, value] of mergedValues) {
       const before = merged.get(name);
       if (before !== undefined && jsonText(before) !== jsonText(value))
         this.#fail(
@@ -220,12 +221,12 @@ class YamlReader {
           offset,
         );
       if (Object.hasOwn(object, name)) continue;
-      setMember(object, name, value);
+      setOwnField(object, name, value);
       merged.set(name, value);
     }
   }
 
-  #scalar(event: ScalarEvent, meaningOf: (source: string) => JsonValue): JsonValue {
+  #scalar(event: ScalarEvent, resolvePlain: (source: string) => JsonValue): JsonValue {
     if (event.valueStart >= 0) this.#offset = event.valueStart;
     const source = event.valueStart < 0 ? '' : getScalarValue(this.text, event);
     this.#size += source.length + 2;
@@ -233,13 +234,13 @@ class YamlReader {
       if (event.tagStart >= 0) {
         const tag = this.#tagOf(event);
         // `! 12` is a string in some parsers and a number in others.
-        const isUnclear = tag === '' && event.style === SCALAR_STYLE.PLAIN && valueOfPlain(source) !== source;
-        const value = isUnclear ? undefined : valueOfTagged(tag, source);
-        return value === undefined ? this.#refuseTag(event) : value;
+        const isAmbiguous = tag === '' && event.style === SCALAR_STYLE.PLAIN && valueOfPlain(source) !== source;
+        const value = isAmbiguous ? undefined : valueOfTagged(tag, source);
+        return value === undefined ? this.#rejectTag(event) : value;
       }
-      return event.style === SCALAR_STYLE.PLAIN ? meaningOf(source) : source;
+      return event.style === SCALAR_STYLE.PLAIN ? resolvePlain(source) : source;
     } catch (error) {
-      if (error instanceof Ambiguous) return this.#fail(error.message);
+      if (error instanceof AmbiguousScalar) return this.#fail(error.message);
       throw error;
     }
   }
@@ -247,16 +248,16 @@ class YamlReader {
   /** Returns `str` for `!!str`, an empty string for `!`, and any other tag as written. */
   #tagOf({ tagStart, tagEnd }: ScalarEvent | SequenceEvent | MappingEvent): string {
     const tag = this.text.slice(tagStart, tagEnd);
-    const [, short, long] = /^!(?:!(\w+)|<tag:yaml\.org,2002:(\w+)>)?$/.exec(tag) ?? [, tag];
+    const [, short, long] = /^!(?:!(\w+)|<tag:yaml\.org,2002:(\w+)>)?$/.exec(tag) ?? [undefined, tag];
     return short ?? long ?? '';
   }
 
-  #refuseTag({ tagStart, tagEnd }: ScalarEvent | SequenceEvent | MappingEvent): never {
+  #rejectTag({ tagStart, tagEnd }: ScalarEvent | SequenceEvent | MappingEvent): never {
     const tag = this.text.slice(tagStart, tagEnd);
     return this.#fail(`The tag ${tag} is not supported in a config: write the value itself`, tagStart);
   }
 
-  #fail(says: string, offset = this.#offset): never {
-    throw mistakeAt(this.text, offset, says);
+  #fail(message: string, offset = this.#offset): never {
+    throw yamlErrorAt(this.text, offset, message);
   }
 }

@@ -1,36 +1,36 @@
 import { defineScalarTag, dump, DUMP_SCHEMA, NOT_RESOLVED, SCALAR_STYLE, visit } from 'js-yaml';
 import type { Document } from 'js-yaml';
-import { KeptNumber } from '../json/json-text';
+import { RawNumber } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
-import { isNumberToAll, isTextToAll } from './plain-scalar';
+import { isPortableNumber, isPortableString } from './plain-scalar';
 
 const floatTag = 'tag:yaml.org,2002:float';
 
 const numberTag = defineScalarTag(floatTag, {
   implicit: true,
   // The library quotes any string that a tag would resolve.
-  resolve: (source) => (isTextToAll(source) ? NOT_RESOLVED : source),
-  identify: (value) => typeof value === 'number' || value instanceof KeptNumber,
-  represent: (value: number | KeptNumber) => (value instanceof KeptNumber ? value.text : String(value)),
+  resolve: (source) => (isPortableString(source) ? NOT_RESOLVED : source),
+  identify: (value) => typeof value === 'number' || value instanceof RawNumber,
+  represent: (value: number | RawNumber) => (value instanceof RawNumber ? value.text : String(value)),
 });
 /** `numberTag` writes integers too. */
-const noWholeNumbers = defineScalarTag('tag:yaml.org,2002:int', { resolve: () => NOT_RESOLVED, identify: () => false });
+const disabledIntTag = defineScalarTag('tag:yaml.org,2002:int', { resolve: () => NOT_RESOLVED, identify: () => false });
 
 const options = {
-  schema: DUMP_SCHEMA.withTags(noWholeNumbers, numberTag),
+  schema: DUMP_SCHEMA.withTags(disabledIntTag, numberTag),
   // No aliases and no line folding, so that a line diff shows what changed.
   noRefs: true,
   lineWidth: -1,
   quoteStyle: 'double',
-  transform: clarify,
+  transform: disambiguate,
 } as const;
 
 /** Adjusts the output wherever parsers would otherwise disagree about it. */
-function clarify(documents: Document[]): void {
+function disambiguate(documents: Document[]): void {
   visit(documents, (node, { depth }) => {
     if (node.kind !== 'scalar') return;
     // 1e-9 is a string in YAML 1.1 unless it is tagged.
-    if (node.tag === floatTag && !isNumberToAll(node.value)) Object.assign(node, { tag: '!!float', tagged: true });
+    if (node.tag === floatTag && !isPortableNumber(node.value)) Object.assign(node, { tag: '!!float', tagged: true });
     // Parsers disagree about the indentation of a top-level block scalar.
     else if (depth === 0 && /^\s/.test(node.value)) node.style = SCALAR_STYLE.DOUBLE_QUOTED;
   });

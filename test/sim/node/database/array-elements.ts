@@ -5,14 +5,14 @@ const lengthBytes = 4;
  * Parses a one-dimensional array as the persister sends it: text arrays in PostgreSQL's binary format, all others in
  * text format.
  */
-export function elementsOf(array: Buffer | string): (string | null)[] {
-  if (typeof array !== 'string') return textsIn(array);
+export function parseArray(array: Buffer | string): (string | null)[] {
+  if (typeof array !== 'string') return parseTextArray(array);
   const elements = array.slice(1, -1);
   if (/["\\{]/.test(elements)) throw new Error(`the simulated database cannot parse the array ${array}`);
   return elements === '' ? [] : elements.split(',').map((element) => (element === 'NULL' ? null : element));
 }
 
-function textsIn(array: Buffer): (string | null)[] {
+function parseTextArray(array: Buffer): (string | null)[] {
   const elements: (string | null)[] = [];
   for (let at = headerBytes; at < array.length;) {
     const length = array.readInt32BE(at);

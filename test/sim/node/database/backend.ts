@@ -1,15 +1,15 @@
-import type { Answer, Values } from './form';
-import { Refusal } from './form';
+import type { QueryResult, Values } from './statement-handler';
+import { ServerError } from './statement-handler';
 import { locksMeta } from './meta-statements';
 import type { SimulatedServer } from './server';
 import { stepOf } from './statement-step';
 import { Transaction } from './tables';
 
-export interface Reply extends Answer {
+export interface Reply extends QueryResult {
   readonly command: string;
 }
 
-export interface Sent {
+export interface PendingQuery {
   readonly text: string;
   readonly values: Values;
   resolve(reply: Reply): void;
@@ -22,18 +22,18 @@ export interface Listener {
 }
 
 /** What happens to the pending work of a lost connection. */
-export type Fate = 'rolled back' | 'lingers' | 'finished';
+export type DisconnectOutcome = 'rolled back' | 'lingers' | 'finished';
 
-const notThere = { rows: [], rowCount: 0 };
+const noRows = { rows: [], rowCount: 0 };
 
 /** The server side of one connection. Executes statements sequentially, in transactions. */
 export class Backend {
   /** Whether the client is still connected. */
-  isHeard = true;
-  private queue: Sent[] = [];
+  isConnected = true;
+  private queue: PendingQuery[] = [];
   private isBusy = false;
   private isLate = false;
-  private isGone = false;
+  private isClosed = false;
   private transaction: Transaction | undefined;
 
   constructor(
@@ -42,105 +42,105 @@ export class Backend {
     private readonly listener: Listener,
   ) {}
 
-  send(sent: Sent): void {
-    this.queue.push(sent);
+  send(query: PendingQuery): void {
+    this.queue.push(query);
     this.next();
   }
 
   /** Called when the server crashes. */
-  vanish(): void {
-    this.isGone = true;
-    this.hangUp(new Error('Connection terminated unexpectedly'));
+  abort(): void {
+    this.isClosed = true;
+    this.disconnect(new Error('Connection terminated unexpectedly'));
   }
 
   /** Drops the connection. Statements already sent have reached the server, but their responses are lost. */
-  cut(fate: Fate, error: Error): void {
+  cut(outcome: DisconnectOutcome, error: Error): void {
     const { scene, chance } = this.server.parts;
-    this.hangUp(error);
-    if (fate === 'rolled back') this.end();
-    else if (fate === 'lingers') scene.time.later(chance.between(20, 400), () => this.end());
+    this.disconnect(error);
+    if (outcome === 'rolled back') this.end();
+    else if (outcome === 'lingers') scene.time.later(chance.between(20, 400), () => this.end());
     else this.next();
   }
 
-  private hangUp(error: Error): void {
-    if (!this.isHeard) return;
-    this.isHeard = false;
+  private disconnect(error: Error): void {
+    if (!this.isConnected) return;
+    this.isConnected = false;
     this.listener.lost(error);
   }
 
   private end(): void {
-    if (this.isGone) return;
-    this.isGone = true;
-    this.server.gone(this);
+    if (this.isClosed) return;
+    this.isClosed = true;
+    this.server.removeBackend(this);
   }
 
   private next(): void {
     const { scene, chance } = this.server.parts;
-    if (this.isBusy || this.isGone) return;
-    const sent = this.queue.shift();
-    if (sent === undefined) {
-      if (!this.isHeard) this.end();
+    if (this.isBusy || this.isClosed) return;
+    const query = this.queue.shift();
+    if (query === undefined) {
+      if (!this.isConnected) this.end();
       return;
     }
     this.isBusy = true;
     const delay = chance.happens(0.02) ? chance.between(20, 300) : chance.below(3);
-    scene.time.later(delay, () => this.receive(sent));
+    scene.time.later(delay, () => this.receive(query));
   }
 
-  private receive(sent: Sent): void {
+  private receive(query: PendingQuery): void {
     const { time } = this.server.parts.scene;
-    if (this.isGone) return;
+    if (this.isClosed) return;
     const { hangsUntil } = this.server;
-    if (hangsUntil > time.now) time.later(hangsUntil - time.now, () => this.receive(sent));
-    else if (!locksMeta(sent.text) || this.server.lock(this, () => this.perform(sent))) this.perform(sent);
+    if (hangsUntil > time.now) time.later(hangsUntil - time.now, () => this.receive(query));
+    else if (!locksMeta(query.text) || this.server.lock(this, () => this.perform(query))) this.perform(query);
   }
 
-  private perform(sent: Sent): void {
-    if (this.isGone) return;
-    const step = stepOf(this.application, sent.text, this.transaction);
+  private perform(query: PendingQuery): void {
+    if (this.isClosed) return;
+    const step = stepOf(this.application, query.text, this.transaction);
     this.server.reachCrashPoint(step, 'before');
-    if (this.isGone || this.isPutOff(sent)) return;
+    if (this.isClosed || this.deferIfDisconnected(query)) return;
     let reply: Reply | undefined;
-    let refusal: Error | undefined;
+    let failure: Error | undefined;
     try {
-      reply = this.execute(sent);
+      reply = this.execute(query);
     } catch (error) {
-      refusal = error as Error;
+      failure = error as Error;
       if (this.transaction) this.transaction.hasFailed = true;
     }
     if (!this.transaction) this.server.unlock(this);
     this.server.reachCrashPoint(step, 'after');
-    if (this.isGone) return;
-    if (this.isHeard && reply) sent.resolve(reply);
-    else if (this.isHeard) sent.reject(refusal!);
+    if (this.isClosed) return;
+    if (this.isConnected && reply) query.resolve(reply);
+    else if (this.isConnected) query.reject(failure!);
     this.isBusy = false;
     this.next();
   }
 
   /** Delays the work of a disconnected client, possibly until the next process has started. */
-  private isPutOff(sent: Sent): boolean {
+  private deferIfDisconnected(query: PendingQuery): boolean {
     const { scene, chance } = this.server.parts;
-    if (this.isHeard || this.isLate) return false;
+    if (this.isConnected || this.isLate) return false;
     this.isLate = true;
-    scene.time.later(chance.between(1, 200), () => this.perform(sent));
+    scene.time.later(chance.between(1, 200), () => this.perform(query));
     return true;
   }
 
-  private execute({ text, values }: Sent): Reply {
+  private execute({ text, values }: PendingQuery): Reply {
     const { server } = this;
     if (text.startsWith('BEGIN')) {
       const isReadOnly = text.includes('READ ONLY');
       const tables = isReadOnly ? server.visible.copy() : server.visible;
       this.transaction = new Transaction(tables, !text.includes('synchronous_commit = off'), isReadOnly);
-      return { ...notThere, command: 'BEGIN' };
+      return { ...noRows, command: 'BEGIN' };
     }
-    if (text === 'COMMIT') return { ...notThere, command: this.commit() };
+    if (text === 'COMMIT') return { ...noRows, command: this.commit() };
     const { transaction } = this;
-    if (transaction?.hasFailed) throw new Refusal('25P02', 'current transaction is aborted');
-    this.refuse();
-    const alone = transaction ?? new Transaction(server.visible, true, false);
-    const answer = server.statements.of(text)(alone, values);
-    if (!transaction) server.commit(alone, this.application);
+    if (transaction?.hasFailed) throw new ServerError('25P02', 'current transaction is aborted');
+    this.throwInjectedError();
+    const target = transaction ?? new Transaction(server.visible, true, false);
+    const answer = server.statements.of(text)(target, values);
+    if (!transaction) server.commit(target, this.application);
     return { ...answer, command: '' };
   }
 
@@ -148,16 +148,16 @@ export class Backend {
     const { transaction } = this;
     this.transaction = undefined;
     if (transaction === undefined || transaction.hasFailed) return 'ROLLBACK';
-    this.refuse();
-    if (!this.isHeard) this.server.parts.scene.counts['late-commits'] += 1;
+    this.throwInjectedError();
+    if (!this.isConnected) this.server.parts.scene.counts['late-commits'] += 1;
     this.server.commit(transaction, this.application);
     return 'COMMIT';
   }
 
-  private refuse(): void {
-    const code = this.server.refusals.shift();
+  private throwInjectedError(): void {
+    const code = this.server.injectedErrors.shift();
     if (code === undefined) return;
     this.server.parts.scene.counts['refused-statements'] += 1;
-    throw new Refusal(code, `simulated refusal ${code}`);
+    throw new ServerError(code, `simulated refusal ${code}`);
   }
 }

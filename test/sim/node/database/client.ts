@@ -1,29 +1,29 @@
 import type { DataSource } from 'typeorm';
-import type { Backend, Fate, Listener, Reply, Sent } from './backend';
+import type { Backend, DisconnectOutcome, Listener, Reply, PendingQuery } from './backend';
 import type { SimulatedServer } from './server';
 
 /** The process that owns the connection. */
-export interface Life {
+export interface ProcessState {
   readonly isOver: boolean;
 }
 
-type Ear = (error: Error) => void;
+type ErrorListener = (error: Error) => void;
 
 /** A fake of the subset of the driver's client that a node's database sessions use. */
 class SimulatedClient implements Listener {
   private backend: Backend | undefined;
-  private readonly ears: Ear[] = [];
-  private open = new Set<Sent>();
+  private readonly errorListeners: ErrorListener[] = [];
+  private pending = new Set<PendingQuery>();
   private isEnded = false;
 
   constructor(
     private readonly server: SimulatedServer,
-    private readonly life: Life,
+    private readonly life: ProcessState,
     private readonly application: string,
   ) {}
 
-  on(event: 'error' | 'end', listener: Ear): void {
-    if (event === 'error') this.ears.push(listener);
+  on(event: 'error' | 'end', listener: ErrorListener): void {
+    if (event === 'error') this.errorListeners.push(listener);
   }
 
   connect(): Promise<void> {
@@ -42,29 +42,29 @@ class SimulatedClient implements Listener {
   query(text: string, values: readonly unknown[] = []): Promise<Reply> {
     return new Promise((resolve, reject) => {
       const { backend } = this;
-      if (!backend?.isHeard) return reject(new Error('Client was closed and is not queryable'));
-      const sent: Sent = {
+      if (!backend?.isConnected) return reject(new Error('Client was closed and is not queryable'));
+      const query: PendingQuery = {
         text,
         values,
-        resolve: (reply) => (this.open.delete(sent), resolve(reply)),
-        reject: (error) => (this.open.delete(sent), reject(error)),
+        resolve: (reply) => (this.pending.delete(query), resolve(reply)),
+        reject: (error) => (this.pending.delete(query), reject(error)),
       };
-      this.open.add(sent);
-      backend.send(sent);
+      this.pending.add(query);
+      backend.send(query);
     });
   }
 
   end(): Promise<void> {
     this.isEnded = true;
-    if (this.backend?.isHeard) this.backend.cut(fateBy(this.server), terminated());
+    if (this.backend?.isConnected) this.backend.cut(pickDisconnectOutcome(this.server), terminated());
     return Promise.resolve();
   }
 
   lost(error: Error): void {
-    const { open } = this;
-    this.open = new Set();
-    for (const sent of open) sent.reject(error);
-    if (!this.isEnded && !this.life.isOver) for (const ear of this.ears) ear(error);
+    const { pending } = this;
+    this.pending = new Set();
+    for (const query of pending) query.reject(error);
+    if (!this.isEnded && !this.life.isOver) for (const listener of this.errorListeners) listener(error);
   }
 }
 
@@ -77,12 +77,16 @@ function unreachable(isStarting: boolean): Error {
 }
 
 /** Picks what the server does with a connection that drops in the middle of its work. */
-export function fateBy({ parts: { chance } }: SimulatedServer): Fate {
+export function pickDisconnectOutcome({ parts: { chance } }: SimulatedServer): DisconnectOutcome {
   return chance.pick(['rolled back', 'lingers', 'finished'])!;
 }
 
 /** The data source for one run of the process: real table metadata with connections to the simulated server. */
-export function dataSourceOf(layouts: DataSource, server: SimulatedServer, life: Life): DataSource {
+export function createSimulatedDataSource(
+  layouts: DataSource,
+  server: SimulatedServer,
+  life: ProcessState,
+): DataSource {
   const Client = class {
     constructor({ application_name: application }: { readonly application_name: string }) {
       return new SimulatedClient(server, life, application);

@@ -1,18 +1,18 @@
-import type { Chance } from '../../chance';
+import type { Random } from '../../random';
 import type { Scene } from '../scene';
-import type { Death, Side, Step } from '../steps';
+import type { CrashKind, Side, Step } from '../steps';
 import { Backend } from './backend';
 import type { Listener } from './backend';
 import { Statements } from './statements';
 import type { Schema, StoredChange, Transaction } from './tables';
 import { Tables } from './tables';
 
-export interface ServerParts {
+export interface ServerOptions {
   readonly scene: Scene;
-  readonly chance: Chance;
+  readonly chance: Random;
   readonly schema: Schema;
   /** Called when a crash point is reached. */
-  readonly die: (death: Death, step: Step) => void;
+  readonly die: (crash: CrashKind, step: Step) => void;
   /** Called when a commit becomes visible. */
   readonly onCommit: (application: string) => void;
 }
@@ -28,16 +28,16 @@ export class SimulatedServer {
   /** The server does not respond until this time. */
   hangsUntil = 0;
   /** Error codes to fail the next statements with. */
-  refusals: string[] = [];
+  injectedErrors: string[] = [];
   /** Commits that a crash could still lose, oldest first. */
-  private unsafe: (readonly StoredChange[])[] = [];
-  private safe = 0;
+  private unsyncedCommits: (readonly StoredChange[])[] = [];
+  private durable = 0;
   private backends = new Set<Backend>();
-  private holder: Backend | undefined;
+  private lockHolder: Backend | undefined;
   private waiting: { readonly backend: Backend; readonly run: () => void }[] = [];
 
   constructor(
-    readonly parts: ServerParts,
+    readonly parts: ServerOptions,
     tables = Tables.empty(parts.schema),
   ) {
     this.visible = tables;
@@ -51,8 +51,8 @@ export class SimulatedServer {
   }
 
   /** The applied index that would survive any crash. */
-  get safeIndex(): number {
-    return this.safe;
+  get durableIndex(): number {
+    return this.durable;
   }
 
   accept(application: string, listener: Listener): Backend {
@@ -62,20 +62,20 @@ export class SimulatedServer {
   }
 
   get connections(): readonly Backend[] {
-    return [...this.backends].filter(({ isHeard }) => isHeard);
+    return [...this.backends].filter(({ isConnected }) => isConnected);
   }
 
   commit({ changes, isSynchronous }: Transaction, application: string): void {
     if (changes.length === 0) return;
-    const { counts, mark } = this.books();
+    const { counts, mark } = this.stats();
     this.visible.redo(changes);
-    this.unsafe.push(changes);
+    this.unsyncedCommits.push(changes);
     counts.commits += 1;
     mark(this.appliedIndex ?? 0);
     if (isSynchronous) {
       counts['synchronous commits'] += 1;
-      this.unsafe = [];
-      this.safe = this.appliedIndex ?? 0;
+      this.unsyncedCommits = [];
+      this.durable = this.appliedIndex ?? 0;
     }
     this.parts.onCommit(application);
   }
@@ -91,19 +91,20 @@ export class SimulatedServer {
     const { chance, scene } = this.parts;
     const connected = [...this.backends];
     this.backends.clear();
-    this.holder = undefined;
+    this.lockHolder = undefined;
     this.waiting = [];
     this.hangsUntil = 0;
-    this.refusals = [];
-    const lost = this.unsafe.length === 0 ? 0 : chance.below(this.unsafe.length + 1);
-    for (const changes of this.unsafe.splice(this.unsafe.length - lost).reverse()) this.visible.undo(changes);
+    this.injectedErrors = [];
+    const lost = this.unsyncedCommits.length === 0 ? 0 : chance.below(this.unsyncedCommits.length + 1);
+    for (const changes of this.unsyncedCommits.splice(this.unsyncedCommits.length - lost).reverse())
+      this.visible.undo(changes);
     scene.counts['commits-lost'] += lost;
-    this.unsafe = [];
-    this.safe = this.appliedIndex ?? 0;
-    for (const backend of connected) backend.vanish();
+    this.unsyncedCommits = [];
+    this.durable = this.appliedIndex ?? 0;
+    for (const backend of connected) backend.abort();
   }
 
-  gone(backend: Backend): void {
+  removeBackend(backend: Backend): void {
     this.backends.delete(backend);
     this.waiting = this.waiting.filter((other) => other.backend !== backend);
     this.unlock(backend);
@@ -111,30 +112,30 @@ export class SimulatedServer {
 
   /** Returns false if another transaction holds the row lock. In that case, `run` is called once the lock is free. */
   lock(backend: Backend, run: () => void): boolean {
-    if (this.holder !== undefined && this.holder !== backend) {
+    if (this.lockHolder !== undefined && this.lockHolder !== backend) {
       this.waiting.push({ backend, run });
       return false;
     }
-    this.holder = backend;
+    this.lockHolder = backend;
     return true;
   }
 
   unlock(backend: Backend): void {
-    if (this.holder !== backend) return;
+    if (this.lockHolder !== backend) return;
     const next = this.waiting.shift();
-    this.holder = next?.backend;
+    this.lockHolder = next?.backend;
     next?.run();
   }
 
   /** There is a crash point before and after each step. */
   reachCrashPoint(step: Step | undefined, side: Side): void {
-    const death = step && this.parts.scene.plan.meet(step, side);
-    if (step === undefined || death === undefined) return;
+    const crash = step && this.parts.scene.plan.take(step, side);
+    if (step === undefined || crash === undefined) return;
     this.parts.scene.crashes[step][side] += 1;
-    this.parts.die(death, step);
+    this.parts.die(crash, step);
   }
 
-  private books() {
+  private stats() {
     const { scene } = this.parts;
     return { counts: scene.counts, mark: (value: number) => scene.mark(value) };
   }

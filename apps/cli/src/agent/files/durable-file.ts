@@ -6,7 +6,7 @@ import { makeFolder } from '../../files/make-folder';
 import { reasonOf } from '../../files/system-error';
 
 /** A temporary file older than this is abandoned: no write takes that long. */
-const leftOverMs = 60_000;
+const abandonedAfterMs = 60_000;
 
 export const randomName = (): string => randomBytes(6).toString('hex');
 
@@ -18,14 +18,14 @@ export async function replaceDurably(path: string, text: string, mode: number): 
   // Keep a symlink and replace its target.
   const target = linkTarget(path);
   makeFolder(dirname(target));
-  const own = join(dirname(target), `${temporaryStart(target)}${randomName()}.new`);
+  const tempPath = join(dirname(target), `${tempPrefix(target)}${randomName()}.new`);
   try {
-    await writeDurably(own, text, mode, await ownerFor(target));
-    await rename(own, target);
+    await writeDurably(tempPath, text, mode, await ownerFor(target));
+    await rename(tempPath, target);
     await syncFolder(dirname(target));
   } catch (error) {
-    await rm(own, { force: true }).catch(() => undefined);
-    throw writeFailure(path, error as NodeJS.ErrnoException);
+    await rm(tempPath, { force: true }).catch(() => undefined);
+    throw toWriteError(path, error as NodeJS.ErrnoException);
   }
 }
 
@@ -73,19 +73,20 @@ export async function syncFolder(path: string): Promise<void> {
 export async function removeLeftovers(path: string): Promise<void> {
   const target = linkTarget(path);
   const names = await readdir(dirname(target)).catch(() => []);
-  const start = temporaryStart(target);
+  const prefix = tempPrefix(target);
   for (const name of names.filter(
-    (one) => one.startsWith(start) && /^[0-9a-f]{12}\.new$/.test(one.slice(start.length)),
+    (entry) => entry.startsWith(prefix) && /^[0-9a-f]{12}\.new$/.test(entry.slice(prefix.length)),
   )) {
-    const left = join(dirname(target), name);
-    const found = await stat(left).catch(() => undefined);
-    if (found && found.mtimeMs < Date.now() - leftOverMs) await rm(left, { force: true }).catch(() => undefined);
+    const leftover = join(dirname(target), name);
+    const stats = await stat(leftover).catch(() => undefined);
+    if (stats && stats.mtimeMs < Date.now() - abandonedAfterMs)
+      await rm(leftover, { force: true }).catch(() => undefined);
   }
 }
 
-const temporaryStart = (target: string): string => `.${basename(target).slice(0, 200)}.`;
+const tempPrefix = (target: string): string => `.${basename(target).slice(0, 200)}.`;
 
-export function writeFailure(path: string, error: NodeJS.ErrnoException): Error {
+export function toWriteError(path: string, error: NodeJS.ErrnoException): Error {
   // Kubernetes and Docker can bind-mount a single file, and a mount point cannot be renamed over.
   if (error.code === 'EBUSY')
     return new Error(

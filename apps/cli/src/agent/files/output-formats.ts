@@ -3,9 +3,9 @@ import { envFile } from '../../files/env-file';
 import { propertiesText } from '../../files/properties-text';
 
 /** Converts a config's JSON to file content. Throws if the format cannot represent the value. */
-type Write = (text: string) => string | Promise<string>;
+type Serializer = (text: string) => string | Promise<string>;
 
-const yaml: Write = async (text) => {
+const yaml: Serializer = async (text) => {
   const { yamlText } = await import('@config-guardian/values/yaml');
   return yamlText(parseStored(text));
 };
@@ -21,11 +21,11 @@ export const outputFormats = {
     return isJsonObject(value) && Object.keys(value).length === 0 ? '' : envFile.write(value);
   },
   properties: (text) => propertiesText(parseStored(text)),
-} as const satisfies Readonly<Record<string, Write>>;
+} as const satisfies Readonly<Record<string, Serializer>>;
 
 export type OutputFormat = keyof typeof outputFormats;
 
 export function outputFormatOf(path: string): OutputFormat | undefined {
-  const ending = /\.([^./\\]+)$/.exec(path)?.[1]?.toLowerCase() ?? '';
-  return Object.hasOwn(outputFormats, ending) ? (ending as OutputFormat) : undefined;
+  const extension = /\.([^./\\]+)$/.exec(path)?.[1]?.toLowerCase() ?? '';
+  return Object.hasOwn(outputFormats, extension) ? (extension as OutputFormat) : undefined;
 }

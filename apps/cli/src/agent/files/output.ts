@@ -2,42 +2,44 @@ import { chmod, stat } from 'node:fs/promises';
 import { jsonText, parseStored } from '@config-guardian/values';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
-import { Mistake } from '../../files/file-format';
+import { FormatError } from '../../files/file-format';
 import { reasonOf } from '../../files/system-error';
 import { withoutUnsafeVariables } from '../../programs/unsafe-variables';
 import type { FileSettings } from '../settings/agent-settings';
 import { outputFormats } from './output-formats';
-import type { Reminder } from './reminder';
+import type { ReloadMarker } from './reload-marker';
 
 /**
  * The outcome of a write. `missing`: the config does not exist and no earlier run left a file. `kept`: the file from an
  * earlier run may be newer than the values available now.
  */
-export type Written = 'changed' | 'same' | 'missing' | 'kept';
+export type WriteOutcome = 'changed' | 'same' | 'missing' | 'kept';
 
 /** A single file, or a directory whose files change atomically. */
 export interface Output {
-  readonly reminder: Reminder;
-  readonly isThere: boolean;
+  readonly reloadMarker: ReloadMarker;
+  readonly exists: boolean;
   /** Whether a file has been deleted since the last write. Polled every few seconds. */
-  readonly isGone: boolean;
+  readonly isDeleted: boolean;
   /** Writes any changes. On failure, keeps the previous content and rejects with a user-facing message. */
-  write(values: AgentValues): Promise<Written>;
+  write(values: AgentValues): Promise<WriteOutcome>;
   /** Resolves when outdated files that were kept for current readers are removed. */
-  cleanedUp?(): Promise<void>;
+  waitForCleanup?(): Promise<void>;
 }
 
 /** Renders the file's content, or returns undefined if the config does not exist. */
-export async function textFor(
+export async function renderFile(
   { key, path, format, safeEnv }: FileSettings,
   values: AgentValues,
 ): Promise<string | undefined> {
-  const held = values.get(key);
-  if (!held) return undefined;
+  const config = values.get(key);
+  if (!config) return undefined;
   try {
-    return await outputFormats[format](safeEnv ? jsonText(withoutUnsafeVariables(parseStored(held.text))) : held.text);
+    return await outputFormats[format](
+      safeEnv ? jsonText(withoutUnsafeVariables(parseStored(config.text))) : config.text,
+    );
   } catch (error) {
-    if (!(error instanceof Mistake)) throw error;
+    if (!(error instanceof FormatError)) throw error;
     throw new Error(`Cannot write ${key} to ${path}: ${error.message} Use a .json file, which supports any value.`);
   }
 }
@@ -47,9 +49,9 @@ export async function textFor(
  * stale values; they were last known to be current `ageMs` ago.
  */
 export function mayBeNewer(writtenAt: number, { status }: AgentValues): boolean {
-  const sinceMs = Date.now() - writtenAt;
+  const fileAgeMs = Date.now() - writtenAt;
   // A timestamp in the future only means that the clock was changed.
-  return sinceMs >= 0 && status.ageMs > sinceMs;
+  return fileAgeMs >= 0 && status.ageMs > fileAgeMs;
 }
 
 /** A service that reads the file as another user loses access when its mode changes, so the log has to say why. */
@@ -64,12 +66,12 @@ export async function correctMode(log: AgentLog, path: string, mode: number): Pr
   if (before === mode) return;
   await chmod(path, mode).then(
     () => logModeChange(log, path, before, mode),
-    (error: Error) => log.warnOfNew(path, [`Cannot apply --mode to ${path}: ${reasonOf(error)}.`]),
+    (error: Error) => log.warnIfNew(path, [`Cannot apply --mode to ${path}: ${reasonOf(error)}.`]),
   );
 }
 
 /** Formats a key and its version for messages: `checkout 12`. */
-export function versionOf(key: string, values: AgentValues): string {
+export function formatVersion(key: string, values: AgentValues): string {
   const version = values.get(key)?.version;
   return version == null ? key : `${key} ${version}`;
 }

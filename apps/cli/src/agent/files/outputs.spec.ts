@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { itUnless, withoutMounts } from '../../../../../test/support/lacking';
+import { itUnless, withoutMounts } from '../../../../../test/support/skip-reasons';
 import { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import { outputFormatOf } from './output-formats';
@@ -32,15 +32,15 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Builds agent values from the JSON text of each config. */
-const having = (texts: Readonly<Record<string, string>>, version = 1, ageMs = 0): AgentValues => ({
+const valuesOf = (texts: Readonly<Record<string, string>>, version = 1, ageMs = 0): AgentValues => ({
   get: (key) => (Object.hasOwn(texts, key) ? { text: texts[key] ?? '', version } : undefined),
   keys: () => Object.keys(texts),
   status: { source: 'live', index: version, ageMs },
 });
 
-function aFile(name: string, { mode = 0o600, isReloaded = false } = {}): WrittenFile {
+function createFile(name: string, { mode = 0o600, isReloaded: needsReload = false } = {}): WrittenFile {
   const path = join(folder, name);
-  return new WrittenFile({ key: 'app', path, format: outputFormatOf(path) ?? 'json' }, mode, isReloaded, log);
+  return new WrittenFile({ key: 'app', path, format: outputFormatOf(path) ?? 'json' }, mode, needsReload, log);
 }
 
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
@@ -52,7 +52,9 @@ describe('WrittenFile', () => {
     ['.env', 'port=80\nid=9223372036854775807\n'],
     ['app.properties', 'port=80\nid=9223372036854775807\n'],
   ])('writes %s in the format of its extension, readable only by its owner', async (name, text) => {
-    expect(await aFile(`new/${name}`).write(having({ app: '{"port":80,"id":9223372036854775807}' }))).toBe('changed');
+    expect(await createFile(`new/${name}`).write(valuesOf({ app: '{"port":80,"id":9223372036854775807}' }))).toBe(
+      'changed',
+    );
     expect(read(`new/${name}`)).toBe(text);
     expect(statSync(join(folder, 'new', name)).mode & 0o777).toBe(0o600);
     expect(readdirSync(join(folder, 'new'))).toEqual([name]);
@@ -60,12 +62,12 @@ describe('WrittenFile', () => {
   });
 
   it('replaces the file atomically, and only when its content changes', async () => {
-    const [file, path] = [aFile('app.json', { mode: 0o640 }), join(folder, 'app.json')];
-    await file.write(having({ app: '1' }));
+    const [file, path] = [createFile('app.json', { mode: 0o640 }), join(folder, 'app.json')];
+    await file.write(valuesOf({ app: '1' }));
     const before = statSync(path).ino;
-    expect(await file.write(having({ app: '1' }, 2))).toBe('same');
+    expect(await file.write(valuesOf({ app: '1' }, 2))).toBe('same');
     expect(statSync(path).ino).toBe(before);
-    expect(await file.write(having({ app: '2' }, 3))).toBe('changed');
+    expect(await file.write(valuesOf({ app: '2' }, 3))).toBe('changed');
     expect([statSync(path).ino === before, statSync(path).mode & 0o777, read('app.json')]).toEqual([
       false,
       0o640,
@@ -74,35 +76,39 @@ describe('WrittenFile', () => {
   });
 
   it('reports a deleted file until the next write attempt', async () => {
-    const file = aFile('app.json');
-    expect(file.isGone).toBe(false);
-    await file.write(having({ app: '1' }));
-    expect(file.isGone).toBe(false);
+    const file = createFile('app.json');
+    expect(file.isDeleted).toBe(false);
+    await file.write(valuesOf({ app: '1' }));
+    expect(file.isDeleted).toBe(false);
     rmSync(join(folder, 'app.json'));
-    expect([file.isGone, await file.write(having({ app: '1' })), file.isGone]).toEqual([true, 'changed', false]);
+    expect([file.isDeleted, await file.write(valuesOf({ app: '1' })), file.isDeleted]).toEqual([
+      true,
+      'changed',
+      false,
+    ]);
     rmSync(join(folder, 'app.json'));
-    expect([await file.write(having({})), file.isGone]).toEqual(['missing', false]);
+    expect([await file.write(valuesOf({})), file.isDeleted]).toEqual(['missing', false]);
   });
 
   it('reports a file that is deleted immediately after the write', async () => {
     const path = join(folder, 'app.json');
-    const removing = new AgentLog('text', () => rmSync(path));
-    const file = new WrittenFile({ key: 'app', path, format: 'json' }, 0o600, false, removing);
-    expect([await file.write(having({ app: '1' })), file.isGone]).toEqual(['changed', true]);
+    const deletingLog = new AgentLog('text', () => rmSync(path));
+    const file = new WrittenFile({ key: 'app', path, format: 'json' }, 0o600, false, deletingLog);
+    expect([await file.write(valuesOf({ app: '1' })), file.isDeleted]).toEqual(['changed', true]);
   });
 
   it('writes through a symlink', async () => {
     writeFileSync(join(folder, 'real.json'), '');
     symlinkSync('real.json', join(folder, 'app.json'));
-    await aFile('app.json').write(having({ app: '1' }));
+    await createFile('app.json').write(valuesOf({ app: '1' }));
     expect([readlinkSync(join(folder, 'app.json')), read('real.json')]).toEqual(['real.json', '1\n']);
   });
 
   it('keeps the file of a deleted config, and waits for a config that does not exist yet', async () => {
-    const file = aFile('app.json');
-    expect(await file.write(having({}))).toBe('missing');
-    await file.write(having({ app: '1' }));
-    expect([await file.write(having({})), await file.write(having({}))]).toEqual(['same', 'same']);
+    const file = createFile('app.json');
+    expect(await file.write(valuesOf({}))).toBe('missing');
+    await file.write(valuesOf({ app: '1' }));
+    expect([await file.write(valuesOf({})), await file.write(valuesOf({}))]).toEqual(['same', 'same']);
     expect(read('app.json')).toBe('1\n');
     expect(logged.filter((line) => line.startsWith('warning'))).toEqual([
       `warning: Config app does not exist yet. ${join(folder, 'app.json')} will be written once it is created.`,
@@ -111,7 +117,7 @@ describe('WrittenFile', () => {
   });
 
   it('does not report a config that cannot be decrypted as nonexistent, until it is deleted', async () => {
-    const [file, none] = [aFile('app.json'), having({})];
+    const [file, none] = [createFile('app.json'), valuesOf({})];
     const unavailable = { ...none, status: { ...none.status, unavailable: ['app'] } };
     expect(await file.write(unavailable)).toBe('missing');
     writeFileSync(join(folder, 'app.json'), 'earlier');
@@ -123,30 +129,30 @@ describe('WrittenFile', () => {
 
   it('keeps the output of an earlier run while the values may be stale', async () => {
     writeFileSync(join(folder, 'app.json'), 'newer');
-    const file = aFile('app.json');
-    expect(await file.write(having({ app: '1' }, 1, 60_000))).toBe('kept');
-    expect([read('app.json'), await file.write(having({ app: '2' }, 2)), read('app.json')]).toEqual([
+    const file = createFile('app.json');
+    expect(await file.write(valuesOf({ app: '1' }, 1, 60_000))).toBe('kept');
+    expect([read('app.json'), await file.write(valuesOf({ app: '2' }, 2)), read('app.json')]).toEqual([
       'newer',
       'changed',
       '2\n',
     ]);
     // After the first write, values can only get newer.
-    expect(await file.write(having({ app: '3' }, 3, 60_000))).toBe('changed');
+    expect(await file.write(valuesOf({ app: '3' }, 3, 60_000))).toBe('changed');
   });
 
   it('sets the reload marker before changing the file', async () => {
-    const file = aFile('app.json', { isReloaded: true });
-    await file.write(having({ app: '1' }));
-    expect([file.reminder.isSet, readdirSync(folder)]).toEqual([true, ['.app.json.not-reloaded', 'app.json']]);
-    file.reminder.clear();
-    await file.write(having({ app: '1' }, 2));
-    expect(file.reminder.isSet).toBe(false);
+    const file = createFile('app.json', { isReloaded: true });
+    await file.write(valuesOf({ app: '1' }));
+    expect([file.reloadMarker.isSet, readdirSync(folder)]).toEqual([true, ['.app.json.not-reloaded', 'app.json']]);
+    file.reloadMarker.clear();
+    await file.write(valuesOf({ app: '1' }, 2));
+    expect(file.reloadMarker.isSet).toBe(false);
   });
 
   it('keeps the file and names the field, but not the value, if the format cannot represent it', async () => {
     writeFileSync(join(folder, 'app.env'), 'port=80\n');
     const path = join(folder, 'app.env');
-    await expect(aFile('app.env').write(having({ app: '{"limits":{"secret":5}}' }))).rejects.toThrow(
+    await expect(createFile('app.env').write(valuesOf({ app: '{"limits":{"secret":5}}' }))).rejects.toThrow(
       `Cannot write app to ${path}: /limits is nested, but NAME=value files only support scalar values. Use a ` +
         '.json file, which supports any value.',
     );
@@ -155,9 +161,9 @@ describe('WrittenFile', () => {
 
   it('reports why the file cannot be written', async () => {
     writeFileSync(join(folder, 'file'), '');
-    await expect(aFile('file/app.json').write(having({ app: '1' }))).rejects.toThrow('file/app.json');
+    await expect(createFile('file/app.json').write(valuesOf({ app: '1' }))).rejects.toThrow('file/app.json');
     mkdirSync(join(folder, 'app.json'));
-    await expect(aFile('app.json').write(having({ app: '1' }))).rejects.toThrow(
+    await expect(createFile('app.json').write(valuesOf({ app: '1' }))).rejects.toThrow(
       `Cannot read ${join(folder, 'app.json')}: illegal operation on a directory.`,
     );
   });
@@ -170,13 +176,13 @@ describe('WrittenFile', () => {
     execFileSync('mount', ['--bind', join(folder, 'outside.json'), path]);
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'none', disk]);
     try {
-      await expect(aFile('app.json').write(having({ app: '1' }))).rejects.toThrow(
+      await expect(createFile('app.json').write(valuesOf({ app: '1' }))).rejects.toThrow(
         `Cannot replace ${path} atomically because it is a mount point. Mount its directory instead, or use --write-dir`,
       );
       expect(read('app.json')).toBe('old');
-      const file = aFile('disk/app.json');
-      await file.write(having({ app: '"small"' }));
-      await expect(file.write(having({ app: JSON.stringify('x'.repeat(100_000)) }))).rejects.toThrow(
+      const file = createFile('disk/app.json');
+      await file.write(valuesOf({ app: '"small"' }));
+      await expect(file.write(valuesOf({ app: JSON.stringify('x'.repeat(100_000)) }))).rejects.toThrow(
         `Cannot write ${join(disk, 'app.json')}: no space left on device.`,
       );
       expect([read('disk/app.json'), readdirSync(disk)]).toEqual(['"small"\n', ['app.json']]);
@@ -188,84 +194,90 @@ describe('WrittenFile', () => {
 });
 
 describe('WrittenFolder', () => {
-  const aFolder = (files?: Readonly<Record<string, string>>, app = 'shop'): WrittenFolder => {
-    const named = files && Object.entries(files).map(([key, path]) => ({ key, path, format: outputFormatOf(path)! }));
-    return new WrittenFolder({ path: join(folder, 'etc'), files: named }, app, 0o600, true, log);
+  const createFolder = (files?: Readonly<Record<string, string>>, app = 'shop'): WrittenFolder => {
+    const fileSettings =
+      files && Object.entries(files).map(([key, path]) => ({ key, path, format: outputFormatOf(path)! }));
+    return new WrittenFolder({ path: join(folder, 'etc'), files: fileSettings }, app, 0o600, true, log);
   };
-  const shown = (): readonly string[] => readdirSync(join(folder, 'etc')).filter((name) => !name.startsWith('.'));
+  const visibleFiles = (): readonly string[] =>
+    readdirSync(join(folder, 'etc')).filter((name) => !name.startsWith('.'));
 
   it('switches all files atomically with one symlink', async () => {
-    const etc = aFolder();
-    await etc.write(having({ a: '1', b: '1' }));
+    const etc = createFolder();
+    await etc.write(valuesOf({ a: '1', b: '1' }));
     const before = realpathSync(join(folder, 'etc', '..data'));
-    expect(await etc.write(having({ a: '1', b: '1' }, 2))).toBe('same');
+    expect(await etc.write(valuesOf({ a: '1', b: '1' }, 2))).toBe('same');
     expect(realpathSync(join(folder, 'etc', '..data'))).toBe(before);
-    await etc.write(having({ a: '2', c: '2' }, 3));
-    expect(shown()).toEqual(['a.json', 'c.json']);
+    await etc.write(valuesOf({ a: '2', c: '2' }, 3));
+    expect(visibleFiles()).toEqual(['a.json', 'c.json']);
     expect([read('etc/a.json'), read('etc/c.json')]).toEqual(['2\n', '2\n']);
     const inode = statSync(join(folder, 'etc', 'c.json')).ino;
     expect(lstatSync(join(folder, 'etc', 'a.json')).isSymbolicLink()).toBe(true);
     // A reader that resolved the previous generation still finds all of its files.
     expect(readFileSync(join(before, 'b.json'), 'utf8')).toBe('1\n');
-    await etc.write(having({ a: '3', c: '2' }, 4));
+    await etc.write(valuesOf({ a: '3', c: '2' }, 4));
     // Unchanged files are not rewritten.
     expect(statSync(join(folder, 'etc', 'c.json')).ino).toBe(inode);
     expect(existsSync(before)).toBe(false);
-    await etc.write(having({ a: '4' }, 5));
+    await etc.write(valuesOf({ a: '4' }, 5));
     expect(logged.at(-1)).toBe(`Wrote ${join(folder, 'etc')}: a 5, c.json removed.`);
   });
 
   it('detects and restores any deleted file', async () => {
-    const etc = aFolder();
-    await etc.write(having({ a: '1', b: '1' }));
+    const etc = createFolder();
+    await etc.write(valuesOf({ a: '1', b: '1' }));
     for (const name of ['a.json', join('..data', 'b.json'), '..data']) {
-      expect(etc.isGone).toBe(false);
+      expect(etc.isDeleted).toBe(false);
       rmSync(join(folder, 'etc', name));
-      expect(etc.isGone).toBe(true);
-      await etc.write(having({ a: '1', b: '1' }));
+      expect(etc.isDeleted).toBe(true);
+      await etc.write(valuesOf({ a: '1', b: '1' }));
       expect([read('etc/a.json'), read('etc/b.json')]).toEqual(['1\n', '1\n']);
     }
   });
 
   it('writes only the listed files, and keeps the file of a deleted config', async () => {
-    const etc = aFolder({ a: 'a.env', b: 'b.json' });
-    expect(await etc.write(having({ a: '{"x":1}', other: '1' }))).toBe('changed');
-    expect(shown()).toEqual(['a.env']);
-    await etc.write(having({ b: '2' }));
-    expect([shown(), read('etc/a.env'), read('etc/b.json')]).toEqual([['a.env', 'b.json'], 'x=1\n', '2\n']);
+    const etc = createFolder({ a: 'a.env', b: 'b.json' });
+    expect(await etc.write(valuesOf({ a: '{"x":1}', other: '1' }))).toBe('changed');
+    expect(visibleFiles()).toEqual(['a.env']);
+    await etc.write(valuesOf({ b: '2' }));
+    expect([visibleFiles(), read('etc/a.env'), read('etc/b.json')]).toEqual([['a.env', 'b.json'], 'x=1\n', '2\n']);
   });
 
   it('keeps the output of an earlier run while the values may be stale', async () => {
-    await aFolder().write(having({ a: '2' }));
-    expect(await aFolder().write(having({ a: '1' }, 1, 60_000))).toBe('kept');
-    expect([read('etc/a.json'), await aFolder().write(having({ a: '3' }))]).toEqual(['2\n', 'changed']);
+    await createFolder().write(valuesOf({ a: '2' }));
+    expect(await createFolder().write(valuesOf({ a: '1' }, 1, 60_000))).toBe('kept');
+    expect([read('etc/a.json'), await createFolder().write(valuesOf({ a: '3' }))]).toEqual(['2\n', 'changed']);
   });
 
   it('stays consistent while two agents of one service write to it, as during a restart', async () => {
-    const agents = [aFolder(), aFolder()];
+    const agents = [createFolder(), createFolder()];
     for (let n = 1; n < 9; n += 1) {
-      await agents[n % 2]?.write(having({ a: String(n), same: '0' }, n));
-      expect([shown(), read('etc/a.json'), read('etc/same.json')]).toEqual([['a.json', 'same.json'], `${n}\n`, '0\n']);
+      await agents[n % 2]?.write(valuesOf({ a: String(n), same: '0' }, n));
+      expect([visibleFiles(), read('etc/a.json'), read('etc/same.json')]).toEqual([
+        ['a.json', 'same.json'],
+        `${n}\n`,
+        '0\n',
+      ]);
     }
   });
 
   it('does not overwrite files that belong to another agent or program', async () => {
-    await aFolder().write(having({ a: '1' }));
-    await expect(aFolder(undefined, 'mail').write(having({ a: '1' }))).rejects.toThrow(
+    await createFolder().write(valuesOf({ a: '1' }));
+    await expect(createFolder(undefined, 'mail').write(valuesOf({ a: '1' }))).rejects.toThrow(
       'Give each agent its own directory',
     );
     rmSync(join(folder, 'etc', 'a.json'));
     writeFileSync(join(folder, 'etc', 'a.json'), 'mine');
-    await expect(aFolder().write(having({ a: '2' }))).rejects.toThrow(
+    await expect(createFolder().write(valuesOf({ a: '2' }))).rejects.toThrow(
       'a.json already exists and was not created by the agent',
     );
     expect(read('etc/a.json')).toBe('mine');
   });
 
   it('keeps all old files if one of the new ones cannot be written', async () => {
-    const etc = aFolder({ a: 'a.json', b: 'b.env' });
-    await etc.write(having({ a: '1', b: '{"x":1}' }));
-    await expect(etc.write(having({ a: '2', b: '{"x":{}}' }))).rejects.toThrow('/x is nested');
+    const etc = createFolder({ a: 'a.json', b: 'b.env' });
+    await etc.write(valuesOf({ a: '1', b: '{"x":1}' }));
+    await expect(etc.write(valuesOf({ a: '2', b: '{"x":{}}' }))).rejects.toThrow('/x is nested');
     expect(read('etc/a.json')).toBe('1\n');
   });
 });

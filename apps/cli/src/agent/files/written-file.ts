@@ -4,65 +4,65 @@ import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import type { FileSettings } from '../settings/agent-settings';
 import { removeLeftovers, replaceDurably } from './durable-file';
-import type { Output, Written } from './output';
-import { correctMode, logModeChange, mayBeNewer, textFor, unlessMissing, versionOf } from './output';
-import { Reminder } from './reminder';
+import type { Output, WriteOutcome } from './output';
+import { correctMode, logModeChange, mayBeNewer, renderFile, unlessMissing, formatVersion } from './output';
+import { ReloadMarker } from './reload-marker';
 
 /**
  * A file that holds one config. The file is kept when the config is deleted, because the service still needs values.
  */
 export class WrittenFile implements Output {
-  readonly reminder: Reminder;
-  #isTidy = false;
+  readonly reloadMarker: ReloadMarker;
+  #hasRemovedLeftovers = false;
   #isMissing = false;
   /** Whether this agent has synced the file at least once. */
-  #isOwn = false;
+  #hasSynced = false;
   /** Whether the file existed after the last write. */
-  #isLeft = false;
+  #shouldExist = false;
 
   constructor(
     private readonly file: FileSettings,
     private readonly mode: number,
     /** Whether a change requires a reload. */
-    private readonly isReloaded: boolean,
+    private readonly needsReload: boolean,
     private readonly log: AgentLog,
   ) {
-    this.reminder = Reminder.besideFile(file.path);
+    this.reloadMarker = ReloadMarker.forFile(file.path);
   }
 
-  get isThere(): boolean {
+  get exists(): boolean {
     return existsSync(this.file.path);
   }
 
-  get isGone(): boolean {
-    return this.#isLeft && !this.isThere;
+  get isDeleted(): boolean {
+    return this.#shouldExist && !this.exists;
   }
 
-  async write(values: AgentValues): Promise<Written> {
-    this.#isLeft = false;
-    const written = await this.#write(values);
+  async write(values: AgentValues): Promise<WriteOutcome> {
+    this.#shouldExist = false;
+    const outcome = await this.#write(values);
     // Do not check the disk here: a file that was deleted right after the write would look as if it had never existed.
-    this.#isLeft = written !== 'missing';
-    return written;
+    this.#shouldExist = outcome !== 'missing';
+    return outcome;
   }
 
-  async #write(values: AgentValues): Promise<Written> {
+  async #write(values: AgentValues): Promise<WriteOutcome> {
     const { key, path } = this.file;
-    const version = versionOf(key, values);
-    const text = await textFor(this.file, values);
-    const held = await unlessMissing(path, readFile(path, 'utf8'));
-    if (text === undefined) return this.#leave(held !== undefined, values);
+    const version = formatVersion(key, values);
+    const text = await renderFile(this.file, values);
+    const current = await unlessMissing(path, readFile(path, 'utf8'));
+    if (text === undefined) return this.#handleMissingConfig(current !== undefined, values);
     this.#isMissing = false;
-    if (held !== undefined && held !== text && !this.#isOwn && mayBeNewer((await stat(path)).mtimeMs, values))
+    if (current !== undefined && current !== text && !this.#hasSynced && mayBeNewer((await stat(path)).mtimeMs, values))
       return 'kept';
-    this.#isOwn = true;
-    if (held === text) {
+    this.#hasSynced = true;
+    if (current === text) {
       await correctMode(this.log, path, this.mode);
       return 'same';
     }
-    if (!this.#isTidy) await removeLeftovers(path);
-    this.#isTidy = true;
-    if (this.isReloaded) await this.reminder.set();
+    if (!this.#hasRemovedLeftovers) await removeLeftovers(path);
+    this.#hasRemovedLeftovers = true;
+    if (this.needsReload) await this.reloadMarker.set();
     const before = await unlessMissing(path, stat(path));
     await replaceDurably(path, text, this.mode);
     if (before) logModeChange(this.log, path, before.mode, this.mode);
@@ -70,7 +70,7 @@ export class WrittenFile implements Output {
     return 'changed';
   }
 
-  #leave(isThere: boolean, { status }: AgentValues): Written {
+  #handleMissingConfig(isThere: boolean, { status }: AgentValues): WriteOutcome {
     const { key, path } = this.file;
     // The SDK has already logged a warning for a config that exists but cannot be served.
     const isUnavailable = status.unavailable?.includes(key) ?? false;

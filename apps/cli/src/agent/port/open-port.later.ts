@@ -2,17 +2,17 @@ import { once } from 'node:events';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { stop } from '../../command-line/stopped';
+import { stop } from '../../command-line/command-error';
 import { reasonOf } from '../../files/system-error';
 import type { AgentValues } from '../agent-values';
-import { sendAnswer } from './answer';
-import { refuseWebPages } from './callers';
+import { sendReply } from './reply';
+import { rejectWebPages } from './browser-guard';
 import type { ListenAddress } from './listen-address';
-import { addressText, isLoopback, listenAddressFrom } from './listen-address';
-import { RefusedRequest } from './refused-request';
-import { failureAnswer, routeTo } from './routes';
-import { listenAtSocket } from './socket-file';
-import { answerUnreadable } from './unreadable';
+import { formatAddress, isLoopback, parseListenAddress } from './listen-address';
+import { RequestError } from './request-error';
+import { errorReply, findRoute } from './routes';
+import { listenOnSocket } from './socket-file';
+import { handleClientErrors } from './client-errors';
 
 export interface PortSettings {
   /** `127.0.0.1:8016`, `[::1]:8016` or `unix:/run/cg/agent.sock`. Port 0 picks a free port. */
@@ -29,18 +29,20 @@ export interface OpenPort {
 }
 
 const limits = {
-  ...{ maxHeaderSize: 16_384, headersTimeout: 10_000, requestTimeout: 10_000 },
+  maxHeaderSize: 16_384,
+  headersTimeout: 10_000,
+  requestTimeout: 10_000,
   // Java keeps idle connections for 20 minutes. If the agent closed one just as a flag is requested, the service would
   // fall back to its hard-coded default, because providers do not retry.
   keepAliveTimeout: 30 * 60_000,
 };
-const mostConnections = 1_000;
-const mostBodyBytes = 262_144;
-const lastAnswersMs = 1_000;
+const maxConnections = 1_000;
+const maxBodyBytes = 262_144;
+const shutdownGraceMs = 1_000;
 
 /** Serves the configs over HTTP to local programs. */
 export async function openPort({ listen, allowRemote }: PortSettings, values: AgentValues): Promise<OpenPort> {
-  const address = listenAddressFrom(listen, allowRemote);
+  const address = parseListenAddress(listen, allowRemote);
   // Check the Host header only on loopback: web pages cannot reach a Unix socket, and remote clients may use any host
   // name.
   const onLoopback = 'host' in address && isLoopback(address.host);
@@ -49,17 +51,17 @@ export async function openPort({ listen, allowRemote }: PortSettings, values: Ag
     // Ignore clients that disconnect before the response is complete.
     respond(request, response, values, onLoopback).catch(() => response.destroy());
   });
-  server.maxConnections = mostConnections;
-  answerUnreadable(server);
-  const listening = await listenAt(server, address);
+  server.maxConnections = maxConnections;
+  handleClientErrors(server);
+  const listening = await listenOn(server, address);
   // A failed accept (out of memory or file descriptors) must not crash the agent.
   server.on('error', () => undefined);
-  return { address: addressText(listening), close: () => close(server) };
+  return { address: formatAddress(listening), close: () => close(server) };
 }
 
-async function listenAt(server: Server, address: ListenAddress): Promise<ListenAddress> {
+async function listenOn(server: Server, address: ListenAddress): Promise<ListenAddress> {
   if ('path' in address) {
-    await listenAtSocket(server, address.path);
+    await listenOnSocket(server, address.path);
     return address;
   }
   try {
@@ -68,7 +70,7 @@ async function listenAt(server: Server, address: ListenAddress): Promise<ListenA
     const { code } = error as NodeJS.ErrnoException;
     const hint = code === 'EADDRINUSE' ? ' Is another agent running?' : '';
     const reason = reasonOf(error as NodeJS.ErrnoException);
-    stop('failed', `Cannot listen on ${addressText(address)}: ${reason}.${hint}`);
+    stop('failed', `Cannot listen on ${formatAddress(address)}: ${reason}.${hint}`);
   }
   return { host: address.host, port: (server.address() as AddressInfo).port };
 }
@@ -81,20 +83,20 @@ async function respond(
 ): Promise<void> {
   const [path = ''] = (request.url ?? '').split('?');
   try {
-    refuseWebPages(request.headers, onLoopback);
-    const { method, answer } = routeTo(path);
-    if ((request.method === 'HEAD' ? 'GET' : request.method) !== method) refuseMethod(method);
+    rejectWebPages(request.headers, onLoopback);
+    const { method, answer } = findRoute(path);
+    if ((request.method === 'HEAD' ? 'GET' : request.method) !== method) rejectMethod(method);
     if (method === 'POST') await requireJson(request);
-    await sendAnswer(request, response, answer(values));
+    await sendReply(request, response, answer(values));
   } catch (error) {
     if (response.headersSent) throw error;
-    await sendAnswer(request, response, failureAnswer(path, error));
+    await sendReply(request, response, errorReply(path, error));
   }
 }
 
-function refuseMethod(method: 'GET' | 'POST'): never {
+function rejectMethod(method: 'GET' | 'POST'): never {
   const allowed = method === 'GET' ? 'GET, HEAD' : method;
-  throw new RefusedRequest(405, 'method-not-allowed', `This path only allows ${allowed}.`, { Allow: allowed });
+  throw new RequestError(405, 'method-not-allowed', `This path only allows ${allowed}.`, { Allow: allowed });
 }
 
 /** Reads the evaluation context. It does not affect the result, but invalid JSON is still a client error. */
@@ -103,16 +105,16 @@ async function requireJson(request: IncomingMessage): Promise<void> {
   let bytes = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes <= mostBodyBytes) chunks.push(chunk);
+    if (bytes <= maxBodyBytes) chunks.push(chunk);
   }
   // Providers only show the reason for status code 400.
-  if (bytes > mostBodyBytes)
-    throw new RefusedRequest(400, 'payload-too-large', `The context is larger than ${mostBodyBytes} bytes.`);
+  if (bytes > maxBodyBytes)
+    throw new RequestError(400, 'payload-too-large', `The context is larger than ${maxBodyBytes} bytes.`);
   if (bytes === 0) return;
   try {
     JSON.parse(Buffer.concat(chunks).toString());
   } catch (error) {
-    throw new RefusedRequest(400, 'malformed-json', `The request body is not valid JSON: ${(error as Error).message}`);
+    throw new RequestError(400, 'malformed-json', `The request body is not valid JSON: ${(error as Error).message}`);
   }
 }
 
@@ -120,7 +122,7 @@ async function close(server: Server): Promise<void> {
   const closed = once(server, 'close');
   server.close();
   // Force-close connections that have not sent a complete request.
-  const ending = setTimeout(() => server.closeAllConnections(), lastAnswersMs);
+  const forceCloseTimer = setTimeout(() => server.closeAllConnections(), shutdownGraceMs);
   await closed;
-  clearTimeout(ending);
+  clearTimeout(forceCloseTimer);
 }

@@ -1,7 +1,7 @@
-import { GivenValues } from '../../../../../test/support/given-values';
-import type { RawAnswer } from '../../../../../test/support/raw-http';
+import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
+import type { RawResponse } from '../../../../../test/support/raw-http';
 import { sendRaw } from '../../../../../test/support/raw-http';
-import { refuseWebPages } from './callers';
+import { rejectWebPages } from './browser-guard';
 import { checkAgent } from './check-agent.later';
 import type { OpenPort } from './open-port.later';
 import { openPort } from './open-port.later';
@@ -9,11 +9,11 @@ import { openPort } from './open-port.later';
 const exact = '{"id":12345678901234567890,"rate":1.0,"text":"é \\u2028"}';
 
 describe('agent HTTP server', () => {
-  let values: GivenValues;
+  let values: FakeAgentValues;
   let port: OpenPort;
   let url: string;
   beforeEach(async () => {
-    values = new GivenValues({ checkout: exact, 'payments-stopped': 'false' });
+    values = new FakeAgentValues({ checkout: exact, 'payments-stopped': 'false' });
     port = await openPort({ listen: '127.0.0.1:0', allowRemote: false }, values);
     url = `http://${port.address}`;
   });
@@ -21,19 +21,19 @@ describe('agent HTTP server', () => {
 
   const get = (path: string, init?: RequestInit): Promise<Response> => fetch(`${url}${path}`, init);
   /** Sends a request with exactly these headers on a new connection. */
-  const send = (first: string, headers: readonly string[], body = ''): Promise<RawAnswer> =>
-    sendRaw(url, [`${first} HTTP/1.1`, 'Connection: close', ...headers, '', body].join('\r\n'));
+  const send = (requestLine: string, headers: readonly string[], body = ''): Promise<RawResponse> =>
+    sendRaw(url, [`${requestLine} HTTP/1.1`, 'Connection: close', ...headers, '', body].join('\r\n'));
 
   it('returns a config with numbers at full precision', async () => {
-    const answer = await get('/configs/checkout');
-    expect([answer.status, answer.headers.get('content-type')]).toEqual([200, 'application/json']);
-    expect(await answer.text()).toBe(exact);
+    const response = await get('/configs/checkout');
+    expect([response.status, response.headers.get('content-type')]).toEqual([200, 'application/json']);
+    expect(await response.text()).toBe(exact);
     expect(await (await get('/configs/payments-stopped?now=1')).json()).toBe(false);
   });
 
   it('returns all configs by key, or an empty object', async () => {
     expect(await (await get('/configs')).text()).toBe(`{"checkout":${exact},"payments-stopped":false}`);
-    const empty = await openPort({ listen: '127.0.0.1:0', allowRemote: false }, new GivenValues());
+    const empty = await openPort({ listen: '127.0.0.1:0', allowRemote: false }, new FakeAgentValues());
     expect(await (await fetch(`http://${empty.address}/configs`)).text()).toBe('{}');
     await empty.close();
   });
@@ -49,48 +49,48 @@ describe('agent HTTP server', () => {
   it.each(['/configs', '/configs/checkout'])('returns 304 for %s until it changes', async (path) => {
     const etag = (await get(path)).headers.get('etag') ?? '';
     expect(etag).toMatch(/^"[\w-]{22}"$/);
-    const ask = async (known: string) => {
-      const answer = await get(path, { headers: { 'If-None-Match': known } });
-      return [answer.status, answer.headers.get('etag') === etag, (await answer.text()) !== ''];
+    const probe = async (ifNoneMatch: string) => {
+      const response = await get(path, { headers: { 'If-None-Match': ifNoneMatch } });
+      return [response.status, response.headers.get('etag') === etag, (await response.text()) !== ''];
     };
     const unchanged = [304, true, false];
-    expect(await Promise.all([etag, `W/${etag}`, `"a", ${etag}`, '*'].map(ask))).toEqual(Array(4).fill(unchanged));
-    expect(await ask('"another"')).toEqual([200, true, true]);
+    expect(await Promise.all([etag, `W/${etag}`, `"a", ${etag}`, '*'].map(probe))).toEqual(Array(4).fill(unchanged));
+    expect(await probe('"another"')).toEqual([200, true, true]);
     values.set('checkout', '{"id":1}');
-    expect(await ask(etag)).toEqual([200, false, true]);
+    expect(await probe(etag)).toEqual([200, false, true]);
   });
 
   it('supports HEAD', async () => {
-    const answer = await get('/configs/checkout', { method: 'HEAD' });
+    const response = await get('/configs/checkout', { method: 'HEAD' });
     const { headers } = await get('/configs/checkout');
-    expect(answer.headers.get('etag')).toBe(headers.get('etag'));
-    expect(answer.headers.get('content-length')).toBe(String(Buffer.byteLength(exact)));
+    expect(response.headers.get('etag')).toBe(headers.get('etag'));
+    expect(response.headers.get('content-length')).toBe(String(Buffer.byteLength(exact)));
     expect((await get('/configs', { method: 'HEAD' })).status).toBe(200);
   });
 
   it('reports the source and age of the values on /health', async () => {
-    const answer = await get('/health');
-    expect([answer.status, await answer.json()]).toEqual([200, { source: 'live', index: 7, ageMs: 120 }]);
+    const response = await get('/health');
+    expect([response.status, await response.json()]).toEqual([200, { source: 'live', index: 7, ageMs: 120 }]);
     expect(await checkAgent(port.address)).toBe('{"source":"live","index":7,"ageMs":120}');
   });
 
   it('returns 503 instead of 404 until the configs are loaded', async () => {
-    const early = new GivenValues();
-    early.status = { source: 'defaults', index: 0, ageMs: Infinity };
-    const { address, close } = await openPort({ listen: '127.0.0.1:0', allowRemote: false }, early);
-    const ask = async (path: string) => {
-      const answer = await fetch(`http://${address}${path}`);
-      return [answer.status, await answer.json()];
+    const unloaded = new FakeAgentValues();
+    unloaded.status = { source: 'defaults', index: 0, ageMs: Infinity };
+    const { address, close } = await openPort({ listen: '127.0.0.1:0', allowRemote: false }, unloaded);
+    const probe = async (path: string) => {
+      const response = await fetch(`http://${address}${path}`);
+      return [response.status, await response.json()];
     };
     const notReady = [503, { status: 503, code: 'not-ready', detail: 'The agent has not loaded its configs yet.' }];
-    expect(await ask('/configs/checkout')).toEqual(notReady);
-    expect(await ask('/configs')).toEqual(notReady);
-    expect(await ask('/health')).toEqual([503, { source: 'defaults', index: 0, ageMs: null }]);
+    expect(await probe('/configs/checkout')).toEqual(notReady);
+    expect(await probe('/configs')).toEqual(notReady);
+    expect(await probe('/health')).toEqual([503, { source: 'defaults', index: 0, ageMs: null }]);
     await expect(checkAgent(address)).rejects.toThrow(`The agent at ${address} has not loaded its configs yet.`);
-    early.set('checkout', '1');
-    early.status = { source: 'cache', index: 5, ageMs: 60_000 };
-    expect(await ask('/configs/checkout')).toEqual([200, 1]);
-    expect((await ask('/health'))[0]).toBe(200);
+    unloaded.set('checkout', '1');
+    unloaded.status = { source: 'cache', index: 5, ageMs: 60_000 };
+    expect(await probe('/configs/checkout')).toEqual([200, 1]);
+    expect((await probe('/health'))[0]).toBe(200);
     await close();
     await expect(checkAgent(address)).rejects.toThrow(`Cannot reach an agent at ${address}: connect ECONNREFUSED`);
   });
@@ -103,10 +103,10 @@ describe('agent HTTP server', () => {
     ['DELETE', '/configs/checkout', 405, 'method-not-allowed', 'This path only allows GET, HEAD.'],
     ['POST', '/health', 405, 'method-not-allowed', 'This path only allows GET, HEAD.'],
   ])('responds to %s %s with %i %s', async (method, path, status, code, detail) => {
-    const answer = await get(path, { method });
-    expect(answer.headers.get('content-type')).toBe('application/problem+json');
-    expect(await answer.json()).toEqual({ status, code, detail: expect.stringContaining(detail) });
-    expect(answer.headers.get('allow')).toBe(status === 405 ? 'GET, HEAD' : null);
+    const response = await get(path, { method });
+    expect(response.headers.get('content-type')).toBe('application/problem+json');
+    expect(await response.json()).toEqual({ status, code, detail: expect.stringContaining(detail) });
+    expect(response.headers.get('allow')).toBe(status === 405 ? 'GET, HEAD' : null);
   });
 
   it.each([
@@ -119,7 +119,7 @@ describe('agent HTTP server', () => {
     ['an Origin that matches the agent', ['Host: 127.0.0.1:8016', 'Origin: http://127.0.0.1:8016']],
     ['a cross-site Sec-Fetch-Site', ['Host: localhost', 'Sec-Fetch-Site: cross-site']],
     ['a same-site Sec-Fetch-Site', ['Host: localhost', 'Sec-Fetch-Site: same-site']],
-  ])('rejects a request with %s', async (_what, headers) => {
+  ])('rejects a request with %s', async (_description, headers) => {
     for (const path of ['/configs/checkout', '/configs', '/health', '/nothing']) {
       const { status, head, body } = await send(`GET ${path}`, headers);
       expect([status, JSON.parse(body)]).toMatchObject([403, { code: 'forbidden' }]);
@@ -130,7 +130,10 @@ describe('agent HTTP server', () => {
   });
 
   it.each([
-    ...[['Host: 127.0.0.1'], ['Host: 127.9.8.7:80'], ['Host: LocalHost:8016'], ['Host: [::1]:8016']],
+    ['Host: 127.0.0.1'],
+    ['Host: 127.9.8.7:80'],
+    ['Host: LocalHost:8016'],
+    ['Host: [::1]:8016'],
     // The user typed the URL.
     ['Host: localhost:8016', 'Sec-Fetch-Site: none', 'Sec-Fetch-Mode: navigate'],
   ])('accepts %s', async (...headers) => {
@@ -139,8 +142,8 @@ describe('agent HTTP server', () => {
 
   it('accepts any Host with --allow-remote, but still rejects web pages', () => {
     const host = 'agent.shop.svc:8016';
-    expect(() => refuseWebPages({ host }, false)).not.toThrow();
-    expect(() => refuseWebPages({ host, origin: `http://${host}` }, false)).toThrow(
+    expect(() => rejectWebPages({ host }, false)).not.toThrow();
+    expect(() => rejectWebPages({ host, origin: `http://${host}` }, false)).toThrow(
       'Requests from web pages are not allowed',
     );
   });

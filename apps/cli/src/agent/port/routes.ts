@@ -1,26 +1,26 @@
 import type { AgentValues } from '../agent-values';
-import type { Answer } from './answer';
-import { configAnswer, configsAnswer, healthAnswer } from './config-answers';
-import { flagAnswer, flagProblemAnswer, flagsAnswer } from './flag-answers';
-import { problemAnswer, RefusedRequest } from './refused-request';
+import type { Reply } from './reply';
+import { configReply, configsReply, healthReply } from './config-replies';
+import { flagReply, flagErrorReply, flagsReply } from './flag-replies';
+import { problemReply, RequestError } from './request-error';
 
 interface Route {
   readonly method: 'GET' | 'POST';
-  readonly answer: (values: AgentValues) => Answer;
+  readonly answer: (values: AgentValues) => Reply;
 }
 
 const flagsPath = '/ofrep/v1/evaluate/flags';
 
 /** Throws a 404 error for an unknown path. */
-export function routeTo(path: string): Route {
-  const key = behind('/configs/', path);
-  const flag = behind(`${flagsPath}/`, path);
-  if (path === '/health') return { method: 'GET', answer: healthAnswer };
-  if (path === '/configs') return { method: 'GET', answer: configsAnswer };
-  if (key !== undefined) return { method: 'GET', answer: (values) => configAnswer(values, decoded(key)) };
-  if (path === flagsPath) return { method: 'POST', answer: flagsAnswer };
-  if (flag !== undefined) return { method: 'POST', answer: (values) => flagAnswer(values, decoded(flag)) };
-  throw new RefusedRequest(
+export function findRoute(path: string): Route {
+  const key = stripPrefix('/configs/', path);
+  const flag = stripPrefix(`${flagsPath}/`, path);
+  if (path === '/health') return { method: 'GET', answer: healthReply };
+  if (path === '/configs') return { method: 'GET', answer: configsReply };
+  if (key !== undefined) return { method: 'GET', answer: (values) => configReply(values, decodeSegment(key)) };
+  if (path === flagsPath) return { method: 'POST', answer: flagsReply };
+  if (flag !== undefined) return { method: 'POST', answer: (values) => flagReply(values, decodeSegment(flag)) };
+  throw new RequestError(
     404,
     'route-not-found',
     `Path not found. The agent serves /configs, /configs/KEY, /health and ${flagsPath}/FLAG.`,
@@ -28,23 +28,21 @@ export function routeTo(path: string): Route {
 }
 
 /** Formats an error as OFREP or as problem details, depending on the path. */
-export function failureAnswer(path: string, error: unknown): Answer {
-  const refused =
-    error instanceof RefusedRequest
-      ? error
-      : new RefusedRequest(500, 'internal-error', `Internal error: ${String(error)}`);
-  if (!path.startsWith('/ofrep/')) return problemAnswer(refused);
-  const flag = behind(`${flagsPath}/`, path);
-  return flagProblemAnswer(flag && (tryToDecode(flag) ?? flag), refused);
+export function errorReply(path: string, error: unknown): Reply {
+  const requestError =
+    error instanceof RequestError ? error : new RequestError(500, 'internal-error', `Internal error: ${String(error)}`);
+  if (!path.startsWith('/ofrep/')) return problemReply(requestError);
+  const flag = stripPrefix(`${flagsPath}/`, path);
+  return flagErrorReply(flag && (tryToDecode(flag) ?? flag), requestError);
 }
 
-const behind = (start: string, path: string): string | undefined =>
-  path.startsWith(start) ? path.slice(start.length) : undefined;
+const stripPrefix = (prefix: string, path: string): string | undefined =>
+  path.startsWith(prefix) ? path.slice(prefix.length) : undefined;
 
-function decoded(text: string): string {
-  const found = tryToDecode(text);
-  if (found !== undefined) return found;
-  throw new RefusedRequest(400, 'malformed-request', `Invalid path ${text}: encode a percent sign in the path as %25.`);
+function decodeSegment(text: string): string {
+  const result = tryToDecode(text);
+  if (result !== undefined) return result;
+  throw new RequestError(400, 'malformed-request', `Invalid path ${text}: encode a percent sign in the path as %25.`);
 }
 
 function tryToDecode(text: string): string | undefined {

@@ -5,7 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { GivenValues } from '../../../../../test/support/given-values';
+import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
 import { checkAgent } from './check-agent.later';
 import type { OpenPort } from './open-port.later';
 import { openPort } from './open-port.later';
@@ -14,10 +14,10 @@ describe('agent Unix socket', () => {
   const folder = mkdtempSync(join(tmpdir(), 'agent-socket-'));
   const path = join(folder, 'agent.sock');
   const listen = `unix:${path}`;
-  const values = new GivenValues({ checkout: '{"port":8080}' });
+  const values = new FakeAgentValues({ checkout: '{"port":8080}' });
   const opened: OpenPort[] = [];
-  const open = async (at = listen): Promise<OpenPort> => {
-    const port = await openPort({ listen: at, allowRemote: false }, values);
+  const open = async (address = listen): Promise<OpenPort> => {
+    const port = await openPort({ listen: address, allowRemote: false }, values);
     opened.push(port);
     return port;
   };
@@ -31,9 +31,9 @@ describe('agent Unix socket', () => {
     const port = await open();
     expect(port.address).toBe(listen);
     expect((statSync(path).mode & 0o777).toString(8)).toBe('600');
-    const asking = request({ socketPath: path, path: '/configs/checkout', headers: { Host: 'agent' } }).end();
-    const [answer] = (await once(asking, 'response')) as [IncomingMessage];
-    expect(await text(answer)).toBe('{"port":8080}');
+    const pending = request({ socketPath: path, path: '/configs/checkout', headers: { Host: 'agent' } }).end();
+    const [response] = (await once(pending, 'response')) as [IncomingMessage];
+    expect(await text(response)).toBe('{"port":8080}');
     await port.close();
     expect(existsSync(path)).toBe(false);
   });

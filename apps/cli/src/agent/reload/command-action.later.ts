@@ -1,21 +1,21 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
-import { shellCode } from '../../command-line/signals';
+import { toShellExitCode } from '../../command-line/signals';
 import { ProcessTree } from '../../programs/process-tree';
 import type { Action } from './reloads';
 
 /** How much of the end of the output is logged. */
-const mostCharacters = 2_000;
+const maxOutputLength = 2_000;
 /** The time between SIGTERM and SIGKILL. */
 const graceMs = 5_000;
 /** How long to wait for remaining output after the command has exited. */
-const lastOutputMs = 500;
+const outputDrainMs = 500;
 
 interface CommandOptions {
   /** Returns false if the service started after the change and has therefore already read it. */
   readonly isNeeded?: (changedAt: number) => boolean;
   /** How long the command may continue once the agent is stopping. */
-  readonly farewellMs?: number;
+  readonly shutdownGraceMs?: number;
 }
 
 /**
@@ -30,7 +30,7 @@ export class CommandAction implements Action {
   ) {}
 
   async run(changedAt: number, signal: AbortSignal): Promise<string> {
-    const { isNeeded = () => true, farewellMs = 10_000 } = this.options;
+    const { isNeeded = () => true, shutdownGraceMs = 10_000 } = this.options;
     if (!isNeeded(changedAt)) return `Skipped ${this.command}: the service started after the change.`;
     const tree = new ProcessTree('/bin/sh', ['-c', this.command], {
       env: process.env,
@@ -40,26 +40,26 @@ export class CommandAction implements Action {
     const streams = [tree.child.stdout, tree.child.stderr] as readonly (Socket | null)[];
     let output = '';
     for (const stream of streams)
-      stream?.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-mostCharacters)));
-    let cutShort: { readonly why: string; readonly stopped: Promise<unknown> } | undefined;
+      stream?.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-maxOutputLength)));
+    let termination: { readonly why: string; readonly stopped: Promise<unknown> } | undefined;
     const stopAfter = (ms: number, why: string): NodeJS.Timeout =>
       setTimeout(() => {
         const isRunning = tree.child.exitCode === null && tree.child.signalCode === null;
-        if (isRunning) cutShort ??= { why, stopped: tree.stop({ timeoutMs: graceMs }) };
+        if (isRunning) termination ??= { why, stopped: tree.stop({ timeoutMs: graceMs }) };
       }, ms);
     const timers = [stopAfter(this.timeoutMs, 'it timed out')];
-    const hurry = (): void => void timers.push(stopAfter(farewellMs, 'the agent is stopping'));
-    signal.addEventListener('abort', hurry);
+    const onShutdown = (): void => void timers.push(stopAfter(shutdownGraceMs, 'the agent is stopping'));
+    signal.addEventListener('abort', onShutdown);
     try {
-      const code = await endOf(tree.child);
-      await cutShort?.stopped;
-      const said = output.trim() === '' ? '' : ` Output: ${output.trim()}`;
-      if (cutShort) throw new Error(`${this.command}: terminated because ${cutShort.why}.${said}`);
-      if (code !== 0) throw new Error(`${this.command}: failed with exit code ${code}.${said}`);
-      return `${this.command}: exit code 0.${said}`;
+      const code = await waitForExit(tree.child);
+      await termination?.stopped;
+      const outputSuffix = output.trim() === '' ? '' : ` Output: ${output.trim()}`;
+      if (termination) throw new Error(`${this.command}: terminated because ${termination.why}.${outputSuffix}`);
+      if (code !== 0) throw new Error(`${this.command}: failed with exit code ${code}.${outputSuffix}`);
+      return `${this.command}: exit code 0.${outputSuffix}`;
     } finally {
       for (const timer of timers) clearTimeout(timer);
-      signal.removeEventListener('abort', hurry);
+      signal.removeEventListener('abort', onShutdown);
       // Background processes of the command may keep writing. They must not keep the agent alive.
       for (const stream of streams) stream?.unref();
       await tree.release();
@@ -68,13 +68,13 @@ export class CommandAction implements Action {
 }
 
 /** Waits for `exit` rather than only `close`, because a server started by the command keeps the output pipes open. */
-function endOf(child: ChildProcess): Promise<number> {
+function waitForExit(child: ChildProcess): Promise<number> {
   return new Promise((resolve, reject) => {
     child.once('error', (error) => reject(new Error(`Cannot run /bin/sh: ${error.message}.`)));
     child.once('exit', (code, signal) => {
-      const done = (): void => resolve(shellCode(code, signal));
+      const done = (): void => resolve(toShellExitCode(code, signal));
       child.once('close', done);
-      setTimeout(done, lastOutputMs).unref();
+      setTimeout(done, outputDrainMs).unref();
     });
   });
 }

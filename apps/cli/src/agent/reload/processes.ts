@@ -13,7 +13,7 @@ interface Entry extends FoundProcess {
 }
 
 /** Linux truncates process names to this length. */
-const longestName = 15;
+const maxNameLength = 15;
 /** /proc reports times in hundredths of a second, regardless of the kernel's tick rate. */
 const tickMs = 10;
 
@@ -23,9 +23,11 @@ const tickMs = 10;
  */
 export async function findProcesses(name: string, folder = '/proc'): Promise<readonly FoundProcess[]> {
   const now = await sinceBootMs(folder);
-  const entries = await Promise.all((await readdir(folder)).map((pid) => entryOf(join(folder, pid), Number(pid), now)));
+  const entries = await Promise.all(
+    (await readdir(folder)).map((pid) => readEntry(join(folder, pid), Number(pid), now)),
+  );
   const found = entries.filter(
-    (entry) => entry !== undefined && entry.pid !== process.pid && isCalled(entry, name),
+    (entry) => entry !== undefined && entry.pid !== process.pid && matchesName(entry, name),
   ) as readonly Entry[];
   const pids = new Set(found.map(({ pid }) => pid));
   return found.filter(({ parent }) => !pids.has(parent)).map(({ pid, ageMs }) => ({ pid, ageMs }));
@@ -37,10 +39,10 @@ const interpreters = /^(?:python|ruby|perl|php|node|bash|dash|sh)[\d.]*$/;
  * For an interpreter, the first argument is the script. For other programs it is only an input file, so it does not
  * match.
  */
-const isCalled = ({ names: [shown, program, script] }: Entry, name: string): boolean =>
-  name === shown ||
+const matchesName = ({ names: [comm, program, script] }: Entry, name: string): boolean =>
+  name === comm ||
   name === program ||
-  (name === script && (shown === name.slice(0, longestName) || interpreters.test(program)));
+  (name === script && (comm === name.slice(0, maxNameLength) || interpreters.test(program)));
 
 /**
  * Uses the larger of two clocks: containers may report their own uptime, and the monotonic clock excludes time spent
@@ -51,7 +53,7 @@ async function sinceBootMs(folder: string): Promise<number> {
   return Math.max(Number(uptime.split(' ')[0]) * 1_000, Number(process.hrtime.bigint()) / 1e6);
 }
 
-async function entryOf(folder: string, pid: number, now: number): Promise<Entry | undefined> {
+async function readEntry(folder: string, pid: number, now: number): Promise<Entry | undefined> {
   if (!Number.isInteger(pid)) return undefined;
   try {
     const [stat, commandLine] = await Promise.all(

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually } from '../../../../../test/support/eventually';
-import { itUnless, withoutProc } from '../../../../../test/support/lacking';
+import { itUnless, withoutProc } from '../../../../../test/support/skip-reasons';
 import { AgentLog } from '../agent-log';
 import { CommandAction } from './command-action.later';
 import { findProcesses } from './processes';
@@ -13,16 +13,16 @@ import { Reloads } from './reloads';
 import { SignalAction } from './signal-action';
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-reload-'));
-const end = new AbortController();
+const shutdown = new AbortController();
 afterAll(() => {
-  end.abort();
+  shutdown.abort();
   rmSync(folder, { recursive: true, force: true });
 });
-const { signal } = end;
+const { signal } = shutdown;
 
 describe('Reloads', () => {
   /** An action that the test completes manually. */
-  class Decided implements Action {
+  class ManualAction implements Action {
     readonly runs: ((reason?: string) => void)[] = [];
 
     run(): Promise<string> {
@@ -33,29 +33,29 @@ describe('Reloads', () => {
   }
 
   it('batches changes, reruns for changes made during a run, and retries failed actions', async () => {
-    const [one, other] = [new Decided(), new Decided()];
+    const [first, second] = [new ManualAction(), new ManualAction()];
     const logged: string[] = [];
     const log = new AgentLog('text', (line) => void logged.push(line.replace(/^\S+ /, '').trimEnd()));
     const done: number[] = [];
     const onDone = async (number: number): Promise<void> => void done.push(number);
-    const reloads = new Reloads([one, other], { log, spreadMs: 0, random: () => 0, onDone });
+    const reloads = new Reloads([first, second], { log, spreadMs: 0, random: () => 0, onDone });
     void reloads.run(signal);
-    reloads.due();
-    reloads.due();
-    await eventually('the first run', () => one.runs.length === 1);
-    reloads.due();
-    one.runs[0]?.();
-    await eventually('the second action', () => other.runs.length === 1);
-    other.runs[0]?.('It failed.');
-    await eventually('the run for the later change', () => one.runs.length === 2);
+    reloads.schedule();
+    reloads.schedule();
+    await eventually('the first run', () => first.runs.length === 1);
+    reloads.schedule();
+    first.runs[0]?.();
+    await eventually('the second action', () => second.runs.length === 1);
+    second.runs[0]?.('It failed.');
+    await eventually('the run for the later change', () => first.runs.length === 2);
     expect([reloads.isDone(2), reloads.isDone()]).toEqual([false, false]);
-    one.runs[1]?.();
-    await eventually('the second action again', () => other.runs.length === 2);
-    other.runs[1]?.('It failed again.');
-    await eventually('the third attempt', () => other.runs.length === 3);
+    first.runs[1]?.();
+    await eventually('the second action again', () => second.runs.length === 2);
+    second.runs[1]?.('It failed again.');
+    await eventually('the third attempt', () => second.runs.length === 3);
     // Actions that succeeded are not repeated.
-    expect(one.runs).toHaveLength(2);
-    other.runs[2]?.();
+    expect(first.runs).toHaveLength(2);
+    second.runs[2]?.();
     await eventually('all is done', () => reloads.isDone());
     expect(done).toEqual([3]);
     expect(logged).toEqual([
@@ -89,15 +89,15 @@ describe('CommandAction', () => {
   });
 
   it('does not wait for a server that the command started', async () => {
-    const began = performance.now();
+    const startedAt = performance.now();
     const marker = join(folder, 'server');
     await run(`sleep 300 & echo $! > ${marker}`);
-    expect(performance.now() - began).toBeLessThan(300_000);
+    expect(performance.now() - startedAt).toBeLessThan(300_000);
     process.kill(Number(readFileSync(marker, 'utf8')));
   });
 
   const findAlive = async (pid: number): Promise<boolean> =>
-    (await findProcesses('sh')).concat(await findProcesses('sleep')).some((one) => one.pid === pid);
+    (await findProcesses('sh')).concat(await findProcesses('sleep')).some((first) => first.pid === pid);
 });
 
 describe('SignalAction', () => {
@@ -105,12 +105,12 @@ describe('SignalAction', () => {
   afterEach(() => children.splice(0).forEach((child) => child.kill('SIGKILL')));
 
   /** Starts a program with a unique name, and captures its output. */
-  async function aProgram(
+  async function startProgram(
     name: string,
-    begin = 'trap "echo HUP" HUP',
+    prologue = 'trap "echo HUP" HUP',
   ): Promise<{ readonly pid: number; readonly heard: () => string }> {
     const path = join(folder, name);
-    writeFileSync(path, `#!/bin/sh\n${begin}\necho ready\nwhile :; do sleep 0.05; done\n`, { mode: 0o755 });
+    writeFileSync(path, `#!/bin/sh\n${prologue}\necho ready\nwhile :; do sleep 0.05; done\n`, { mode: 0o755 });
     const child = spawn(path, { stdio: ['ignore', 'pipe', 'ignore'] });
     children.push(child);
     let heard = '';
@@ -124,15 +124,15 @@ describe('SignalAction', () => {
     const action = new SignalAction({ signal: 'SIGHUP', process: name });
     await expect(action.run(performance.now())).rejects.toThrow(`Cannot send SIGHUP: no process is named ${name}`);
     const before = performance.now();
-    const [one, other] = [await aProgram(name), await aProgram(name)];
+    const [first, second] = [await startProgram(name), await startProgram(name)];
     expect(await action.run(before - 10_000)).toContain('so SIGHUP is not needed');
     expect(await action.run(performance.now())).toMatch(/^Sent SIGHUP to /);
-    await eventually('both have received it', () => [one, other].every(({ heard }) => heard() === 'ready\nHUP\n'));
+    await eventually('both have received it', () => [first, second].every(({ heard }) => heard() === 'ready\nHUP\n'));
   });
 
   itUnless(withoutProc, 'does not send the signal until the process has a handler for it', async () => {
     const name = `cg-${process.pid.toString(36)}-b`;
-    const { heard } = await aProgram(
+    const { heard } = await startProgram(
       name,
       `echo ready; until [ -e "${folder}/go" ]; do sleep 0.05; done; trap "echo HUP" HUP; echo on`,
     );

@@ -1,6 +1,6 @@
 import type { AgentLog } from '../agent-log';
-import { Bell } from '../bell';
-import { GrowingPauses, pause, seconds } from '../pauses';
+import { Wakeup } from '../wakeup';
+import { Backoff, sleep, formatSeconds } from '../backoff';
 
 /** A reaction to a change: sending a signal, running a command or restarting the service. */
 export interface Action {
@@ -11,7 +11,7 @@ export interface Action {
   run(changedAt: number, signal: AbortSignal): Promise<string>;
 }
 
-export interface ReloadParts {
+export interface ReloadOptions {
   readonly log: AgentLog;
   /** The maximum random delay before the actions run. */
   readonly spreadMs: number;
@@ -20,27 +20,27 @@ export interface ReloadParts {
   readonly onDone: (number: number) => Promise<void>;
 }
 
-const [firstPauseMs, mostPauseMs] = [1_000, 300_000];
+const [minBackoffMs, maxBackoffMs] = [1_000, 300_000];
 
 /**
  * Runs the actions one at a time after a batch of changes, and retries them until they succeed. Changes that arrive
  * during a run are handled by the next one.
  */
 export class Reloads {
-  readonly #bell = new Bell();
-  readonly #pauses: GrowingPauses;
+  readonly #wakeup = new Wakeup();
+  readonly #backoff: Backoff;
   readonly #doneBy = new Map<Action, number>();
   #newest = 0;
   #done = 0;
   #changedAt = 0;
   /** The latest change for which the random delay has already been applied. */
-  #spread = 0;
+  #lastDelayed = 0;
 
   constructor(
     private readonly actions: readonly Action[],
-    private readonly parts: ReloadParts,
+    private readonly options: ReloadOptions,
   ) {
-    this.#pauses = new GrowingPauses(firstPauseMs, mostPauseMs, parts.random);
+    this.#backoff = new Backoff(minBackoffMs, maxBackoffMs, options.random);
   }
 
   /** The sequence number of the latest change. */
@@ -54,44 +54,44 @@ export class Reloads {
   }
 
   /** Schedules a reload. Call this once a change has been written. */
-  due(): void {
+  schedule(): void {
     this.#newest += 1;
     this.#changedAt = performance.now();
-    this.#bell.ring();
+    this.#wakeup.notify();
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    signal.addEventListener('abort', () => this.#bell.ring());
-    for (let withinMs = Infinity; !signal.aborted;) {
-      await this.#bell.heard(withinMs);
-      withinMs = this.isDone() || signal.aborted ? Infinity : await this.#once(signal);
+    signal.addEventListener('abort', () => this.#wakeup.notify());
+    for (let retryInMs = Infinity; !signal.aborted;) {
+      await this.#wakeup.wait(retryInMs);
+      retryInMs = this.isDone() || signal.aborted ? Infinity : await this.#runActions(signal);
     }
   }
 
   /** Resolves with the delay before the next attempt. */
-  async #once(signal: AbortSignal): Promise<number> {
-    if (this.#spread < this.#newest) await pause(this.parts.spreadMs * this.parts.random(), signal);
+  async #runActions(signal: AbortSignal): Promise<number> {
+    if (this.#lastDelayed < this.#newest) await sleep(this.options.spreadMs * this.options.random(), signal);
     if (signal.aborted) return Infinity;
     const [upTo, changedAt] = [this.#newest, this.#changedAt];
-    this.#spread = upTo;
+    this.#lastDelayed = upTo;
     const reasons: string[] = [];
     for (const action of this.actions)
       if (signal.aborted) return Infinity;
       else if ((this.#doneBy.get(action) ?? 0) < upTo)
         try {
-          this.parts.log.info(await action.run(changedAt, signal));
+          this.options.log.info(await action.run(changedAt, signal));
           this.#doneBy.set(action, upTo);
         } catch (error) {
           reasons.push((error as Error).message);
         }
     if (reasons.length > 0) {
-      const pauseMs = this.#pauses.next();
-      for (const reason of reasons) this.parts.log.warn(`${reason} Retrying in ${seconds(pauseMs)}.`);
-      return pauseMs;
+      const delayMs = this.#backoff.next();
+      for (const reason of reasons) this.options.log.warn(`${reason} Retrying in ${formatSeconds(delayMs)}.`);
+      return delayMs;
     }
-    this.#pauses.reset();
+    this.#backoff.reset();
     this.#done = upTo;
-    await this.parts.onDone(upTo);
+    await this.options.onDone(upTo);
     return this.isDone() ? Infinity : 0;
   }
 }

@@ -7,7 +7,7 @@ import type { Action } from './reloads';
 const marginMs = 20;
 
 /** These are only sent to processes that handle them. Any other signal may be meant to terminate the process. */
-const forReloads: readonly NodeJS.Signals[] = ['SIGHUP', 'SIGUSR1', 'SIGUSR2'];
+const reloadSignals: readonly NodeJS.Signals[] = ['SIGHUP', 'SIGUSR1', 'SIGUSR2'];
 
 export class NoSuchProcess extends Error {}
 
@@ -23,12 +23,14 @@ export class SignalAction implements Action {
     if (found.length === 0) throw new NoSuchProcess(`Cannot send ${signal}: no process is named ${name}.`);
     // A process that started after the change has read the new files, and a signal so early could kill it.
     const older = found.filter(({ ageMs }) => ageMs >= sinceMs - marginMs);
-    const late: number[] = [];
+    const withoutHandler: number[] = [];
     for (const { pid } of older)
-      if (!forReloads.includes(signal) || handlesSignal(pid, signal)) send(pid, this.settings);
-      else late.push(pid);
-    if (late.length > 0)
-      throw new Error(`${name} (${late.join(', ')}) has no handler for ${signal}, so the signal would kill it.`);
+      if (!reloadSignals.includes(signal) || handlesSignal(pid, signal)) send(pid, this.settings);
+      else withoutHandler.push(pid);
+    if (withoutHandler.length > 0)
+      throw new Error(
+        `${name} (${withoutHandler.join(', ')}) has no handler for ${signal}, so the signal would kill it.`,
+      );
     const pids = (older.length > 0 ? older : found).map(({ pid }) => pid).join(', ');
     return older.length > 0
       ? `Sent ${signal} to ${name} (${pids}).`

@@ -5,7 +5,7 @@ import { agentOptions, fileOption } from './agent-options';
 
 it('lists every option in the agent guide, with its --help text', () => {
   const guide = readFileSync(join('docs', 'clients', 'agent.md'), 'utf8');
-  const shown = [...guide.matchAll(/^\| `(--.*?)` +\| `(CG_\w+)` +\| (.*?) +\|$/gm)].map(([, ...cells]) => cells);
+  const documented = [...guide.matchAll(/^\| `(--.*?)` +\| `(CG_\w+)` +\| (.*?) +\|$/gm)].map(([, ...cells]) => cells);
   const all: readonly AgentOption[] = [...Object.values(agentOptions), fileOption];
-  expect(shown).toEqual(all.map(({ flag, variable, help }) => [flag, variable, help]));
+  expect(documented).toEqual(all.map(({ flag, variable, help }) => [flag, variable, help]));
 });

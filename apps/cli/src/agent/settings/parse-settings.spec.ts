@@ -1,36 +1,50 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Flags } from './given-options';
+import type { Flags } from './merge-options';
 import { parseSettings } from './parse-settings.later';
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-settings-'));
 const config = join(folder, 'agent.yaml');
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const good = { url: 'http://127.0.0.1:8080', apiKeyFile: '/run/key', app: 'shop', write: ['app=/etc/shop/app.json'] };
+const valid = { url: 'http://127.0.0.1:8080', apiKeyFile: '/run/key', app: 'shop', write: ['app=/etc/shop/app.json'] };
 
-function inFile(text: string, flags: Flags = {}, variables: NodeJS.ProcessEnv = {}): ReturnType<typeof parseSettings> {
+function parseFile(
+  text: string,
+  flags: Flags = {},
+  variables: NodeJS.ProcessEnv = {},
+): ReturnType<typeof parseSettings> {
   writeFileSync(config, text);
   return parseSettings({ config, ...flags }, variables, undefined);
 }
 
 describe('parseSettings', () => {
   it('gives the same result for flags, environment variables and a config file', async () => {
-    const flags = { ...good, keys: 'app,mail', signal: ['HUP:nginx'], spread: '2s', mode: '0640', reload: ['a, b'] };
-    const byFlags = await parseSettings(flags, {}, undefined);
-    expect(byFlags).toMatchObject({
+    const flags = { ...valid, keys: 'app,mail', signal: ['HUP:nginx'], spread: '2s', mode: '0640', reload: ['a, b'] };
+    const fromFlags = await parseSettings(flags, {}, undefined);
+    expect(fromFlags).toMatchObject({
       projects: [{ urls: ['http://127.0.0.1:8080'], apiKeyFile: '/run/key', keys: ['app', 'mail'] }],
       files: [{ key: 'app', path: '/etc/shop/app.json', format: 'json' }],
       signals: [{ signal: 'SIGHUP', process: 'nginx' }],
-      ...{ commands: ['a, b'], spreadMs: 2_000, mode: 0o640, reloadTimeoutMs: 60_000, log: 'text' },
+      commands: ['a, b'],
+      spreadMs: 2_000,
+      mode: 0o640,
+      reloadTimeoutMs: 60_000,
+      log: 'text',
     });
     const variables = {
-      ...{ CG_URL: good.url, CG_AGENT_API_KEY_FILE: '/run/key', CG_AGENT_APP: 'shop', CG_AGENT_KEYS: 'app, mail' },
-      ...{ CG_AGENT_WRITE: 'app=/etc/shop/app.json', CG_AGENT_SIGNAL: 'SIGHUP:nginx', CG_AGENT_SPREAD: '2s' },
-      ...{ CG_AGENT_MODE: '640', CG_AGENT_RELOAD: 'a, b' },
+      CG_URL: valid.url,
+      CG_AGENT_API_KEY_FILE: '/run/key',
+      CG_AGENT_APP: 'shop',
+      CG_AGENT_KEYS: 'app, mail',
+      CG_AGENT_WRITE: 'app=/etc/shop/app.json',
+      CG_AGENT_SIGNAL: 'SIGHUP:nginx',
+      CG_AGENT_SPREAD: '2s',
+      CG_AGENT_MODE: '640',
+      CG_AGENT_RELOAD: 'a, b',
     };
-    expect(await parseSettings({}, variables, undefined)).toEqual(byFlags);
+    expect(await parseSettings({}, variables, undefined)).toEqual(fromFlags);
     const text = `url: http://127.0.0.1:8080
 apiKeyFile: /run/key
 app: shop
@@ -42,9 +56,11 @@ reload: a, b
 spread: 2s
 mode: "0640"
 `;
-    expect(await inFile(text)).toEqual(byFlags);
-    expect(await inFile(text, { spread: '1s' }, { CG_AGENT_SPREAD: '3s', CG_AGENT_MODE: '0600' })).toEqual({
-      ...{ ...byFlags, spreadMs: 1_000, mode: 0o600 },
+    expect(await parseFile(text)).toEqual(fromFlags);
+    expect(await parseFile(text, { spread: '1s' }, { CG_AGENT_SPREAD: '3s', CG_AGENT_MODE: '0600' })).toEqual({
+      ...fromFlags,
+      spreadMs: 1_000,
+      mode: 0o600,
     });
   });
 
@@ -59,7 +75,7 @@ projects:
     url: http://127.0.0.1:3
     keys: [mail]
 `;
-    expect(await inFile(text)).toMatchObject({
+    expect(await parseFile(text)).toMatchObject({
       projects: [
         { urls: ['http://127.0.0.1:1', 'http://127.0.0.1:2'], apiKeyFile: '/run/shop', keys: undefined },
         { urls: ['http://127.0.0.1:3'], apiKeyFile: '/run/shared', keys: ['mail'] },
@@ -101,20 +117,20 @@ projects:
     [{ keys: 'mail' }, 'Cannot write app to /etc/shop/app.json: --keys only includes mail.'],
     [{ restart: true }, '--restart requires a command after --.'],
     [{ ca: '/no/such.pem' }, '--ca: cannot read /no/such.pem: no such file or directory.'],
-  ])('rejects %j with a helpful message', async (wrong, message) => {
-    await expect(parseSettings({ ...good, ...wrong }, {}, undefined)).rejects.toThrow(message);
+  ])('rejects %j with a helpful message', async (overrides, message) => {
+    await expect(parseSettings({ ...valid, ...overrides }, {}, undefined)).rejects.toThrow(message);
   });
 
   it('accepts comma-separated files and expands ~ in paths', async () => {
-    const given = { ...good, write: ['app=~/app.json,mail=/etc/mail.env'], cacheDir: '~/cache' };
-    expect(await parseSettings(given, {}, undefined)).toMatchObject({
+    const flags = { ...valid, write: ['app=~/app.json,mail=/etc/mail.env'], cacheDir: '~/cache' };
+    expect(await parseSettings(flags, {}, undefined)).toMatchObject({
       files: [{ path: join(homedir(), 'app.json') }, { path: '/etc/mail.env' }],
       cacheDir: join(homedir(), 'cache'),
     });
   });
 
   it('does not print an API key that was passed instead of a path', async () => {
-    await expect(parseSettings({ ...good, apiKeyFile: 'cfg_secret' }, {}, undefined)).rejects.toThrow(
+    await expect(parseSettings({ ...valid, apiKeyFile: 'cfg_secret' }, {}, undefined)).rejects.toThrow(
       new Error('--api-key-file must be the path of a file, not the API key itself.'),
     );
   });
@@ -135,12 +151,12 @@ projects:
     ['- 1\n', ' must contain a mapping of options, such as "app: checkout".'],
     ['app: shop\nonce: maybe\nurl: http://a\napiKeyFile: /k\n', ':2: once must be true or false, not "maybe".'],
   ])('reports the line of the error in the config file %j', async (text, message) => {
-    await expect((async () => inFile(text))()).rejects.toThrow(config + message);
+    await expect((async () => parseFile(text))()).rejects.toThrow(config + message);
   });
 
   it('accepts the config file of a long-running agent with --once', async () => {
     const text = 'url: http://a\napiKeyFile: /k\napp: shop\nwriteDir: /etc/shop\nreload: x\nrestart: true\n';
-    expect(await inFile(text, { once: true })).toMatchObject({ once: true, restart: true });
+    expect(await parseFile(text, { once: true })).toMatchObject({ once: true, restart: true });
   });
 
   it('reports a missing config file', async () => {

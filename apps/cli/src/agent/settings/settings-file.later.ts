@@ -1,44 +1,45 @@
 import { readFileSync } from 'node:fs';
 import { isJsonObject } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
-import { stop } from '../../command-line/stopped';
-import { Mistake } from '../../files/file-format';
+import { stop } from '../../command-line/command-error';
+import { FormatError } from '../../files/file-format';
 import { reasonOf } from '../../files/system-error';
 import { yamlFile } from '../../files/yaml-file';
 import type { OptionName } from './agent-options';
 import { agentOptions } from './agent-options';
-import type { GivenOption, GivenOptions } from './given';
-import { refuse } from './given';
+import type { RawOption, RawOptions } from './raw-option';
+import { rejectOption } from './raw-option';
 
-const ofProject: readonly OptionName[] = ['url', 'apiKeyFile', 'keys'];
+const projectOptions: readonly OptionName[] = ['url', 'apiKeyFile', 'keys'];
 
 /** Reads the options in the config file. The entries of `projects` are flattened to `projects/0/url` and so on. */
-export function membersOf(path: string): GivenOptions {
+export function readOptionsFile(path: string): RawOptions {
   const { text, value } = readSettings(path);
-  const place = (tokens: readonly string[]): string => `${path}:${yamlFile.lineOf(text, tokens)}: ${tokens.at(-1)}`;
-  const given: Record<string, GivenOption> = {};
-  const collect = (members: JsonObject, names: readonly string[], above: readonly string[]): void => {
-    for (const [name, member] of Object.entries(members)) {
-      const tokens = [...above, name];
+  const describeSource = (tokens: readonly string[]): string =>
+    `${path}:${yamlFile.lineOf(text, tokens)}: ${tokens.at(-1)}`;
+  const options: Record<string, RawOption> = {};
+  const collect = (fields: JsonObject, names: readonly string[], parentPath: readonly string[]): void => {
+    for (const [name, field] of Object.entries(fields)) {
+      const tokens = [...parentPath, name];
       if (!names.includes(name))
         stop(
           'failed',
           `${path}:${yamlFile.lineOf(text, tokens)}: unknown option ${name}. Valid options: ${names.join(', ')}.`,
         );
-      given[tokens.join('/')] = { value: member, place: place(tokens) };
+      options[tokens.join('/')] = { value: field, source: describeSource(tokens) };
     }
   };
   collect(value, [...Object.keys(agentOptions), 'projects'], []);
-  const { projects } = given;
-  if (!projects) return given;
+  const { projects } = options;
+  if (!projects) return options;
   if (!Array.isArray(projects.value) || projects.value.length === 0)
-    refuse(projects, 'a list of projects, each with an apiKeyFile');
+    rejectOption(projects, 'a list of projects, each with an apiKeyFile');
   for (const [n, project] of (projects.value as readonly JsonValue[]).entries()) {
     if (!isJsonObject(project))
-      refuse({ ...projects, value: project }, `a list of projects, each with ${ofProject.join(', ')}`);
-    collect(project, ofProject, ['projects', String(n)]);
+      rejectOption({ ...projects, value: project }, `a list of projects, each with ${projectOptions.join(', ')}`);
+    collect(project, projectOptions, ['projects', String(n)]);
   }
-  return given;
+  return options;
 }
 
 function readSettings(path: string): { readonly text: string; readonly value: JsonObject } {
@@ -52,7 +53,7 @@ function readSettings(path: string): { readonly text: string; readonly value: Js
     const value = yamlFile.read(text);
     if (isJsonObject(value)) return { text, value };
   } catch (error) {
-    if (!(error instanceof Mistake)) throw error;
+    if (!(error instanceof FormatError)) throw error;
     stop('failed', `${path}${error.line === undefined ? '' : `:${error.line}`}: ${error.message}`);
   }
   return stop('failed', `${path} must contain a mapping of options, such as "app: checkout".`);

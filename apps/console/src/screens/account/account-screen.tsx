@@ -2,45 +2,45 @@ import { Button, Group, Modal, PasswordInput, Stack, Title } from '@mantine/core
 import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { login } from '../../api/login';
-import { logins, me, queries } from '../../api/queries';
+import { sessions, me, queryClient } from '../../api/queries';
 import { useSubject } from '../../api/subject';
-import { Awaited } from '../../ui/awaited';
-import { More } from '../../ui/more';
-import { tellDone } from '../../ui/notices';
+import { QueryView } from '../../ui/query-view';
+import { LoadMore } from '../../ui/load-more';
+import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
-import { Trouble } from '../../ui/trouble';
-import { When } from '../../ui/when';
+import { ErrorAlert } from '../../ui/error-alert';
+import { RelativeTime } from '../../ui/relative-time';
 import { ChangePassword } from './change-password';
 import { Tokens } from './tokens';
 
-type Login = Shapes['SessionDto'];
+type Session = ApiSchemas['SessionDto'];
 
 /** The session to revoke, or all sessions if there is no ID. */
-type Ending = { readonly sessionId?: string; readonly createdAt?: string };
+type Revocation = { readonly sessionId?: string; readonly createdAt?: string };
 
-const thisFirst = (a: Login, b: Login): number =>
+const currentFirst = (a: Session, b: Session): number =>
   Number(b.isCurrent) - Number(a.isCurrent) || b.createdAt.localeCompare(a.createdAt);
 
 export function AccountScreen() {
-  const { data: self } = useQuery(me());
-  const list = useInfiniteQuery(logins());
-  const [ending, setEnding] = useState<Ending>();
-  const hasAccount = useHasAccount();
+  const { data: currentUser } = useQuery(me());
+  const list = useInfiniteQuery(sessions());
+  const [revocation, setRevocation] = useState<Revocation>();
+  const isSsoUser = useIsSsoUser();
   // Administrators keep their password, in case the identity provider is unavailable.
-  const hasPassword = !hasAccount || self?.isAdmin;
+  const hasPassword = !isSsoUser || currentUser?.isAdmin;
   return (
     <Screen
       title="Sessions and tokens"
-      about={
-        self &&
-        `Active sessions for ${self.email}. Revoke any that you do not recognize${hasAccount ? '' : ', and change your password'}.`
+      subtitle={
+        currentUser &&
+        `Active sessions for ${currentUser.email}. Revoke any that you do not recognize${isSsoUser ? '' : ', and change your password'}.`
       }
     >
-      <Awaited answer={list}>
-        {(found) => (
+      <QueryView answer={list}>
+        {(items) => (
           <table className="rows">
             <thead>
               <tr>
@@ -52,20 +52,20 @@ export function AccountScreen() {
               </tr>
             </thead>
             <tbody>
-              {found.toSorted(thisFirst).map(({ id, isCurrent, createdAt, expiresAt }) => (
+              {items.toSorted(currentFirst).map(({ id, isCurrent, createdAt, expiresAt }) => (
                 <tr key={id}>
                   <td>
-                    <When time={createdAt} /> {isCurrent && <span className="tag">this browser</span>}
+                    <RelativeTime time={createdAt} /> {isCurrent && <span className="tag">this browser</span>}
                   </td>
                   <td data-label="Expires">
-                    <When time={expiresAt} />
+                    <RelativeTime time={expiresAt} />
                   </td>
                   <td className="col-narrow">
                     {!isCurrent && (
                       <Button
                         size="compact-sm"
                         variant="default"
-                        onClick={() => setEnding({ sessionId: id, createdAt })}
+                        onClick={() => setRevocation({ sessionId: id, createdAt })}
                       >
                         Revoke
                       </Button>
@@ -76,53 +76,53 @@ export function AccountScreen() {
             </tbody>
           </table>
         )}
-      </Awaited>
-      <More {...list} />
+      </QueryView>
+      <LoadMore {...list} />
       <Group>
-        <Button variant="default" onClick={() => setEnding({})}>
+        <Button variant="default" onClick={() => setRevocation({})}>
           Sign out everywhere
         </Button>
       </Group>
       <Title order={2}>API tokens</Title>
-      {self && <Tokens userId={self.id} />}
-      {self && hasPassword && (
+      {currentUser && <Tokens userId={currentUser.id} />}
+      {currentUser && hasPassword && (
         <>
           <Title order={2}>Password</Title>
-          <ChangePassword userId={self.id} />
+          <ChangePassword userId={currentUser.id} />
         </>
       )}
-      {ending && <EndLogins ending={ending} onClose={() => setEnding(undefined)} />}
+      {revocation && <RevokeSessionsDialog revocation={revocation} onClose={() => setRevocation(undefined)} />}
     </Screen>
   );
 }
 
 /** Whether the user signs in with SSO. If so, revoking sessions does not require a password. */
-function useHasAccount(): boolean {
+function useIsSsoUser(): boolean {
   const state = useSubject(login.state);
-  return state.is === 'signedIn' && state.hasAccount === true;
+  return state.status === 'signedIn' && state.hasAccount === true;
 }
 
-function EndLogins({ ending, onClose }: { ending: Ending; onClose: () => void }) {
+function RevokeSessionsDialog({ revocation, onClose }: { revocation: Revocation; onClose: () => void }) {
   const [currentPassword, setCurrentPassword] = useState('');
-  const { sessionId, createdAt } = ending;
+  const { sessionId, createdAt } = revocation;
   const isAll = sessionId === undefined;
-  const hasAccount = useHasAccount();
-  const end = useMutation({
+  const isSsoUser = useIsSsoUser();
+  const revoke = useMutation({
     mutationFn: async () => {
       await dataOf(
         api.POST('/v1/auth/sessions/end', {
-          body: { ...(!hasAccount && { currentPassword }), ...(sessionId && { sessionId }) },
+          body: { ...(!isSsoUser && { currentPassword }), ...(sessionId && { sessionId }) },
         }),
       );
-      if (isAll) return login.end();
-      void queries.invalidateQueries({ queryKey: ['logins'] });
-      tellDone('Session revoked.');
+      if (isAll) return login.signOut();
+      void queryClient.invalidateQueries({ queryKey: ['logins'] });
+      notifySuccess('Session revoked.');
       onClose();
     },
   });
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    end.mutate();
+    revoke.mutate();
   };
   return (
     <Modal opened onClose={onClose} title={isAll ? 'Sign out everywhere' : 'Revoke session'}>
@@ -131,15 +131,15 @@ function EndLogins({ ending, onClose }: { ending: Ending; onClose: () => void })
           <p>
             {createdAt ? (
               <>
-                The session that started <When time={createdAt} /> will be signed out.
+                The session that started <RelativeTime time={createdAt} /> will be signed out.
               </>
             ) : (
               'You will have to sign in again in every browser, including this one.'
             )}{' '}
             Browsers are signed out immediately, and{' '}
-            {hasAccount ? 'so is the CLI' : 'the CLI when its access token expires'}.
+            {isSsoUser ? 'so is the CLI' : 'the CLI when its access token expires'}.
           </p>
-          {!hasAccount && (
+          {!isSsoUser && (
             <PasswordInput
               label="Your password"
               autoComplete="current-password"
@@ -151,9 +151,9 @@ function EndLogins({ ending, onClose }: { ending: Ending; onClose: () => void })
               visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
             />
           )}
-          {end.error && <Trouble error={end.error} />}
+          {revoke.error && <ErrorAlert error={revoke.error} />}
           <Group justify="flex-end">
-            <Button type="submit" loading={end.isPending}>
+            <Button type="submit" loading={revoke.isPending}>
               {isAll ? 'Sign out everywhere' : 'Revoke'}
             </Button>
           </Group>

@@ -3,7 +3,7 @@ import type { FormEvent } from 'react';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
-import { Trouble } from '../../ui/trouble';
+import { ErrorAlert } from '../../ui/error-alert';
 
 const visibility = { 'aria-label': 'Show password', tabIndex: 0 };
 
@@ -51,7 +51,7 @@ export function ChangePassword({ userId }: { userId: string }) {
           onChange={(event) => setPassword(event.currentTarget.value)}
           visibilityToggleButtonProps={visibility}
         />
-        {change.error && <Trouble error={change.error} />}
+        {change.error && <ErrorAlert error={change.error} />}
         <Group>
           <Button type="submit" variant="default" loading={change.isPending}>
             Change password

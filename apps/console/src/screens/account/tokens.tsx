@@ -3,17 +3,17 @@ import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { project, projects, tokens } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import { Awaited } from '../../ui/awaited';
+import { QueryView } from '../../ui/query-view';
 import { ConfirmButton } from '../../ui/confirm-button';
-import { CopiedText } from '../../ui/copied-text';
-import { More } from '../../ui/more';
-import { Trouble } from '../../ui/trouble';
-import { When } from '../../ui/when';
-import { Written } from '../../ui/written-text';
+import { CopyableText } from '../../ui/copyable-text';
+import { LoadMore } from '../../ui/load-more';
+import { ErrorAlert } from '../../ui/error-alert';
+import { RelativeTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
 
 /** The API tokens that let automation act as this user. */
 export function Tokens({ userId }: { userId: string }) {
@@ -26,9 +26,9 @@ export function Tokens({ userId }: { userId: string }) {
   );
   return (
     <>
-      <Awaited answer={list} height={80}>
-        {(found) =>
-          found.length === 0 ? (
+      <QueryView answer={list} height={80}>
+        {(items) =>
+          items.length === 0 ? (
             <p>You have no API tokens.</p>
           ) : (
             <table className="rows">
@@ -44,28 +44,28 @@ export function Tokens({ userId }: { userId: string }) {
                 </tr>
               </thead>
               <tbody>
-                {found.map(({ id, name, role, projectId, lastUsedOn, expiresAt }) => (
+                {items.map(({ id, name, role, projectId, lastUsedOn, expiresAt }) => (
                   <tr key={id}>
                     <td>
-                      <Written>{name}</Written>
+                      <UserText>{name}</UserText>
                     </td>
                     <td data-label="Maximum role">{role ?? 'same as you'}</td>
                     <td className="col-narrow" data-label="Last used">
-                      {lastUsedOn ? dayOf(lastUsedOn) : 'never'}
+                      {lastUsedOn ? formatDay(lastUsedOn) : 'never'}
                     </td>
                     <td className="col-narrow" data-label="Expires">
-                      <When time={expiresAt} />
+                      <RelativeTime time={expiresAt} />
                     </td>
                     <td className="col-narrow">
                       <ConfirmButton
                         label="Revoke"
-                        of={name}
+                        target={name}
                         question={
                           <>
                             <p>
-                              This token can {mayDo(role)} in{' '}
+                              This token can {describeRole(role)} in{' '}
                               {projectId ? <ProjectName id={projectId} /> : 'all your projects'}.{' '}
-                              {lastUsedOn ? `It was last used on ${dayOf(lastUsedOn)}.` : 'It has never been used.'}
+                              {lastUsedOn ? `It was last used on ${formatDay(lastUsedOn)}.` : 'It has never been used.'}
                             </p>
                             <p>Anything that uses it will lose access immediately. This cannot be undone.</p>
                           </>
@@ -79,8 +79,8 @@ export function Tokens({ userId }: { userId: string }) {
             </table>
           )
         }
-      </Awaited>
-      <More {...list} />
+      </QueryView>
+      <LoadMore {...list} />
       <Group>
         <Button variant="default" onClick={creating.open}>
           Create token
@@ -92,37 +92,38 @@ export function Tokens({ userId }: { userId: string }) {
 }
 
 /** The node records days in UTC. */
-const day = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' });
-const dayOf = (date: string): string => day.format(new Date(date));
+const dayFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' });
+const formatDay = (date: string): string => dayFormat.format(new Date(date));
 
-const mayDo = (role: string | null): string =>
+const describeRole = (role: string | null): string =>
   ({ viewer: 'read configs', editor: 'change configs', admin: 'manage projects' })[role ?? ''] ??
   'do everything you can';
 
 function ProjectName({ id }: { id: string }) {
   const { data } = useQuery(project(id));
-  return data ? <Written>{data.name}</Written> : 'one project';
+  return data ? <UserText>{data.name}</UserText> : 'one project';
 }
 
-const roles: readonly { readonly value: Shapes['RoleName'] | ''; readonly label: string }[] = [
+const roles: readonly { readonly value: ApiSchemas['RoleName'] | ''; readonly label: string }[] = [
   { value: '', label: 'Same access as me' },
   { value: 'viewer', label: 'Read configs (viewer)' },
   { value: 'editor', label: 'Edit configs (editor)' },
   { value: 'admin', label: 'Manage projects (admin)' },
 ];
-const terms = [7, 30, 90, 365].map((days) => ({ value: String(days), label: `${days} days` }));
+const lifetimes = [7, 30, 90, 365].map((days) => ({ value: String(days), label: `${days} days` }));
 
 function CreateToken({ userId, onClose }: { userId: string; onClose: () => void }) {
   const [name, setName] = useState('');
   const [role, setRole] = useState('viewer');
   const [days, setDays] = useState('90');
   const [projectId, setProjectId] = useState('');
-  const { data: own = [] } = useInfiniteQuery(projects());
+  const { data: myProjects = [] } = useInfiniteQuery(projects());
   const create = useChange(
     (_input: undefined, header) => {
       const body = {
-        ...{ name, expiresInDays: Number(days) },
-        ...(role && { role: role as Shapes['RoleName'] }),
+        name,
+        expiresInDays: Number(days),
+        ...(role && { role: role as ApiSchemas['RoleName'] }),
         ...(projectId && { projectId }),
       };
       return dataOf(api.POST('/v1/users/{userId}/tokens', { params: { path: { userId }, header }, body }));
@@ -148,7 +149,7 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
           ) : (
             <>
               <p>Copy the token now. It will not be shown again.</p>
-              <CopiedText label="token" text={create.data.token} />
+              <CopyableText label="token" text={create.data.token} />
             </>
           )}
           <Group justify="flex-end">
@@ -178,7 +179,7 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
               label="Project"
               data={[
                 { value: '', label: 'All my projects' },
-                ...own.map(({ id, name: label }) => ({ value: id, label })),
+                ...myProjects.map(({ id, name: label }) => ({ value: id, label })),
               ]}
               value={projectId}
               allowDeselect={false}
@@ -187,12 +188,12 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
             />
             <Select
               label="Expires in"
-              data={terms}
+              data={lifetimes}
               value={days}
               allowDeselect={false}
               onChange={(next) => setDays(next ?? '90')}
             />
-            {create.error && <Trouble error={create.error} />}
+            {create.error && <ErrorAlert error={create.error} />}
             <Group justify="flex-end">
               <Button type="submit" loading={create.isPending}>
                 Create token

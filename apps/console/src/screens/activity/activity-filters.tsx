@@ -3,8 +3,8 @@ import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import type { Activity } from '../../api/activity';
-import { everyMember } from '../../api/queries';
-import { useNames } from '../../ui/people';
+import { allMembers } from '../../api/queries';
+import { useDisplayNames } from '../../ui/people';
 import type { Family } from '../../shell/family';
 import { environmentOf } from '../../ui/environment';
 import type { ActivitySearch } from './activity-search';
@@ -20,23 +20,23 @@ interface ActivityFiltersProps {
   /** Undefined for the feed of all projects. */
   readonly family: Family | undefined;
   readonly search: ActivitySearch;
-  readonly found: readonly Activity[];
+  readonly entries: readonly Activity[];
 }
 
 /** "Last hour" is always one tap away. The other filters are collapsed on a phone. */
-export function ActivityFilters({ family, search, found }: ActivityFiltersProps) {
+export function ActivityFilters({ family, search, entries }: ActivityFiltersProps) {
   const navigate = useNavigate();
   const { last, who, where } = search;
   const [isOpen, filters] = useDisclosure(who !== undefined || where !== undefined);
   const change = (next: { readonly [Name in keyof ActivitySearch]: string | null }): void =>
-    void navigate({ to: '.', search: readActivitySearch({ ...search, ...withoutNull(next) }), replace: true });
-  const id = family?.parent?.id ?? family?.here.id;
-  const { data: members = [] } = useQuery({ ...everyMember(id ?? ''), enabled: id !== undefined });
-  const seen = found.flatMap(({ actorId, actorName }): [string, string][] =>
+    void navigate({ to: '.', search: readActivitySearch({ ...search, ...nullsToUndefined(next) }), replace: true });
+  const id = family?.parent?.id ?? family?.current.id;
+  const { data: members = [] } = useQuery({ ...allMembers(id ?? ''), enabled: id !== undefined });
+  const authors = entries.flatMap(({ actorId, actorName }): [string, string][] =>
     actorId !== null && actorName !== null ? [[actorId, actorName]] : [],
   );
-  const people = new Map([...seen, ...members.map(({ userId, email }): [string, string] => [userId, email])]);
-  const nameOf = useNames([...people.keys()]);
+  const users = new Map([...authors, ...members.map(({ userId, email }): [string, string] => [userId, email])]);
+  const nameOf = useDisplayNames([...users.keys()]);
   return (
     <div className="feed-filters" role="search" aria-label="Filter activity">
       <Button
@@ -62,14 +62,14 @@ export function ActivityFilters({ family, search, found }: ActivityFiltersProps)
           aria-label="Author"
           comboboxProps={{ width: 'max-content', position: 'bottom-start' }}
           placeholder="All authors"
-          data={[...people].map(([value, address]) => ({ value, label: nameOf(value) ?? address }))}
+          data={[...users].map(([value, email]) => ({ value, label: nameOf(value) ?? email }))}
           searchable
           clearable
           nothingFoundMessage="No matching users"
           value={who ?? null}
           onChange={(next) => change({ who: next })}
         />
-        {family?.isDivided && (
+        {family?.hasEnvironments && (
           <Select
             aria-label="Environment"
             placeholder="All environments"
@@ -86,5 +86,7 @@ export function ActivityFilters({ family, search, found }: ActivityFiltersProps)
   );
 }
 
-const withoutNull = (search: Readonly<Record<string, string | null>>): Readonly<Record<string, string | undefined>> =>
+const nullsToUndefined = (
+  search: Readonly<Record<string, string | null>>,
+): Readonly<Record<string, string | undefined>> =>
   Object.fromEntries(Object.entries(search).map(([name, value]) => [name, value ?? undefined]));

@@ -5,24 +5,24 @@ import { ChangeList } from '../../ui/change-list';
 import { EnvironmentBadge } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
-import { When } from '../../ui/when';
-import { Written } from '../../ui/written-text';
-import { shownChanges } from './shown-changes';
+import { RelativeTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
+import { previewChanges } from './change-preview';
 import { UndoActivity } from './undo-activity';
 
 interface ActivityRowsProps {
-  readonly found: readonly Activity[];
+  readonly entries: readonly Activity[];
   /** Whether the feed is for a single project, whose name is already in the header. */
-  readonly isOfOne: boolean;
+  readonly isSingleProject: boolean;
   /** Whether that project has environments. If not, rows need no environment badge. */
-  readonly isDivided: boolean;
+  readonly hasEnvironments: boolean;
 }
 
 const nameOf = ({ title, items, configs }: Activity): string =>
   title ?? (configs === 1 ? String(items[0]?.key) : `${configs} configs`);
 
-export function ActivityRows({ found, ...props }: ActivityRowsProps) {
-  const [undone, setUndone] = useState<Activity>();
+export function ActivityRows({ entries, ...props }: ActivityRowsProps) {
+  const [changeToUndo, setChangeToUndo] = useState<Activity>();
   return (
     <>
       <table className="rows feed">
@@ -37,45 +37,49 @@ export function ActivityRows({ found, ...props }: ActivityRowsProps) {
           </tr>
         </thead>
         <tbody>
-          {found.map((change) => (
-            <Row key={change.index} {...props} change={change} onUndo={setUndone} />
+          {entries.map((change) => (
+            <Row key={change.index} {...props} change={change} onUndo={setChangeToUndo} />
           ))}
         </tbody>
       </table>
-      {undone && <UndoActivity change={undone} title={nameOf(undone)} onClose={() => setUndone(undefined)} />}
+      {changeToUndo && (
+        <UndoActivity change={changeToUndo} title={nameOf(changeToUndo)} onClose={() => setChangeToUndo(undefined)} />
+      )}
     </>
   );
 }
 
-interface RowProps extends Omit<ActivityRowsProps, 'found'> {
+interface RowProps extends Omit<ActivityRowsProps, 'entries'> {
   readonly change: Activity;
   readonly onUndo: (change: Activity) => void;
 }
 
-function Row({ change, isOfOne, isDivided, onUndo }: RowProps) {
+function Row({ change, isSingleProject, hasEnvironments, onUndo }: RowProps) {
   const { title, note, places, items, configs, hasMore, isUndone, actorId, actorName, at, undo } = change;
   const name = nameOf(change);
-  const changes = shownChanges(change);
+  const changes = previewChanges(change);
   return (
     <tr>
       <td className="col-wide">
         <div className="feed-head">
           {places.map(({ projectId, projectName, environment }) => (
             <span key={projectId} className="place-name">
-              {(environment !== null || (isOfOne && isDivided)) && <EnvironmentBadge project={{ environment }} />}
-              {!isOfOne && projectName !== null && <Written>{projectName}</Written>}
+              {(environment !== null || (isSingleProject && hasEnvironments)) && (
+                <EnvironmentBadge project={{ environment }} />
+              )}
+              {!isSingleProject && projectName !== null && <UserText>{projectName}</UserText>}
             </span>
           ))}
           {title !== null && (
             <b>
-              <Written>{title}</Written>
+              <UserText>{title}</UserText>
             </b>
           )}
           <span>
-            {items.map((item, place) => (
+            {items.map((item, index) => (
               <span key={`${item.projectId} ${item.key}`}>
-                {place > 0 && ', '}
-                <Config item={item} />
+                {index > 0 && ', '}
+                <ConfigLink item={item} />
               </span>
             ))}
             {configs > items.length && ` and ${configs - items.length} more`}
@@ -85,7 +89,7 @@ function Row({ change, isOfOne, isDivided, onUndo }: RowProps) {
         {hasMore && configs === items.length && <span className="hint">and more changes</span>}
         {note !== null && note !== title && (
           <div className="aside">
-            <Written>{note}</Written>
+            <UserText>{note}</UserText>
           </div>
         )}
       </td>
@@ -93,7 +97,7 @@ function Row({ change, isOfOne, isDivided, onUndo }: RowProps) {
         <Person id={actorId} name={actorName} />
       </td>
       <td className="col-narrow">
-        <When time={at} />
+        <RelativeTime time={at} />
       </td>
       <td className="col-narrow">
         {isUndone && <span className="tag">undone</span>}
@@ -107,10 +111,10 @@ function Row({ change, isOfOne, isDivided, onUndo }: RowProps) {
   );
 }
 
-const fates: Readonly<Record<string, string>> = { create: ' created', delete: ' deleted' };
+const operationSuffixes: Readonly<Record<string, string>> = { create: ' created', delete: ' deleted' };
 
 /** Links to the diff of this config. */
-function Config({
+function ConfigLink({
   item: { projectId, key, operation, version, previousVersion },
 }: {
   item: Activity['items'][number];
@@ -124,9 +128,9 @@ function Config({
         search={{ tab: 'history', ...(isComparable && { from: previousVersion, to: version }) }}
         fw={600}
       >
-        <Written isCode>{key}</Written>
+        <UserText isCode>{key}</UserText>
       </TextLink>
-      {fates[operation]}
+      {operationSuffixes[operation]}
     </>
   );
 }

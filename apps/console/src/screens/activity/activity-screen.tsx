@@ -2,9 +2,9 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
 import { activity } from '../../api/activity';
 import { useFamily } from '../../shell/family';
-import { Awaited } from '../../ui/awaited';
+import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
-import { More } from '../../ui/more';
+import { LoadMore } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
 import { ActivityFilters } from './activity-filters';
 import { ActivityRows } from './activity-rows';
@@ -12,46 +12,50 @@ import type { ActivitySearch } from './activity-search';
 import './activity.css';
 
 /** Changes in other projects are not pushed to the page, so poll while it is visible. */
-const everyMs = 15_000;
+const pollIntervalMs = 15_000;
 
 /** The activity feed of a project and its environments, or of all projects. */
 export function ActivityScreen() {
   const { projectId } = useParams({ strict: false });
   const search: ActivitySearch = useSearch({ strict: false });
   const family = useFamily(projectId);
-  const whole = family?.parent?.id ?? projectId;
-  const filter = { projectId: search.where ?? whole, actorId: search.who, last: search.last };
+  const baseProjectId = family?.parent?.id ?? projectId;
+  const filter = { projectId: search.where ?? baseProjectId, actorId: search.who, last: search.last };
   const list = useInfiniteQuery({
     ...activity(filter),
     // Always refetch when the user returns to the feed.
     staleTime: 0,
     enabled: projectId === undefined || family !== undefined,
     // Stop polling once the user has loaded older pages, so that the list does not shift.
-    refetchInterval: ({ state: { data } }) => ((data?.pages.length ?? 0) > 1 ? false : everyMs),
+    refetchInterval: ({ state: { data } }) => ((data?.pages.length ?? 0) > 1 ? false : pollIntervalMs),
   });
   const isFiltered = Object.keys(search).length > 0 || list.isPlaceholderData;
   return (
     <Screen
       title={projectId === undefined ? 'All activity' : 'Activity'}
-      about={
-        family?.isDivided
+      subtitle={
+        family?.hasEnvironments
           ? 'Config changes in this project and all its environments, newest first.'
           : 'Config changes, newest first.'
       }
     >
-      <ActivityFilters family={family} search={search} found={list.data ?? []} />
-      <Awaited answer={list} height={240}>
-        {(found) =>
-          found.length === 0 ? (
+      <ActivityFilters family={family} search={search} entries={list.data ?? []} />
+      <QueryView answer={list} height={240}>
+        {(items) =>
+          items.length === 0 ? (
             <Empty icon="activity" title={isFiltered ? 'No matching activity' : 'No activity yet'}>
               {isFiltered ? 'Try changing the filters.' : 'Config changes will appear here.'}
             </Empty>
           ) : (
-            <ActivityRows found={found} isOfOne={projectId !== undefined} isDivided={family?.isDivided === true} />
+            <ActivityRows
+              entries={items}
+              isSingleProject={projectId !== undefined}
+              hasEnvironments={family?.hasEnvironments === true}
+            />
           )
         }
-      </Awaited>
-      <More {...list} />
+      </QueryView>
+      <LoadMore {...list} />
     </Screen>
   );
 }

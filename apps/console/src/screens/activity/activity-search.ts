@@ -1,5 +1,5 @@
-const spans = { hour: 1, day: 24, week: 7 * 24 } as const;
-export type Span = keyof typeof spans;
+const spanHours = { hour: 1, day: 24, week: 7 * 24 } as const;
+export type Span = keyof typeof spanHours;
 
 /** The feed's filters. They are in the URL, so that they can be shared. */
 export interface ActivitySearch {
@@ -11,7 +11,7 @@ export interface ActivitySearch {
   readonly where?: string;
 }
 
-const isSpan = (value: unknown): value is Span => typeof value === 'string' && Object.hasOwn(spans, value);
+const isSpan = (value: unknown): value is Span => typeof value === 'string' && Object.hasOwn(spanHours, value);
 
 export const readActivitySearch = ({ last, who, where }: Record<string, unknown>): ActivitySearch => ({
   ...(isSpan(last) && { last }),
@@ -19,4 +19,5 @@ export const readActivitySearch = ({ last, who, where }: Record<string, unknown>
   ...(where !== undefined && where !== '' && { where: String(where) }),
 });
 
-export const beginOf = (span: Span, now = Date.now()): string => new Date(now - spans[span] * 3_600_000).toISOString();
+export const startOfSpan = (span: Span, now = Date.now()): string =>
+  new Date(now - spanHours[span] * 3_600_000).toISOString();

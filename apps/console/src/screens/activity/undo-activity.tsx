@@ -1,9 +1,9 @@
 import { Modal } from '@mantine/core';
 import type { Activity } from '../../api/activity';
 import { api, dataOf } from '../../api/client';
-import { PublishItems } from '../changes/publish-items';
-import { UndoChangeset } from '../changes/undo-changeset';
-import { undoOf } from '../changes/undo-title';
+import { PublishItems } from '../drafts/publish-items';
+import { UndoChangeset } from '../drafts/undo-changeset';
+import { undoTitle } from '../drafts/undo-title';
 
 interface UndoActivityProps {
   readonly change: Activity;
@@ -26,12 +26,12 @@ export function UndoActivity({ change: { index, changesetId, places, undo }, tit
       <PublishItems
         name={['undo', index]}
         propose={() => dataOf(api.POST('/v1/activity/{index}/undo', { params: { path: { index } } }))}
-        title={undoOf(title)}
+        title={undoTitle(title)}
         verb="Undo"
-        done={(what) => `Undid the change to ${what}.`}
-        nothing="Nothing to undo: every value has been changed since."
+        done={(subject) => `Undid the change to ${subject}.`}
+        emptyMessage="Nothing to undo: every value has been changed since."
         remark={!undo?.isExact && <p>Later changes are kept.</p>}
-        isAllChosen
+        selectAll
         onClose={onClose}
       />
     </Modal>

@@ -3,19 +3,19 @@ import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import { nodeUrl } from '../../address';
+import { nodeUrl } from '../../urls';
 import { api, dataOf } from '../../api/client';
 import { permissions, project } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import { ApiKeyOnce } from '../../ui/api-key-once';
-import { Audience } from '../../shell/audience';
-import { EnvironmentSign } from '../../shell/environment-sign';
+import { ApiKeyReveal } from '../../ui/api-key-reveal';
+import { PublishTarget } from '../../shell/connected-instances';
+import { CurrentEnvironment } from '../../shell/current-environment';
 import { PublishButton } from '../../shell/publish-button';
-import { CopiedText } from '../../ui/copied-text';
+import { CopyableText } from '../../ui/copyable-text';
 import { Screen } from '../../ui/screen';
-import { ClockTime } from '../../ui/when';
+import { ClockTime } from '../../ui/relative-time';
 
-const graces = [
+const gracePeriods = [
   {
     seconds: 0,
     label: 'Immediately. Use this if the key has leaked: services lose access until they have the new key.',
@@ -28,38 +28,38 @@ const graces = [
 export function ApiKeyScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/api-key' });
   // The router reuses this component across projects. The React key resets its state.
-  return <KeyOfProject key={projectId} projectId={projectId} />;
+  return <ProjectApiKey key={projectId} projectId={projectId} />;
 }
 
-function KeyOfProject({ projectId }: { projectId: string }) {
-  const { data: own } = useQuery(project(projectId));
-  const { data: may } = useQuery(permissions(projectId));
-  const [isReplacing, replacing] = useDisclosure();
+function ProjectApiKey({ projectId }: { projectId: string }) {
+  const { data: currentProject } = useQuery(project(projectId));
+  const { data: access } = useQuery(permissions(projectId));
+  const [isRotating, rotateDialog] = useDisclosure();
   /**
    * When the previous key expires after a rotation on this screen. Null if there was none, or if the key expired
    * immediately.
    */
-  const [formerEndsAt, setFormerEndsAt] = useState<string | null>(null);
+  const [previousExpiresAt, setPreviousExpiresAt] = useState<string | null>(null);
   return (
     <Screen
       title="API key"
-      about="Services use this key to read configs. It does not allow changes."
-      actions={<EnvironmentSign projectId={projectId} />}
+      subtitle="Services use this key to read configs. It does not allow changes."
+      actions={<CurrentEnvironment projectId={projectId} />}
     >
       <Stack maw="46rem">
         <Text>
-          The current key ends in <span className="code">{own?.apiKeyHint ?? '…'}</span>. The full key was shown only
-          once, when it was created.
+          The current key ends in <span className="code">{currentProject?.apiKeyHint ?? '…'}</span>. The full key was
+          shown only once, when it was created.
         </Text>
-        {formerEndsAt !== null && (
+        {previousExpiresAt !== null && (
           <Text role="status">
-            The previous key works until <ClockTime time={formerEndsAt} />.
+            The previous key works until <ClockTime time={previousExpiresAt} />.
           </Text>
         )}
-        <CopiedText label="command" text={`curl ${nodeUrl}/v1/read -H "X-API-Key: $API_KEY"`} />
-        {may?.permissions.includes('api-key.regenerate') ? (
+        <CopyableText label="command" text={`curl ${nodeUrl}/v1/read -H "X-API-Key: $API_KEY"`} />
+        {access?.permissions.includes('api-key.regenerate') ? (
           <Group>
-            <Button variant="default" onClick={replacing.open}>
+            <Button variant="default" onClick={rotateDialog.open}>
               Rotate key
             </Button>
           </Group>
@@ -67,20 +67,22 @@ function KeyOfProject({ projectId }: { projectId: string }) {
           <Text c="dimmed">Only a project admin can rotate the key.</Text>
         )}
       </Stack>
-      {isReplacing && <ReplaceKey projectId={projectId} onReplaced={setFormerEndsAt} onClose={replacing.close} />}
+      {isRotating && (
+        <RotateKeyDialog projectId={projectId} onRotated={setPreviousExpiresAt} onClose={rotateDialog.close} />
+      )}
     </Screen>
   );
 }
 
-interface ReplaceKeyProps {
+interface RotateKeyDialogProps {
   readonly projectId: string;
-  readonly onReplaced: (formerEndsAt: string | null) => void;
+  readonly onRotated: (previousExpiresAt: string | null) => void;
   readonly onClose: () => void;
 }
 
-function ReplaceKey({ projectId, onReplaced, onClose }: ReplaceKeyProps) {
+function RotateKeyDialog({ projectId, onRotated, onClose }: RotateKeyDialogProps) {
   const [grace, setGrace] = useState('3600');
-  const replace = useChange(
+  const rotate = useChange(
     (gracePeriodSeconds: number, header) =>
       dataOf(
         api.POST('/v1/projects/{projectId}/api-key/regenerate', {
@@ -88,9 +90,9 @@ function ReplaceKey({ projectId, onReplaced, onClose }: ReplaceKeyProps) {
           body: { gracePeriodSeconds },
         }),
       ),
-    { changes: [['project', projectId]], onDone: ({ previousKeyExpiresAt }) => onReplaced(previousKeyExpiresAt) },
+    { changes: [['project', projectId]], onDone: ({ previousKeyExpiresAt }) => onRotated(previousKeyExpiresAt) },
   );
-  if (replace.data)
+  if (rotate.data)
     return (
       <Modal
         opened
@@ -100,16 +102,16 @@ function ReplaceKey({ projectId, onReplaced, onClose }: ReplaceKeyProps) {
         closeOnClickOutside={false}
         closeOnEscape={false}
       >
-        <ApiKeyOnce apiKey={replace.data.apiKey} onDone={onClose} />
+        <ApiKeyReveal apiKey={rotate.data.apiKey} onDone={onClose} />
       </Modal>
     );
   return (
     <Modal opened onClose={onClose} title="Rotate API key">
       <Stack>
-        <Audience projectId={projectId} />
+        <PublishTarget projectId={projectId} />
         <Radio.Group label="When should the current key expire?" value={grace} onChange={setGrace}>
           <Stack gap="xs" mt="xs">
-            {graces.map(({ seconds, label }) => (
+            {gracePeriods.map(({ seconds, label }) => (
               <Radio key={seconds} value={String(seconds)} label={label} />
             ))}
           </Stack>
@@ -118,11 +120,7 @@ function ReplaceKey({ projectId, onReplaced, onClose }: ReplaceKeyProps) {
           <Button variant="default" onClick={onClose}>
             Cancel
           </Button>
-          <PublishButton
-            projectId={projectId}
-            onClick={() => replace.mutate(Number(grace))}
-            loading={replace.isPending}
-          >
+          <PublishButton projectId={projectId} onClick={() => rotate.mutate(Number(grace))} loading={rotate.isPending}>
             Rotate
           </PublishButton>
         </Group>

@@ -4,14 +4,14 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import type { HTMLInputTypeAttribute } from 'react';
 import { useEffect, useId, useState } from 'react';
-import { configs, everyMember, project, projects, users } from '../../api/queries';
+import { configs, allMembers, project, projects, users } from '../../api/queries';
 import { DateTimeInput } from '../../ui/date-time-input';
 import { fieldError } from '../../ui/local-time';
 import type { AuditSearch } from './audit-search';
 import { minuteOf, readAuditSearch } from './audit-search';
 
 /** Record categories, keyed by command name prefix. */
-const kinds = [
+const categories = [
   ['config', 'Configs'],
   ['changeset', 'Changesets'],
   ['schema', 'Schemas'],
@@ -23,7 +23,7 @@ const kinds = [
   ['token', 'API tokens'],
 ] as const;
 /** These categories do not belong to a project. */
-const ofAll: ReadonlySet<string> = new Set(['schema', 'user', 'session', 'token']);
+const globalCategories: ReadonlySet<string> = new Set(['schema', 'user', 'session', 'token']);
 
 interface AuditFiltersProps {
   /** The current project, or undefined in the system audit log. */
@@ -39,7 +39,7 @@ export function AuditFilters({ projectId, search }: AuditFiltersProps) {
   const navigate = useNavigate();
   const change = (next: AuditSearch): void =>
     void navigate({ to: '.', search: readAuditSearch({ ...search, ...next }), replace: true });
-  const place = projectId ?? search.project;
+  const filteredProjectId = projectId ?? search.project;
   const isFiltered = Object.values(search).some(Boolean);
   const [isOpen, filters] = useDisclosure(isFiltered);
   return (
@@ -57,12 +57,12 @@ export function AuditFilters({ projectId, search }: AuditFiltersProps) {
         aria-label="Filter audit log"
         visibleFrom={isOpen ? undefined : 'sm'}
       >
-        <Who projectId={projectId} value={search.who ?? ''} onChange={(who) => change({ who })} />
+        <ActorFilter projectId={projectId} value={search.who ?? ''} onChange={(who) => change({ who })} />
         <Select
           label="Category"
           placeholder="All categories"
-          data={kinds
-            .filter(([value]) => projectId === undefined || !ofAll.has(value))
+          data={categories
+            .filter(([value]) => projectId === undefined || !globalCategories.has(value))
             .map(([value, label]) => ({ value, label }))}
           clearable
           clearButtonProps={{ 'aria-label': 'Clear category' }}
@@ -70,18 +70,22 @@ export function AuditFilters({ projectId, search }: AuditFiltersProps) {
           onChange={(what) => change({ what: what ?? '' })}
         />
         {projectId === undefined && (
-          <WhichProject
+          <ProjectFilter
             value={search.project ?? null}
             // The config filter is specific to a project.
             onChange={(id) => change({ project: id ?? '', config: '' })}
           />
         )}
-        {place !== undefined && (
-          <WhichConfig projectId={place} value={search.config ?? ''} onChange={(config) => change({ config })} />
+        {filteredProjectId !== undefined && (
+          <ConfigFilter
+            projectId={filteredProjectId}
+            value={search.config ?? ''}
+            onChange={(config) => change({ config })}
+          />
         )}
         <Group gap="sm" align="flex-start" className="minutes">
           {(['from', 'to'] as const).map((end) => (
-            <Minute
+            <TimeFilter
               key={end}
               label={end === 'from' ? 'From' : 'To'}
               value={minuteOf(search[end], end)}
@@ -109,48 +113,56 @@ interface ValueProps {
   readonly onChange: (text: string) => void;
 }
 
-interface PlaceProps extends ValueProps {
+interface ConfigFilterProps extends ValueProps {
   readonly projectId: string;
 }
 
-function Who({ projectId, ...props }: ValueProps & { readonly projectId: string | undefined }) {
-  const [text, setText] = useTyped(props.value);
+function ActorFilter({ projectId, ...props }: ValueProps & { readonly projectId: string | undefined }) {
+  const [text, setText] = useSyncedText(props.value);
   const { data: all = [] } = useInfiniteQuery({ ...users(text), enabled: projectId === undefined });
-  const { data: members = [] } = useQuery({ ...everyMember(projectId ?? ''), enabled: projectId !== undefined });
+  const { data: members = [] } = useQuery({ ...allMembers(projectId ?? ''), enabled: projectId !== undefined });
   // Includes users that other screens have already cached.
-  const known = [...new Set([...all, ...members].map(({ email }) => email))];
-  return <Named {...{ ...props, text, setText, known }} label="Actor" placeholder="Email address" type="email" />;
+  const suggestions = [...new Set([...all, ...members].map(({ email }) => email))];
+  return (
+    <SuggestInput
+      {...{ ...props, text, setText, suggestions }}
+      label="Actor"
+      placeholder="Email address"
+      type="email"
+    />
+  );
 }
 
-function WhichConfig({ projectId, ...props }: PlaceProps) {
-  const [text, setText] = useTyped(props.value);
+function ConfigFilter({ projectId, ...props }: ConfigFilterProps) {
+  const [text, setText] = useSyncedText(props.value);
   const { data: found = [] } = useInfiniteQuery(configs(projectId, { prefix: text }));
-  const known = found.map(({ key }) => key);
-  return <Named {...{ ...props, text, setText, known }} label="Config" placeholder="Key" type="text" />;
+  const suggestions = found.map(({ key }) => key);
+  return <SuggestInput {...{ ...props, text, setText, suggestions }} label="Config" placeholder="Key" type="text" />;
 }
 
 /** Input state that also follows the URL, which links and the back button can change. */
-function useTyped(value: string) {
+function useSyncedText(value: string) {
   const typed = useState(value);
   const [, setText] = typed;
-  useEffect(() => setText(value), [value]);
+  useEffect(() => setText(value), [value, setText]);
   return typed;
 }
 
-interface NamedProps extends ValueProps {
+interface SuggestInputProps extends ValueProps {
   readonly label: string;
   readonly placeholder: string;
   readonly type: HTMLInputTypeAttribute;
   readonly text: string;
   readonly setText: (text: string) => void;
-  readonly known: readonly string[];
+  readonly suggestions: readonly string[];
 }
 
 /** An input with suggestions. The filter applies as soon as the text matches a suggestion, or on Enter or blur. */
-function Named({ text, setText, known, value, onChange, ...props }: NamedProps) {
+function SuggestInput({ text, setText, suggestions, value, onChange, ...props }: SuggestInputProps) {
   const id = useId();
-  const isComplete = text === '' || known.includes(text);
+  const isComplete = text === '' || suggestions.includes(text);
   const applyFilter = (): void => void (text !== value && onChange(text));
+  // oxlint-disable-next-line react/exhaustive-deps -- A new `value` from the URL must not reapply the old text.
   useEffect(() => void (isComplete && applyFilter()), [text, isComplete]);
   return (
     <TextInput
@@ -166,7 +178,7 @@ function Named({ text, setText, known, value, onChange, ...props }: NamedProps) 
         <>
           {input}
           <datalist id={id}>
-            {known.slice(0, 50).map((name) => (
+            {suggestions.slice(0, 50).map((name) => (
               <option key={name} value={name} />
             ))}
           </datalist>
@@ -176,8 +188,8 @@ function Named({ text, setText, known, value, onChange, ...props }: NamedProps) 
   );
 }
 
-function Minute({ label, value, onChange }: ValueProps & { readonly label: string }) {
-  const [text, setText] = useTyped(value);
+function TimeFilter({ label, value, onChange }: ValueProps & { readonly label: string }) {
+  const [text, setText] = useSyncedText(value);
   return (
     <DateTimeInput
       label={label}
@@ -190,12 +202,12 @@ function Minute({ label, value, onChange }: ValueProps & { readonly label: strin
   );
 }
 
-interface WhichProjectProps {
+interface ProjectFilterProps {
   readonly value: string | null;
   readonly onChange: (projectId: string | null) => void;
 }
 
-function WhichProject({ value, onChange }: WhichProjectProps) {
+function ProjectFilter({ value, onChange }: ProjectFilterProps) {
   const [text, setText] = useState('');
   const { data: chosen } = useQuery({ ...project(value ?? ''), enabled: value !== null });
   const { data: found = [] } = useInfiniteQuery(projects(text === chosen?.name ? '' : text));

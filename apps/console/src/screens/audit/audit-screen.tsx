@@ -2,29 +2,29 @@ import { Alert, Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import type { AuditFilter } from '../../api/queries';
 import { audit, me, permissions } from '../../api/queries';
-import { Awaited } from '../../ui/awaited';
+import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
-import { More } from '../../ui/more';
-import { Address } from '../../ui/people';
+import { LoadMore } from '../../ui/load-more';
+import { EmailAddress } from '../../ui/people';
 import { Screen } from '../../ui/screen';
-import { Trouble } from '../../ui/trouble';
-import { ClockTime } from '../../ui/when';
+import { ErrorAlert } from '../../ui/error-alert';
+import { ClockTime } from '../../ui/relative-time';
 import { AuditFilters } from './audit-filters';
 import type { AuditSearch } from './audit-search';
-import { momentOf } from './audit-search';
+import { boundOf } from './audit-search';
 import { hasValues, RecordedChange } from './recorded-change';
-import { RecordPlace, RecordSummary } from './record-summary';
+import { RecordProjects, RecordSummary } from './record-summary';
 
 function filterOf(projectId: string | undefined, { who, what, project, config, from, to }: AuditSearch): AuditFilter {
-  const [since, until] = [momentOf(from, 'from'), momentOf(to, 'to')];
-  const place = projectId ?? project;
+  const [since, until] = [boundOf(from, 'from'), boundOf(to, 'to')];
+  const scopeId = projectId ?? project;
   return {
-    ...(place && { projectId: place, ...(config && { configKey: config }) }),
+    ...(scopeId && { projectId: scopeId, ...(config && { configKey: config }) }),
     // A project's own audit log covers only the current environment. The system audit log's project filter includes all
     // environments.
     ...(projectId === undefined && project && { include: 'environments' }),
@@ -38,10 +38,10 @@ function filterOf(projectId: string | undefined, { who, what, project, config, f
 /** The audit log of one project or, for system administrators, of everything. */
 export function AuditScreen() {
   const { projectId } = useParams({ strict: false });
-  const { data: self } = useQuery(me());
-  const { data: may } = useQuery({ ...permissions(projectId ?? ''), enabled: projectId !== undefined });
-  const isReader = projectId === undefined ? self?.isAdmin : may?.permissions.includes('audit.read');
-  if (isReader !== false) return <Records projectId={projectId} />;
+  const { data: currentUser } = useQuery(me());
+  const { data: access } = useQuery({ ...permissions(projectId ?? ''), enabled: projectId !== undefined });
+  const canRead = projectId === undefined ? currentUser?.isAdmin : access?.permissions.includes('audit.read');
+  if (canRead !== false) return <Records projectId={projectId} />;
   return (
     <Empty icon="audit" title="Only administrators can view the audit log">
       {projectId === undefined ? (
@@ -57,23 +57,23 @@ export function AuditScreen() {
 
 function Records({ projectId }: { readonly projectId: string | undefined }) {
   const search: AuditSearch = useSearch({ strict: false });
-  const { data: self } = useQuery(me());
+  const { data: currentUser } = useQuery(me());
   const list = useInfiniteQuery(audit(filterOf(projectId, search)));
   const verify = useMutation({ mutationFn: () => dataOf(api.GET('/v1/audit/verify')) });
   const isFiltered = Object.values(search).some(Boolean) || list.isPlaceholderData;
   return (
     <Screen
       title={projectId ? 'Audit log' : 'System audit log'}
-      about="Every change, including rejected ones. Records are hash-chained, so tampering can be detected."
+      subtitle="Every change, including rejected ones. Records are hash-chained, so tampering can be detected."
       actions={
-        self?.isAdmin && (
+        currentUser?.isAdmin && (
           <Button variant="default" onClick={() => verify.mutate()} loading={verify.isPending}>
             Verify integrity
           </Button>
         )
       }
     >
-      {verify.error && <Trouble error={verify.error} />}
+      {verify.error && <ErrorAlert error={verify.error} />}
       {verify.data && (
         <Alert color={verify.data.valid ? 'teal' : 'red'} role="status">
           {verify.data.valid
@@ -82,9 +82,9 @@ function Records({ projectId }: { readonly projectId: string | undefined }) {
         </Alert>
       )}
       <AuditFilters projectId={projectId} search={search} />
-      <Awaited answer={list} height={240}>
-        {(found) =>
-          found.length === 0 ? (
+      <QueryView answer={list} height={240}>
+        {(items) =>
+          items.length === 0 ? (
             <Empty icon="audit" title={isFiltered ? 'No matching records' : 'No records yet'} />
           ) : (
             <table className="rows">
@@ -97,28 +97,28 @@ function Records({ projectId }: { readonly projectId: string | undefined }) {
                 </tr>
               </thead>
               <tbody>
-                {found.map((record) => (
-                  <Row key={record.index} record={record} isOfAll={projectId === undefined} />
+                {items.map((record) => (
+                  <Row key={record.index} record={record} showsProject={projectId === undefined} />
                 ))}
               </tbody>
             </table>
           )
         }
-      </Awaited>
-      <More {...list} />
+      </QueryView>
+      <LoadMore {...list} />
     </Screen>
   );
 }
 
 interface RowProps {
-  readonly record: Shapes['AuditDto'];
+  readonly record: ApiSchemas['AuditDto'];
   /** Whether the list covers all projects, so that each row shows its project. */
-  readonly isOfAll: boolean;
+  readonly showsProject: boolean;
 }
 
 /** One record, expandable to show the values that it changed. */
-function Row({ record, isOfAll }: RowProps) {
-  const [isOpen, values] = useDisclosure();
+function Row({ record, showsProject }: RowProps) {
+  const [isOpen, details] = useDisclosure();
   return (
     <>
       <tr>
@@ -126,14 +126,14 @@ function Row({ record, isOfAll }: RowProps) {
           <RecordSummary record={record} />{' '}
           {record.outcome === 'rejected' && <span className="tag">rejected: {record.code?.replaceAll('-', ' ')}</span>}
           {hasValues(record) && (
-            <button type="button" className="link" aria-expanded={isOpen} onClick={values.toggle}>
+            <button type="button" className="link" aria-expanded={isOpen} onClick={details.toggle}>
               {isOpen ? 'Hide changes' : 'Show changes'}
             </button>
           )}
         </td>
-        {isOfAll && (
+        {showsProject && (
           <td className="where" data-label="In">
-            <RecordPlace subject={record.subject} />
+            <RecordProjects subject={record.subject} />
           </td>
         )}
         <td className="who" data-label="By">
@@ -145,7 +145,7 @@ function Row({ record, isOfAll }: RowProps) {
       </tr>
       {isOpen && (
         <tr className="detail">
-          <td colSpan={isOfAll ? 4 : 3}>
+          <td colSpan={showsProject ? 4 : 3}>
             <RecordedChange record={record} />
           </td>
         </tr>
@@ -155,8 +155,8 @@ function Row({ record, isOfAll }: RowProps) {
 }
 
 /** A sign-in has no actor yet, so show the record's subject. */
-function Actor({ record: { actorId, actorEmail, command, subject } }: { record: Shapes['AuditDto'] }) {
+function Actor({ record: { actorId, actorEmail, command, subject } }: { record: ApiSchemas['AuditDto'] }) {
   const name = actorEmail ?? (command.startsWith('session.begin') ? subject.name : null);
-  if (name !== null) return <Address text={name} />;
+  if (name !== null) return <EmailAddress text={name} />;
   return actorId === null ? 'system' : 'a deleted user';
 }

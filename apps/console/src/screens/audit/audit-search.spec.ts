@@ -1,10 +1,10 @@
-import { minuteOf, momentOf } from './audit-search';
+import { minuteOf, boundOf } from './audit-search';
 
 describe('the time range of the audit log', () => {
   it('runs from the start of one minute to the end of another, in local time', () => {
     const at = (time: string) => new Date(time).toISOString();
-    expect(momentOf('2026-01-31T22:30', 'from')).toBe(at('2026-01-31T22:30:00.000'));
-    expect(momentOf('2026-01-31T22:30', 'to')).toBe(at('2026-01-31T22:30:59.999'));
+    expect(boundOf('2026-01-31T22:30', 'from')).toBe(at('2026-01-31T22:30:00.000'));
+    expect(boundOf('2026-01-31T22:30', 'to')).toBe(at('2026-01-31T22:30:59.999'));
   });
 
   it('expands a date to the whole day, and ignores invalid input', () => {
@@ -12,7 +12,7 @@ describe('the time range of the audit log', () => {
       '2026-01-31T00:00',
       '2026-01-31T23:59',
     ]);
-    expect([momentOf(undefined, 'from'), momentOf('last night', 'to')]).toEqual([undefined, undefined]);
-    expect(momentOf('2026-02-30', 'from')).toBeUndefined();
+    expect([boundOf(undefined, 'from'), boundOf('last night', 'to')]).toEqual([undefined, undefined]);
+    expect(boundOf('2026-02-30', 'from')).toBeUndefined();
   });
 });

@@ -1,9 +1,9 @@
-import { textsIn } from '../../shell/search-texts';
+import { stringParams } from '../../shell/search-params';
 import { instantsIn } from '../../ui/local-time';
 
 /** The audit log filters. Times are in the browser's time zone. */
 export const readAuditSearch = (search: Record<string, unknown>) =>
-  textsIn(search, 'who', 'what', 'project', 'config', 'from', 'to');
+  stringParams(search, 'who', 'what', 'project', 'config', 'from', 'to');
 
 export type AuditSearch = ReturnType<typeof readAuditSearch>;
 
@@ -14,7 +14,7 @@ export function minuteOf(text: string | undefined, end: 'from' | 'to'): string {
 }
 
 /** The start of the `from` minute, or the end of the `to` minute. */
-export function momentOf(text: string | undefined, end: 'from' | 'to'): string | undefined {
+export function boundOf(text: string | undefined, end: 'from' | 'to'): string | undefined {
   const [first] = instantsIn(minuteOf(text, end));
   return first === undefined ? undefined : new Date(first + (end === 'from' ? 0 : 59_999)).toISOString();
 }

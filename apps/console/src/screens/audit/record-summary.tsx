@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
-import type { Shapes } from '../../api/client';
-import { Brief } from '../../ui/brief';
+import type { ApiSchemas } from '../../api/client';
+import { ClampedText } from '../../ui/clamped-text';
 import { EnvironmentBadge } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
-import { Written } from '../../ui/written-text';
+import { UserText } from '../../ui/user-text';
 
-type Subject = Shapes['AuditDto']['subject'];
+type Subject = ApiSchemas['AuditDto']['subject'];
 
 /** Describes a record. The subject's name is a link if it has a screen. */
-export function RecordSummary({ record }: { record: Shapes['AuditDto'] }) {
+export function RecordSummary({ record }: { record: ApiSchemas['AuditDto'] }) {
   const { command, subject } = record;
   // Older nodes return only the summary.
   const { sentence = { beforeName: `${record.summary} `, afterName: '' } }: Partial<typeof record> = record;
@@ -20,9 +20,9 @@ export function RecordSummary({ record }: { record: Shapes['AuditDto'] }) {
   return (
     <Summary title={before + name + after}>
       {before}
-      <ToSubject subject={subject}>
-        <Written>{name}</Written>
-      </ToSubject>
+      <SubjectLink subject={subject}>
+        <UserText>{name}</UserText>
+      </SubjectLink>
       {after}
     </Summary>
   );
@@ -31,11 +31,11 @@ export function RecordSummary({ record }: { record: Shapes['AuditDto'] }) {
 /** Clamped to a few lines, with the full text as a tooltip. */
 const Summary = ({ title, children }: { title: string; children: ReactNode }) => (
   <span className="clamped summary" title={title}>
-    <Written>{children}</Written>
+    <UserText>{children}</UserText>
   </span>
 );
 
-function ToSubject({
+function SubjectLink({
   subject: { type, id, projectId, projectName },
   children,
 }: {
@@ -76,23 +76,23 @@ function ToSubject({
   return children;
 }
 
-const mostPlaces = 3;
+const maxProjects = 3;
 
 /** The projects and environments that a record affects. */
-export const RecordPlace = ({ subject: { places } }: { subject: Subject }) => (
+export const RecordProjects = ({ subject: { places } }: { subject: Subject }) => (
   <>
-    {places.slice(0, mostPlaces).map(({ projectId, projectName, environment }, at) => (
+    {places.slice(0, maxProjects).map(({ projectId, projectName, environment }, index) => (
       <span key={projectId}>
-        {at > 0 && ', '}
+        {index > 0 && ', '}
         {projectName === null ? (
           'a deleted project'
         ) : (
           <TextLink to="/projects/$projectId/configs" params={{ projectId }}>
-            <Brief text={projectName} /> {environment !== null && <EnvironmentBadge project={{ environment }} />}
+            <ClampedText text={projectName} /> {environment !== null && <EnvironmentBadge project={{ environment }} />}
           </TextLink>
         )}
       </span>
     ))}
-    {places.length > mostPlaces && ` and ${places.length - mostPlaces} more`}
+    {places.length > maxProjects && ` and ${places.length - maxProjects} more`}
   </>
 );

@@ -1,20 +1,20 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { changeset, revision, schemaVersion } from '../../api/queries';
 import { changesBetween } from '../../json/json-changes';
 import type { JsonText } from '../../json/json-text';
 import { compact, parseJson } from '../../json/json-tree';
-import { Awaited } from '../../ui/awaited';
+import { QueryView } from '../../ui/query-view';
 import { ChangeList, schemaOf, toChanges } from '../../ui/change-list';
 import { TextLink } from '../../ui/links';
-import { Written } from '../../ui/written-text';
+import { UserText } from '../../ui/user-text';
 
-type Audited = Shapes['AuditDto'];
+type AuditRecord = ApiSchemas['AuditDto'];
 
 /** Whether the values that a record changed are still available. */
-export const hasValues = ({ outcome, subject, versionBefore, versionAfter }: Audited): boolean =>
+export const hasValues = ({ outcome, subject, versionBefore, versionAfter }: AuditRecord): boolean =>
   outcome === 'applied' &&
   (subject.type === 'changeset' ||
     ((versionBefore ?? versionAfter) !== null &&
@@ -22,13 +22,13 @@ export const hasValues = ({ outcome, subject, versionBefore, versionAfter }: Aud
         (subject.type === 'schema' && subject.name !== null))));
 
 /** Shows the values that a record changed. */
-export function RecordedChange({ record }: { record: Audited }) {
+export function RecordedChange({ record }: { record: AuditRecord }) {
   const { subject, command, versionBefore: before, versionAfter } = record;
   const { type, id, projectId } = subject;
   const after = command.startsWith('config.delete') ? null : versionAfter;
-  if (type === 'changeset') return <OfChangeset changesetId={id} />;
-  if (type === 'schema') return <OfSchema schemaId={id} before={before} after={after} />;
-  return <OfConfig projectId={projectId ?? ''} configKey={id} before={before} after={after} />;
+  if (type === 'changeset') return <ChangesetChanges changesetId={id} />;
+  if (type === 'schema') return <SchemaChanges schemaId={id} before={before} after={after} />;
+  return <ConfigChanges projectId={projectId ?? ''} configKey={id} before={before} after={after} />;
 }
 
 /** Null if there is no such version. */
@@ -37,36 +37,36 @@ interface Versions {
   readonly after: number | null;
 }
 
-const present = ({ before, after }: Versions): readonly number[] =>
+const existingVersions = ({ before, after }: Versions): readonly number[] =>
   [before, after].filter((version) => version !== null);
 
 /** Combines several queries. `data` is defined only once all of them have loaded. */
-const together = <Data,>(answers: readonly UseQueryResult<Data>[]) => {
-  const data = answers.flatMap((answer) => answer.data ?? []);
+const combineQueries = <Data,>(results: readonly UseQueryResult<Data>[]) => {
+  const data = results.flatMap((result) => result.data ?? []);
   return {
-    data: data.length === answers.length ? data : undefined,
-    error: answers.find(({ error }) => error)?.error,
-    refetch: () => answers.forEach(({ refetch }) => void refetch()),
+    data: data.length === results.length ? data : undefined,
+    error: results.find(({ error }) => error)?.error,
+    refetch: () => results.forEach(({ refetch }) => void refetch()),
   };
 };
 
-interface OfConfigProps extends Versions {
+interface ConfigChangesProps extends Versions {
   readonly projectId: string;
   readonly configKey: string;
 }
 
-function OfConfig({ projectId, configKey: key, before, after }: OfConfigProps) {
-  const queries = present({ before, after }).map((version) => revision(projectId, key, version));
+function ConfigChanges({ projectId, configKey: key, before, after }: ConfigChangesProps) {
+  const queries = existingVersions({ before, after }).map((version) => revision(projectId, key, version));
   return (
-    <Awaited answer={useQueries({ queries, combine: together })} height={40}>
-      {(found) => {
-        const was = before === null ? undefined : found[0];
-        const is = after === null ? undefined : found.at(-1);
+    <QueryView answer={useQueries({ queries, combine: combineQueries })} height={40}>
+      {(items) => {
+        const older = before === null ? undefined : items[0];
+        const newer = after === null ? undefined : items.at(-1);
         return (
           <>
             <ChangeList
-              changes={changesOf(was?.content, is?.content)}
-              schemas={[was ? schemaOf(was) : null, is ? schemaOf(is) : null]}
+              changes={changesOf(older?.content, newer?.content)}
+              schemas={[older ? schemaOf(older) : null, newer ? schemaOf(newer) : null]}
             />
             {before !== null && after !== null && (
               <TextLink
@@ -81,30 +81,30 @@ function OfConfig({ projectId, configKey: key, before, after }: OfConfigProps) {
           </>
         );
       }}
-    </Awaited>
+    </QueryView>
   );
 }
 
-function OfSchema({ schemaId, before, after }: Versions & { readonly schemaId: string }) {
-  const queries = present({ before, after }).map((version) => schemaVersion(schemaId, version));
+function SchemaChanges({ schemaId, before, after }: Versions & { readonly schemaId: string }) {
+  const queries = existingVersions({ before, after }).map((version) => schemaVersion(schemaId, version));
   return (
-    <Awaited answer={useQueries({ queries, combine: together })} height={40}>
-      {(found) => (
-        <ChangeList changes={changesOf(before === null ? undefined : found[0]?.content, found.at(-1)?.content)} />
+    <QueryView answer={useQueries({ queries, combine: combineQueries })} height={40}>
+      {(items) => (
+        <ChangeList changes={changesOf(before === null ? undefined : items[0]?.content, items.at(-1)?.content)} />
       )}
-    </Awaited>
+    </QueryView>
   );
 }
 
-const atOnce = 20;
+const pageSize = 20;
 
-function OfChangeset({ changesetId }: { changesetId: string }) {
-  const [shown, setShown] = useState(atOnce);
+function ChangesetChanges({ changesetId }: { changesetId: string }) {
+  const [visibleCount, setVisibleCount] = useState(pageSize);
   return (
-    <Awaited answer={useQuery(changeset(changesetId))} height={40}>
+    <QueryView answer={useQuery(changeset(changesetId))} height={40}>
       {({ items }) => (
         <>
-          {items.slice(0, shown).map(({ projectId, key, version, changes, previousSchema, schema }) => (
+          {items.slice(0, visibleCount).map(({ projectId, key, version, changes, previousSchema, schema }) => (
             <div key={`${projectId} ${key}`}>
               <TextLink
                 to="/projects/$projectId/configs/$key"
@@ -112,25 +112,25 @@ function OfChangeset({ changesetId }: { changesetId: string }) {
                 search={{ tab: 'history', ...(version > 1 && { from: version - 1, to: version }) }}
                 underline="always"
               >
-                <Written isCode>{key}</Written>
+                <UserText isCode>{key}</UserText>
               </TextLink>
               <ChangeList changes={toChanges(changes)} schemas={[previousSchema, schema]} />
             </div>
           ))}
-          {items.length > shown && (
-            <button type="button" className="link" onClick={() => setShown(shown + atOnce)}>
-              and {items.length - shown} more
+          {items.length > visibleCount && (
+            <button type="button" className="link" onClick={() => setVisibleCount(visibleCount + pageSize)}>
+              and {items.length - visibleCount} more
             </button>
           )}
         </>
       )}
-    </Awaited>
+    </QueryView>
   );
 }
 
 /** Lists the differences. Creating or deleting a document counts as one change. */
 function changesOf(before: JsonText | undefined, after: JsonText | undefined) {
-  const [was, is] = [before, after].map((content) => content && parseJson(content.text).root);
-  if (was && is) return changesBetween(was, is);
+  const [older, newer] = [before, after].map((content) => content && parseJson(content.text).root);
+  if (older && newer) return changesBetween(older, newer);
   return [{ pointer: '', before: before && compact(before.text), after: after && compact(after.text) }];
 }

@@ -2,33 +2,33 @@ import { useQuery } from '@tanstack/react-query';
 import { api, dataOf } from '../../api/client';
 import { cluster, me } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import { Awaited } from '../../ui/awaited';
+import { QueryView } from '../../ui/query-view';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { Screen } from '../../ui/screen';
-import { Written } from '../../ui/written-text';
+import { UserText } from '../../ui/user-text';
 
 /**
  * The leader hears from every node several times a second. A node that is silent for longer than this is unreachable.
  */
-const silentMs = 5_000;
+const unreachableAfterMs = 5_000;
 
 export function ClusterScreen() {
   const node = useQuery({ ...cluster(), refetchInterval: 3_000 });
   const { data } = node;
-  const { data: self } = useQuery(me());
-  const lead = useChange(
+  const { data: currentUser } = useQuery(me());
+  const transferLeadership = useChange(
     (to: string, header) => dataOf(api.POST('/v1/cluster/leader/transfer', { params: { header }, body: { to } })),
     { changes: [['cluster']], done: ({ leaderId }) => `${leaderId ?? 'No node'} is now the leader.` },
   );
   return (
     <Screen
       title="Cluster"
-      about={
+      subtitle={
         data &&
         `Connected to ${data.nodeId}. Leader: ${data.leaderId === data.nodeId ? 'this node' : (data.leaderId ?? 'none')}. The cluster has ${data.members.length} ${data.members.length === 1 ? 'node' : 'nodes'}.`
       }
     >
-      <Awaited answer={node}>
+      <QueryView answer={node}>
         {({ members, commitIndex }) => (
           <table className="rows">
             <thead>
@@ -44,28 +44,28 @@ export function ClusterScreen() {
             </thead>
             <tbody>
               {members.map(({ id, role, isLeader, matchIndex, lastContactMs, version, apiAddress }) => {
-                const isSilent = lastContactMs === null || lastContactMs > silentMs;
-                const behind = matchIndex === null || isLeader ? 0 : Math.max(0, commitIndex - matchIndex);
+                const isUnreachable = lastContactMs === null || lastContactMs > unreachableAfterMs;
+                const lag = matchIndex === null || isLeader ? 0 : Math.max(0, commitIndex - matchIndex);
                 return (
                   <tr key={id}>
                     <td>
                       <b>
-                        <Written>{id}</Written>
+                        <UserText>{id}</UserText>
                       </b>
                       <div className="aside">
-                        <Written isCode>{apiAddress}</Written>
+                        <UserText isCode>{apiAddress}</UserText>
                       </div>
                     </td>
                     <td className="col-narrow">
                       <span className="tag">{isLeader ? 'leader' : role}</span>
                     </td>
                     <td>
-                      {isSilent && !isLeader ? (
+                      {isUnreachable && !isLeader ? (
                         <span className="tag" data-is="error">
                           unreachable
                         </span>
-                      ) : behind > 100 ? (
-                        `${behind.toLocaleString('en')} entries behind`
+                      ) : lag > 100 ? (
+                        `${lag.toLocaleString('en')} entries behind`
                       ) : (
                         'healthy'
                       )}
@@ -74,12 +74,12 @@ export function ClusterScreen() {
                       {version}
                     </td>
                     <td className="col-narrow">
-                      {self?.isAdmin && !isLeader && !isSilent && role === 'voter' && (
+                      {currentUser?.isAdmin && !isLeader && !isUnreachable && role === 'voter' && (
                         <ConfirmButton
                           label="Make leader"
-                          of={id}
+                          target={id}
                           question="Writes pause briefly while leadership is transferred."
-                          onConfirm={() => lead.mutate(id)}
+                          onConfirm={() => transferLeadership.mutate(id)}
                         />
                       )}
                     </td>
@@ -89,7 +89,7 @@ export function ClusterScreen() {
             </tbody>
           </table>
         )}
-      </Awaited>
+      </QueryView>
     </Screen>
   );
 }

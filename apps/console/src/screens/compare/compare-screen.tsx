@@ -5,13 +5,13 @@ import { useState } from 'react';
 import { projects } from '../../api/queries';
 import type { Family } from '../../shell/family';
 import { useFamily } from '../../shell/family';
-import { nameOfPlace, usePlaces } from '../../shell/places';
+import { qualifiedNameOf, useProjectInfos } from '../../shell/project-info';
 import { DateTimeInput } from '../../ui/date-time-input';
 import { Icon } from '../../ui/icons';
 import { fieldError, fromField, incomplete, toField } from '../../ui/local-time';
 import { Screen } from '../../ui/screen';
 import type { CompareSearch } from './compare-sides';
-import { hoursAgo, sidesOf, usualMoments } from './compare-sides';
+import { hoursAgo, sidesOf, timePresets } from './compare-sides';
 import { Differences } from './differences';
 import './compare.css';
 
@@ -24,75 +24,77 @@ export function CompareScreen() {
   const [yesterday] = useState(() => hoursAgo(24));
   const [typed, setTyped] = useState<{ readonly value: string; readonly urlTimes: readonly (string | undefined)[] }>();
   const { left, right } = family ? sidesOf(family, search) : { left: '', right: '' };
-  const places = usePlaces(family ? [left, right] : []);
+  const places = useProjectInfos(family ? [left, right] : []);
   if (!family) return <Skeleton h={240} />;
   const at = left === right ? (search.at ?? yesterday) : undefined;
   // The URL lags behind the input. Any other time in the URL, e.g. from a preset button, replaces the typed text.
   const field = typed?.urlTimes.includes(at) ? typed.value : toField(at ?? null);
   const isValid = fieldError(field) === undefined;
-  const isAhead = at !== undefined && Date.parse(at) > Date.now();
-  const go = (next: CompareSearch): void =>
+  // oxlint-disable-next-line react/purity -- Each render must compare with the current time.
+  const isFuture = at !== undefined && Date.parse(at) > Date.now();
+  const updateSearch = (next: CompareSearch): void =>
     void navigate({
       to: '/projects/$projectId/compare',
       params: { projectId },
       search: { left, right, ...(at !== undefined && { at }), ...next },
       replace: true,
     });
-  const [one, other] = [places.get(left), places.get(right)];
+  const [leftPlace, rightPlace] = [places.get(left), places.get(right)];
   return (
     <Screen
       title="Compare"
-      about="Shows only the differences. Select the same environment on both sides to compare it with an earlier point in time."
+      subtitle="Shows only the differences. Select the same environment on both sides to compare it with an earlier point in time."
     >
       <div className="compared-sides">
-        <PlaceChoice label="Left" family={family} value={left} onChange={(id) => go({ left: id })} />
+        <ProjectSelect label="Left" family={family} value={left} onChange={(id) => updateSearch({ left: id })} />
         <ActionIcon
           variant="default"
           size={36}
           aria-label="Swap sides"
           title="Swap sides"
           disabled={left === right}
-          onClick={() => go({ left: right, right: left })}
+          onClick={() => updateSearch({ left: right, right: left })}
         >
           <Icon name="swap" />
         </ActionIcon>
-        <PlaceChoice label="Right" family={family} value={right} onChange={(id) => go({ right: id })} />
+        <ProjectSelect label="Right" family={family} value={right} onChange={(id) => updateSearch({ right: id })} />
       </div>
       {at !== undefined && (
         <Group align="flex-end" gap="xs">
           <DateTimeInput
             label="Left side as of"
+            // oxlint-disable-next-line react/purity -- The upper limit must follow the current time.
             max={toField(new Date().toISOString())}
             isClearable={false}
-            error={isAhead}
+            error={isFuture}
             instant={at}
             value={field}
             onChange={(value) => {
               const next = fromField(value);
               setTyped({ value: value || incomplete, urlTimes: [at, next ?? at] });
-              if (next !== undefined) go({ at: next });
+              if (next !== undefined) updateSearch({ at: next });
             }}
           />
-          {usualMoments.map(([hours, name]) => (
-            <Button key={name} variant="default" onClick={() => go({ at: hoursAgo(hours) })}>
+          {timePresets.map(([hours, name]) => (
+            <Button key={name} variant="default" onClick={() => updateSearch({ at: hoursAgo(hours) })}>
               {name}
             </Button>
           ))}
         </Group>
       )}
-      {isAhead && (
+      {isFuture && (
         <p className="error" role="alert">
           This time is in the future.
         </p>
       )}
-      {one && other && isValid && !isAhead && (
-        <Differences key={`${left} ${right} ${at}`} family={family} left={one} right={other} at={at} />
+      {leftPlace && rightPlace && isValid && !isFuture && (
+        <Differences key={`${left} ${right} ${at}`} family={family} left={leftPlace} right={rightPlace} at={at} />
       )}
     </Screen>
   );
 }
 
-interface PlaceChoiceProps {
+interface ProjectSelectProps {
   readonly label: string;
   readonly family: Family;
   readonly value: string;
@@ -100,15 +102,15 @@ interface PlaceChoiceProps {
 }
 
 /** Lists this project's environments first, then other projects. */
-function PlaceChoice({ label, family: { here, parent, all }, value, onChange }: PlaceChoiceProps) {
-  const { data: every = [] } = useInfiniteQuery(projects());
-  const own = all.map(({ id, name, environment }) => ({ value: id, label: environment ?? `${name} (base)` }));
-  const others = every.filter(({ id }) => !all.some((each) => each.id === id));
-  const known = [...own, ...others.map(({ id, name }) => ({ value: id, label: name }))];
+function ProjectSelect({ label, family: { current, parent, all }, value, onChange }: ProjectSelectProps) {
+  const { data: allProjects = [] } = useInfiniteQuery(projects());
+  const familyOptions = all.map(({ id, name, environment }) => ({ value: id, label: environment ?? `${name} (base)` }));
+  const others = allProjects.filter(({ id }) => !all.some((each) => each.id === id));
+  const known = [...familyOptions, ...others.map(({ id, name }) => ({ value: id, label: name }))];
   const isKnown = known.some((each) => each.value === value);
-  const place = usePlaces(isKnown ? [] : [value]).get(value);
-  const elsewhere = [
-    ...(place ? [{ value, label: nameOfPlace(place) }] : []),
+  const place = useProjectInfos(isKnown ? [] : [value]).get(value);
+  const otherOptions = [
+    ...(place ? [{ value, label: qualifiedNameOf(place) }] : []),
     ...others.map(({ id, name }) => ({ value: id, label: name })),
   ];
   return (
@@ -118,8 +120,8 @@ function PlaceChoice({ label, family: { here, parent, all }, value, onChange }: 
       allowDeselect={false}
       nothingFoundMessage="No matching projects"
       data={[
-        { group: (parent ?? here).name, items: own },
-        ...(elsewhere.length > 0 ? [{ group: 'Other projects', items: elsewhere }] : []),
+        { group: (parent ?? current).name, items: familyOptions },
+        ...(otherOptions.length > 0 ? [{ group: 'Other projects', items: otherOptions }] : []),
       ]}
       value={value}
       onChange={(next) => next && onChange(next)}

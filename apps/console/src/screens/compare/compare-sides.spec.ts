@@ -16,12 +16,12 @@ describe('the sides of a comparison', () => {
     [base, [base, staging], 'base', 'staging'],
     [staging, [base, staging], 'base', 'staging'],
     [base, [base], 'base', 'base'],
-  ])('have a default for %j among %j', (here, places, left, right) => {
-    expect(sidesOf({ here, all: places }, {})).toEqual({ left, right });
+  ])('have a default for %j among %j', (current, projects, left, right) => {
+    expect(sidesOf({ current, all: projects }, {})).toEqual({ left, right });
   });
 
   it('come from the URL if it specifies them', () => {
-    expect(sidesOf({ here: base, all }, { left: 'other' })).toEqual({ left: 'other', right: 'base' });
-    expect(sidesOf({ here: base, all }, { left: 'a', right: 'b' })).toEqual({ left: 'a', right: 'b' });
+    expect(sidesOf({ current: base, all }, { left: 'other' })).toEqual({ left: 'other', right: 'base' });
+    expect(sidesOf({ current: base, all }, { left: 'a', right: 'b' })).toEqual({ left: 'a', right: 'b' });
   });
 });

@@ -15,7 +15,7 @@ export interface Sides {
 const hourMs = 3_600_000;
 
 /** Presets, in hours before now. */
-export const usualMoments = [
+export const timePresets = [
   [1, 'An hour ago'],
   [24, 'Yesterday'],
   [7 * 24, 'A week ago'],
@@ -24,9 +24,9 @@ export const usualMoments = [
 export const hoursAgo = (hours: number, now = Date.now()): string => new Date(now - hours * hourMs).toISOString();
 
 /** The sides to compare. The default is the next promotion step towards production. */
-export function sidesOf({ here, all }: Pick<Family, 'here' | 'all'>, { left, right }: CompareSearch): Sides {
-  const place = all.findIndex(({ id }) => id === here.id);
-  const next = Math.min(place > 0 ? place + 1 : all.length - 1, all.length - 1);
-  const [before, after] = [all[next - 1] ?? here, all[next] ?? here];
-  return { left: left ?? before.id, right: right ?? (left === undefined ? after.id : here.id) };
+export function sidesOf({ current, all }: Pick<Family, 'current' | 'all'>, { left, right }: CompareSearch): Sides {
+  const index = all.findIndex(({ id }) => id === current.id);
+  const next = Math.min(index > 0 ? index + 1 : all.length - 1, all.length - 1);
+  const [before, after] = [all[next - 1] ?? current, all[next] ?? current];
+  return { left: left ?? before.id, right: right ?? (left === undefined ? after.id : current.id) };
 }

@@ -1,11 +1,11 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { createMemoryHistory, createRootRoute, createRouter, RouterContextProvider } from '@tanstack/react-router';
 import { screen } from '@testing-library/react';
-import { draw } from '../../../test/draw';
+import { renderPage } from '../../../test/render-page';
 import type { Compared } from '../../api/comparison';
 import type { Project } from '../../shell/family';
 import { ComparedConfig } from './compared-config';
-import { canArrive } from './compared-values';
+import { isPromotable } from './compared-values';
 
 it('shows the count of combined overrides, and does not mark every value as an override', async () => {
   const side = { version: 1, schema: { id: 'any' } };
@@ -17,14 +17,21 @@ it('shows the count of combined overrides, and does not mark every value as an o
   } as unknown as Compared;
   const project = { id: 'shop', name: 'shop', environment: 'production' } as Project;
   const router = createRouter({ routeTree: createRootRoute(), history: createMemoryHistory() });
-  draw(
+  renderPage(
     <RouterContextProvider router={router}>
       <table>
-        <ComparedConfig config={config} left={project} right={project} hasOwn isChosen={false} onChoose={jest.fn()} />
+        <ComparedConfig
+          config={config}
+          left={project}
+          right={project}
+          showOverrides
+          isChosen={false}
+          onChoose={jest.fn()}
+        />
       </table>
     </RouterContextProvider>,
   );
   await screen.findByText('5000 overrides, too many to list');
   expect(screen.queryByText(/overridden in/)).toBeNull();
-  expect(canArrive(config)).toBe(true);
+  expect(isPromotable(config)).toBe(true);
 });

@@ -1,131 +1,135 @@
 import { Checkbox } from '@mantine/core';
 import { memo, useState } from 'react';
 import type { Compared } from '../../api/comparison';
-import { sayingSecrets } from '../../json/secret-references';
+import { formatSecretReferences } from '../../json/secret-references';
 import type { Project } from '../../shell/family';
-import { placeWithEntries, shortenSides } from '../../ui/change-list';
+import { formatChangePath, shortenSides } from '../../ui/change-list';
 import { environmentOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
 import { unlistedOverrides } from '../../ui/unlisted-overrides';
-import { Written } from '../../ui/written-text';
+import { UserText } from '../../ui/user-text';
 import type { SideBySide } from './compared-values';
-import { isOwn, valuesOf } from './compared-values';
+import { isOverride, valuesOf } from './compared-values';
 
 interface ComparedConfigProps {
   readonly config: Compared;
   readonly left: Project;
   readonly right: Project;
   /** Whether to show overrides, which only make sense between environments of one project. */
-  readonly hasOwn: boolean;
+  readonly showOverrides: boolean;
   /** Undefined if the config cannot be selected. */
   readonly isChosen: boolean | undefined;
   readonly onChoose: (key: string, isChosen: boolean) => void;
 }
 
-const atFirst = 8;
-const longest = 200;
+const collapsedCount = 8;
+const maxValueLength = 200;
 
 /** The differing values of one config. Memoized, because selecting a config affects only one of many rows. */
-export const ComparedConfig = memo(({ config, left, right, hasOwn, isChosen, onChoose }: ComparedConfigProps) => {
-  const { key } = config;
-  const values = valuesOf(config);
-  const [isWhole, setIsWhole] = useState(values.length <= atFirst + 2);
-  const linked = config.right ? right : left;
-  return (
-    <tbody>
-      <tr className="compared-key">
-        <th scope="rowgroup">
-          <span className="compared-name">
-            {isChosen !== undefined && (
-              <Checkbox
-                aria-label={key}
-                checked={isChosen}
-                onChange={({ currentTarget }) => onChoose(key, currentTarget.checked)}
-              />
-            )}
-            <TextLink to="/projects/$projectId/configs/$key" params={{ projectId: linked.id, key }} fw={600}>
-              <Written isCode>{key}</Written>
-            </TextLink>
-          </span>
-        </th>
-        <td>
-          <Side side={config.left} hasOwn={hasOwn} />
-        </td>
-        <td>
-          <Side side={config.right} hasOwn={hasOwn} />
-        </td>
-      </tr>
-      {config.left && config.right && config.left.schema.id !== config.right.schema.id && (
-        <tr>
-          <th scope="row">schema</th>
-          <td>
-            <Written>{config.left.schema.name ?? 'a deleted schema'}</Written>
-          </td>
-          <td>
-            <Written>{config.right.schema.name ?? 'a deleted schema'}</Written>
-          </td>
-        </tr>
-      )}
-      {(isWhole ? values : values.slice(0, atFirst)).map(shortened).map((value) => (
-        <tr key={value.pointer}>
-          <th scope="row">
-            <Written>{placeWithEntries(value)}</Written>
+export const ComparedConfig = memo(
+  ({ config, left, right, showOverrides, isChosen, onChoose }: ComparedConfigProps) => {
+    const { key } = config;
+    const values = valuesOf(config);
+    const [isExpanded, setIsExpanded] = useState(values.length <= collapsedCount + 2);
+    const linked = config.right ? right : left;
+    return (
+      <tbody>
+        <tr className="compared-key">
+          <th scope="rowgroup">
+            <span className="compared-name">
+              {isChosen !== undefined && (
+                <Checkbox
+                  aria-label={key}
+                  checked={isChosen}
+                  onChange={({ currentTarget }) => onChoose(key, currentTarget.checked)}
+                />
+              )}
+              <TextLink to="/projects/$projectId/configs/$key" params={{ projectId: linked.id, key }} fw={600}>
+                <UserText isCode>{key}</UserText>
+              </TextLink>
+            </span>
           </th>
           <td>
-            {config.left && <Value text={value.left} />}
-            {hasOwn && isOwn(config.left, value.pointer) && <Stays place={left} />}
+            <Side side={config.left} showOverrides={showOverrides} />
           </td>
           <td>
-            {config.right && <Value text={value.right} />}
-            {hasOwn && isOwn(config.right, value.pointer) && <Stays place={right} />}
+            <Side side={config.right} showOverrides={showOverrides} />
           </td>
         </tr>
-      ))}
-      {!isWhole && (
-        <tr>
-          <td colSpan={3}>
-            <button type="button" className="link" onClick={() => setIsWhole(true)}>
-              and {values.length - atFirst} more
-            </button>
-          </td>
-        </tr>
-      )}
-    </tbody>
-  );
-});
+        {config.left && config.right && config.left.schema.id !== config.right.schema.id && (
+          <tr>
+            <th scope="row">schema</th>
+            <td>
+              <UserText>{config.left.schema.name ?? 'a deleted schema'}</UserText>
+            </td>
+            <td>
+              <UserText>{config.right.schema.name ?? 'a deleted schema'}</UserText>
+            </td>
+          </tr>
+        )}
+        {(isExpanded ? values : values.slice(0, collapsedCount)).map(truncateSides).map((value) => (
+          <tr key={value.pointer}>
+            <th scope="row">
+              <UserText>{formatChangePath(value)}</UserText>
+            </th>
+            <td>
+              {config.left && <Value text={value.left} />}
+              {showOverrides && isOverride(config.left, value.pointer) && <OverrideTag place={left} />}
+            </td>
+            <td>
+              {config.right && <Value text={value.right} />}
+              {showOverrides && isOverride(config.right, value.pointer) && <OverrideTag place={right} />}
+            </td>
+          </tr>
+        ))}
+        {!isExpanded && (
+          <tr>
+            <td colSpan={3}>
+              <button type="button" className="link" onClick={() => setIsExpanded(true)}>
+                and {values.length - collapsedCount} more
+              </button>
+            </td>
+          </tr>
+        )}
+      </tbody>
+    );
+  },
+);
 
 /** Both tags can apply: an environment can be behind base and also have overrides. */
-function Side({ side, hasOwn }: { side: Compared['left']; hasOwn: boolean }) {
+function Side({ side, showOverrides }: { side: Compared['left']; showOverrides: boolean }) {
   if (!side) return <span className="missing">missing</span>;
-  const own = hasOwn ? (side.ownValues?.length ?? 0) : 0;
+  const overrideCount = showOverrides ? (side.ownValues?.length ?? 0) : 0;
   const combined = side.ownValuesCombined;
   return (
     <>
       <span className="hint">version {side.version}</span>{' '}
-      {hasOwn && side.isOlder && <span className="tag">behind base</span>}{' '}
-      {own > 0 && (
+      {showOverrides && side.isOlder && <span className="tag">behind base</span>}{' '}
+      {overrideCount > 0 && (
         <span className="tag">
-          {combined ? unlistedOverrides(combined) : `${own} ${own === 1 ? 'override' : 'overrides'}`}
+          {combined
+            ? unlistedOverrides(combined)
+            : `${overrideCount} ${overrideCount === 1 ? 'override' : 'overrides'}`}
         </span>
       )}
     </>
   );
 }
 
-function shortened(value: SideBySide): SideBySide {
+function truncateSides(value: SideBySide): SideBySide {
   const [left, right] = shortenSides(
-    value.left && sayingSecrets(value.left),
-    value.right && sayingSecrets(value.right),
-    longest,
+    value.left && formatSecretReferences(value.left),
+    value.right && formatSecretReferences(value.right),
+    maxValueLength,
   );
   return { ...value, left, right };
 }
 
 const Value = ({ text }: { text: SideBySide['left'] }) =>
-  text === undefined ? <span className="missing">not set</span> : <Written isCode>{text}</Written>;
+  text === undefined ? <span className="missing">not set</span> : <UserText isCode>{text}</UserText>;
 
-const Stays = ({ place }: { place: Project }) => (
+const OverrideTag = ({ place }: { place: Project }) => (
   <span className="stays">
-    overridden in <Written>{environmentOf(place)}</Written>
+    overridden in <UserText>{environmentOf(place)}</UserText>
   </span>
 );

@@ -11,22 +11,24 @@ export interface SideBySide {
   readonly right?: string | undefined;
 }
 
-const nothing = parseJson('{}').root;
+const emptyObject = parseJson('{}').root;
 
 /** The differing values. A config that exists on only one side is listed field by field, which is easier to read. */
 export function valuesOf({ changes }: Pick<Compared, 'changes'>): readonly SideBySide[] {
-  const [only] = changes;
-  const [left, right] = [only?.before?.text, only?.after?.text];
-  if (changes.length === 1 && only?.pointer === '' && (left === undefined) !== (right === undefined)) {
-    const whole = parseJson(left ?? right ?? '').root;
-    if (nothing && whole && kindOf(whole) === 'object')
-      return changesBetween(nothing, whole).map(({ after, ...place }) =>
-        left === undefined ? { ...place, right: after } : { ...place, left: after },
+  const [firstChange] = changes;
+  const [left, right] = [firstChange?.before?.text, firstChange?.after?.text];
+  if (changes.length === 1 && firstChange?.pointer === '' && (left === undefined) !== (right === undefined)) {
+    const content = parseJson(left ?? right ?? '').root;
+    if (emptyObject && content && kindOf(content) === 'object')
+      return changesBetween(emptyObject, content).map(({ after, ...location }) =>
+        left === undefined ? { ...location, right: after } : { ...location, left: after },
       );
   }
   return changes.map(({ pointer, positions, before, after }) => ({
-    ...{ pointer, positions },
-    ...{ left: before?.text, right: after?.text },
+    pointer,
+    positions,
+    left: before?.text,
+    right: after?.text,
   }));
 }
 
@@ -36,13 +38,13 @@ type Side = Compared['left'];
  * Whether a value is known to be an override, which a promotion neither copies nor changes. Combined overrides do not
  * identify their values.
  */
-export const isOwn = (side: Side, pointer: string): boolean =>
+export const isOverride = (side: Side, pointer: string): boolean =>
   side?.ownValuesCombined === undefined &&
-  (side?.ownValues?.some((own) => `${pointer}/`.startsWith(`${own}/`)) ?? false);
+  (side?.ownValues?.some((overridePointer) => `${pointer}/`.startsWith(`${overridePointer}/`)) ?? false);
 
 /** Whether promoting from left to right would change anything. */
-export function canArrive({ left, right, changes }: Compared): boolean {
+export function isPromotable({ left, right, changes }: Compared): boolean {
   if (!left) return right?.baseVersion !== undefined && right.ownValues?.length === 0;
   if (right && left.schema.id !== right.schema.id) return true;
-  return changes.some(({ pointer }) => !isOwn(left, pointer) && !isOwn(right, pointer));
+  return changes.some(({ pointer }) => !isOverride(left, pointer) && !isOverride(right, pointer));
 }

@@ -6,24 +6,24 @@ import type { Compared } from '../../api/comparison';
 import { comparison } from '../../api/comparison';
 import { permissions } from '../../api/queries';
 import type { Family } from '../../shell/family';
-import type { Place } from '../../shell/places';
-import { PlaceName } from '../../shell/places';
-import { Awaited } from '../../ui/awaited';
+import type { ProjectInfo } from '../../shell/project-info';
+import { QualifiedName } from '../../shell/project-info';
+import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { EnvironmentBadge, environmentOf } from '../../ui/environment';
-import { More } from '../../ui/more';
-import { Moment } from '../../ui/moment';
+import { LoadMore } from '../../ui/load-more';
+import { ScheduledTime } from '../../ui/scheduled-time';
 import '../config/config.css';
 import { PromoteDialog } from '../promotion/promote-dialog';
 import { useTargets } from '../promotion/use-targets';
 import { ComparedConfig } from './compared-config';
-import { canArrive } from './compared-values';
+import { isPromotable } from './compared-values';
 import { RestoreDialog } from './restore-dialog';
 
 interface DifferencesProps {
   readonly family: Family;
-  readonly left: Place;
-  readonly right: Place;
+  readonly left: ProjectInfo;
+  readonly right: ProjectInfo;
   /** The point in time of the left side, if both sides are the same project. */
   readonly at: string | undefined;
 }
@@ -35,24 +35,24 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const [isOpen, dialog] = useDisclosure();
   /** Environments of one project are identified by their badges; anything else also needs the project name. */
-  const isOfOne = [left, right].every((side) => family.all.some(({ id }) => id === side.id));
+  const isSameFamily = [left, right].every((side) => family.all.some(({ id }) => id === side.id));
   const isTarget = useTargets(family).some(({ id }) => id === right.id);
-  const { data: may } = useQuery({ ...permissions(right.id), enabled: at !== undefined });
-  const canRestore = may?.permissions.includes('config.update') === true;
-  const canPromote = at === undefined && isOfOne && isTarget;
-  const canChoose = (config: Compared): boolean => (at === undefined ? canPromote && canArrive(config) : canRestore);
+  const { data: access } = useQuery({ ...permissions(right.id), enabled: at !== undefined });
+  const canRestore = access?.permissions.includes('config.update') === true;
+  const canPromote = at === undefined && isSameFamily && isTarget;
+  const canChoose = (config: Compared): boolean => (at === undefined ? canPromote && isPromotable(config) : canRestore);
   const choose = useCallback(
     (key: string, isChosen: boolean): void =>
-      setChosen((before) => new Set(isChosen ? [...before, key] : [...before].filter((each) => each !== key))),
+      setChosen((previous) => new Set(isChosen ? [...previous, key] : [...previous].filter((each) => each !== key))),
     [],
   );
-  const possible = (list.data ?? []).filter(canChoose).map(({ key }) => key);
-  const keys = possible.filter((key) => chosen.has(key));
+  const selectable = (list.data ?? []).filter(canChoose).map(({ key }) => key);
+  const keys = selectable.filter((key) => chosen.has(key));
   return (
     <>
-      <Awaited answer={list} height={240}>
-        {(found) =>
-          found.length === 0 ? (
+      <QueryView answer={list} height={240}>
+        {(items) =>
+          items.length === 0 ? (
             <Empty icon="check" title="No differences">
               {at === undefined ? 'Both sides have the same values.' : 'Nothing has changed since then.'}
             </Empty>
@@ -61,36 +61,36 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
               <thead>
                 <tr>
                   <th>
-                    {possible.length > 1 && (
+                    {selectable.length > 1 && (
                       <Checkbox
-                        label={`${keys.length} of ${possible.length} selected`}
-                        checked={keys.length === possible.length}
-                        indeterminate={keys.length > 0 && keys.length < possible.length}
-                        onChange={({ currentTarget }) => setChosen(new Set(currentTarget.checked ? possible : []))}
+                        label={`${keys.length} of ${selectable.length} selected`}
+                        checked={keys.length === selectable.length}
+                        indeterminate={keys.length > 0 && keys.length < selectable.length}
+                        onChange={({ currentTarget }) => setChosen(new Set(currentTarget.checked ? selectable : []))}
                       />
                     )}
                   </th>
                   <th>
-                    {isOfOne ? <EnvironmentBadge project={left} /> : <PlaceName place={leftPlace} />}
+                    {isSameFamily ? <EnvironmentBadge project={left} /> : <QualifiedName info={leftPlace} />}
                     {at !== undefined && (
                       <span className="mark">
-                        <Moment time={at} timeZone={null} />
+                        <ScheduledTime time={at} timeZone={null} />
                       </span>
                     )}
                   </th>
                   <th>
-                    {isOfOne ? <EnvironmentBadge project={right} /> : <PlaceName place={rightPlace} />}
+                    {isSameFamily ? <EnvironmentBadge project={right} /> : <QualifiedName info={rightPlace} />}
                     {at !== undefined && <span className="mark">now</span>}
                   </th>
                 </tr>
               </thead>
-              {found.map((config) => (
+              {items.map((config) => (
                 <ComparedConfig
                   key={config.key}
                   config={config}
                   left={left}
                   right={right}
-                  hasOwn={at === undefined && isOfOne}
+                  showOverrides={at === undefined && isSameFamily}
                   isChosen={canChoose(config) ? chosen.has(config.key) : undefined}
                   onChoose={choose}
                 />
@@ -98,8 +98,8 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
             </table>
           )
         }
-      </Awaited>
-      <More {...list} />
+      </QueryView>
+      <LoadMore {...list} />
       {keys.length > 0 && (
         <div className="below">
           <div className="edit-bar">
@@ -113,7 +113,7 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
       {isOpen && at !== undefined && <RestoreDialog projectId={right.id} at={at} keys={keys} onClose={dialog.close} />}
       {isOpen && at === undefined && (
         <PromoteDialog
-          family={{ here: left, all: family.all }}
+          family={{ current: left, all: family.all }}
           targets={[right]}
           source={left}
           keys={keys}

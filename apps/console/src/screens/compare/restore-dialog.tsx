@@ -1,6 +1,6 @@
 import { Modal } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
-import { PublishItems } from '../changes/publish-items';
+import { PublishItems } from '../drafts/publish-items';
 
 interface RestoreDialogProps {
   readonly projectId: string;
@@ -9,11 +9,11 @@ interface RestoreDialogProps {
   readonly onClose: () => void;
 }
 
-const moment = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
+const timeFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 
 /** Restores configs to a point in time. */
 export function RestoreDialog({ projectId, at, keys, onClose }: RestoreDialogProps) {
-  const time = moment.format(new Date(at));
+  const time = timeFormat.format(new Date(at));
   const propose = () =>
     dataOf(
       api.POST('/v1/projects/{projectId}/restorations', {
@@ -34,10 +34,10 @@ export function RestoreDialog({ projectId, at, keys, onClose }: RestoreDialogPro
         title={`Restore to ${time}`}
         verb="Restore"
         noun="restore"
-        done={(what) => `Restored ${what} to ${time}.`}
-        nothing="Nothing has changed since then."
+        done={(subject) => `Restored ${subject} to ${time}.`}
+        emptyMessage="Nothing has changed since then."
         remark={<p>Restoring to {time}:</p>}
-        isAllChosen
+        selectAll
         onClose={onClose}
       />
     </Modal>

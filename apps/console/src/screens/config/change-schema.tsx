@@ -2,25 +2,25 @@ import { Button, Modal, Stack, Text } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
-import { checkBySchema } from '../../api/content-check';
+import type { ApiSchemas } from '../../api/client';
+import { checkAgainstSchema } from '../../api/content-check';
 import { useSubject } from '../../api/subject';
-import type { ConfigEditing } from '../../document/config-editing';
-import { baseOf } from '../../document/config-editing';
-import { Difference } from '../../document/difference';
-import { PublishWays } from '../../publishing/publish-ways';
-import { Awaited } from '../../ui/awaited';
-import { placeOf } from '../../ui/change-list';
+import type { EditSession } from '../../document/edit-session';
+import { baseOf } from '../../document/edit-session';
+import { DiffView } from '../../document/diff-view';
+import { PublishActions } from '../../publishing/publish-actions';
+import { QueryView } from '../../ui/query-view';
+import { formatPointer } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
-import { Trouble } from '../../ui/trouble';
-import { Written } from '../../ui/written-text';
+import { ErrorAlert } from '../../ui/error-alert';
+import { UserText } from '../../ui/user-text';
 import { SchemaChoice } from '../new-config/schema-choice';
-import { publishText, requestedText } from './publication';
-import { tellPublished } from './published-version';
+import { publishText, buildPublishRequest } from './publication';
+import { notifyPublished } from './published-version';
 
 interface ChangeSchemaProps {
-  readonly current: Shapes['ConfigDto'];
-  readonly editing: ConfigEditing;
+  readonly current: ApiSchemas['ConfigDto'];
+  readonly editSession: EditSession;
 }
 
 export function ChangeSchema(props: ChangeSchemaProps) {
@@ -36,33 +36,33 @@ export function ChangeSchema(props: ChangeSchemaProps) {
 }
 
 /** Publishes the draft together with the new schema, because often neither is valid without the other. */
-function Dialog({ current, editing, onClose }: ChangeSchemaProps & { readonly onClose: () => void }) {
+function Dialog({ current, editSession, onClose }: ChangeSchemaProps & { readonly onClose: () => void }) {
   const { projectId } = current;
-  const { text, parsed } = useSubject(editing.document.view);
-  const base = useSubject(editing.base);
+  const { text, parsed } = useSubject(editSession.document.view);
+  const base = useSubject(editSession.base);
   const [schemaId, setSchemaId] = useState<string | null>(null);
   const [note, setNote] = useState('');
-  const verdict = useQuery({
+  const validation = useQuery({
     queryKey: ['schema', schemaId, 'verdict', text],
     enabled: schemaId !== null && parsed.root !== undefined,
-    queryFn: ({ signal }) => checkBySchema(schemaId ?? '')(text, signal),
+    queryFn: ({ signal }) => checkAgainstSchema(schemaId ?? '')(text, signal),
   });
-  const wanted = { text, note, ...(schemaId !== null && { schemaId }) };
+  const publication = { text, note, ...(schemaId !== null && { schemaId }) };
   const publish = useMutation({
-    mutationFn: (emergency?: string) => publishText(current, base.version, { ...wanted, emergency }),
-    onSuccess: (written) => {
-      editing.published(baseOf(written));
+    mutationFn: (emergency?: string) => publishText(current, base.version, { ...publication, emergency }),
+    onSuccess: (published) => {
+      editSession.markPublished(baseOf(published));
       onClose();
-      tellPublished(written, base);
+      notifyPublished(published, base);
     },
   });
-  const hindrance =
+  const disabledReason =
     schemaId === null
       ? 'Select a schema'
       : schemaId === current.schemaId
         ? 'The config already uses this schema'
         : undefined;
-  const isChecked = verdict.fetchStatus === 'idle';
+  const isValidated = validation.fetchStatus === 'idle';
   return (
     <Modal opened onClose={onClose} title={`Change the schema of ${current.key}`} size="lg">
       <Stack>
@@ -70,12 +70,12 @@ function Dialog({ current, editing, onClose }: ChangeSchemaProps & { readonly on
         {text !== base.text && (
           <>
             <Text>Your draft will be published with it:</Text>
-            <Difference before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
+            <DiffView before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
           </>
         )}
-        {!parsed.root && <Trouble error={new Error('Your draft is not valid JSON. Fix it first.')} />}
+        {!parsed.root && <ErrorAlert error={new Error('Your draft is not valid JSON. Fix it first.')} />}
         {schemaId !== null && parsed.root && (
-          <Awaited answer={verdict} height={24}>
+          <QueryView answer={validation} height={24}>
             {(errors) =>
               errors.length === 0 ? (
                 <Text role="status">The values match this schema.</Text>
@@ -85,28 +85,30 @@ function Dialog({ current, editing, onClose }: ChangeSchemaProps & { readonly on
                   <ul className="changes">
                     {errors.map(({ pointer, message }) => (
                       <li key={pointer + message}>
-                        <Written>{`${placeOf(pointer)} ${message}`}</Written>
+                        <UserText>{`${formatPointer(pointer)} ${message}`}</UserText>
                       </li>
                     ))}
                   </ul>
                 </div>
               )
             }
-          </Awaited>
+          </QueryView>
         )}
         <NoteInput value={note} onChange={setNote} />
-        <PublishWays
+        <PublishActions
           projectId={projectId}
           label="Publish"
           onPublish={(emergency) => publish.mutate(emergency)}
           isPublishing={publish.isPending}
           error={publish.error}
-          hindrance={hindrance}
-          disabled={verdict.data?.length !== 0}
-          isChecked={isChecked}
-          wanted={() => requestedText(current, base.version, wanted, `Change the schema of ${current.key}`)}
-          onAsked={() => {
-            editing.discard();
+          disabledReason={disabledReason}
+          disabled={validation.data?.length !== 0}
+          isValidated={isValidated}
+          buildRequest={() =>
+            buildPublishRequest(current, base.version, publication, `Change the schema of ${current.key}`)
+          }
+          onRequested={() => {
+            editSession.discard();
             onClose();
           }}
           onBack={onClose}

@@ -3,112 +3,116 @@ import { useDisclosure, useHotkeys } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { permissions } from '../../api/queries';
-import type { ConfigEditing } from '../../document/config-editing';
+import type { EditSession } from '../../document/edit-session';
 import { JsonEditor } from '../../document/json-editor';
-import { hasNoRules, schemaBundle } from '../../document/schema-bundle';
+import { acceptsAnything, schemaBundle } from '../../document/schema-bundle';
 import { undoKeys } from '../../document/undo-keys';
 import { ConfigForm } from '../../form/config-form';
 import { goToFirstError } from '../../form/first-error';
 import '../../form/form.css';
-import { SecretsHere } from '../../secrets/secrets-here';
+import { SecretsProvider } from '../../secrets/secrets-provider';
 import { useProtection } from '../../publishing/use-protection';
-import { useIsAudienceKnown } from '../../shell/audience';
+import { useAreInstancesLoaded } from '../../shell/connected-instances';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { Screen } from '../../ui/screen';
-import { When } from '../../ui/when';
-import { useDecision } from '../../ui/use-decision';
-import { Written } from '../../ui/written-text';
+import { RelativeTime } from '../../ui/relative-time';
+import { useDeferredAction } from '../../ui/use-deferred-action';
+import { UserText } from '../../ui/user-text';
 import { useOwnerFor, useSchemaRights } from '../schemas/owners';
 import { ChangeSchema } from './change-schema';
 import type { ConfigTab } from './config-search';
 import './config.css';
 import { DeleteConfig } from './delete-config';
 import { EditBar } from './edit-bar';
-import { EndingValues } from './ending-values';
+import { TemporaryChangeNotice } from './temporary-change-notice';
 import { NewerVersion } from './newer-version';
-import { NoRules } from './no-rules';
+import { NoSchemaNotice } from './no-schema-notice';
 import { PromoteConfig } from './promote-config';
 import { PublishedVersion } from './published-version';
 import { ReviewDialog } from './review-dialog';
 import { useEditing } from './use-editing';
-import { useHindrance } from './use-hindrance';
+import { useDisabledReason } from './use-disabled-reason';
 
 const History = lazy(() => import('./history-tab').then(({ HistoryTab }) => ({ default: HistoryTab })));
 const UsedBy = lazy(() => import('./used-by-tab').then(({ UsedByTab }) => ({ default: UsedByTab })));
 
 interface ConfigEditorProps {
-  readonly current: Shapes['ConfigDto'];
-  readonly editing: ConfigEditing;
-  readonly onMakeRules: () => void;
+  readonly current: ApiSchemas['ConfigDto'];
+  readonly editSession: EditSession;
+  readonly onGenerateSchema: () => void;
 }
 
-export function ConfigEditor({ current, editing, onMakeRules }: ConfigEditorProps) {
+export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigEditorProps) {
   const { projectId, key } = current;
   const { tab = 'form' } = useSearch({ from: '/projects/$projectId/configs/$key' });
   const navigate = useNavigate();
-  const { data: bundle, isPending: isReadingSchema } = useQuery(schemaBundle(current.schemaId));
-  const { data: may } = useQuery(permissions(projectId));
-  const mayCreateRules = useSchemaRights().mayChange(useOwnerFor(projectId));
-  const state = useEditing(current, editing);
+  const { data: bundle, isPending: isLoadingSchema } = useQuery(schemaBundle(current.schemaId));
+  const { data: access } = useQuery(permissions(projectId));
+  const canCreateSchema = useSchemaRights().canEdit(useOwnerFor(projectId));
+  const state = useEditing(current, editSession);
   // Prefetch these, so that the publish dialog does not have to wait for them.
-  useIsAudienceKnown(projectId);
+  useAreInstancesLoaded(projectId);
   useProtection(projectId);
   const [isReviewing, review] = useDisclosure();
-  const isReadOnly = may !== undefined && !may.permissions.includes('config.update');
-  const mayMakeRules = mayCreateRules && may?.permissions.includes('config.change-schema') === true;
-  const hindrance = useHindrance(editing, state);
+  const isReadOnly = access !== undefined && !access.permissions.includes('config.update');
+  const canGenerateSchema = canCreateSchema && access?.permissions.includes('config.change-schema') === true;
+  const disabledReason = useDisabledReason(editSession, state);
   const goToError = (): void => {
     if (tab === 'form' && state.root) return goToFirstError();
-    editing.document.show(state.errors[0]?.from ?? 0);
-    if (tab !== 'json') show('json');
+    editSession.document.moveCursor(state.errors[0]?.from ?? 0);
+    if (tab !== 'json') selectTab('json');
   };
-  const { decide, isWaiting } = useDecision(state.isChecked || hindrance === undefined, () => {
-    if (hindrance === undefined) review.open();
+  const { trigger, isWaiting } = useDeferredAction(state.isValidated || disabledReason === undefined, () => {
+    if (disabledReason === undefined) review.open();
     else if (state.errors.length > 0) goToError();
   });
-  useHotkeys([['mod+S', decide]], [], true);
-  const show = (next: string | null): void =>
+  useHotkeys([['mod+S', trigger]], [], true);
+  const selectTab = (next: string | null): void =>
     void navigate({
       to: '/projects/$projectId/configs/$key',
       params: { projectId, key },
       search: next === 'form' ? {} : { tab: next as ConfigTab },
     });
-  const isEdited = tab === 'form' || tab === 'json';
+  const isEditorTab = tab === 'form' || tab === 'json';
   return (
     <Screen
       title={key}
-      isWritten
+      isUserText
       back={
         <TextLink to="/projects/$projectId/configs" params={{ projectId }} inherit>
           Configs
         </TextLink>
       }
-      about={<About current={current} />}
+      subtitle={<ConfigSummary current={current} />}
       actions={
         <>
           <PromoteConfig projectId={projectId} configKey={key} />
-          {may?.permissions.includes('config.change-schema') && <ChangeSchema current={current} editing={editing} />}
-          {may?.permissions.includes('config.delete') && <DeleteConfig current={current} editing={editing} />}
+          {access?.permissions.includes('config.change-schema') && (
+            <ChangeSchema current={current} editSession={editSession} />
+          )}
+          {access?.permissions.includes('config.delete') && (
+            <DeleteConfig current={current} editSession={editSession} />
+          )}
         </>
       }
     >
-      <EndingValues current={current} />
+      <TemporaryChangeNotice current={current} />
       {state.isOutdated && (
-        <NewerVersion current={current} editing={editing} state={state}>
+        <NewerVersion current={current} editSession={editSession} state={state}>
           By <Person id={current.updatedBy} name={current.updatedByName} />
         </NewerVersion>
       )}
-      <Tabs value={tab} onChange={show} keepMounted={false}>
+      <Tabs value={tab} onChange={selectTab} keepMounted={false}>
         <Tabs.List mb="md">
           <Tabs.Tab value="form">Form</Tabs.Tab>
           <Tabs.Tab value="json">JSON</Tabs.Tab>
           <Tabs.Tab value="history">History</Tabs.Tab>
           <Tabs.Tab value="used-by">Used by</Tabs.Tab>
         </Tabs.List>
-        <Tabs.Panel value="form" onKeyDown={isReadOnly ? undefined : undoKeys(editing.document)}>
+        <Tabs.Panel value="form" onKeyDown={isReadOnly ? undefined : undoKeys(editSession.document)}>
           {!state.root ? (
             <Text>
               Invalid JSON: {state.errors[0]?.message}.{' '}
@@ -117,34 +121,37 @@ export function ConfigEditor({ current, editing, onMakeRules }: ConfigEditorProp
               </Anchor>
             </Text>
           ) : (
-            !isReadingSchema && (
-              <SecretsHere projectId={projectId}>
-                {bundle && hasNoRules(bundle) && (
-                  <NoRules editing={editing} onMakeRules={mayMakeRules ? onMakeRules : undefined} />
+            !isLoadingSchema && (
+              <SecretsProvider projectId={projectId}>
+                {bundle && acceptsAnything(bundle) && (
+                  <NoSchemaNotice
+                    editSession={editSession}
+                    onGenerateSchema={canGenerateSchema ? onGenerateSchema : undefined}
+                  />
                 )}
                 <ConfigForm
-                  document={editing.document}
+                  document={editSession.document}
                   root={state.root}
                   schema={bundle}
                   errors={state.places}
                   isReadOnly={isReadOnly}
                 />
-              </SecretsHere>
+              </SecretsProvider>
             )
           )}
         </Tabs.Panel>
         <Tabs.Panel value="json">
           <JsonEditor
-            document={editing.document}
+            document={editSession.document}
             label={`${key} as JSON`}
-            mistakes={state.errors}
+            diagnostics={state.errors}
             schema={bundle}
             isReadOnly={isReadOnly}
           />
         </Tabs.Panel>
         <Suspense>
           <Tabs.Panel value="history">
-            <History current={current} editing={editing} />
+            <History current={current} editSession={editSession} />
           </Tabs.Panel>
           <Tabs.Panel value="used-by">
             <UsedBy current={current} />
@@ -152,24 +159,28 @@ export function ConfigEditor({ current, editing, onMakeRules }: ConfigEditorProp
         </Suspense>
       </Tabs>
       <div className="below">
-        <PublishedVersion current={current} editing={editing} />
-        {isEdited && (
-          <EditBar {...{ editing, state, isReadOnly, hindrance, isWaiting }} onReview={decide} onError={goToError} />
+        <PublishedVersion current={current} editSession={editSession} />
+        {isEditorTab && (
+          <EditBar
+            {...{ editSession, state, isReadOnly, disabledReason, isWaiting }}
+            onReview={trigger}
+            onError={goToError}
+          />
         )}
       </div>
-      {isReviewing && <ReviewDialog current={current} editing={editing} onClose={review.close} />}
+      {isReviewing && <ReviewDialog current={current} editSession={editSession} onClose={review.close} />}
     </Screen>
   );
 }
 
-function About({ current }: { current: Shapes['ConfigDto'] }) {
+function ConfigSummary({ current }: { current: ApiSchemas['ConfigDto'] }) {
   const { schemaId, schemaName, version, updatedAt, updatedBy, updatedByName } = current;
   return (
     <>
-      Version {version} by <Person id={updatedBy} name={updatedByName} />, <When time={updatedAt} />
+      Version {version} by <Person id={updatedBy} name={updatedByName} />, <RelativeTime time={updatedAt} />
       {' · '}schema{' '}
       <TextLink to="/schemas/$schemaId" params={{ schemaId }} underline="always" inherit>
-        <Written>{schemaName}</Written>
+        <UserText>{schemaName}</UserText>
       </TextLink>
     </>
   );

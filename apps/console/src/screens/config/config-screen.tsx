@@ -4,77 +4,80 @@ import { useParams } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { lazy, Suspense, useState } from 'react';
 import { hasCode } from '../../api/problem';
-import { config, queries, revision } from '../../api/queries';
+import { config, queryClient, revision } from '../../api/queries';
 import { useSubject } from '../../api/subject';
-import type { ConfigEditing } from '../../document/config-editing';
-import type { Place } from '../../document/drafts';
-import { StrandedDraft } from '../../document/stranded-draft';
-import { useOpening } from '../../document/use-opening';
+import type { EditSession } from '../../document/edit-session';
+import type { DraftKey } from '../../document/drafts';
+import { OrphanedDraft } from '../../document/orphaned-draft';
+import { useEditSession } from '../../document/use-edit-session';
 import { Icon } from '../../ui/icons';
-import { Trouble } from '../../ui/trouble';
+import { ErrorAlert } from '../../ui/error-alert';
 import { ConfigEditor } from './config-editor';
 import { MissingConfig } from './missing-config';
 
-const ConfigRules = lazy(() => import('./config-rules').then((loaded) => ({ default: loaded.ConfigRules })));
+const LazyGenerateSchema = lazy(() =>
+  import('./generate-schema').then((loaded) => ({ default: loaded.GenerateSchema })),
+);
 
 export function ConfigScreen() {
   const { projectId, key } = useParams({ from: '/projects/$projectId/configs/$key' });
   // The router reuses this component across configs. The React key resets its state.
-  return <OneConfig key={`${projectId} ${key}`} place={{ projectId, key }} />;
+  return <ConfigLoader key={`${projectId} ${key}`} draftKey={{ projectId, key }} />;
 }
 
-function OneConfig({ place }: { place: Place }) {
-  const { projectId, key } = place;
+function ConfigLoader({ draftKey }: { draftKey: DraftKey }) {
+  const { projectId, key } = draftKey;
   const { data, error, refetch } = useQuery(config(projectId, key));
   const isDeleted = hasCode(error, 'config-not-found');
-  const opening = useOpening(place, isDeleted ? undefined : data, (version) =>
-    queries.fetchQuery(revision(projectId, key, version)),
+  const session = useEditSession(draftKey, isDeleted ? undefined : data, (version) =>
+    queryClient.fetchQuery(revision(projectId, key, version)),
   );
-  const { editing, draft } = opening;
-  const [isMakingRules, setIsMakingRules] = useState(false);
-  const stranded = draft && <StrandedDraft draft={draft} onDiscard={opening.discardDraft} />;
-  if (data && editing) {
-    const editor = isMakingRules ? (
+  const { editing: editSession, draft } = session;
+  const [isGeneratingSchema, setIsGeneratingSchema] = useState(false);
+  const orphanedDraft = draft && <OrphanedDraft draft={draft} onDiscard={session.discardDraft} />;
+  if (data && editSession) {
+    const editor = isGeneratingSchema ? (
       <Suspense fallback={<Skeleton h={320} />}>
-        <ConfigRules current={data} editing={editing} onClose={() => setIsMakingRules(false)} />
+        <LazyGenerateSchema current={data} editSession={editSession} onClose={() => setIsGeneratingSchema(false)} />
       </Suspense>
     ) : (
-      <ConfigEditor current={data} editing={editing} onMakeRules={() => setIsMakingRules(true)} />
+      <ConfigEditor current={data} editSession={editSession} onGenerateSchema={() => setIsGeneratingSchema(true)} />
     );
     return (
-      <Deletable place={place} editing={editing} isDeleted={isDeleted}>
+      <DeletedGuard draftKey={draftKey} editSession={editSession} isDeleted={isDeleted}>
         {editor}
-      </Deletable>
+      </DeletedGuard>
     );
   }
-  if (isDeleted) return <MissingConfig place={place}>{stranded}</MissingConfig>;
-  if (!data && error) return <Trouble error={error} onRetry={() => void refetch()} />;
-  if (opening.error)
+  if (isDeleted) return <MissingConfig draftKey={draftKey}>{orphanedDraft}</MissingConfig>;
+  if (!data && error) return <ErrorAlert error={error} onRetry={() => void refetch()} />;
+  if (session.error)
     return (
       <>
-        <Trouble
+        <ErrorAlert
           title={`Cannot load version ${draft?.baseVersion}, which your draft is based on`}
-          error={opening.error}
-          onRetry={opening.retry}
+          error={session.error}
+          onRetry={session.retry}
         />
-        {stranded}
+        {orphanedDraft}
       </>
     );
   return <Skeleton h={320} />;
 }
 
-interface DeletableProps {
-  readonly place: Place;
-  readonly editing: ConfigEditing;
+interface DeletedGuardProps {
+  readonly draftKey: DraftKey;
+  readonly editSession: EditSession;
   readonly isDeleted: boolean;
   /** The editor. */
   readonly children: ReactNode;
 }
 
 /** Keeps the editor of a deleted config open only if there is a draft. Otherwise offers to restore the config. */
-function Deletable({ place, editing, isDeleted, children }: DeletableProps) {
-  useSubject(editing.document.view);
-  if (isDeleted && editing.changes()?.length === 0) return <MissingConfig place={place}>{null}</MissingConfig>;
+function DeletedGuard({ draftKey, editSession, isDeleted, children }: DeletedGuardProps) {
+  useSubject(editSession.document.view);
+  if (isDeleted && editSession.changes()?.length === 0)
+    return <MissingConfig draftKey={draftKey}>{null}</MissingConfig>;
   return (
     <>
       {isDeleted && (

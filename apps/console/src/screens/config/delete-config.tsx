@@ -1,26 +1,26 @@
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
-import type { ConfigEditing } from '../../document/config-editing';
-import { tellRefusal, shortTitle } from '../../publishing/asked';
-import { PublishWays } from '../../publishing/publish-ways';
+import type { EditSession } from '../../document/edit-session';
+import { notifyRejection, shortTitle } from '../../publishing/request-notices';
+import { PublishActions } from '../../publishing/publish-actions';
 import { DeletionDialog } from '../../shell/deletion-dialog';
-import { tellDone } from '../../ui/notices';
-import { createAgain, requestedAgain } from './publication';
+import { notifySuccess } from '../../ui/notices';
+import { recreateConfig, buildRestoreRequest } from './publication';
 
 interface DeleteConfigProps {
-  readonly current: Shapes['ConfigDto'];
-  readonly editing: ConfigEditing;
+  readonly current: ApiSchemas['ConfigDto'];
+  readonly editSession: EditSession;
 }
 
 /** Deletes a config, but only if it is still at the version that the user saw. */
-export function DeleteConfig({ current, editing }: DeleteConfigProps) {
+export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
   const { projectId, key, version } = current;
   const navigate = useNavigate();
-  const [isAsking, dialog] = useDisclosure();
+  const [isConfirming, dialog] = useDisclosure();
   const remove = useChange(
     (emergency: string | undefined, header) => {
       const query = { expectedVersion: version, ...(emergency && { emergency }) };
@@ -31,14 +31,14 @@ export function DeleteConfig({ current, editing }: DeleteConfigProps) {
       changes: [['project', projectId, 'configs']],
       isQuiet: true,
       onDone: () => {
-        editing.discard();
+        editSession.discard();
         void navigate({ to: '/projects/$projectId/configs', params: { projectId } });
         const undo = (): void =>
-          void createAgain(current).then(
-            () => tellDone(`Restored ${key}.`),
-            (error: unknown) => tellRefusal(error, () => requestedAgain(current)),
+          void recreateConfig(current).then(
+            () => notifySuccess(`Restored ${key}.`),
+            (error: unknown) => notifyRejection(error, () => buildRestoreRequest(current)),
           );
-        tellDone(`Deleted ${key}.`, { label: 'Undo delete', run: undo });
+        notifySuccess(`Deleted ${key}.`, { label: 'Undo delete', run: undo });
       },
     },
   );
@@ -47,14 +47,14 @@ export function DeleteConfig({ current, editing }: DeleteConfigProps) {
       <Button variant="default" onClick={dialog.open}>
         Delete
       </Button>
-      {isAsking && (
+      {isConfirming && (
         <DeletionDialog
           kind="config"
           path={`/v1/projects/${projectId}/configs/${key}`}
           name={key}
           onClose={dialog.close}
-          ways={(isConfirmed) => (
-            <PublishWays
+          footer={(isConfirmed) => (
+            <PublishActions
               projectId={projectId}
               label="Delete"
               color="red"
@@ -62,16 +62,16 @@ export function DeleteConfig({ current, editing }: DeleteConfigProps) {
               isPublishing={remove.isPending}
               error={remove.error}
               disabled={!isConfirmed}
-              wanted={() => ({
+              buildRequest={() => ({
                 title: shortTitle(`Delete ${key}`),
                 items: [{ projectId, key, operation: 'delete', expectedVersion: version }],
               })}
-              onAsked={dialog.close}
+              onRequested={dialog.close}
               onBack={dialog.close}
-              back="Cancel"
+              backLabel="Cancel"
             >
               {null}
-            </PublishWays>
+            </PublishActions>
           )}
         />
       )}

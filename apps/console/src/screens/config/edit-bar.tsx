@@ -2,20 +2,20 @@ import { ActionIcon, Button, Group, Tooltip } from '@mantine/core';
 import { useParams } from '@tanstack/react-router';
 import { useId } from 'react';
 import { useSubject } from '../../api/subject';
-import type { ConfigEditing } from '../../document/config-editing';
-import { EnvironmentSign } from '../../shell/environment-sign';
+import type { EditSession } from '../../document/edit-session';
+import { CurrentEnvironment } from '../../shell/current-environment';
 import { Icon } from '../../ui/icons';
-import { disabledAttributes } from '../../ui/use-decision';
+import { disabledAttributes } from '../../ui/use-deferred-action';
 import { goToNewerVersion } from './newer-version';
 import type { EditingState } from './use-editing';
-import { newerFirst } from './use-hindrance';
+import { newerVersionReason } from './use-disabled-reason';
 
 interface EditBarProps {
-  readonly editing: ConfigEditing;
+  readonly editSession: EditSession;
   readonly state: EditingState;
   readonly isReadOnly: boolean;
   /** Why publishing is currently disabled. */
-  readonly hindrance: string | undefined;
+  readonly disabledReason: string | undefined;
   /** Whether the review will open as soon as validation finishes. */
   readonly isWaiting: boolean;
   readonly onReview: () => void;
@@ -23,14 +23,22 @@ interface EditBarProps {
   readonly onError: () => void;
 }
 
-const countOf = (count: number, one: string): string => `${count} ${one}${count === 1 ? '' : 's'}`;
+const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Shows the number of changes and errors, and opens the review. */
-export function EditBar({ editing, state, isReadOnly, hindrance, isWaiting, onReview, onError }: EditBarProps) {
+export function EditBar({
+  editSession,
+  state,
+  isReadOnly,
+  disabledReason,
+  isWaiting,
+  onReview,
+  onError,
+}: EditBarProps) {
   const { projectId } = useParams({ from: '/projects/$projectId/configs/$key' });
-  const isKept = useSubject(editing.isKept);
+  const isDraftSaved = useSubject(editSession.isDraftSaved);
   const { view, changes, errors } = state;
-  const { undo, redo } = editing.document;
+  const { undo, redo } = editSession.document;
   const id = useId();
   if (isReadOnly)
     return (
@@ -40,7 +48,7 @@ export function EditBar({ editing, state, isReadOnly, hindrance, isWaiting, onRe
     );
   const isUnchanged = changes?.length === 0;
   // If there are no changes, the reason is shown in place of the change count.
-  const isTold = hindrance !== undefined && !isUnchanged;
+  const showsReason = disabledReason !== undefined && !isUnchanged;
   return (
     <div className="edit-bar">
       <Group gap={4} wrap="nowrap">
@@ -70,42 +78,42 @@ export function EditBar({ editing, state, isReadOnly, hindrance, isWaiting, onRe
         </Tooltip>
       </Group>
       <span role="status" className="edit-bar-state" id={`${id}-state`}>
-        {changes === undefined ? 'Invalid JSON' : isUnchanged ? hindrance : countOf(changes.length, 'change')}
+        {changes === undefined ? 'Invalid JSON' : isUnchanged ? disabledReason : pluralize(changes.length, 'change')}
         {errors.length > 0 && (
           <>
             {', '}
             <button type="button" className="link error" onClick={onError}>
-              {countOf(errors.length, 'error')}
+              {pluralize(errors.length, 'error')}
             </button>
           </>
         )}
-        {!isKept && ' · too large to save as a draft'}
+        {!isDraftSaved && ' · too large to save as a draft'}
       </span>
       {!isUnchanged && (
-        <Button variant="subtle" color="gray" onClick={() => editing.discard()}>
+        <Button variant="subtle" color="gray" onClick={() => editSession.discard()}>
           Discard
         </Button>
       )}
       <Group gap="sm" wrap="nowrap" ms="auto">
-        {isTold && (
+        {showsReason && (
           <span id={`${id}-why`} className="hint">
-            {hindrance === newerFirst ? (
+            {disabledReason === newerVersionReason ? (
               <button type="button" className="link" onClick={goToNewerVersion}>
-                {hindrance}
+                {disabledReason}
               </button>
             ) : (
-              hindrance
+              disabledReason
             )}
           </span>
         )}
-        <EnvironmentSign projectId={projectId} />
+        <CurrentEnvironment projectId={projectId} />
         <Tooltip label="Review the diff and publish (Ctrl+S)">
           <Button
             flex="none"
             onClick={onReview}
             loading={isWaiting}
-            {...disabledAttributes(hindrance !== undefined, state.isChecked)}
-            aria-describedby={`${id}-${isTold ? 'why' : 'state'}`}
+            {...disabledAttributes(disabledReason !== undefined, state.isValidated)}
+            aria-describedby={`${id}-${showsReason ? 'why' : 'state'}`}
           >
             Review
           </Button>

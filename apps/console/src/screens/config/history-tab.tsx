@@ -2,37 +2,40 @@ import { Button, Checkbox, Group, Stack } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { permissions, revision, revisions } from '../../api/queries';
-import type { ConfigEditing } from '../../document/config-editing';
-import { Difference } from '../../document/difference';
+import type { EditSession } from '../../document/edit-session';
+import { DiffView } from '../../document/diff-view';
 import { pretty } from '../../json/json-tree';
-import { Awaited } from '../../ui/awaited';
-import { ChangeList, isOtherSchema, SchemaChange, schemaOf, toFirstChanges } from '../../ui/change-list';
+import { QueryView } from '../../ui/query-view';
+import { ChangeList, isSchemaChanged, SchemaChange, schemaOf, toPreviewChanges } from '../../ui/change-list';
 import { TextLink } from '../../ui/links';
-import { More } from '../../ui/more';
+import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
-import { ClockTime } from '../../ui/when';
-import { Written } from '../../ui/written-text';
-import { BringBack } from './bring-back';
+import { ClockTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
+import { RollbackDialog } from './rollback-dialog';
 
-type Revision = Shapes['RevisionItemDto'];
-const done: Readonly<Record<Revision['operation'], string>> = {
-  ...{ create: 'created', update: 'changed', rollback: 'rolled back', delete: 'deleted' },
+type Revision = ApiSchemas['RevisionItemDto'];
+const operationLabels: Readonly<Record<Revision['operation'], string>> = {
+  create: 'created',
+  update: 'changed',
+  rollback: 'rolled back',
+  delete: 'deleted',
 };
 
 interface HistoryTabProps {
-  readonly current: Shapes['ConfigDto'];
-  readonly editing: ConfigEditing;
+  readonly current: ApiSchemas['ConfigDto'];
+  readonly editSession: EditSession;
 }
 
 /** Lists all versions, compares any two, and offers a rollback to each. */
-export function HistoryTab({ current, editing }: HistoryTabProps) {
+export function HistoryTab({ current, editSession }: HistoryTabProps) {
   const { projectId, key } = current;
   const { from, to } = useSearch({ from: '/projects/$projectId/configs/$key' });
   const navigate = useNavigate();
-  const [wanted, setWanted] = useState<number>();
-  const { data: may } = useQuery(permissions(projectId));
+  const [rollbackTarget, setRollbackTarget] = useState<number>();
+  const { data: access } = useQuery(permissions(projectId));
   const list = useInfiniteQuery(revisions(projectId, key));
   const chosen = [from, to].filter((version) => version !== undefined);
   const compare = (versions: readonly number[]): void => {
@@ -53,11 +56,11 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
   return (
     <Stack>
       {from !== undefined && to !== undefined ? (
-        <Compared projectId={projectId} configKey={key} versions={[from, to]} />
+        <VersionDiff projectId={projectId} configKey={key} versions={[from, to]} />
       ) : (
         <p>
           Select two versions to compare them.{' '}
-          {may?.permissions.includes('audit.read') && (
+          {access?.permissions.includes('audit.read') && (
             <TextLink
               to="/projects/$projectId/audit"
               params={{ projectId }}
@@ -70,8 +73,8 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
           )}
         </p>
       )}
-      <Awaited answer={list} height={240}>
-        {(found) => (
+      <QueryView answer={list} height={240}>
+        {(items) => (
           <table className="rows">
             <thead>
               <tr>
@@ -85,7 +88,7 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
               </tr>
             </thead>
             <tbody>
-              {found.map((each, place) => (
+              {items.map((each, index) => (
                 <tr key={each.version}>
                   <td className="col-narrow">
                     <Checkbox
@@ -96,7 +99,7 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
                     />
                   </td>
                   <td className="col-wide">
-                    <What revision={each} before={found[place + 1]} />
+                    <RevisionSummary revision={each} before={items[index + 1]} />
                   </td>
                   <td data-label="By">
                     <Person id={each.createdBy} name={each.createdByName} />
@@ -107,12 +110,12 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
                   <td className="col-narrow">
                     {each.version !== current.version &&
                       each.operation !== 'delete' &&
-                      may?.permissions.includes('config.update') && (
+                      access?.permissions.includes('config.update') && (
                         <Group gap="xs" justify="flex-end">
                           <Button
                             size="compact-sm"
                             variant="default"
-                            onClick={() => setWanted(each.version)}
+                            onClick={() => setRollbackTarget(each.version)}
                             aria-label={`Roll back to version ${each.version}`}
                           >
                             Roll back
@@ -125,62 +128,67 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
             </tbody>
           </table>
         )}
-      </Awaited>
-      <More {...list} />
-      {wanted !== undefined && (
-        <BringBack current={current} editing={editing} version={wanted} onClose={() => setWanted(undefined)} />
+      </QueryView>
+      <LoadMore {...list} />
+      {rollbackTarget !== undefined && (
+        <RollbackDialog
+          current={current}
+          editSession={editSession}
+          version={rollbackTarget}
+          onClose={() => setRollbackTarget(undefined)}
+        />
       )}
     </Stack>
   );
 }
 
 /** The operation, note and changes of a version. `before` is the previous version. */
-function What({ revision: each, before }: { revision: Revision; before: Revision | undefined }) {
-  const changes = toFirstChanges(each.changes ?? []);
+function RevisionSummary({ revision: each, before }: { revision: Revision; before: Revision | undefined }) {
+  const changes = toPreviewChanges(each.changes ?? []);
   const schemas = [before ? schemaOf(before) : null, schemaOf(each)] as const;
   return (
     <>
-      {each.targetVersion === null ? done[each.operation] : `rolled back to version ${each.targetVersion}`}
+      {each.targetVersion === null ? operationLabels[each.operation] : `rolled back to version ${each.targetVersion}`}
       {each.note && (
         <div className="aside">
-          <Written>{each.note}</Written>
+          <UserText>{each.note}</UserText>
         </div>
       )}
-      {(changes.length > 0 || isOtherSchema(...schemas)) && <ChangeList changes={changes} schemas={schemas} />}
+      {(changes.length > 0 || isSchemaChanged(...schemas)) && <ChangeList changes={changes} schemas={schemas} />}
       {each.hasMoreChanges && <span className="hint">and more changes</span>}
     </>
   );
 }
 
-interface ComparedProps {
+interface VersionDiffProps {
   readonly projectId: string;
   readonly configKey: string;
   readonly versions: readonly [older: number, newer: number];
 }
 
-function Compared({ projectId, configKey, versions: [older, newer] }: ComparedProps) {
+function VersionDiff({ projectId, configKey, versions: [older, newer] }: VersionDiffProps) {
   const before = useQuery(revision(projectId, configKey, older));
   const after = useQuery(revision(projectId, configKey, newer));
   return (
-    <Awaited answer={before}>
-      {(was) => (
-        <Awaited answer={after}>
-          {(is) => (
+    <QueryView answer={before}>
+      {(oldRevision) => (
+        <QueryView answer={after}>
+          {(newRevision) => (
             <>
-              {isOtherSchema(schemaOf(was), schemaOf(is)) && (
+              {isSchemaChanged(schemaOf(oldRevision), schemaOf(newRevision)) && (
                 <div className="changes">
-                  <SchemaChange before={schemaOf(was)} after={schemaOf(is)} />
+                  <SchemaChange before={schemaOf(oldRevision)} after={schemaOf(newRevision)} />
                 </div>
               )}
-              <Difference
-                before={pretty(was.content.text)}
-                after={pretty(is.content.text)}
+              <DiffView
+                before={pretty(oldRevision.content.text)}
+                after={pretty(newRevision.content.text)}
                 labels={[`Version ${older}`, `Version ${newer}`]}
               />
             </>
           )}
-        </Awaited>
+        </QueryView>
       )}
-    </Awaited>
+    </QueryView>
   );
 }

@@ -1,25 +1,27 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen, within } from '@testing-library/react';
-import { draw } from '../../../test/draw';
+import { renderPage } from '../../../test/render-page';
 import type { Merge } from '../../json/json-merge';
 import { applyMerge, merge } from '../../json/json-merge';
-import type { Placed } from '../../json/json-tree';
+import type { JsonNode } from '../../json/json-tree';
 import { parseJson } from '../../json/json-tree';
 import { MergeDialog } from './merge-dialog';
 
-const placed = (text: string): Placed => parseJson(text).root as Placed;
+const parse = (text: string): JsonNode => parseJson(text).root as JsonNode;
 
 describe('MergeDialog', () => {
   const theirs = '{"port": 82, "host": "theirs", "debug": false}';
   const outcome: Merge = merge({
-    base: placed('{"port": 80, "host": "base", "debug": false}'),
-    mine: placed('{"port": 81, "debug": true}'),
-    theirs: placed(theirs),
+    base: parse('{"port": 80, "host": "base", "debug": false}'),
+    mine: parse('{"port": 81, "debug": true}'),
+    theirs: parse(theirs),
   });
 
   it('shows each conflict, and merges once all are resolved', async () => {
     const decided = jest.fn<void, [ReadonlySet<string>]>();
-    const { user } = draw(<MergeDialog outcome={outcome} version={7} onClose={() => undefined} onDecided={decided} />);
+    const { user } = renderPage(
+      <MergeDialog outcome={outcome} version={7} onClose={() => undefined} onResolved={decided} />,
+    );
     const groups = screen.getAllByRole('radiogroup');
     expect(screen.getByRole('dialog').textContent).toMatch(
       /port.*Was 80.*Yours: 81.*Version 7: 82.*host.*Was "base".*Yours: removed.*Version 7: "theirs"/,
@@ -29,20 +31,20 @@ describe('MergeDialog', () => {
     expect(button).toHaveProperty('disabled', true);
     await user.click(within(groups[1] as HTMLElement).getByRole('radio', { name: /Version 7/ }));
     await user.click(button);
-    const [[takesMine] = [new Set<string>()]] = decided.mock.calls;
-    expect(JSON.parse(applyMerge(theirs, outcome, takesMine))).toEqual({ port: 81, host: 'theirs', debug: true });
+    const [[keepMine] = [new Set<string>()]] = decided.mock.calls;
+    expect(JSON.parse(applyMerge(theirs, outcome, keepMine))).toEqual({ port: 81, host: 'theirs', debug: true });
   });
 
   it('shows where two long strings differ', () => {
     const [base, mine, other] = ['{}', ...['mine', 'other'].map((end) => `{"url": "${'x'.repeat(500)}${end}"}`)].map(
-      placed,
-    ) as [Placed, Placed, Placed];
-    draw(
+      parse,
+    ) as [JsonNode, JsonNode, JsonNode];
+    renderPage(
       <MergeDialog
         outcome={merge({ base, mine, theirs: other })}
         version={7}
         onClose={jest.fn()}
-        onDecided={jest.fn()}
+        onResolved={jest.fn()}
       />,
     );
     expect(screen.getByRole('dialog').textContent).toMatch(/Yours: .*xmine".*Version 7: .*xother"/);
@@ -51,15 +53,15 @@ describe('MergeDialog', () => {
   it('shows a change list for values that are too long to compare by eye', () => {
     const hosts = Array.from({ length: 60 }, (_, n) => `host-${n}`);
     const [base, mine, other] = [hosts, hosts.with(40, 'mine'), hosts.with(50, 'other')].map((list) =>
-      placed(JSON.stringify({ hosts: list })),
-    ) as [Placed, Placed, Placed];
+      parse(JSON.stringify({ hosts: list })),
+    ) as [JsonNode, JsonNode, JsonNode];
     const props = {
       outcome: merge({ base, mine, theirs: other }),
       version: 7,
       onClose: jest.fn(),
-      onDecided: jest.fn(),
+      onResolved: jest.fn(),
     };
-    draw(<MergeDialog {...props} />);
+    renderPage(<MergeDialog {...props} />);
     const labels = screen
       .getAllByRole('radio')
       .map(({ id }) => document.querySelector(`label[for="${id}"]`)?.textContent);

@@ -3,20 +3,20 @@ import { useState } from 'react';
 import { changesBetween } from '../../json/json-changes';
 import type { Conflict, Merge } from '../../json/json-merge';
 import { parseJson } from '../../json/json-tree';
-import { sayingSecrets } from '../../json/secret-references';
-import { ChangeList, placeWithEntries, shortenSides } from '../../ui/change-list';
-import { Written } from '../../ui/written-text';
+import { formatSecretReferences } from '../../json/secret-references';
+import { ChangeList, formatChangePath, shortenSides } from '../../ui/change-list';
+import { UserText } from '../../ui/user-text';
 
 interface MergeDialogProps {
   readonly outcome: Merge;
   /** The version that the other user published. */
   readonly version: number;
   readonly onClose: () => void;
-  readonly onDecided: (takesMine: ReadonlySet<string>) => void;
+  readonly onResolved: (keepMine: ReadonlySet<string>) => void;
 }
 
 /** Longer values are too hard to compare by eye. */
-const longest = 300;
+const maxValueLength = 300;
 
 interface SideProps extends Pick<Conflict, 'base'> {
   /** Undefined if the value was removed. */
@@ -28,36 +28,41 @@ interface SideProps extends Pick<Conflict, 'base'> {
 /** Shows a short value in full, or the changes within a long one. */
 function Side({ base, value, other }: SideProps) {
   if (value === undefined) return 'removed';
-  const text = sayingSecrets(value);
+  const text = formatSecretReferences(value);
   const [before, after] = [base, value].map((json) => (json === undefined ? undefined : parseJson(json).root));
   const isStructure = /^[[{]/.test(value);
-  if (text.length > longest && isStructure && before && after)
+  if (text.length > maxValueLength && isStructure && before && after)
     return <ChangeList changes={changesBetween(before, after)} />;
-  return <Written isCode>{shortenSides(text, other && sayingSecrets(other), longest)[0]}</Written>;
+  return <UserText isCode>{shortenSides(text, other && formatSecretReferences(other), maxValueLength)[0]}</UserText>;
 }
 
-const isShort = (json: string): boolean => sayingSecrets(json).length <= longest;
+const isShort = (json: string): boolean => formatSecretReferences(json).length <= maxValueLength;
 
 /** Asks the user to resolve the values that both sides changed. */
-export function MergeDialog({ outcome: { own, conflicts }, version, onClose, onDecided }: MergeDialogProps) {
+export function MergeDialog({
+  outcome: { local: localChanges, conflicts },
+  version,
+  onClose,
+  onResolved,
+}: MergeDialogProps) {
   const [choices, setChoices] = useState<Readonly<Record<string, string>>>({});
-  const decide = (): void => {
-    onDecided(new Set(conflicts.map(({ pointer }) => pointer).filter((pointer) => choices[pointer] === 'mine')));
+  const resolve = (): void => {
+    onResolved(new Set(conflicts.map(({ pointer }) => pointer).filter((pointer) => choices[pointer] === 'mine')));
     onClose();
   };
-  const isDecided = conflicts.every(({ pointer }) => choices[pointer] !== undefined);
+  const isResolved = conflicts.every(({ pointer }) => choices[pointer] !== undefined);
   const choose = ({ pointer }: Conflict, choice: string): void => setChoices({ ...choices, [pointer]: choice });
   return (
     <Modal opened onClose={onClose} size="lg" title="Resolve conflicts">
       <Stack>
         <Text size="sm">
-          Choose which value to keep. {own.length > 0 && 'Your other changes are kept. '}You can review the diff before
-          you publish.
+          Choose which value to keep. {localChanges.length > 0 && 'Your other changes are kept. '}You can review the
+          diff before you publish.
         </Text>
         {conflicts.map((conflict) => (
           <Radio.Group
             key={conflict.pointer}
-            label={<Written>{placeWithEntries(conflict)}</Written>}
+            label={<UserText>{formatChangePath(conflict)}</UserText>}
             description={
               conflict.base === undefined
                 ? 'Was not set'
@@ -94,7 +99,7 @@ export function MergeDialog({ outcome: { own, conflicts }, version, onClose, onD
           <Button variant="default" onClick={onClose}>
             Not now
           </Button>
-          <Button onClick={decide} disabled={!isDecided}>
+          <Button onClick={resolve} disabled={!isResolved}>
             Merge
           </Button>
         </Group>

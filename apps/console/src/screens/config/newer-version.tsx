@@ -1,11 +1,11 @@
 import { Alert, Button, Group } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
-import type { Base, ConfigEditing, Published } from '../../document/config-editing';
-import { baseOf } from '../../document/config-editing';
+import type { Base, EditSession, Published } from '../../document/edit-session';
+import { baseOf } from '../../document/edit-session';
 import type { Merge } from '../../json/json-merge';
 import { Icon } from '../../ui/icons';
-import { tellDone } from '../../ui/notices';
+import { notifySuccess } from '../../ui/notices';
 import { MergeDialog } from './merge-dialog';
 import type { EditingState } from './use-editing';
 
@@ -15,22 +15,22 @@ export const goToNewerVersion = (): void => document.getElementById(mergeId)?.fo
 
 interface NewerVersionProps {
   readonly current: Published;
-  readonly editing: ConfigEditing;
+  readonly editSession: EditSession;
   readonly state: Pick<EditingState, 'base' | 'root'>;
   /** The author of the newer version. */
   readonly children: ReactNode;
 }
 
 /** Warns that another user has published a newer version. The draft is unchanged until the user merges. */
-export function NewerVersion({ current, editing, state, children }: NewerVersionProps) {
-  const [undecided, setUndecided] = useState<{ readonly theirs: Base; readonly outcome: Merge }>();
+export function NewerVersion({ current, editSession, state, children }: NewerVersionProps) {
+  const [pendingMerge, setPendingMerge] = useState<{ readonly theirs: Base; readonly outcome: Merge }>();
   const merge = (): void => {
     const theirs = baseOf(current);
-    const outcome = editing.compareWith(theirs);
+    const outcome = editSession.compareWith(theirs);
     if (!outcome) return;
-    if (outcome.conflicts.length > 0) return setUndecided({ theirs, outcome });
-    editing.mergeInto(theirs, outcome, new Set());
-    tellDone(`Merged your changes with version ${theirs.version}. There were no conflicts.`);
+    if (outcome.conflicts.length > 0) return setPendingMerge({ theirs, outcome });
+    editSession.mergeInto(theirs, outcome, new Set());
+    notifySuccess(`Merged your changes with version ${theirs.version}. There were no conflicts.`);
   };
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="alert" title={`Version ${current.version} was published`}>
@@ -48,12 +48,12 @@ export function NewerVersion({ current, editing, state, children }: NewerVersion
           Merge
         </Button>
       </Group>
-      {undecided && (
+      {pendingMerge && (
         <MergeDialog
-          outcome={undecided.outcome}
-          version={undecided.theirs.version}
-          onClose={() => setUndecided(undefined)}
-          onDecided={(takesMine) => editing.mergeInto(undecided.theirs, undecided.outcome, takesMine)}
+          outcome={pendingMerge.outcome}
+          version={pendingMerge.theirs.version}
+          onClose={() => setPendingMerge(undefined)}
+          onResolved={(keepMine) => editSession.mergeInto(pendingMerge.theirs, pendingMerge.outcome, keepMine)}
         />
       )}
     </Alert>

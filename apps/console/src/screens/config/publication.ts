@@ -1,16 +1,16 @@
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { persistently } from '../../api/persistent-write';
-import { config, permissions, queries } from '../../api/queries';
-import type { RequestDraft } from '../../api/requests';
-import type { Base } from '../../document/config-editing';
-import type { Place } from '../../document/drafts';
+import { retryWrite } from '../../api/retry-write';
+import { config, permissions, queryClient } from '../../api/queries';
+import type { RequestDraft } from '../../api/change-requests';
+import type { Base } from '../../document/edit-session';
+import type { DraftKey } from '../../document/drafts';
 import { JsonText } from '../../json/json-text';
-import { shortTitle } from '../../publishing/asked';
+import { shortTitle } from '../../publishing/request-notices';
 
-type Config = Shapes['ConfigDto'];
+type Config = ApiSchemas['ConfigDto'];
 /** A version that the user has seen. */
-export type Seen = Pick<Base, 'version' | 'text'>;
+export type SeenVersion = Pick<Base, 'version' | 'text'>;
 
 export interface Publication {
   readonly text: string;
@@ -22,8 +22,8 @@ export interface Publication {
 }
 
 /** Builds a change request for the same publication. */
-export const requestedText = (
-  { projectId, key }: Place,
+export const buildPublishRequest = (
+  { projectId, key }: DraftKey,
   expectedVersion: number,
   { text, note, schemaId }: Publication,
   title: string,
@@ -32,52 +32,56 @@ export const requestedText = (
   note: note || null,
   items: [
     {
-      ...{ projectId, key, operation: 'update', expectedVersion, content: new JsonText(text) },
+      projectId,
+      key,
+      operation: 'update',
+      expectedVersion,
+      content: new JsonText(text),
       ...(schemaId && { schemaId }),
     },
   ],
 });
 
 /** Puts a new version in the cache, so that all screens show it immediately. */
-function spread(written: Config): Config {
-  const { projectId, key } = written;
-  queries.setQueryData(config(projectId, key).queryKey, written);
+function cacheConfig(published: Config): Config {
+  const { projectId, key } = published;
+  queryClient.setQueryData(config(projectId, key).queryKey, published);
   for (const kind of ['configs', 'revisions'])
-    void queries.invalidateQueries({ queryKey: ['project', projectId, kind] });
-  return written;
+    void queryClient.invalidateQueries({ queryKey: ['project', projectId, kind] });
+  return published;
 }
 
 /** Publishes a new version, but only if the current version is still `expectedVersion`. */
 export async function publishText(
-  { projectId, key }: Place,
+  { projectId, key }: DraftKey,
   expectedVersion: number,
   { text, note, schemaId, emergency }: Publication,
-  onWaiting?: (why: string) => void,
+  onRetry?: (reason: string) => void,
 ): Promise<Config> {
-  const about = { ...(schemaId && { schemaId }), ...(note && { note }), ...(emergency && { emergency }) };
-  const body = { content: new JsonText(text), expectedVersion, ...about };
+  const optionalFields = { ...(schemaId && { schemaId }), ...(note && { note }), ...(emergency && { emergency }) };
+  const body = { content: new JsonText(text), expectedVersion, ...optionalFields };
   const write = (header: { readonly 'Idempotency-Key': string }) =>
     dataOf(api.PUT('/v1/projects/{projectId}/configs/{key}', { params: { path: { projectId, key }, header }, body }));
-  return spread(await persistently(write, onWaiting));
+  return cacheConfig(await retryWrite(write, onRetry));
 }
 
-const asInVersion = (version: number): string => `Restored from version ${version}`;
+const restoreNote = (version: number): string => `Restored from version ${version}`;
 
 /** Republishes an earlier version. For administrators this includes its schema; for editors, only the values. */
-export async function bringBack(
-  present: Config,
-  { version, text }: Seen,
+export async function rollBack(
+  current: Config,
+  { version, text }: SeenVersion,
   note: string,
   emergency?: string,
 ): Promise<Config> {
-  const { projectId, key, version: expectedVersion } = present;
-  const may = await queries.fetchQuery(permissions(projectId));
-  if (!may.permissions.includes('config.rollback'))
-    return publishText(present, expectedVersion, { text, note: note || asInVersion(version), emergency });
-  const about = { ...(note && { note }), ...(emergency && { emergency }) };
-  const body = { targetVersion: version, expectedVersion, withSchema: true, ...about };
-  return spread(
-    await persistently((header) =>
+  const { projectId, key, version: expectedVersion } = current;
+  const access = await queryClient.fetchQuery(permissions(projectId));
+  if (!access.permissions.includes('config.rollback'))
+    return publishText(current, expectedVersion, { text, note: note || restoreNote(version), emergency });
+  const optionalFields = { ...(note && { note }), ...(emergency && { emergency }) };
+  const body = { targetVersion: version, expectedVersion, withSchema: true, ...optionalFields };
+  return cacheConfig(
+    await retryWrite((header) =>
       dataOf(
         api.POST('/v1/projects/{projectId}/configs/{key}/rollback', {
           params: { path: { projectId, key }, header },
@@ -90,16 +94,16 @@ export async function bringBack(
 
 type Deleted = Pick<Config, 'projectId' | 'key' | 'schemaId' | 'version' | 'content'>;
 
-export const requestedAgain = ({ projectId, key, schemaId, version, content }: Deleted): RequestDraft => ({
+export const buildRestoreRequest = ({ projectId, key, schemaId, version, content }: Deleted): RequestDraft => ({
   title: shortTitle(`Restore ${key}`),
-  note: asInVersion(version),
+  note: restoreNote(version),
   items: [{ projectId, key, operation: 'create', schemaId, content: new JsonText(content.text) }],
 });
 
 /** Recreates a deleted config with its last content. Its history continues. */
-export async function createAgain({ projectId, key, schemaId, version, content }: Deleted): Promise<Config> {
-  const body = { key, schemaId, content: new JsonText(content.text), note: asInVersion(version) };
+export async function recreateConfig({ projectId, key, schemaId, version, content }: Deleted): Promise<Config> {
+  const body = { key, schemaId, content: new JsonText(content.text), note: restoreNote(version) };
   const write = (header: { readonly 'Idempotency-Key': string }) =>
     dataOf(api.POST('/v1/projects/{projectId}/configs', { params: { path: { projectId }, header }, body }));
-  return spread(await persistently(write));
+  return cacheConfig(await retryWrite(write));
 }

@@ -1,26 +1,26 @@
 import { CloseButton } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { Subject, useSubject } from '../../api/subject';
-import type { ConfigEditing } from '../../document/config-editing';
-import { baseOf } from '../../document/config-editing';
-import type { Place } from '../../document/drafts';
-import { tellRefusal } from '../../publishing/asked';
+import type { EditSession } from '../../document/edit-session';
+import { baseOf } from '../../document/edit-session';
+import type { DraftKey } from '../../document/drafts';
+import { notifyRejection } from '../../publishing/request-notices';
 import type { Project } from '../../shell/family';
 import { useFamily } from '../../shell/family';
 import { PublishButton } from '../../shell/publish-button';
 import { environmentOf } from '../../ui/environment';
-import { Arrival } from './arrival';
+import { RolloutStatus } from './rollout-status';
 import { PromoteConfig } from './promote-config';
-import type { Seen } from './publication';
-import { bringBack, requestedText } from './publication';
+import type { SeenVersion } from './publication';
+import { rollBack, buildPublishRequest } from './publication';
 
 interface Publication {
-  readonly written: Shapes['ConfigDto'];
+  readonly written: ApiSchemas['ConfigDto'];
   /** The version that an undo rolls back to. */
-  readonly before: Seen;
+  readonly before: SeenVersion;
   /** The version that was rolled back to, if this was an undo. */
-  readonly broughtBack?: number | undefined;
+  readonly rolledBackTo?: number | undefined;
   /** The environments that it was promoted to from this notice. */
   readonly promotedTo?: readonly string[];
 }
@@ -29,38 +29,38 @@ interface Publication {
  * The last publication of each config in this tab, so that it can still be undone when the user returns to the config.
  */
 const publications = new Subject<ReadonlyMap<string, Publication>>(new Map());
-const nameOf = ({ projectId, key }: Place): string => `${projectId} ${key}`;
+const idOf = ({ projectId, key }: DraftKey): string => `${projectId} ${key}`;
 
-export const tellPublished = (written: Publication['written'], before: Seen, broughtBack?: number): void =>
-  publications.set(new Map(publications.get()).set(nameOf(written), { written, before, broughtBack }));
+export const notifyPublished = (written: Publication['written'], before: SeenVersion, rolledBackTo?: number): void =>
+  publications.set(new Map(publications.get()).set(idOf(written), { written, before, rolledBackTo }));
 
-function close(place: Place): void {
+function close(draftKey: DraftKey): void {
   const others = new Map(publications.get());
-  others.delete(nameOf(place));
+  others.delete(idOf(draftKey));
   publications.set(others);
 }
 
 interface PublishedVersionProps {
-  readonly current: Shapes['ConfigDto'];
-  readonly editing: ConfigEditing;
+  readonly current: ApiSchemas['ConfigDto'];
+  readonly editSession: EditSession;
 }
 
 /** Confirms a publication and shows its rollout. Offers an undo while it is still the latest version. */
-export function PublishedVersion({ current, editing }: PublishedVersionProps) {
-  const publication = useSubject(publications).get(nameOf(current));
+export function PublishedVersion({ current, editSession }: PublishedVersionProps) {
+  const publication = useSubject(publications).get(idOf(current));
   const undo = useMutation({
-    mutationFn: ({ written, before }: Publication) => bringBack(written, before, ''),
+    mutationFn: ({ written, before }: Publication) => rollBack(written, before, ''),
     onSuccess: (next, { written, before }) => {
       const theirs = baseOf(next);
-      const outcome = editing.compareWith(theirs);
+      const outcome = editSession.compareWith(theirs);
       // Merge any edits made in the meantime, unless they conflict.
-      if (outcome?.conflicts.length === 0) editing.mergeInto(theirs, outcome, new Set());
-      tellPublished(next, baseOf(written), before.version);
+      if (outcome?.conflicts.length === 0) editSession.mergeInto(theirs, outcome, new Set());
+      notifyPublished(next, baseOf(written), before.version);
     },
     onError: (error, { written, before }) =>
-      tellRefusal(error, () => {
+      notifyRejection(error, () => {
         const { key, version } = written;
-        return requestedText(
+        return buildPublishRequest(
           written,
           version,
           { text: before.text, note: '' },
@@ -70,12 +70,12 @@ export function PublishedVersion({ current, editing }: PublishedVersionProps) {
   });
   const isNewest = publication?.written.version === current.version;
   const family = useFamily(current.projectId);
-  const isBase = family?.isDivided === true && family.here.parentId === null;
+  const isBase = family?.hasEnvironments === true && family.current.parentId === null;
   const { promotedTo = [] } = publication ?? {};
-  const notePromotion = ({ environment }: Project): void => {
+  const recordPromotion = ({ environment }: Project): void => {
     if (!publication || !environment) return;
     const next = { ...publication, promotedTo: [...promotedTo, environment] };
-    publications.set(new Map(publications.get()).set(nameOf(current), next));
+    publications.set(new Map(publications.get()).set(idOf(current), next));
   };
   return (
     <div className="published" role="status">
@@ -83,14 +83,14 @@ export function PublishedVersion({ current, editing }: PublishedVersionProps) {
         <>
           <span>
             Version {current.version} published
-            {family?.isDivided && ` in ${environmentOf(family.here)}`}
-            {publication.broughtBack !== undefined && `: rolled back to version ${publication.broughtBack}`}.{' '}
+            {family?.hasEnvironments && ` in ${environmentOf(family.current)}`}
+            {publication.rolledBackTo !== undefined && `: rolled back to version ${publication.rolledBackTo}`}.{' '}
             {isBase &&
               `${promotedTo.length > 0 ? `Promoted to ${promotedTo.join(' and ')}` : 'Not promoted to any environment yet'}. `}
-            <Arrival projectId={current.projectId} index={publication.written.modIndex} />
+            <RolloutStatus projectId={current.projectId} index={publication.written.modIndex} />
           </span>
           {isBase && (
-            <PromoteConfig projectId={current.projectId} configKey={current.key} onPromoted={notePromotion} isSmall />
+            <PromoteConfig projectId={current.projectId} configKey={current.key} onPromoted={recordPromotion} isSmall />
           )}
           <PublishButton
             projectId={current.projectId}
@@ -100,7 +100,7 @@ export function PublishedVersion({ current, editing }: PublishedVersionProps) {
             loading={undo.isPending}
           >
             Undo version {current.version}
-            {family?.isDivided && ` in ${environmentOf(family.here)}`}
+            {family?.hasEnvironments && ` in ${environmentOf(family.current)}`}
           </PublishButton>
           <CloseButton aria-label="Dismiss" onClick={() => close(current)} />
         </>

@@ -2,46 +2,46 @@ import { Modal, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { KeyboardEvent } from 'react';
 import { useRef, useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { schema } from '../../api/queries';
-import type { ConfigEditing } from '../../document/config-editing';
-import { Difference } from '../../document/difference';
+import type { EditSession } from '../../document/edit-session';
+import { DiffView } from '../../document/diff-view';
 import type { Change } from '../../json/json-changes';
-import { PublishWays } from '../../publishing/publish-ways';
-import { ReplacedTexts } from '../../secrets/replaced-texts';
-import { ChangeList, placeWithEntries, schemaOf } from '../../ui/change-list';
+import { PublishActions } from '../../publishing/publish-actions';
+import { PlaintextWarning } from '../../secrets/plaintext-warning';
+import { ChangeList, formatChangePath, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
-import { requestedText } from './publication';
+import { buildPublishRequest } from './publication';
 import { usePublish } from './use-publish';
 
 interface ReviewDialogProps {
-  readonly current: Shapes['ConfigDto'];
-  readonly editing: ConfigEditing;
+  readonly current: ApiSchemas['ConfigDto'];
+  readonly editSession: EditSession;
   readonly onClose: () => void;
 }
 
-const mostPlaces = 3;
+const maxPaths = 3;
 
 /** For example, `checkout: pool › max, port`. */
 function titleOf(key: string, changes: readonly Change[]): string {
-  const places = changes.slice(0, mostPlaces).map(placeWithEntries);
-  const more = changes.length - places.length;
-  return `${key}: ${places.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  const paths = changes.slice(0, maxPaths).map(formatChangePath);
+  const more = changes.length - paths.length;
+  return `${key}: ${paths.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
 /** Shows the diff, asks for a reason, and publishes. */
-export function ReviewDialog({ current, editing, onClose }: ReviewDialogProps) {
-  const { data: rules } = useQuery(schema(current.schemaId));
+export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProps) {
+  const { data: latestSchema } = useQuery(schema(current.schemaId));
   const before = schemaOf(current);
   const [note, setNote] = useState('');
   // Captured once, so that exactly what the user saw is published.
   const [{ text, base, changes }] = useState(() => ({
-    text: editing.document.text,
-    base: editing.base.get(),
-    changes: editing.changes() ?? [],
+    text: editSession.document.text,
+    base: editSession.base.get(),
+    changes: editSession.changes() ?? [],
   }));
-  const { publish, waitsFor } = usePublish(current, editing, onClose);
+  const { publish, waitsFor: retryReason } = usePublish(current, editSession, onClose);
   const button = useRef<HTMLButtonElement>(null);
   const isConflict = hasCode(publish.error, 'version-conflict');
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -52,12 +52,15 @@ export function ReviewDialog({ current, editing, onClose }: ReviewDialogProps) {
   return (
     <Modal opened onClose={onClose} size="xl" title={`Publish ${current.key}`} onKeyDown={onKeyDown}>
       <Stack>
-        <ChangeList changes={changes} schemas={rules && [before, { ...before, version: rules.version }]} />
-        <Difference before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
-        <ReplacedTexts changes={changes} />
-        <NoteInput value={note} onChange={setNote} isFirst />
-        {waitsFor && <Text role="status">{waitsFor} Retrying…</Text>}
-        <PublishWays
+        <ChangeList
+          changes={changes}
+          schemas={latestSchema && [before, { ...before, version: latestSchema.version }]}
+        />
+        <DiffView before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
+        <PlaintextWarning changes={changes} />
+        <NoteInput value={note} onChange={setNote} autoFocus />
+        {retryReason && <Text role="status">{retryReason} Retrying…</Text>}
+        <PublishActions
           projectId={current.projectId}
           label="Publish"
           ref={button}
@@ -70,10 +73,10 @@ export function ReviewDialog({ current, editing, onClose }: ReviewDialogProps) {
               : publish.error
           }
           disabled={isConflict}
-          wanted={() => requestedText(current, base.version, { text, note }, titleOf(current.key, changes))}
-          onAsked={() => {
+          buildRequest={() => buildPublishRequest(current, base.version, { text, note }, titleOf(current.key, changes))}
+          onRequested={() => {
             // The draft now lives in the change request, where it can still be edited.
-            editing.discard();
+            editSession.discard();
             onClose();
           }}
           onBack={onClose}

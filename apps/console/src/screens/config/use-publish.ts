@@ -1,29 +1,29 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { config, queries } from '../../api/queries';
-import type { ConfigEditing } from '../../document/config-editing';
-import { baseOf } from '../../document/config-editing';
+import { config, queryClient } from '../../api/queries';
+import type { EditSession } from '../../document/edit-session';
+import { baseOf } from '../../document/edit-session';
 import type { Publication } from './publication';
 import { publishText } from './publication';
-import { tellPublished } from './published-version';
+import { notifyPublished } from './published-version';
 
 /** Publishes the draft. While the write is being retried, `retryReason` says why. */
-export function usePublish({ projectId, key }: Shapes['ConfigDto'], editing: ConfigEditing, onDone: () => void) {
-  const [waitsFor, setWaitsFor] = useState<string>();
+export function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: EditSession, onDone: () => void) {
+  const [retryReason, setRetryReason] = useState<string>();
   const publish = useMutation({
     mutationFn: (publication: Publication) =>
-      publishText({ projectId, key }, editing.base.get().version, publication, setWaitsFor),
-    onSettled: () => setWaitsFor(undefined),
-    onSuccess: (written) => {
-      const before = editing.base.get();
-      editing.published(baseOf(written));
+      publishText({ projectId, key }, editSession.base.get().version, publication, setRetryReason),
+    onSettled: () => setRetryReason(undefined),
+    onSuccess: (published) => {
+      const before = editSession.base.get();
+      editSession.markPublished(baseOf(published));
       onDone();
-      tellPublished(written, before);
+      notifyPublished(published, before);
     },
     // Another user published first. Fetch their version, so that the page can offer a merge.
-    onError: (error) => hasCode(error, 'version-conflict') && queries.invalidateQueries(config(projectId, key)),
+    onError: (error) => hasCode(error, 'version-conflict') && queryClient.invalidateQueries(config(projectId, key)),
   });
-  return { publish, waitsFor };
+  return { publish, waitsFor: retryReason };
 }

@@ -1,16 +1,16 @@
 import { useQuery } from '@tanstack/react-query';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { instances } from '../../api/queries';
-import { Awaited } from '../../ui/awaited';
+import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
-import { When } from '../../ui/when';
-import { Written } from '../../ui/written-text';
+import { RelativeTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
 
 /** Lists the connected instances, and whether each has applied this version. */
-export function UsedByTab({ current }: { current: Shapes['ConfigDto'] }) {
-  const answer = useQuery({ ...instances(current.projectId), refetchInterval: 3_000 });
+export function UsedByTab({ current }: { current: ApiSchemas['ConfigDto'] }) {
+  const query = useQuery({ ...instances(current.projectId), refetchInterval: 3_000 });
   return (
-    <Awaited answer={answer}>
+    <QueryView answer={query}>
       {({ items, unreachableNodes }) =>
         items.length === 0 ? (
           <Empty icon="cluster" title="No services connected">
@@ -35,10 +35,10 @@ export function UsedByTab({ current }: { current: Shapes['ConfigDto'] }) {
                 {items.map(({ app, instance, appliedIndex, lost, refused, connectedSince, node }) => (
                   <tr key={`${app} ${instance} ${node}`}>
                     <td>
-                      <Written>{app}</Written>
+                      <UserText>{app}</UserText>
                     </td>
                     <td>
-                      <Written isCode>{instance}</Written>
+                      <UserText isCode>{instance}</UserText>
                     </td>
                     <td className="col-narrow">
                       {lost
@@ -50,7 +50,7 @@ export function UsedByTab({ current }: { current: Shapes['ConfigDto'] }) {
                             : 'pending'}
                     </td>
                     <td className="col-narrow" data-label="Connected">
-                      <When time={connectedSince} />
+                      <RelativeTime time={connectedSince} />
                     </td>
                   </tr>
                 ))}
@@ -59,6 +59,6 @@ export function UsedByTab({ current }: { current: Shapes['ConfigDto'] }) {
           </>
         )
       }
-    </Awaited>
+    </QueryView>
   );
 }

@@ -1,14 +1,14 @@
 import { memo } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { useDrafts } from '../../document/drafts';
-import { Brief } from '../../ui/brief';
+import { ClampedText } from '../../ui/clamped-text';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
-import { When } from '../../ui/when';
+import { RelativeTime } from '../../ui/relative-time';
 
 interface ConfigRowsProps {
   readonly projectId: string;
-  readonly configs: readonly Shapes['ConfigItemDto'][];
+  readonly configs: readonly ApiSchemas['ConfigItemDto'][];
 }
 
 export function ConfigRows({ projectId, configs }: ConfigRowsProps) {
@@ -34,7 +34,7 @@ export function ConfigRows({ projectId, configs }: ConfigRowsProps) {
 }
 
 interface ConfigRowProps {
-  readonly config: Shapes['ConfigItemDto'];
+  readonly config: ApiSchemas['ConfigItemDto'];
   readonly isEdited: boolean;
 }
 
@@ -45,11 +45,11 @@ const ConfigRow = memo(({ config, isEdited }: ConfigRowProps) => {
     <tr>
       <td className="row-link">
         <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
-          <Brief text={key} isCode />
+          <ClampedText text={key} isCode />
         </TextLink>
         {isEdited && <span className="mark">unpublished draft</span>}
       </td>
-      <td className="col-optional">{schemaName !== null && <Brief text={schemaName} />}</td>
+      <td className="col-optional">{schemaName !== null && <ClampedText text={schemaName} />}</td>
       <td className="col-narrow" data-label="Version">
         {version}
       </td>
@@ -57,7 +57,7 @@ const ConfigRow = memo(({ config, isEdited }: ConfigRowProps) => {
         <Person id={updatedBy} name={updatedByName} />
       </td>
       <td className="col-narrow">
-        <When time={updatedAt} />
+        <RelativeTime time={updatedAt} />
       </td>
     </tr>
   );

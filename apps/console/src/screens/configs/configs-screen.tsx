@@ -1,14 +1,14 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { configs, permissions, project } from '../../api/queries';
-import { Awaited } from '../../ui/awaited';
+import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
 import { Icon } from '../../ui/icons';
 import { ButtonLink } from '../../ui/links';
-import { More } from '../../ui/more';
+import { LoadMore } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
-import { Written } from '../../ui/written-text';
+import { UserText } from '../../ui/user-text';
 import { ConfigRows } from './config-rows';
 import { DeletedConfigs } from './deleted-configs';
 
@@ -18,13 +18,13 @@ const filterOf = (text: string) => (text.endsWith('*') ? { prefix: text.slice(0,
 export function ConfigsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/configs' });
   const search = useSearch({ from: '/projects/$projectId/configs' });
-  const { data: own } = useQuery(project(projectId));
-  const { data: may } = useQuery(permissions(projectId));
+  const { data: currentProject } = useQuery(project(projectId));
+  const { data: access } = useQuery(permissions(projectId));
   const list = useInfiniteQuery(configs(projectId, search));
   const count = list.data?.length;
   const navigate = useNavigate();
   const isFiltered = Boolean(search.q || search.prefix) || list.isPlaceholderData;
-  const create = may?.permissions.includes('config.create') && (
+  const create = access?.permissions.includes('config.create') && (
     <ButtonLink to="/projects/$projectId/new-config" params={{ projectId }} leftSection={<Icon name="add" />}>
       Create config
     </ButtonLink>
@@ -32,10 +32,10 @@ export function ConfigsScreen() {
   return (
     <Screen
       title="Configs"
-      about={
-        own?.description && (
+      subtitle={
+        currentProject?.description && (
           <span className="aside">
-            <Written>{own.description}</Written>
+            <UserText>{currentProject.description}</UserText>
           </span>
         )
       }
@@ -56,13 +56,13 @@ export function ConfigsScreen() {
           }
         />
       )}
-      <Awaited answer={list} height={240}>
-        {(found) =>
-          found.length === 0 ? (
+      <QueryView answer={list} height={240}>
+        {(items) =>
+          items.length === 0 ? (
             <Empty icon="configs" title={isFiltered ? 'No matching configs' : 'No configs yet'}>
               {isFiltered ? (
                 'Try different search terms, or a key prefix such as app.*'
-              ) : own?.environment ? (
+              ) : currentProject?.environment ? (
                 <>
                   <p>An environment gets its configs when you promote them from the base project.</p>
                   <ButtonLink to="/projects/$projectId/environments" params={{ projectId }} variant="default">
@@ -80,11 +80,11 @@ export function ConfigsScreen() {
               )}
             </Empty>
           ) : (
-            <ConfigRows projectId={projectId} configs={found} />
+            <ConfigRows projectId={projectId} configs={items} />
           )
         }
-      </Awaited>
-      <More {...list} />
+      </QueryView>
+      <LoadMore {...list} />
       {count !== undefined && !list.hasNextPage && <DeletedConfigs key={projectId} projectId={projectId} />}
     </Screen>
   );

@@ -2,12 +2,12 @@ import { Button, Stack, Title } from '@mantine/core';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { deletedConfigs } from '../../api/deletion';
-import { Awaited } from '../../ui/awaited';
-import { Brief } from '../../ui/brief';
+import { QueryView } from '../../ui/query-view';
+import { ClampedText } from '../../ui/clamped-text';
 import { TextLink } from '../../ui/links';
-import { More } from '../../ui/more';
+import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
-import { When } from '../../ui/when';
+import { RelativeTime } from '../../ui/relative-time';
 
 interface DeletedConfigsProps {
   readonly projectId: string;
@@ -28,9 +28,9 @@ export function DeletedConfigs({ projectId }: DeletedConfigsProps) {
   return (
     <Stack gap="xs">
       <Title order={2}>Deleted</Title>
-      <Awaited answer={list} height={80}>
-        {(found) =>
-          found.length === 0 ? (
+      <QueryView answer={list} height={80}>
+        {(items) =>
+          items.length === 0 ? (
             <p className="aside">No deleted configs.</p>
           ) : (
             <table className="rows">
@@ -42,18 +42,18 @@ export function DeletedConfigs({ projectId }: DeletedConfigsProps) {
                 </tr>
               </thead>
               <tbody>
-                {found.map(({ key, deletedAt, deletedBy = null, deletedByName = null }) => (
+                {items.map(({ key, deletedAt, deletedBy = null, deletedByName = null }) => (
                   <tr key={key}>
                     <td>
                       <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
-                        <Brief text={key} isCode />
+                        <ClampedText text={key} isCode />
                       </TextLink>
                     </td>
                     <td data-label="Deleted by">
                       <Person id={deletedBy} name={deletedByName} />
                     </td>
                     <td className="col-narrow" data-label="Deleted">
-                      {deletedAt && <When time={deletedAt} />}
+                      {deletedAt && <RelativeTime time={deletedAt} />}
                     </td>
                   </tr>
                 ))}
@@ -61,8 +61,8 @@ export function DeletedConfigs({ projectId }: DeletedConfigsProps) {
             </table>
           )
         }
-      </Awaited>
-      <More {...list} />
+      </QueryView>
+      <LoadMore {...list} />
     </Stack>
   );
 }

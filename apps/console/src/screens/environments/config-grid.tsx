@@ -1,37 +1,37 @@
 import { shorten } from '@config-guardian/values';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { memo } from 'react';
-import { sayingSecrets } from '../../json/secret-references';
+import { formatSecretReferences } from '../../json/secret-references';
 import type { Project } from '../../shell/family';
-import { Awaited } from '../../ui/awaited';
-import { Brief } from '../../ui/brief';
-import { placeOf } from '../../ui/change-list';
+import { QueryView } from '../../ui/query-view';
+import { ClampedText } from '../../ui/clamped-text';
+import { formatPointer } from '../../ui/change-list';
 import { EnvironmentBadge, environmentOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
 import { unlistedOverrides } from '../../ui/unlisted-overrides';
-import { More } from '../../ui/more';
-import { withMarks, Written } from '../../ui/written-text';
-import type { ComparedConfig, ConfigThere, OwnValue } from './compared-configs';
+import { LoadMore } from '../../ui/load-more';
+import { revealBidiControls, UserText } from '../../ui/user-text';
+import type { GridRow, EnvironmentConfig, Override } from './compared-configs';
 import { comparedConfigs } from './compared-configs';
 
 interface ConfigGridProps {
   /** The current project or environment. The grid is refetched when its configs change. */
-  readonly here: string;
+  readonly currentProjectId: string;
   readonly parent: Project;
   readonly environments: readonly Project[];
 }
 
 /** One row per config and one column per environment. */
-export function ConfigGrid({ here, parent, environments }: ConfigGridProps) {
+export function ConfigGrid({ currentProjectId, parent, environments }: ConfigGridProps) {
   const list = useInfiniteQuery(
     comparedConfigs(
-      here,
+      currentProjectId,
       parent.id,
       environments.map(({ id }) => id),
     ),
   );
   return (
-    <Awaited answer={list} height={240}>
+    <QueryView answer={list} height={240}>
       {(configs) =>
         configs.length === 0 ? (
           <p>The project has no configs yet.</p>
@@ -53,27 +53,27 @@ export function ConfigGrid({ here, parent, environments }: ConfigGridProps) {
               </thead>
               <tbody>
                 {configs.map((config) => (
-                  <Line key={config.key} config={config} parent={parent} environments={environments} />
+                  <Row key={config.key} config={config} parent={parent} environments={environments} />
                 ))}
               </tbody>
             </table>
-            <More {...list} />
+            <LoadMore {...list} />
           </div>
         )
       }
-    </Awaited>
+    </QueryView>
   );
 }
 
-interface LineProps extends Omit<ConfigGridProps, 'here'> {
-  readonly config: ComparedConfig;
+interface RowProps extends Omit<ConfigGridProps, 'currentProjectId'> {
+  readonly config: GridRow;
 }
 
 /** Memoized, so that existing rows do not re-render when more are loaded. */
-const Line = memo(({ config: { key, version, there }, parent, environments }: LineProps) => (
+const Row = memo(({ config: { key, version, environments: environmentConfig }, parent, environments }: RowProps) => (
   <tr>
     <td>
-      <Brief text={key} isCode />
+      <ClampedText text={key} isCode />
     </td>
     <td data-label={environmentOf(parent)}>
       {version === null ? (
@@ -84,27 +84,27 @@ const Line = memo(({ config: { key, version, there }, parent, environments }: Li
         </TextLink>
       )}
     </td>
-    {environments.map(({ id, environment }, place) => (
-      <td key={id} data-label={withMarks(environment ?? '')}>
-        <Cell projectId={id} configKey={key} there={there[place] ?? null} />
+    {environments.map(({ id, environment }, index) => (
+      <td key={id} data-label={revealBidiControls(environment ?? '')}>
+        <Cell projectId={id} configKey={key} environmentConfig={environmentConfig[index] ?? null} />
       </td>
     ))}
   </tr>
 ));
 
 /** A cell has room for only a few overrides. The config screen shows them all. */
-const shownValues = 2;
-const mostLetters = 40;
+const maxOverrides = 2;
+const maxValueLength = 40;
 
 interface CellProps {
   readonly projectId: string;
   readonly configKey: string;
-  readonly there: ConfigThere | null;
+  readonly environmentConfig: EnvironmentConfig | null;
 }
 
-function Cell({ projectId, configKey: key, there }: CellProps) {
-  if (!there) return <span className="missing">missing</span>;
-  const { version, differs, isOlder, own, combined } = there;
+function Cell({ projectId, configKey: key, environmentConfig }: CellProps) {
+  if (!environmentConfig) return <span className="missing">missing</span>;
+  const { version, differs, isOlder: isBehind, overrides, combined } = environmentConfig;
   return (
     <>
       <TextLink
@@ -116,25 +116,27 @@ function Cell({ projectId, configKey: key, there }: CellProps) {
         version {version}
       </TextLink>{' '}
       {!differs && <span className="mark">same as base</span>}
-      {differs && isOlder && <span className="tag">behind base</span>}
-      {own.length > 0 &&
-        (combined ? <span className="aside">{unlistedOverrides(combined)}</span> : <OwnValues own={own} />)}
+      {differs && isBehind && <span className="tag">behind base</span>}
+      {overrides.length > 0 &&
+        (combined ? <span className="aside">{unlistedOverrides(combined)}</span> : <Overrides overrides={overrides} />)}
     </>
   );
 }
 
 /** The environment's overrides, which promotions do not change. */
-function OwnValues({ own }: { own: readonly OwnValue[] }) {
-  const shown = own.slice(0, shownValues);
+function Overrides({ overrides }: { overrides: readonly Override[] }) {
+  const shown = overrides.slice(0, maxOverrides);
   return (
-    <span className="aside" title={own.map(({ pointer }) => placeOf(pointer)).join('\n')}>
-      {own.length} {own.length === 1 ? 'override' : 'overrides'}:{' '}
-      <Written isCode>
+    <span className="aside" title={overrides.map(({ pointer }) => formatPointer(pointer)).join('\n')}>
+      {overrides.length} {overrides.length === 1 ? 'override' : 'overrides'}:{' '}
+      <UserText isCode>
         {shown
-          .map(({ pointer, text = '' }) => `${placeOf(pointer)} ${shorten(sayingSecrets(text), mostLetters)}`.trim())
+          .map(({ pointer, text = '' }) =>
+            `${formatPointer(pointer)} ${shorten(formatSecretReferences(text), maxValueLength)}`.trim(),
+          )
           .join(', ')}
-      </Written>
-      {own.length > shownValues && ' …'}
+      </UserText>
+      {overrides.length > maxOverrides && ' …'}
     </span>
   );
 }

@@ -3,8 +3,8 @@ import type { FormEvent } from 'react';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
-import { ApiKeyOnce } from '../../ui/api-key-once';
-import { Trouble } from '../../ui/trouble';
+import { ApiKeyReveal } from '../../ui/api-key-reveal';
+import { ErrorAlert } from '../../ui/error-alert';
 
 export function CreateEnvironment({ parentId, onClose }: { parentId: string; onClose: () => void }) {
   const [name, setName] = useState('');
@@ -32,7 +32,7 @@ export function CreateEnvironment({ parentId, onClose }: { parentId: string; onC
       closeOnEscape={!create.data}
     >
       {create.data ? (
-        <ApiKeyOnce apiKey={create.data.apiKey} onDone={onClose} />
+        <ApiKeyReveal apiKey={create.data.apiKey} onDone={onClose} />
       ) : (
         <form onSubmit={submit}>
           <Stack>
@@ -45,7 +45,7 @@ export function CreateEnvironment({ parentId, onClose }: { parentId: string; onC
               value={name}
               onChange={(event) => setName(event.currentTarget.value)}
             />
-            {create.error && <Trouble error={create.error} />}
+            {create.error && <ErrorAlert error={create.error} />}
             <Group justify="flex-end">
               <Button type="submit" loading={create.isPending}>
                 Create environment

@@ -3,20 +3,20 @@ import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, dataOf } from '../../api/client';
-import { permissions, queries } from '../../api/queries';
+import { permissions, queryClient } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import { bringBack } from '../../shell/bring-back';
+import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import type { Project } from '../../shell/family';
-import { tellDone } from '../../ui/notices';
+import { notifySuccess } from '../../ui/notices';
 import { deletedProject } from '../projects/deleted-project';
 
 /** Deletes the current environment, or the base project together with its environments. */
 export function DeleteProject({ project }: { project: Project }) {
   const { id: projectId, name, parentId } = project;
-  const { data: may } = useQuery(permissions(projectId));
+  const { data: access } = useQuery(permissions(projectId));
   const navigate = useNavigate();
-  const [isAsking, dialog] = useDisclosure();
+  const [isConfirming, dialog] = useDisclosure();
   const remove = useChange(
     (_input: undefined, header) =>
       dataOf(
@@ -32,21 +32,21 @@ export function DeleteProject({ project }: { project: Project }) {
             ? navigate({ to: '/' })
             : navigate({ to: '/projects/$projectId/environments', params: { projectId: parentId } });
         // Invalidate only after navigating away, or this screen would refetch the deleted project.
-        void next.then(() => queries.invalidateQueries({ queryKey: ['project', parentId ?? projectId] }));
-        tellDone(`Deleted ${name}.`, {
+        void next.then(() => queryClient.invalidateQueries({ queryKey: ['project', parentId ?? projectId] }));
+        notifySuccess(`Deleted ${name}.`, {
           label: 'Undo delete',
-          run: () => void bringBack(deletedProject(project)),
+          run: () => void restoreDeleted(deletedProject(project)),
         });
       },
     },
   );
-  if (!may?.permissions.includes('project.delete')) return null;
+  if (!access?.permissions.includes('project.delete')) return null;
   return (
     <>
       <Button variant="subtle" color="gray" onClick={dialog.open}>
         Delete {name}
       </Button>
-      {isAsking && (
+      {isConfirming && (
         <DeletionDialog
           kind="project"
           path={`/v1/projects/${projectId}`}

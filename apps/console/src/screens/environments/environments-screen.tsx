@@ -16,51 +16,54 @@ import { CreateEnvironment } from './create-environment';
 import { DeleteProject } from './delete-project';
 
 /** With more environments than this, there is a single button and the dialog asks for the target. */
-const mostButtons = 3;
+const maxButtons = 3;
 
 /** Compares the configs of a project with those of its environments, and promotes them. */
 export function EnvironmentsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/environments' });
   const family = useFamily(projectId);
   const parentId = family?.parent?.id;
-  const { data: may } = useQuery({ ...permissions(parentId ?? ''), enabled: parentId !== undefined });
+  const { data: access } = useQuery({ ...permissions(parentId ?? ''), enabled: parentId !== undefined });
   const [isCreating, creating] = useDisclosure();
   const [chosen, setChosen] = useState<readonly Project[]>([]);
   const targets = useTargets(family);
   if (!family) return <Skeleton h={240} />;
-  const { here, parent, all, closed } = family;
+  const { current, parent, all, inaccessible } = family;
   if (!parent)
     return (
       <Empty icon="environments" title="You only have access to this environment">
         To see the base project that its configs come from, you need a role there.
       </Empty>
     );
-  const create = may?.permissions.includes('project.update') && (
+  const create = access?.permissions.includes('project.update') && (
     <Button leftSection={<Icon name="add" />} onClick={creating.open}>
       Create environment
     </Button>
   );
   const environments = all.filter(({ id }) => id !== parent.id);
-  const isFirst = closed.length === 0 && may?.permissions.includes('role.grant') === true;
-  const names = closed.map(({ environment }) => environment).join(', ');
+  const hasNoEnvironments = inaccessible.length === 0 && access?.permissions.includes('role.grant') === true;
+  const inaccessibleNames = inaccessible.map(({ environment }) => environment).join(', ');
   return (
     <Screen
       title="Environments"
-      about="An environment gets its configs when you promote them from the base project, and can override individual values."
+      subtitle="An environment gets its configs when you promote them from the base project, and can override individual values."
       actions={
         <>
-          <DeleteProject key={here.id} project={here} />
+          <DeleteProject key={current.id} project={current} />
           {environments.length > 0 && create}
         </>
       }
     >
       {environments.length === 0 ? (
-        may && (
-          <Empty icon="environments" title={isFirst ? 'No environments yet' : 'No environments that you can access'}>
+        access && (
+          <Empty
+            icon="environments"
+            title={hasNoEnvironments ? 'No environments yet' : 'No environments that you can access'}
+          >
             <p>
-              {isFirst
+              {hasNoEnvironments
                 ? 'Try configs in staging before they reach production.'
-                : `${names ? `You have no role in ${names}` : 'There may be some that you cannot see'}. Each ` +
+                : `${inaccessibleNames ? `You have no role in ${inaccessibleNames}` : 'There may be some that you cannot see'}. Each ` +
                   'environment has its own members, and its administrators can add you.'}
             </p>
             {create}
@@ -69,8 +72,8 @@ export function EnvironmentsScreen() {
       ) : (
         <>
           <Group gap="sm">
-            {targets.length > mostButtons ? (
-              <Button variant="default" onClick={() => setChosen(targets.filter(({ id }) => id !== here.id))}>
+            {targets.length > maxButtons ? (
+              <Button variant="default" onClick={() => setChosen(targets.filter(({ id }) => id !== current.id))}>
                 Promote
               </Button>
             ) : (
@@ -81,8 +84,8 @@ export function EnvironmentsScreen() {
               ))
             )}
           </Group>
-          <ConfigGrid here={projectId} parent={parent} environments={environments} />
-          {names && <p>You have no role in {names}. Ask an administrator there to add you.</p>}
+          <ConfigGrid currentProjectId={projectId} parent={parent} environments={environments} />
+          {inaccessibleNames && <p>You have no role in {inaccessibleNames}. Ask an administrator there to add you.</p>}
         </>
       )}
       {isCreating && <CreateEnvironment parentId={parent.id} onClose={creating.close} />}

@@ -2,43 +2,44 @@ import { Button, Checkbox, Group, Select, Stack, Text, TextInput } from '@mantin
 import { useQuery } from '@tanstack/react-query';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { environments, me, project } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { TextLink } from '../../ui/links';
-import { Trouble } from '../../ui/trouble';
-import { Written } from '../../ui/written-text';
+import { ErrorAlert } from '../../ui/error-alert';
+import { UserText } from '../../ui/user-text';
 import { grantRole } from './grant-role';
 import type { Role } from './roles';
 import { roleChoices } from './roles';
 
-type NewMember = Shapes['GrantRoleDto'];
+type NewMember = ApiSchemas['GrantRoleDto'];
 
 export function AddMember({ projectId }: { projectId: string }) {
   const [email, setEmail] = useState('');
   const [role, setRole] = useState<Role>('viewer');
-  const { data: own } = useQuery(project(projectId));
-  const { data: all = [] } = useQuery({ ...environments(projectId), enabled: own?.parentId === null });
-  const { data: self } = useQuery(me());
-  const every = all.filter(
-    ({ id }) => self?.isAdmin || self?.roles.some((mine) => mine.projectId === id && mine.role === 'admin'),
+  const { data: currentProject } = useQuery(project(projectId));
+  const { data: all = [] } = useQuery({ ...environments(projectId), enabled: currentProject?.parentId === null });
+  const { data: currentUser } = useQuery(me());
+  const manageable = all.filter(
+    ({ id }) =>
+      currentUser?.isAdmin || currentUser?.roles.some((mine) => mine.projectId === id && mine.role === 'admin'),
   );
   /** The environments in which to also grant the role. None is selected by default. */
-  const [others, setOthers] = useState<string[]>([]);
+  const [environmentIds, setEnvironmentIds] = useState<string[]>([]);
   const add = useChange(
     async (member: NewMember) => {
       // Keep an existing role, because a user may deliberately have less access in production.
-      for (const id of others)
+      for (const id of environmentIds)
         await grantRole(id, member).catch((error: unknown) => !hasCode(error, 'role-exists') && Promise.reject(error));
       return grantRole(projectId, member);
     },
     {
-      changes: [['project', projectId, 'roles'], ...every.map(({ id }) => ['project', id, 'roles'])],
+      changes: [['project', projectId, 'roles'], ...manageable.map(({ id }) => ['project', id, 'roles'])],
       done: ({ email: added }) => `Added ${added} as a member.`,
       onDone: () => {
         setEmail('');
-        setOthers([]);
+        setEnvironmentIds([]);
       },
       isQuiet: true,
     },
@@ -72,27 +73,27 @@ export function AddMember({ projectId }: { projectId: string }) {
           Add
         </Button>
       </Group>
-      {every.length > 0 && (
+      {manageable.length > 0 && (
         <Checkbox.Group
           mt="xs"
           label="Also add to"
           description="Each environment has its own members"
-          value={others}
-          onChange={setOthers}
+          value={environmentIds}
+          onChange={setEnvironmentIds}
         >
           <Group gap="md" mt={6} className="choices">
-            {every.map(({ id, environment }) => (
-              <Checkbox key={id} value={id} label={<Written>{environment}</Written>} />
+            {manageable.map(({ id, environment }) => (
+              <Checkbox key={id} value={id} label={<UserText>{environment}</UserText>} />
             ))}
           </Group>
         </Checkbox.Group>
       )}
       {add.error && (
         <Stack gap="xs" mt="sm">
-          <Trouble error={add.error} />
+          <ErrorAlert error={add.error} />
           {hasCode(add.error, 'user-not-found') && (
             <Text>
-              {self?.isAdmin ? (
+              {currentUser?.isAdmin ? (
                 <>
                   Create the user under{' '}
                   <TextLink to="/users" underline="always">

@@ -1,8 +1,8 @@
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { persistently } from '../../api/persistent-write';
+import { retryWrite } from '../../api/retry-write';
 
-export const grantRole = (projectId: string, body: Shapes['GrantRoleDto']) =>
-  persistently((header) =>
+export const grantRole = (projectId: string, body: ApiSchemas['GrantRoleDto']) =>
+  retryWrite((header) =>
     dataOf(api.POST('/v1/projects/{projectId}/roles', { params: { path: { projectId }, header }, body })),
   );

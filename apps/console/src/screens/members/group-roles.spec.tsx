@@ -1,6 +1,6 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen, waitFor } from '@testing-library/react';
-import { answer, draw } from '../../../test/draw';
+import { mockApi, renderPage } from '../../../test/render-page';
 import { login } from '../../api/login';
 import { GroupRoles } from './group-roles';
 
@@ -11,19 +11,19 @@ describe('GroupRoles', () => {
 
   const open = (groups: readonly string[], permissions: readonly string[], provider?: string) => {
     login.provider.set(provider === undefined ? undefined : { name: provider, passwords: 'everybody' });
-    answer({
+    mockApi({
       [`GET ${path}`]: { id: 'p1', parentId: null },
       [`GET ${path}/permissions`]: { role: 'admin', group: null, isAdmin: false, permissions },
       [`GET ${path}/group-roles`]: { items: groups.map((group) => ({ group, role: 'editor' })), nextCursor: null },
       [`POST ${path}/group-roles`]: { group: '/shop', role: 'viewer' },
     });
-    return draw(<GroupRoles projectId="p1" />);
+    return renderPage(<GroupRoles projectId="p1" />);
   };
-  const answered = () => waitFor(() => expect(jest.mocked(fetch).mock.calls.length).toBeGreaterThanOrEqual(2));
+  const loaded = () => waitFor(() => expect(jest.mocked(fetch).mock.calls.length).toBeGreaterThanOrEqual(2));
 
   it('is hidden without an identity provider, unless some groups already have roles', async () => {
     const { unmount } = open([], ['role.change']);
-    await answered();
+    await loaded();
     expect(screen.queryByText('Groups')).toBeNull();
     unmount();
     open(['/shop'], ['role.change']);

@@ -8,12 +8,12 @@ import { permissions, project } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { useChange } from '../../api/use-change';
 import { ConfirmButton } from '../../ui/confirm-button';
-import { Trouble } from '../../ui/trouble';
-import { Written } from '../../ui/written-text';
+import { ErrorAlert } from '../../ui/error-alert';
+import { UserText } from '../../ui/user-text';
 import type { Role } from './roles';
 import { roleChoices } from './roles';
 
-interface RoleOfGroup {
+interface GroupRole {
   readonly group: string;
   readonly role: Role;
 }
@@ -29,10 +29,10 @@ const groupRoles = (projectId: string) =>
 export function GroupRoles({ projectId }: { projectId: string }) {
   const provider = useSubject(login.provider);
   const { data, error } = useQuery(groupRoles(projectId));
-  const { data: may } = useQuery(permissions(projectId));
-  const found = data?.items ?? [];
-  const mayChange = may?.permissions.includes('role.change') ?? false;
-  if (found.length === 0 && !error && (!provider || !mayChange)) return null;
+  const { data: access } = useQuery(permissions(projectId));
+  const groups = data?.items ?? [];
+  const canEdit = access?.permissions.includes('role.change') ?? false;
+  if (groups.length === 0 && !error && (!provider || !canEdit)) return null;
   return (
     <Stack gap="sm" component="section" aria-label="Groups">
       <Title order={2}>Groups</Title>
@@ -40,23 +40,23 @@ export function GroupRoles({ projectId }: { projectId: string }) {
         Members of these {provider?.name ?? 'identity provider'} groups get the group's role here, unless their own role
         is higher.
       </Text>
-      {error && <Trouble error={error} />}
-      {found.length > 0 && <Rows projectId={projectId} found={found} mayChange={mayChange} />}
-      {mayChange && provider && <AddGroup projectId={projectId} provider={provider.name} />}
+      {error && <ErrorAlert error={error} />}
+      {groups.length > 0 && <Rows projectId={projectId} groups={groups} canEdit={canEdit} />}
+      {canEdit && provider && <AddGroup projectId={projectId} provider={provider.name} />}
     </Stack>
   );
 }
 
 interface RowsProps {
   readonly projectId: string;
-  readonly found: readonly RoleOfGroup[];
-  readonly mayChange: boolean;
+  readonly groups: readonly GroupRole[];
+  readonly canEdit: boolean;
 }
 
-function Rows({ projectId, found, mayChange }: RowsProps) {
-  const { data: own } = useQuery(project(projectId));
+function Rows({ projectId, groups, canEdit }: RowsProps) {
+  const { data: currentProject } = useQuery(project(projectId));
   const change = useChange(
-    ({ group, role }: RoleOfGroup, header) =>
+    ({ group, role }: GroupRole, header) =>
       dataOf(
         api.PATCH('/v1/projects/{projectId}/group-roles', {
           params: { path: { projectId }, query: { group }, header },
@@ -86,13 +86,13 @@ function Rows({ projectId, found, mayChange }: RowsProps) {
         </tr>
       </thead>
       <tbody>
-        {found.map(({ group, role }) => (
+        {groups.map(({ group, role }) => (
           <tr key={group}>
             <td>
-              <Written>{group}</Written>
+              <UserText>{group}</UserText>
             </td>
             <td>
-              {mayChange ? (
+              {canEdit ? (
                 <Select
                   aria-label={`Role of group ${group}`}
                   data={roleChoices}
@@ -106,11 +106,11 @@ function Rows({ projectId, found, mayChange }: RowsProps) {
               )}
             </td>
             <td className="col-narrow">
-              {mayChange && (
+              {canEdit && (
                 <ConfirmButton
                   label="Remove"
-                  of={group}
-                  question={`Users who have the ${role} role only through this group will lose it immediately${own?.parentId === null ? ', including in the environments of this project' : ''}.`}
+                  target={group}
+                  question={`Users who have the ${role} role only through this group will lose it immediately${currentProject?.parentId === null ? ', including in the environments of this project' : ''}.`}
                   onConfirm={() => remove.mutate(group)}
                 />
               )}
@@ -126,7 +126,7 @@ function AddGroup({ projectId, provider }: { projectId: string; provider: string
   const [group, setGroup] = useState('');
   const [role, setRole] = useState<Role>('viewer');
   const add = useChange(
-    (body: RoleOfGroup, header) =>
+    (body: GroupRole, header) =>
       dataOf(api.POST('/v1/projects/{projectId}/group-roles', { params: { path: { projectId }, header }, body })),
     {
       changes: [['project', projectId]],
@@ -166,7 +166,7 @@ function AddGroup({ projectId, provider }: { projectId: string; provider: string
           Add group
         </Button>
       </Group>
-      {add.error && <Trouble error={add.error} />}
+      {add.error && <ErrorAlert error={add.error} />}
     </form>
   );
 }

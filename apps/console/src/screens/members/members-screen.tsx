@@ -1,15 +1,15 @@
 import { Select, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { everyMember, permissions } from '../../api/queries';
+import { allMembers, permissions } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import { Awaited } from '../../ui/awaited';
+import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
-import { tellDone } from '../../ui/notices';
+import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
-import { Written } from '../../ui/written-text';
+import { UserText } from '../../ui/user-text';
 import { AddMember } from './add-member';
 import { GroupRoles } from './group-roles';
 import { RemoveMember } from './remove-member';
@@ -23,12 +23,12 @@ interface MemberRole {
   readonly before?: Role;
 }
 
-const byEmail = (one: Shapes['RoleDto'], other: Shapes['RoleDto']): number => one.email.localeCompare(other.email);
+const byEmail = (a: ApiSchemas['RoleDto'], b: ApiSchemas['RoleDto']): number => a.email.localeCompare(b.email);
 
 export function MembersScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/members' });
-  const list = useQuery({ ...everyMember(projectId), staleTime: 10_000 });
-  const { data: may } = useQuery(permissions(projectId));
+  const list = useQuery({ ...allMembers(projectId), staleTime: 10_000 });
+  const { data: access } = useQuery(permissions(projectId));
   const changes = [['project', projectId, 'roles']];
   const change = useChange(
     ({ userId, role }: MemberRole, header) =>
@@ -41,7 +41,7 @@ export function MembersScreen() {
     {
       changes,
       onDone: ({ email, role }, { userId, before }) =>
-        tellDone(
+        notifySuccess(
           `${email} now has the ${role} role.`,
           before && {
             label: `Change ${email} back to ${before}`,
@@ -50,21 +50,21 @@ export function MembersScreen() {
         ),
     },
   );
-  const mayChange = may?.permissions.includes('role.change') ?? false;
+  const canEdit = access?.permissions.includes('role.change') ?? false;
   return (
     <Screen
       title="Members"
-      about="Control who can view and change the configs here. System administrators always have access."
+      subtitle="Control who can view and change the configs here. System administrators always have access."
     >
-      {may?.group && (
+      {access?.group && (
         <p>
-          You have the {may.role} role through the group <Written>{may.group}</Written>.
+          You have the {access.role} role through the group <UserText>{access.group}</UserText>.
         </p>
       )}
-      {may?.permissions.includes('role.grant') && <AddMember projectId={projectId} />}
-      <Awaited answer={list}>
-        {(found) =>
-          found.length === 0 ? (
+      {access?.permissions.includes('role.grant') && <AddMember projectId={projectId} />}
+      <QueryView answer={list}>
+        {(items) =>
+          items.length === 0 ? (
             <Empty icon="members" title="No members yet">
               Add the people who work with these configs.
             </Empty>
@@ -80,13 +80,13 @@ export function MembersScreen() {
                 </tr>
               </thead>
               <tbody>
-                {found.toSorted(byEmail).map(({ userId, email, role, higher }) => (
+                {items.toSorted(byEmail).map(({ userId, email, role, higher }) => (
                   <tr key={userId}>
                     <td>
-                      <Written>{email}</Written>
+                      <UserText>{email}</UserText>
                     </td>
                     <td>
-                      {mayChange ? (
+                      {canEdit ? (
                         <Select
                           aria-label={`Role of ${email}`}
                           data={roleChoices}
@@ -100,12 +100,12 @@ export function MembersScreen() {
                       )}
                       {higher && (
                         <Text size="sm" c="dimmed">
-                          {higher.role} through group <Written>{higher.group}</Written>
+                          {higher.role} through group <UserText>{higher.group}</UserText>
                         </Text>
                       )}
                     </td>
                     <td className="col-narrow">
-                      {may?.permissions.includes('role.revoke') && (
+                      {access?.permissions.includes('role.revoke') && (
                         <RemoveMember projectId={projectId} member={{ userId, email, role }} />
                       )}
                     </td>
@@ -115,7 +115,7 @@ export function MembersScreen() {
             </table>
           )
         }
-      </Awaited>
+      </QueryView>
       <GroupRoles projectId={projectId} />
     </Screen>
   );

@@ -1,6 +1,6 @@
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 
-export type Role = Shapes['RoleName'];
+export type Role = ApiSchemas['RoleName'];
 
 export const roleChoices: readonly { readonly value: Role; readonly label: string }[] = [
   { value: 'viewer', label: 'viewer: can view' },

@@ -3,89 +3,91 @@ import { useMutation } from '@tanstack/react-query';
 import { useNavigate, useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
-import { persistently } from '../../api/persistent-write';
-import { queries } from '../../api/queries';
-import type { ConfigEditing } from '../../document/config-editing';
-import { baseOf } from '../../document/config-editing';
-import { dropDraft, keepDraft, useKeptText } from '../../document/drafts';
+import { retryWrite } from '../../api/retry-write';
+import { queryClient } from '../../api/queries';
+import type { EditSession } from '../../document/edit-session';
+import { baseOf } from '../../document/edit-session';
+import { deleteDraft, saveDraft, useDraftText } from '../../document/drafts';
 import { JsonText } from '../../json/json-text';
-import { shortTitle } from '../../publishing/asked';
-import { PublishWays } from '../../publishing/publish-ways';
-import { SecretsHere } from '../../secrets/secrets-here';
-import { EnvironmentSign } from '../../shell/environment-sign';
+import { shortTitle } from '../../publishing/request-notices';
+import { PublishActions } from '../../publishing/publish-actions';
+import { SecretsProvider } from '../../secrets/secrets-provider';
+import { CurrentEnvironment } from '../../shell/current-environment';
 import { TextLink } from '../../ui/links';
-import { tellDone } from '../../ui/notices';
+import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
 import { useSteadyHeight } from '../../ui/steady-height';
 import { useOwnerFor, useSchemaRights } from '../schemas/owners';
-import type { Judgement } from './first-content';
-import { FirstContent } from './first-content';
-import { RulesFromValues } from './rules-from-values';
+import type { Validity } from './initial-content';
+import { InitialContent } from './initial-content';
+import { SchemaGenerator } from './schema-generator';
 import { SchemaChoice } from './schema-choice';
-import { StoreRules } from './store-rules';
+import { SaveSchema } from './save-schema';
 
 export function NewConfigScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/new-config' });
-  const placeOf = (field: string) => ({ projectId: `new config in ${projectId}`, key: field });
-  const [key, setKey] = useKeptText(placeOf('key'));
-  const [schemaId, setSchemaId] = useKeptText(placeOf('schema'));
-  const [editing, setEditing] = useState<ConfigEditing>();
-  const [judgement, setJudgement] = useState<Judgement>({ hindrance: undefined, isChecked: false });
-  const mayMakeRules = useSchemaRights().mayChange(useOwnerFor(projectId));
-  const [isMakingRules, setIsMakingRules] = useState(false);
+  const draftKeyOf = (field: string) => ({ projectId: `new config in ${projectId}`, key: field });
+  const [key, setKey] = useDraftText(draftKeyOf('key'));
+  const [schemaId, setSchemaId] = useDraftText(draftKeyOf('schema'));
+  const [editSession, setEditing] = useState<EditSession>();
+  const [validity, setValidity] = useState<Validity>({ disabledReason: undefined, isValidated: false });
+  const canGenerateSchema = useSchemaRights().canEdit(useOwnerFor(projectId));
+  const [isGeneratingSchema, setIsGeneratingSchema] = useState(false);
   const navigate = useNavigate();
-  const wanted = () => ({ key, schemaId, content: new JsonText(editing?.document.text ?? '') });
+  const buildConfig = () => ({ key, schemaId, content: new JsonText(editSession?.document.text ?? '') });
   const create = useMutation({
     mutationFn: (emergency?: string) => {
-      const body = { ...wanted(), ...(emergency && { emergency }) };
-      return persistently((header) =>
+      const body = { ...buildConfig(), ...(emergency && { emergency }) };
+      return retryWrite((header) =>
         dataOf(api.POST('/v1/projects/{projectId}/configs', { params: { path: { projectId }, header }, body })),
       );
     },
-    onSuccess: (written) => {
-      editing?.published(baseOf(written));
-      dropDraft(placeOf('key'));
-      dropDraft(placeOf('schema'));
-      void queries.invalidateQueries({ queryKey: ['project', projectId, 'configs'] });
-      tellDone(`Version ${written.version} published.`);
+    onSuccess: (created) => {
+      editSession?.markPublished(baseOf(created));
+      deleteDraft(draftKeyOf('key'));
+      deleteDraft(draftKeyOf('schema'));
+      void queryClient.invalidateQueries({ queryKey: ['project', projectId, 'configs'] });
+      notifySuccess(`Version ${created.version} published.`);
     },
   });
   // Passed to `mutate`, which skips it once the user has left this screen, so a late response cannot navigate them away
   // from another screen.
-  const onSuccess = (written: { readonly key: string }): void =>
+  const onSuccess = (created: { readonly key: string }): void =>
     void navigate({
       to: '/projects/$projectId/configs/$key',
-      params: { projectId, key: written.key },
+      params: { projectId, key: created.key },
       replace: true,
     });
   const discard = (): void => {
-    editing?.discard();
+    editSession?.discard();
     setKey('');
     setSchemaId('');
   };
   /** Carries the draft content over to the newly generated schema. */
-  const takeRules = (made: string): void => {
-    keepDraft({ ...placeOf(`content by ${made}`), baseVersion: 0, text: editing?.document.text ?? '' });
-    dropDraft(placeOf(`content by ${schemaId}`));
+  const switchToSchema = (newSchemaId: string): void => {
+    saveDraft({ ...draftKeyOf(`content by ${newSchemaId}`), baseVersion: 0, text: editSession?.document.text ?? '' });
+    deleteDraft(draftKeyOf(`content by ${schemaId}`));
     setEditing(undefined);
-    setSchemaId(made);
-    setIsMakingRules(false);
+    setSchemaId(newSchemaId);
+    setIsGeneratingSchema(false);
   };
-  const hindrance = !key ? 'Enter a key' : !schemaId ? 'Select a schema' : judgement.hindrance;
-  const isChecked = !key || !schemaId || judgement.isChecked;
+  const disabledReason = !key ? 'Enter a key' : !schemaId ? 'Select a schema' : validity.disabledReason;
+  const isValidated = !key || !schemaId || validity.isValidated;
   const { above, buttons } = useSteadyHeight();
-  const { root } = editing?.document.view.get().parsed ?? {};
-  if (isMakingRules && root)
+  const { root } = editSession?.document.view.get().parsed ?? {};
+  if (isGeneratingSchema && root)
     return (
-      <RulesFromValues
+      <SchemaGenerator
         projectId={projectId}
         name={key}
-        place={placeOf('rules')}
+        draftKey={draftKeyOf('rules')}
         values={root}
         about="Review the generated schema and save it. Other configs can use it too."
       >
-        {(rules) => <StoreRules rules={rules} onStored={takeRules} onBack={() => setIsMakingRules(false)} />}
-      </RulesFromValues>
+        {(generated) => (
+          <SaveSchema generated={generated} onSaved={switchToSchema} onBack={() => setIsGeneratingSchema(false)} />
+        )}
+      </SchemaGenerator>
     );
   return (
     <Screen
@@ -117,52 +119,52 @@ export function NewConfigScreen() {
             setSchemaId(chosen ?? '');
           }}
         />
-        {!schemaId && mayMakeRules && (
+        {!schemaId && canGenerateSchema && (
           <Text size="sm" c="dimmed">
             Without a schema, you can enter the values first and generate a schema from them.
           </Text>
         )}
         {schemaId && (
           <div ref={above}>
-            <SecretsHere projectId={projectId}>
-              <FirstContent
+            <SecretsProvider projectId={projectId}>
+              <InitialContent
                 key={schemaId}
                 schemaId={schemaId}
-                place={placeOf(`content by ${schemaId}`)}
+                draftKey={draftKeyOf(`content by ${schemaId}`)}
                 onEditing={setEditing}
-                onJudged={setJudgement}
-                onMakeRules={mayMakeRules ? () => setIsMakingRules(true) : undefined}
+                onValidated={setValidity}
+                onGenerateSchema={canGenerateSchema ? () => setIsGeneratingSchema(true) : undefined}
               />
-            </SecretsHere>
+            </SecretsProvider>
           </div>
         )}
         <Stack {...buttons}>
-          <PublishWays
+          <PublishActions
             projectId={projectId}
             label="Create config"
             onPublish={(emergency) => create.mutate(emergency, { onSuccess })}
             isPublishing={create.isPending}
             error={create.error}
-            disabled={hindrance !== undefined}
-            isChecked={isChecked}
-            wanted={() => ({
+            disabled={disabledReason !== undefined}
+            isValidated={isValidated}
+            buildRequest={() => ({
               title: shortTitle(`Create ${key}`),
-              items: [{ projectId, operation: 'create', ...wanted() }],
+              items: [{ projectId, operation: 'create', ...buildConfig() }],
             })}
-            onAsked={() => {
+            onRequested={() => {
               discard();
               void navigate({ to: '/projects/$projectId/configs', params: { projectId } });
             }}
             onBack={key || schemaId ? discard : undefined}
-            back="Discard"
+            backLabel="Discard"
           >
-            <EnvironmentSign projectId={projectId} />
-          </PublishWays>
+            <CurrentEnvironment projectId={projectId} />
+          </PublishActions>
         </Stack>
         {/* Below the buttons, so that they do not move when it disappears. */}
-        {hindrance && (
+        {disabledReason && (
           <Text size="sm" c="dimmed" ta="end">
-            {hindrance}
+            {disabledReason}
           </Text>
         )}
       </Stack>

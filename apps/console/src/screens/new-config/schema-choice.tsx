@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { schemas } from '../../api/queries';
 import { TextLink } from '../../ui/links';
 import { useOwnerFor, useSchemaRights } from '../schemas/owners';
-import { useWithoutRules } from './without-rules';
+import { usePermissiveSchema } from './use-permissive-schema';
 
 interface SchemaChoiceProps {
   /** The config's project. */
@@ -17,15 +17,15 @@ interface SchemaChoiceProps {
 /** Selects a config's schema. */
 export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) {
   const [search, setSearch] = useState('');
-  const [chosen, setChosen] = useState<string>();
-  const wanted = search === chosen ? '' : search;
-  const [asked] = useDebouncedValue(wanted, 200);
-  const { data: found = [], isPlaceholderData } = useInfiniteQuery(schemas(asked));
+  const [selectedLabel, setSelectedLabel] = useState<string>();
+  const query = search === selectedLabel ? '' : search;
+  const [debouncedQuery] = useDebouncedValue(query, 200);
+  const { data: found = [], isPlaceholderData } = useInfiniteQuery(schemas(debouncedQuery));
   // The node also searches descriptions. Until it responds, filter the list by name, so that Enter cannot pick a stale
   // result.
-  const isAnswered = wanted === asked && !isPlaceholderData;
-  const mayCreate = useSchemaRights().mayChange(useOwnerFor(projectId));
-  const withoutRules = useWithoutRules(projectId, onChange);
+  const isFresh = query === debouncedQuery && !isPlaceholderData;
+  const canCreate = useSchemaRights().canEdit(useOwnerFor(projectId));
+  const noSchema = usePermissiveSchema(projectId, onChange);
   return (
     <div>
       <Select
@@ -35,26 +35,26 @@ export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) 
         searchable
         clearable
         clearButtonProps={{ 'aria-label': 'Clear schema' }}
-        nothingFoundMessage={wanted ? 'No matching schemas' : 'No schemas yet'}
+        nothingFoundMessage={query ? 'No matching schemas' : 'No schemas yet'}
         data={found.map(({ id, name }) => ({ value: id, label: name }))}
-        filter={isAnswered ? ({ options }) => options : undefined}
+        filter={isFresh ? ({ options }) => options : undefined}
         searchValue={search}
         onSearchChange={setSearch}
         value={value}
         onChange={(schemaId, option) => {
-          setChosen(option?.label);
+          setSelectedLabel(option?.label);
           onChange(schemaId);
         }}
       />
-      {value === null && (mayCreate || withoutRules.isPossible) && (
+      {value === null && (canCreate || noSchema.isPossible) && (
         <Group gap="md" mt={6}>
-          {mayCreate && (
+          {canCreate && (
             <TextLink to="/new-schema" search={{ project: projectId }} size="sm">
               Create a schema
             </TextLink>
           )}
-          {withoutRules.isPossible && (
-            <Anchor component="button" type="button" size="sm" onClick={withoutRules.choose}>
+          {noSchema.isPossible && (
+            <Anchor component="button" type="button" size="sm" onClick={noSchema.choose}>
               Continue without a schema
             </Anchor>
           )}

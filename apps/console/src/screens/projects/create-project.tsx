@@ -3,12 +3,12 @@ import { useMutation } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { persistently } from '../../api/persistent-write';
-import { queries } from '../../api/queries';
-import { ApiKeyOnce } from '../../ui/api-key-once';
-import { Trouble } from '../../ui/trouble';
+import { retryWrite } from '../../api/retry-write';
+import { queryClient } from '../../api/queries';
+import { ApiKeyReveal } from '../../ui/api-key-reveal';
+import { ErrorAlert } from '../../ui/error-alert';
 
 interface CreateProjectProps {
   readonly isOpen: boolean;
@@ -16,7 +16,7 @@ interface CreateProjectProps {
 }
 
 export function CreateProject({ isOpen, onClose }: CreateProjectProps) {
-  const [created, setCreated] = useState<Shapes['CreatedProjectDto']>();
+  const [created, setCreated] = useState<ApiSchemas['CreatedProjectDto']>();
   const navigate = useNavigate();
   const close = (): void => {
     setCreated(undefined);
@@ -33,21 +33,21 @@ export function CreateProject({ isOpen, onClose }: CreateProjectProps) {
       closeOnClickOutside={!created}
       closeOnEscape={!created}
     >
-      {created ? <ApiKeyOnce apiKey={created.apiKey} onDone={close} /> : <ProjectForm onCreated={setCreated} />}
+      {created ? <ApiKeyReveal apiKey={created.apiKey} onDone={close} /> : <ProjectForm onCreated={setCreated} />}
     </Modal>
   );
 }
 
-function ProjectForm({ onCreated }: { onCreated: (project: Shapes['CreatedProjectDto']) => void }) {
+function ProjectForm({ onCreated }: { onCreated: (project: ApiSchemas['CreatedProjectDto']) => void }) {
   const [name, setName] = useState('');
   const [description, setDescription] = useState('');
   const create = useMutation({
     mutationFn: () =>
-      persistently((header) =>
+      retryWrite((header) =>
         dataOf(api.POST('/v1/projects', { params: { header }, body: { name, ...(description && { description }) } })),
       ),
     onSuccess: (project) => {
-      void queries.invalidateQueries({ queryKey: ['projects'] });
+      void queryClient.invalidateQueries({ queryKey: ['projects'] });
       onCreated(project);
     },
   });
@@ -74,7 +74,7 @@ function ProjectForm({ onCreated }: { onCreated: (project: Shapes['CreatedProjec
           value={description}
           onChange={(event) => setDescription(event.currentTarget.value)}
         />
-        {create.error && <Trouble error={create.error} />}
+        {create.error && <ErrorAlert error={create.error} />}
         <Group justify="flex-end">
           <Button type="submit" loading={create.isPending}>
             Create project

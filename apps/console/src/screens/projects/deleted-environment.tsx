@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { me, project } from '../../api/queries';
 import { EnvironmentBadge } from '../../ui/environment';
-import { Written } from '../../ui/written-text';
+import { UserText } from '../../ui/user-text';
 
 interface DeletedEnvironmentProps {
   readonly environment: string;
@@ -10,16 +10,17 @@ interface DeletedEnvironmentProps {
 
 /** Environment names repeat across projects, so also show the project's name if the user has access to it. */
 export function DeletedEnvironment({ environment, parentId }: DeletedEnvironmentProps) {
-  const { data: self } = useQuery(me());
-  const maySee = self?.isAdmin === true || self?.roles.some(({ projectId }) => projectId === parentId) === true;
-  const { data: parent } = useQuery({ ...project(parentId ?? ''), enabled: parentId !== null && maySee });
+  const { data: currentUser } = useQuery(me());
+  const canSee =
+    currentUser?.isAdmin === true || currentUser?.roles.some(({ projectId }) => projectId === parentId) === true;
+  const { data: parent } = useQuery({ ...project(parentId ?? ''), enabled: parentId !== null && canSee });
   return (
     <>
       <EnvironmentBadge project={{ environment }} />
       {parent && (
         <>
           {' of '}
-          <Written>{parent.name}</Written>
+          <UserText>{parent.name}</UserText>
         </>
       )}
     </>

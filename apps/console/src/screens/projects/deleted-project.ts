@@ -1,16 +1,18 @@
 import { api, dataOf } from '../../api/client';
-import { persistently } from '../../api/persistent-write';
-import type { Deleted } from '../../shell/bring-back';
+import { retryWrite } from '../../api/retry-write';
+import type { Restorable } from '../../shell/restore-deleted';
 
 /** Restoring a project also restores its environments. */
-export const deletedProject = ({ id, name }: Pick<Deleted, 'id' | 'name'>): Deleted => ({
-  ...{ id, name, changes: [['projects'], ['me'], ['project']] },
-  restore: (given) =>
-    persistently((header) =>
+export const deletedProject = ({ id, name }: Pick<Restorable, 'id' | 'name'>): Restorable => ({
+  id,
+  name,
+  changes: [['projects'], ['me'], ['project']],
+  restore: (newName) =>
+    retryWrite((header) =>
       dataOf(
         api.POST('/v1/projects/{projectId}/restore', {
           params: { path: { projectId: id }, header },
-          body: { ...(given !== undefined && { name: given }) },
+          body: { ...(newName !== undefined && { name: newName }) },
         }),
       ),
     ),

@@ -2,51 +2,51 @@ import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQueries, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { deletedProjects } from '../../api/deletion';
 import { lastChanges, me, projects } from '../../api/queries';
-import { DeletedThings } from '../../shell/deleted-things';
-import { Awaited } from '../../ui/awaited';
-import { Brief } from '../../ui/brief';
+import { DeletedList } from '../../shell/deleted-list';
+import { QueryView } from '../../ui/query-view';
+import { ClampedText } from '../../ui/clamped-text';
 import { Empty } from '../../ui/empty';
 import { EnvironmentBadge } from '../../ui/environment';
 import { Filter } from '../../ui/filter';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
-import { More } from '../../ui/more';
+import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { Screen } from '../../ui/screen';
-import { When } from '../../ui/when';
-import { Written } from '../../ui/written-text';
+import { RelativeTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
 import { CreateProject } from './create-project';
 import { DeletedEnvironment } from './deleted-environment';
 import { deletedProject } from './deleted-project';
 
-type LastChange = Shapes['LastChangeDto'];
-const atOnce = 100;
+type LastChange = ApiSchemas['LastChangeDto'];
+const batchSize = 100;
 
 /** The latest change in each project. The list renders without waiting for these. */
 function useLastChanges(projectIds: readonly string[]): ReadonlyMap<string, LastChange> {
-  const parts = Array.from({ length: Math.ceil(projectIds.length / atOnce) }, (_, part) =>
-    projectIds.slice(part * atOnce, (part + 1) * atOnce),
+  const batches = Array.from({ length: Math.ceil(projectIds.length / batchSize) }, (_, batch) =>
+    projectIds.slice(batch * batchSize, (batch + 1) * batchSize),
   );
   return useQueries({
-    queries: parts.map(lastChanges),
-    combine: (answers) =>
-      new Map(answers.flatMap(({ data }) => data?.items ?? []).map((change) => [change.projectId, change])),
+    queries: batches.map(lastChanges),
+    combine: (results) =>
+      new Map(results.flatMap(({ data }) => data?.items ?? []).map((change) => [change.projectId, change])),
   });
 }
 
 /** The role column is hidden if the user has no roles, since a system administrator has full access without one. */
-const hasRoles = (found: readonly Shapes['ProjectDto'][]): boolean => found.some(({ myRole }) => myRole !== null);
+const hasRoles = (items: readonly ApiSchemas['ProjectDto'][]): boolean => items.some(({ myRole }) => myRole !== null);
 
 const describeLastChange = (change: LastChange | undefined) =>
   change && (
     <>
-      <When time={change.createdAt} />
+      <RelativeTime time={change.createdAt} />
       <div className="aside">
         {change.environment !== undefined && <EnvironmentBadge project={{ environment: change.environment }} />}{' '}
-        <Written isCode>{change.key}</Written> by <Person id={change.createdBy} name={change.createdByName} />
+        <UserText isCode>{change.key}</UserText> by <Person id={change.createdBy} name={change.createdByName} />
       </div>
     </>
   );
@@ -55,11 +55,11 @@ export function ProjectsScreen() {
   const { q = '' } = useSearch({ from: '/' });
   const navigate = useNavigate();
   const [isCreating, creating] = useDisclosure();
-  const { data: self } = useQuery(me());
+  const { data: currentUser } = useQuery(me());
   const list = useInfiniteQuery(projects(q));
   const count = list.data?.length;
   const last = useLastChanges(list.data?.map(({ id }) => id) ?? []);
-  const mayCreate = self?.isAdmin ?? false;
+  const canCreate = currentUser?.isAdmin ?? false;
   // The list may still belong to the previous filter, so an empty list does not mean that there are no projects.
   const isFiltered = q !== '' || list.isPlaceholderData;
   const create = (
@@ -68,7 +68,7 @@ export function ProjectsScreen() {
     </Button>
   );
   return (
-    <Screen title="Projects" actions={mayCreate && count !== 0 && create}>
+    <Screen title="Projects" actions={canCreate && count !== 0 && create}>
       {(isFiltered || (count ?? 0) > 10) && (
         <Filter
           label="Filter projects"
@@ -77,13 +77,13 @@ export function ProjectsScreen() {
           onChange={(text) => void navigate({ to: '/', search: { q: text }, replace: true })}
         />
       )}
-      <Awaited answer={list}>
-        {(found) =>
-          found.length === 0 ? (
+      <QueryView answer={list}>
+        {(items) =>
+          items.length === 0 ? (
             <Empty icon="projects" title={isFiltered ? 'No matching projects' : 'No projects yet'}>
               {isFiltered ? (
                 'Try different search terms.'
-              ) : mayCreate ? (
+              ) : canCreate ? (
                 <>
                   <p>A project holds the configs of one product or team, and has an API key for its services.</p>
                   {create}
@@ -97,24 +97,24 @@ export function ProjectsScreen() {
               <thead>
                 <tr>
                   <th>Name</th>
-                  {hasRoles(found) && <th>Your role</th>}
+                  {hasRoles(items) && <th>Your role</th>}
                   <th>Last change</th>
                 </tr>
               </thead>
               <tbody>
-                {found.map(({ id, name, description, myRole }) => (
+                {items.map(({ id, name, description, myRole }) => (
                   <tr key={id}>
                     <td className="row-link">
                       <TextLink to="/projects/$projectId/configs" params={{ projectId: id }} fw={600}>
-                        <Brief text={name} />
+                        <ClampedText text={name} />
                       </TextLink>
                       {description && (
                         <div className="aside">
-                          <Written>{description}</Written>
+                          <UserText>{description}</UserText>
                         </div>
                       )}
                     </td>
-                    {hasRoles(found) && (
+                    {hasRoles(items) && (
                       <td className="col-narrow" data-label="Your role">
                         {myRole ?? 'administrator'}
                       </td>
@@ -126,12 +126,12 @@ export function ProjectsScreen() {
             </table>
           )
         }
-      </Awaited>
-      <More {...list} />
-      <DeletedThings
+      </QueryView>
+      <LoadMore {...list} />
+      <DeletedList
         query={deletedProjects()}
-        deletedOf={deletedProject}
-        present={({ environment, parentId }) =>
+        toRestorable={deletedProject}
+        renderName={({ environment, parentId }) =>
           environment !== null && <DeletedEnvironment environment={environment} parentId={parentId} />
         }
       />

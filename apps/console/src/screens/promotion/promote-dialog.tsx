@@ -2,30 +2,30 @@ import { shorten } from '@config-guardian/values';
 import { Button, Checkbox, Modal, Select, Skeleton, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { useChange } from '../../api/use-change';
-import { sayingSecrets } from '../../json/secret-references';
+import { formatSecretReferences } from '../../json/secret-references';
 import { useDrafts } from '../../document/drafts';
-import { shortTitle } from '../../publishing/asked';
-import { PublishWays } from '../../publishing/publish-ways';
-import { takeBack } from '../../publishing/take-back';
+import { shortTitle } from '../../publishing/request-notices';
+import { PublishActions } from '../../publishing/publish-actions';
+import { undoChangesets } from '../../publishing/undo-changesets';
 import type { Family, Project } from '../../shell/family';
-import { placeOf } from '../../ui/change-list';
+import { formatPointer } from '../../ui/change-list';
 import { environmentOf } from '../../ui/environment';
 import { NoteInput } from '../../ui/note-input';
-import { tellDone } from '../../ui/notices';
-import { Trouble } from '../../ui/trouble';
+import { notifySuccess } from '../../ui/notices';
+import { ErrorAlert } from '../../ui/error-alert';
 import { unlistedOverrides } from '../../ui/unlisted-overrides';
-import { Written } from '../../ui/written-text';
-import { requestedUndo } from '../changes/requested-undo';
-import { DeletionsAmong } from './deletions-among';
-import { isRefused, PromotedConfig } from './promoted-config';
-import { sourceFor } from './way-of-configs';
+import { UserText } from '../../ui/user-text';
+import { buildUndoRequest } from '../drafts/undo-request';
+import { DeletionWarning } from './deletion-warning';
+import { wouldBeRejected, ConfigPreview } from './config-preview';
+import { defaultSourceFor } from './promotion-source';
 
 interface PromoteDialogProps {
-  readonly family: Pick<Family, 'here' | 'all'>;
+  readonly family: Pick<Family, 'current' | 'all'>;
   /** The possible target environments, nearest first. */
   readonly targets: readonly Project[];
   /** If set, exactly these configs are promoted. */
@@ -36,56 +36,60 @@ interface PromoteDialogProps {
   readonly onClose: () => void;
 }
 
-type Changeset = Shapes['PromotionDto']['changesets'][number];
-type DryRun = Shapes['ChangesetDryRunDto'];
+type Changeset = ApiSchemas['PromotionDto']['changesets'][number];
+type DryRun = ApiSchemas['ChangesetDryRunDto'];
 const isDryRun = (changeset: Changeset): changeset is DryRun => !('id' in changeset);
 
-const promote = (projectId: string, body: Shapes['PromoteDto'], header: { 'Idempotency-Key'?: string } = {}) =>
+const promote = (projectId: string, body: ApiSchemas['PromoteDto'], header: { 'Idempotency-Key'?: string } = {}) =>
   dataOf(api.POST('/v1/projects/{projectId}/promotions', { params: { path: { projectId }, header }, body }));
 
 /** A promotion can contain ten thousand configs, so render them in pages. */
-const atOnce = 100;
+const pageSize = 100;
 
-const nameOf = (keys: readonly string[]): string => (keys.length === 1 ? String(keys[0]) : `${keys.length} configs`);
+const describeKeys = (keys: readonly string[]): string =>
+  keys.length === 1 ? String(keys[0]) : `${keys.length} configs`;
 
 const choicesOf = (projects: readonly Project[]) =>
   projects.map((project) => ({ value: project.id, label: environmentOf(project) }));
 
 /** Previews a promotion, including the overrides that the target keeps, and promotes the selected configs. */
-export function PromoteDialog({ family, targets, keys, source: given, onPromoted, onClose }: PromoteDialogProps) {
-  const { here, all } = family;
+export function PromoteDialog({ family, targets, keys, source: fixedSource, onPromoted, onClose }: PromoteDialogProps) {
+  const { current, all } = family;
   const [targetId, setTargetId] = useState(targets[0]?.id ?? '');
   const target = targets.find(({ id }) => id === targetId);
   /** Undefined until the user picks a source other than the default. */
-  const [chosenSource, setChosenSource] = useState(given?.id);
+  const [chosenSource, setChosenSource] = useState(fixedSource?.id);
   const others = all.filter(({ id }) => id !== targetId);
-  const source = others.find(({ id }) => id === chosenSource) ?? (target ? sourceFor(target, here, all) : here);
+  const source =
+    others.find(({ id }) => id === chosenSource) ?? (target ? defaultSourceFor(target, current, all) : current);
   const from = source.environment;
-  const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set());
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const [note, setNote] = useState('');
-  const [shown, setShown] = useState(atOnce);
-  const isDraft = useDrafts(source.id).some(({ key }) => keys?.includes(key) ?? true);
-  const asked = { ...(from && { from }), ...(keys && { keys: [...keys] }) };
+  const [visibleCount, setVisibleCount] = useState(pageSize);
+  const hasDrafts = useDrafts(source.id).some(({ key }) => keys?.includes(key) ?? true);
+  const scope = { ...(from && { from }), ...(keys && { keys: [...keys] }) };
   const preview = useQuery({
-    queryKey: ['project', targetId, 'promotion', asked],
+    queryKey: ['project', targetId, 'promotion', scope],
     staleTime: 0,
-    queryFn: () => promote(targetId, { ...asked, dryRun: true }),
+    queryFn: () => promote(targetId, { ...scope, dryRun: true }),
   });
   const items = preview.data?.changesets.filter(isDryRun).flatMap(({ items: each }) => each) ?? [];
-  const isChosen = (key: string): boolean => keys !== undefined || ticked.has(key);
+  const isChosen = (key: string): boolean => keys !== undefined || selected.has(key);
   const chosen = items.filter(({ key }) => isChosen(key));
   // List invalid configs first, because they block the whole promotion.
-  const inOrder = [...items.filter(isRefused), ...items.filter((item) => !isRefused(item))];
-  const what = nameOf(keys ?? chosen.map(({ key }) => key));
+  const sorted = [...items.filter(wouldBeRejected), ...items.filter((item) => !wouldBeRejected(item))];
+  const subject = describeKeys(keys ?? chosen.map(({ key }) => key));
   // The base project and the other environments also display this one, so refetch their data too.
   const changes = all.map(({ id }) => ['project', id]);
-  const run = useChange(
+  const promotion = useChange(
     (emergency: string | undefined, header) => {
       // Makes the promotion fail if a config has changed since the preview.
       const expected = chosen.map(({ key, baseVersion, previousVersion }) => ({
-        ...{ key, baseVersion: Number(baseVersion), previousVersion },
+        key,
+        baseVersion: Number(baseVersion),
+        previousVersion,
       }));
-      const body = { ...asked, expected, ...(note && { note }), ...(emergency && { emergency }) };
+      const body = { ...scope, expected, ...(note && { note }), ...(emergency && { emergency }) };
       return promote(targetId, body, header);
     },
     {
@@ -95,30 +99,32 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
         onClose();
         if (target) onPromoted?.(target);
         const ids = changesets.flatMap((changeset) => (isDryRun(changeset) ? [] : changeset.id));
-        tellDone(`${what} promoted to ${target?.environment}.`, {
+        notifySuccess(`${subject} promoted to ${target?.environment}.`, {
           label: 'Undo promotion',
           run: () =>
-            void takeBack(ids, {
+            void undoChangesets(ids, {
               changes,
               done: `Undid the promotion to ${target?.environment}.`,
-              wanted: (id) => requestedUndo(id, { title: `Undo promotion to ${target?.environment}`, note: '' }),
+              buildRequest: (id) =>
+                buildUndoRequest(id, { title: `Undo promotion to ${target?.environment}`, note: '' }),
             }),
         });
       },
     },
   );
-  const isOutdated = hasCode(run.error, 'version-conflict');
+  const isOutdated = hasCode(promotion.error, 'version-conflict');
+  // oxlint-disable-next-line react/exhaustive-deps -- Refetch once per conflict; `preview` changes with every fetch.
   useEffect(() => void (isOutdated && preview.refetch()), [isOutdated]);
   const kept = (preview.data?.kept ?? []).filter(({ key }) => isChosen(key));
-  const title = ['Promote', keys && nameOf(keys), targets.length === 1 && `to ${target?.environment}`]
+  const title = ['Promote', keys && describeKeys(keys), targets.length === 1 && `to ${target?.environment}`]
     .filter(Boolean)
     .join(' ');
-  const choose = (keys: readonly string[], isWanted: boolean): void => {
-    const next = new Set(ticked);
+  const choose = (keys: readonly string[], isSelected: boolean): void => {
+    const next = new Set(selected);
     for (const key of keys)
-      if (isWanted) next.add(key);
+      if (isSelected) next.add(key);
       else next.delete(key);
-    setTicked(next);
+    setSelected(next);
   };
   return (
     <Modal opened onClose={onClose} size="xl" title={title}>
@@ -133,11 +139,11 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
               if (!next) return;
               setTargetId(next);
               // The selection applied to the previous preview.
-              setTicked(new Set());
+              setSelected(new Set());
             }}
           />
         )}
-        {others.length > 1 && !given && (
+        {others.length > 1 && !fixedSource && (
           <Select
             label="From"
             data={choicesOf(others)}
@@ -146,11 +152,11 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
             onChange={(next) => {
               if (!next) return;
               setChosenSource(next);
-              setTicked(new Set());
+              setSelected(new Set());
             }}
           />
         )}
-        {preview.error && <Trouble error={preview.error} />}
+        {preview.error && <ErrorAlert error={preview.error} />}
         {preview.isPending && <Skeleton h={120} role="status" aria-label="Loading" />}
         {preview.data && items.length === 0 && (
           <Text>
@@ -173,16 +179,16 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
             }
           />
         )}
-        {inOrder.slice(0, shown).map((item) => (
-          <PromotedConfig
+        {sorted.slice(0, visibleCount).map((item) => (
+          <ConfigPreview
             key={item.key}
             item={item}
             isChosen={isChosen(item.key)}
-            onChoose={keys ? undefined : (isWanted) => choose([item.key], isWanted)}
+            onChoose={keys ? undefined : (isSelected) => choose([item.key], isSelected)}
           />
         ))}
-        {shown < items.length && (
-          <Button variant="subtle" onClick={() => setShown(shown + atOnce)}>
+        {visibleCount < items.length && (
+          <Button variant="subtle" onClick={() => setVisibleCount(visibleCount + pageSize)}>
             Show more
           </Button>
         )}
@@ -190,41 +196,41 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
           <div>
             <b>Not promoted, because overridden in {target?.environment}</b>
             <ul className="changes">
-              {kept.slice(0, atOnce).map(({ key, pointer, value, combines, isCut }) => (
+              {kept.slice(0, pageSize).map(({ key, pointer, value, combines, isCut }) => (
                 <li key={key + pointer}>
-                  <Written isCode>{placeOf(`/${key}${pointer}`)}</Written>{' '}
+                  <UserText isCode>{formatPointer(`/${key}${pointer}`)}</UserText>{' '}
                   {combines ? unlistedOverrides(combines) : isCut && '(values omitted)'}
-                  {value && !combines && <Written isCode>{shorten(sayingSecrets(value.text), 200)}</Written>}
+                  {value && !combines && <UserText isCode>{shorten(formatSecretReferences(value.text), 200)}</UserText>}
                 </li>
               ))}
-              {kept.length > atOnce && <li>and {kept.length - atOnce} more</li>}
+              {kept.length > pageSize && <li>and {kept.length - pageSize} more</li>}
             </ul>
           </div>
         )}
-        {isDraft && <Text>Your unpublished drafts are not included.</Text>}
-        <DeletionsAmong items={chosen} />
+        {hasDrafts && <Text>Your unpublished drafts are not included.</Text>}
+        <DeletionWarning items={chosen} />
         {items.length > 0 && <NoteInput value={note} onChange={setNote} />}
-        <PublishWays
+        <PublishActions
           key={targetId}
           projectId={targetId}
           label={`${!keys && chosen.length > 0 ? `Promote ${chosen.length}` : 'Promote'} to ${target?.environment}`}
-          onPublish={(emergency) => run.mutate(emergency)}
-          isPublishing={run.isPending}
+          onPublish={(emergency) => promotion.mutate(emergency)}
+          isPublishing={promotion.isPending}
           error={
             isOutdated
               ? new Error(
                   'Some configs changed after you opened this preview. It has been refreshed, so review it again.',
                 )
-              : run.error
+              : promotion.error
           }
-          hindrance={items.length > 0 && chosen.length === 0 ? 'Select at least one config' : undefined}
-          disabled={chosen.length === 0 || chosen.some(isRefused)}
-          wanted={() => ({
-            title: shortTitle(`Promote ${what} to ${target?.environment}`),
+          disabledReason={items.length > 0 && chosen.length === 0 ? 'Select at least one config' : undefined}
+          disabled={chosen.length === 0 || chosen.some(wouldBeRejected)}
+          buildRequest={() => ({
+            title: shortTitle(`Promote ${subject} to ${target?.environment}`),
             note: note || null,
             promotion: { projectId: targetId, ...(from && { from }), keys: chosen.map(({ key }) => key) },
           })}
-          onAsked={onClose}
+          onRequested={onClose}
           onBack={onClose}
         />
       </Stack>

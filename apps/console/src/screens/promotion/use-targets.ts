@@ -7,10 +7,10 @@ import type { Family, Project } from '../../shell/family';
  * project.
  */
 export function useTargets(family: Family | undefined): readonly Project[] {
-  const { data: self } = useQuery(me());
-  const mayChange = ({ id, parentId }: Project): boolean =>
+  const { data: currentUser } = useQuery(me());
+  const canEdit = ({ id, parentId }: Project): boolean =>
     parentId !== null &&
-    (self?.isAdmin === true ||
-      self?.roles.some(({ projectId, role }) => projectId === id && role !== 'viewer') === true);
-  return family?.parent ? family.all.filter(mayChange) : [];
+    (currentUser?.isAdmin === true ||
+      currentUser?.roles.some(({ projectId, role }) => projectId === id && role !== 'viewer') === true);
+  return family?.parent ? family.all.filter(canEdit) : [];
 }

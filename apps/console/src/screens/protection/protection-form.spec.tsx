@@ -1,15 +1,15 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen } from '@testing-library/react';
-import { answer, draw } from '../../../test/draw';
+import { mockApi, renderPage } from '../../../test/render-page';
 import { ProtectionForm } from './protection-form';
 
 describe('ProtectionForm', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const open = (may: 'strengthen' | 'weaken') => {
-    answer({ 'PUT /v1/projects/p1/protection': {} });
-    return draw(
-      <ProtectionForm projectId="p1" present={{ approvals: 2, undoHours: 24, emergency: 'admin' }} may={may} />,
+  const open = (access: 'strengthen' | 'weaken') => {
+    mockApi({ 'PUT /v1/projects/p1/protection': {} });
+    return renderPage(
+      <ProtectionForm projectId="p1" current={{ approvals: 2, undoHours: 24, emergency: 'admin' }} access={access} />,
     );
   };
   const save = () => screen.getByRole('button', { name: 'Save' });

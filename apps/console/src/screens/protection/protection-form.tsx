@@ -1,51 +1,54 @@
 import { Group, Radio, Select, Stack, Text, TextInput } from '@mantine/core';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
-import { EnvironmentSign } from '../../shell/environment-sign';
+import { CurrentEnvironment } from '../../shell/current-environment';
 import { ChangeButton } from '../../ui/change-button';
-import { Trouble } from '../../ui/trouble';
+import { ErrorAlert } from '../../ui/error-alert';
 
-type Protection = Shapes['ProtectionDto'];
+type Protection = ApiSchemas['ProtectionDto'];
 
-export const numbers = [
+export const approvalOptions = [
   { value: '0', label: 'None: editors publish directly' },
   { value: '1', label: '1 approval' },
   ...[2, 3, 4, 5].map((count) => ({ value: String(count), label: `${count} approvals` })),
 ];
 
-export const emergencies: readonly { readonly value: Protection['emergency']; readonly label: string }[] = [
+export const emergencyOptions: readonly { readonly value: Protection['emergency']; readonly label: string }[] = [
   { value: 'nobody', label: 'No one' },
   { value: 'admin', label: 'Project admins' },
   { value: 'editor', label: 'Project admins and editors' },
 ];
 
-const mostHours = 720;
-const reach = (protection: Protection): number => emergencies.findIndex(({ value }) => value === protection.emergency);
+const maxUndoHours = 720;
+const emergencyRank = (protection: Protection): number =>
+  emergencyOptions.findIndex(({ value }) => value === protection.emergency);
 
 /** Whether `next` allows anything that `current` does not. */
-export const isWeaker = (held: Protection, next: Protection): boolean =>
-  held.approvals > 0 &&
-  (next.approvals < held.approvals || next.undoHours > held.undoHours || reach(next) > reach(held));
+export const isWeaker = (current: Protection, next: Protection): boolean =>
+  current.approvals > 0 &&
+  (next.approvals < current.approvals ||
+    next.undoHours > current.undoHours ||
+    emergencyRank(next) > emergencyRank(current));
 
 interface ProtectionFormProps {
   readonly projectId: string;
-  readonly present: Protection;
+  readonly current: Protection;
   /** Project admins can strengthen protection. Only system administrators can weaken it. */
-  readonly may: 'strengthen' | 'weaken';
+  readonly access: 'strengthen' | 'weaken';
 }
 
-export function ProtectionForm({ projectId, present, may }: ProtectionFormProps) {
-  const [next, setNext] = useState(present);
-  const [hours, setHours] = useState(String(present.undoHours));
+export function ProtectionForm({ projectId, current, access }: ProtectionFormProps) {
+  const [next, setNext] = useState(current);
+  const [hours, setHours] = useState(String(current.undoHours));
   const params = { path: { projectId } };
   const save = useChange(
-    async (wanted: Protection, header) => {
+    async (requested: Protection, header) => {
       const options = { params: { ...params, header } };
-      if (wanted.approvals > 0)
-        await dataOf(api.PUT('/v1/projects/{projectId}/protection', { ...options, body: wanted }));
+      if (requested.approvals > 0)
+        await dataOf(api.PUT('/v1/projects/{projectId}/protection', { ...options, body: requested }));
       else await dataOf(api.DELETE('/v1/projects/{projectId}/protection', options));
     },
     {
@@ -55,20 +58,20 @@ export function ProtectionForm({ projectId, present, may }: ProtectionFormProps)
     },
   );
   const isProtected = next.approvals > 0;
-  const isWhole = /^\d+$/.test(hours) && Number(hours) <= mostHours;
-  const wanted = { ...next, undoHours: Number(hours) };
-  const isSame = JSON.stringify(wanted) === JSON.stringify(present) || wanted.approvals + present.approvals === 0;
-  const hindrance =
-    isProtected && !isWhole
-      ? `The undo window must be a whole number from 0 to ${mostHours}`
+  const isValidHours = /^\d+$/.test(hours) && Number(hours) <= maxUndoHours;
+  const requested = { ...next, undoHours: Number(hours) };
+  const isSame = JSON.stringify(requested) === JSON.stringify(current) || requested.approvals + current.approvals === 0;
+  const disabledReason =
+    isProtected && !isValidHours
+      ? `The undo window must be a whole number from 0 to ${maxUndoHours}`
       : isSame
         ? 'No changes'
-        : may !== 'weaken' && isWeaker(present, wanted)
+        : access !== 'weaken' && isWeaker(current, requested)
           ? 'Only a system administrator can weaken protection'
           : undefined;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    save.mutate(wanted);
+    save.mutate(requested);
   };
   return (
     <form onSubmit={submit}>
@@ -76,7 +79,7 @@ export function ProtectionForm({ projectId, present, may }: ProtectionFormProps)
         <Select
           label="Required approvals"
           description="Authors cannot approve their own changes, even if they are administrators."
-          data={numbers}
+          data={approvalOptions}
           allowDeselect={false}
           value={String(next.approvals)}
           onChange={(count) => setNext({ ...next, approvals: Number(count) })}
@@ -97,7 +100,7 @@ export function ProtectionForm({ projectId, present, may }: ProtectionFormProps)
               onChange={(emergency) => setNext({ ...next, emergency: emergency as Protection['emergency'] })}
             >
               <Stack gap="xs" mt="xs">
-                {emergencies.map(({ value, label }) => (
+                {emergencyOptions.map(({ value, label }) => (
                   <Radio key={value} value={value} label={label} />
                 ))}
               </Stack>
@@ -107,12 +110,12 @@ export function ProtectionForm({ projectId, present, may }: ProtectionFormProps)
         <Text size="sm" c="dimmed">
           Project admins can turn on protection. Only system administrators can weaken or remove it.
         </Text>
-        {save.error && <Trouble error={save.error} />}
+        {save.error && <ErrorAlert error={save.error} />}
         <Group>
-          <ChangeButton type="submit" loading={save.isPending} hindrance={hindrance}>
+          <ChangeButton type="submit" loading={save.isPending} disabledReason={disabledReason}>
             Save
           </ChangeButton>
-          <EnvironmentSign projectId={projectId} />
+          <CurrentEnvironment projectId={projectId} />
         </Group>
       </Stack>
     </form>

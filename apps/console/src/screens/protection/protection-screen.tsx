@@ -1,40 +1,40 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { permissions } from '../../api/queries';
-import { protection } from '../../api/requests';
-import { Awaited } from '../../ui/awaited';
+import { protection } from '../../api/change-requests';
+import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
-import { ProtectionFacts } from './protection-facts';
+import { ProtectionSummary } from './protection-summary';
 import { ProtectionForm } from './protection-form';
 
 /** Configures how many approvals a config change requires. */
 export function ProtectionScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/protection' });
-  const rules = useQuery(protection(projectId));
-  const may = useQuery(permissions(projectId));
+  const protectionQuery = useQuery(protection(projectId));
+  const permissionsQuery = useQuery(permissions(projectId));
   return (
     <Screen
       title="Protection"
-      about="In a protected project, config changes require approval. Each environment has its own protection settings."
+      subtitle="In a protected project, config changes require approval. Each environment has its own protection settings."
     >
-      <Awaited answer={rules}>
-        {(present) => (
-          <Awaited answer={may}>
+      <QueryView answer={protectionQuery}>
+        {(current) => (
+          <QueryView answer={permissionsQuery}>
             {({ role, isAdmin }) =>
               isAdmin || role === 'admin' ? (
                 <ProtectionForm
-                  key={`${projectId} ${JSON.stringify(present)}`}
+                  key={`${projectId} ${JSON.stringify(current)}`}
                   projectId={projectId}
-                  present={present}
-                  may={isAdmin ? 'weaken' : 'strengthen'}
+                  current={current}
+                  access={isAdmin ? 'weaken' : 'strengthen'}
                 />
               ) : (
-                <ProtectionFacts present={present} />
+                <ProtectionSummary current={current} />
               )
             }
-          </Awaited>
+          </QueryView>
         )}
-      </Awaited>
+      </QueryView>
     </Screen>
   );
 }

@@ -1,26 +1,26 @@
 import { Button, Group, Modal, Stack } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
 import { JsonText } from '../../json/json-text';
-import { Trouble } from '../../ui/trouble';
+import { ErrorAlert } from '../../ui/error-alert';
 import { OwnerChoice } from './owner-choice';
 import type { Owner } from './owners';
 import { useSchemaRights } from './owners';
 
 interface ChangeOwnerProps {
-  readonly schema: Shapes['SchemaDto'];
+  readonly schema: ApiSchemas['SchemaDto'];
   /** Called with the schema's new version, whose content is unchanged. */
-  readonly onDone: (written: Shapes['SchemaDto']) => void;
+  readonly onDone: (updated: ApiSchemas['SchemaDto']) => void;
 }
 
 /** Transfers a schema. Shown only to system administrators and admins of several projects. */
 export function ChangeOwner(props: ChangeOwnerProps) {
-  const { isAdmin, own } = useSchemaRights();
+  const { isAdmin, own: adminProjects } = useSchemaRights();
   const [isOpen, dialog] = useDisclosure();
-  if (!isAdmin && own.length < 2) return null;
+  if (!isAdmin && adminProjects.length < 2) return null;
   return (
     <>
       <Button variant="default" onClick={dialog.open}>
@@ -42,8 +42,8 @@ function Dialog({ schema, onDone, onClose }: ChangeOwnerProps & { readonly onClo
     {
       changes: [['schema', schemaId], ['schemas']],
       done: () => `Changed the owner of ${name}.`,
-      onDone: (written) => {
-        onDone(written);
+      onDone: (updated) => {
+        onDone(updated);
         onClose();
       },
       isQuiet: true,
@@ -55,7 +55,7 @@ function Dialog({ schema, onDone, onClose }: ChangeOwnerProps & { readonly onClo
         <div>
           <OwnerChoice value={owner} onChange={setOwner} />
         </div>
-        {change.error && <Trouble error={change.error} />}
+        {change.error && <ErrorAlert error={change.error} />}
         <Group justify="flex-end">
           <Button variant="default" onClick={onClose}>
             Cancel

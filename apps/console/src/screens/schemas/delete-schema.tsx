@@ -1,19 +1,19 @@
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { queries } from '../../api/queries';
+import { queryClient } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import { bringBack } from '../../shell/bring-back';
+import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
-import { tellDone } from '../../ui/notices';
+import { notifySuccess } from '../../ui/notices';
 import { deletedSchema } from './deleted-schema';
 
 /** If any configs use the schema, the dialog lists them and blocks the deletion. */
-export function DeleteSchema({ schema }: { schema: Shapes['SchemaDto'] }) {
+export function DeleteSchema({ schema }: { schema: ApiSchemas['SchemaDto'] }) {
   const { id: schemaId, name } = schema;
-  const [isAsking, dialog] = useDisclosure();
+  const [isConfirming, dialog] = useDisclosure();
   const navigate = useNavigate();
   const remove = useChange(
     (_input: undefined, header) =>
@@ -22,10 +22,10 @@ export function DeleteSchema({ schema }: { schema: Shapes['SchemaDto'] }) {
       changes: [],
       onDone: () => {
         // Navigate away first, or this screen would refetch the deleted schema.
-        void navigate({ to: '/schemas' }).then(() => queries.invalidateQueries({ queryKey: ['schemas'] }));
-        tellDone(`Deleted ${name}.`, {
+        void navigate({ to: '/schemas' }).then(() => queryClient.invalidateQueries({ queryKey: ['schemas'] }));
+        notifySuccess(`Deleted ${name}.`, {
           label: 'Undo delete',
-          run: () => void bringBack(deletedSchema(schema)),
+          run: () => void restoreDeleted(deletedSchema(schema)),
         });
       },
     },
@@ -35,7 +35,7 @@ export function DeleteSchema({ schema }: { schema: Shapes['SchemaDto'] }) {
       <Button variant="default" onClick={dialog.open}>
         Delete
       </Button>
-      {isAsking && (
+      {isConfirming && (
         <DeletionDialog
           kind="other"
           path={`/v1/schemas/${schemaId}`}

@@ -1,16 +1,18 @@
 import { api, dataOf } from '../../api/client';
-import { persistently } from '../../api/persistent-write';
-import type { Deleted } from '../../shell/bring-back';
+import { retryWrite } from '../../api/retry-write';
+import type { Restorable } from '../../shell/restore-deleted';
 
 /** Restoring a schema also restores its versions. */
-export const deletedSchema = ({ id, name }: Pick<Deleted, 'id' | 'name'>): Deleted => ({
-  ...{ id, name, changes: [['schemas'], ['schema', id]] },
-  restore: (given) =>
-    persistently((header) =>
+export const deletedSchema = ({ id, name }: Pick<Restorable, 'id' | 'name'>): Restorable => ({
+  id,
+  name,
+  changes: [['schemas'], ['schema', id]],
+  restore: (newName) =>
+    retryWrite((header) =>
       dataOf(
         api.POST('/v1/schemas/{schemaId}/restore', {
           params: { path: { schemaId: id }, header },
-          body: { ...(given !== undefined && { name: given }) },
+          body: { ...(newName !== undefined && { name: newName }) },
         }),
       ),
     ),

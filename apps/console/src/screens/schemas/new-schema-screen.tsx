@@ -4,48 +4,52 @@ import { useCallback, useEffect, useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { useSubject } from '../../api/subject';
 import { useChange } from '../../api/use-change';
-import { baseOf, ConfigEditing } from '../../document/config-editing';
-import { dropDraft, useKeptText } from '../../document/drafts';
+import { baseOf, EditSession } from '../../document/edit-session';
+import { deleteDraft, useDraftText } from '../../document/drafts';
 import { JsonText } from '../../json/json-text';
 import { pretty } from '../../json/json-tree';
 import type { SchemaSearch } from '../../schema-table/schema-search';
 import { SchemaEditor } from '../../schema-table/schema-editor';
 import { Screen } from '../../ui/screen';
-import { Trouble } from '../../ui/trouble';
+import { ErrorAlert } from '../../ui/error-alert';
 import '../config/config.css';
 import { OwnerChoice } from './owner-choice';
 import { ownedBy, useNewOwner } from './owners';
-import { useMistakes } from './use-mistakes';
+import { useSyntaxDiagnostics } from './use-syntax-diagnostics';
 
 const example = pretty(
   JSON.stringify({
     type: 'object',
     properties: {
       port: {
-        ...{ type: 'integer', minimum: 1, maximum: 65535, default: 8080 },
-        ...{ title: 'Port', description: 'The port that the service listens on' },
+        type: 'integer',
+        minimum: 1,
+        maximum: 65535,
+        default: 8080,
+        title: 'Port',
+        description: 'The port that the service listens on',
       },
     },
     required: ['port'],
   }),
 );
 
-const placeOf = (field: 'name' | 'description' | 'content') => ({ projectId: 'new schema', key: field });
+const draftKeyOf = (field: 'name' | 'description' | 'content') => ({ projectId: 'new schema', key: field });
 
 export function NewSchemaScreen() {
-  const [name, setName] = useKeptText(placeOf('name'));
-  const [description, setDescription] = useKeptText(placeOf('description'));
-  const [editing] = useState(
-    () => new ConfigEditing(placeOf('content'), { version: 0, content: new JsonText(example) }),
+  const [name, setName] = useDraftText(draftKeyOf('name'));
+  const [description, setDescription] = useDraftText(draftKeyOf('description'));
+  const [editSession] = useState(
+    () => new EditSession(draftKeyOf('content'), { version: 0, content: new JsonText(example) }),
   );
-  useEffect(() => editing.follow(), [editing]);
-  const { text, parsed } = useSubject(editing.document.view);
-  const mistakes = useMistakes(parsed);
-  const isFinished = useSubject(editing.document.unfinished).size === 0;
+  useEffect(() => editSession.autosave(), [editSession]);
+  const { text, parsed } = useSubject(editSession.document.view);
+  const diagnostics = useSyntaxDiagnostics(parsed);
+  const isFinished = useSubject(editSession.document.unfinished).size === 0;
   const { project, ...search } = useSearch({ from: '/new-schema' });
   const [owner, setOwner] = useNewOwner(project);
   const navigate = useNavigate();
-  const show = useCallback(
+  const selectTab = useCallback(
     (next: SchemaSearch): void =>
       void navigate({ to: '/new-schema', search: { ...next, ...(project && { project }) }, replace: true }),
     [navigate, project],
@@ -61,10 +65,10 @@ export function NewSchemaScreen() {
     {
       changes: [['schemas']],
       done: () => 'Schema created.',
-      onDone: (written) => {
-        editing.published(baseOf(written));
-        dropDraft(placeOf('name'));
-        dropDraft(placeOf('description'));
+      onDone: (created) => {
+        editSession.markPublished(baseOf(created));
+        deleteDraft(draftKeyOf('name'));
+        deleteDraft(draftKeyOf('description'));
       },
       isQuiet: true,
     },
@@ -73,7 +77,7 @@ export function NewSchemaScreen() {
   // from another screen.
   const onSuccess = ({ id: schemaId }: { readonly id: string }): void =>
     void navigate({ to: '/schemas/$schemaId', params: { schemaId }, replace: true });
-  const hindrance = !name
+  const disabledReason = !name
     ? 'Enter a name'
     : !isFinished
       ? 'Some fields have incomplete input'
@@ -85,12 +89,12 @@ export function NewSchemaScreen() {
   const discard = (): void => {
     setName('');
     setDescription('');
-    editing.discard();
+    editSession.discard();
   };
   return (
     <Screen
       title="Create schema"
-      about="A schema validates configs, and provides the labels and help text for their form."
+      subtitle="A schema validates configs, and provides the labels and help text for their form."
     >
       <Stack>
         <Group align="flex-start">
@@ -110,13 +114,19 @@ export function NewSchemaScreen() {
           />
           <OwnerChoice value={owner} onChange={setOwner} />
         </Group>
-        <SchemaEditor {...search} document={editing.document} label="Schema as JSON" mistakes={mistakes} onTab={show} />
-        {create.error && <Trouble error={create.error} />}
+        <SchemaEditor
+          {...search}
+          document={editSession.document}
+          label="Schema as JSON"
+          diagnostics={diagnostics}
+          onTab={selectTab}
+        />
+        {create.error && <ErrorAlert error={create.error} />}
         <Group>
           <Button
             onClick={() => create.mutate(undefined, { onSuccess })}
             loading={create.isPending}
-            disabled={hindrance !== undefined}
+            disabled={disabledReason !== undefined}
           >
             Create schema
           </Button>
@@ -125,9 +135,9 @@ export function NewSchemaScreen() {
               Discard
             </Button>
           )}
-          {hindrance && (
+          {disabledReason && (
             <Text size="sm" c="dimmed">
-              {hindrance}
+              {disabledReason}
             </Text>
           )}
         </Group>

@@ -1,6 +1,6 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen } from '@testing-library/react';
-import { answer, draw } from '../../../test/draw';
+import { mockApi, renderPage } from '../../../test/render-page';
 import { OwnerChoice } from './owner-choice';
 import { useNewOwner } from './owners';
 
@@ -16,15 +16,15 @@ const staging = role('staging', { parentId: 'shop' });
 describe('the owner of a new schema', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const open = async (self: object, madeFor?: string) => {
-    answer({
-      'GET /v1/auth/me': { isAdmin: false, roles: [], ...self },
+  const open = async (currentUser: object, forProjectId?: string) => {
+    mockApi({
+      'GET /v1/auth/me': { isAdmin: false, roles: [], ...currentUser },
       'GET /v1/projects/staging': { id: 'staging', name: 'staging', parentId: 'shop' },
       'GET /v1/projects/shop': { id: 'shop', name: 'the shop', parentId: null },
       'GET /v1/projects?sort=name&limit=100': { items: [{ id: 'shop', name: 'the shop' }], nextCursor: null },
     });
     const Field = () => {
-      const [owner, choose] = useNewOwner(madeFor);
+      const [owner, choose] = useNewOwner(forProjectId);
       return (
         <>
           <OwnerChoice value={owner} onChange={choose} />
@@ -32,7 +32,7 @@ describe('the owner of a new schema', () => {
         </>
       );
     };
-    const { user } = draw(<Field />);
+    const { user } = renderPage(<Field />);
     return { user, owner: (name: string) => screen.findByText(name, { selector: 'output' }) };
   };
   const choice = () => screen.queryByRole('combobox', { name: 'Owner' });

@@ -4,7 +4,7 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { projects } from '../../api/queries';
 import type { Owner } from './owners';
-import { useNameOfOwner, useSchemaRights } from './owners';
+import { useOwnerName, useSchemaRights } from './owners';
 
 interface OwnerChoiceProps {
   /** Undefined until the user selects one. */
@@ -16,17 +16,17 @@ const system = { value: 'system', label: 'System administrators' };
 
 /** Selects the project whose admins can edit a schema. Hidden if the user has only one option. */
 export function OwnerChoice({ value, onChange }: OwnerChoiceProps) {
-  const { isAdmin, own } = useSchemaRights();
-  const name = useNameOfOwner(value);
+  const { isAdmin, own: adminProjects } = useSchemaRights();
+  const name = useOwnerName(value);
   const [search, setSearch] = useState('');
   // The input also displays the selected option, which is not a search query.
-  const [asked] = useDebouncedValue(search === name || search === system.label ? '' : search, 200);
-  const { data: found = [] } = useInfiniteQuery({ ...projects(asked), enabled: isAdmin });
-  if (!isAdmin && own.length < 2) return null;
+  const [query] = useDebouncedValue(search === name || search === system.label ? '' : search, 200);
+  const { data: found = [] } = useInfiniteQuery({ ...projects(query), enabled: isAdmin });
+  if (!isAdmin && adminProjects.length < 2) return null;
   const all = isAdmin
     ? [system, ...found.map(({ id, name: label }) => ({ value: id, label }))]
-    : own.map(({ projectId, projectName }) => ({ value: projectId, label: projectName }));
-  const isThere = !value || !name || all.some((each) => each.value === value);
+    : adminProjects.map(({ projectId, projectName }) => ({ value: projectId, label: projectName }));
+  const isListed = !value || !name || all.some((each) => each.value === value);
   return (
     <Select
       label="Owner"
@@ -37,7 +37,7 @@ export function OwnerChoice({ value, onChange }: OwnerChoiceProps) {
       searchable
       allowDeselect={false}
       nothingFoundMessage="No matching projects"
-      data={isThere ? all : [...all, { value, label: name }]}
+      data={isListed ? all : [...all, { value, label: name }]}
       searchValue={search}
       onSearchChange={setSearch}
       value={value === null ? system.value : (value ?? null)}

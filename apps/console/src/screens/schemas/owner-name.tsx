@@ -1,16 +1,16 @@
-import { Written } from '../../ui/written-text';
+import { UserText } from '../../ui/user-text';
 import type { Owner } from './owners';
-import { useNameOfOwner } from './owners';
+import { useOwnerName } from './owners';
 
 /** Who can edit a schema, e.g. `admins of shop`. */
 export function OwnerName({ owner }: { owner: Owner | undefined }) {
-  const name = useNameOfOwner(owner);
+  const name = useOwnerName(owner);
   // Older nodes omit the owner.
   if (!owner) return 'system administrators';
   if (name === null) return 'admins of another project';
   return (
     <>
-      admins of <Written>{name ?? '…'}</Written>
+      admins of <UserText>{name ?? '…'}</UserText>
     </>
   );
 }

@@ -2,17 +2,17 @@ import { Button, Group, Skeleton, Stack, TextInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { useCallback, useEffect, useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { queries, schema, schemaVersion } from '../../api/queries';
+import { queryClient, schema, schemaVersion } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { useChange } from '../../api/use-change';
-import type { ConfigEditing } from '../../document/config-editing';
-import { baseOf } from '../../document/config-editing';
+import type { EditSession } from '../../document/edit-session';
+import { baseOf } from '../../document/edit-session';
 import { schemaBundle } from '../../document/schema-bundle';
-import { StrandedDraft } from '../../document/stranded-draft';
-import { useOpening } from '../../document/use-opening';
+import { OrphanedDraft } from '../../document/orphaned-draft';
+import { useEditSession } from '../../document/use-edit-session';
 import { JsonText } from '../../json/json-text';
 import { compact } from '../../json/json-tree';
 import type { SchemaSearch } from '../../schema-table/schema-search';
@@ -21,10 +21,10 @@ import { ChangeButton } from '../../ui/change-button';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
-import { Trouble } from '../../ui/trouble';
+import { ErrorAlert } from '../../ui/error-alert';
 import { useSteadyHeight } from '../../ui/steady-height';
-import { useDecision } from '../../ui/use-decision';
-import { When } from '../../ui/when';
+import { useDeferredAction } from '../../ui/use-deferred-action';
+import { RelativeTime } from '../../ui/relative-time';
 import '../config/config.css';
 import { NewerVersion } from '../config/newer-version';
 import { ChangeOwner } from './change-owner';
@@ -33,68 +33,72 @@ import { Impact, noImpact } from './impact';
 import { OwnerName } from './owner-name';
 import { useSchemaRights } from './owners';
 import { SchemaVersions } from './schema-versions';
-import { useMistakes } from './use-mistakes';
+import { useSyntaxDiagnostics } from './use-syntax-diagnostics';
 
 export function SchemaScreen() {
   const { schemaId } = useParams({ from: '/schemas/$schemaId' });
   // The router reuses this component across schemas. The React key resets its state.
-  return <OneSchema key={schemaId} schemaId={schemaId} />;
+  return <SchemaLoader key={schemaId} schemaId={schemaId} />;
 }
 
-function OneSchema({ schemaId }: { schemaId: string }) {
+function SchemaLoader({ schemaId }: { schemaId: string }) {
   const { data, error, refetch } = useQuery(schema(schemaId));
-  const { editing, draft, ...opening } = useOpening({ projectId: 'schemas', key: schemaId }, data, (version) =>
-    queries.fetchQuery(schemaVersion(schemaId, version)),
+  const {
+    editing: editSession,
+    draft,
+    ...session
+  } = useEditSession({ projectId: 'schemas', key: schemaId }, data, (version) =>
+    queryClient.fetchQuery(schemaVersion(schemaId, version)),
   );
-  const stranded = draft && <StrandedDraft draft={draft} onDiscard={opening.discardDraft} />;
-  if (data && editing) return <Editor current={data} editing={editing} />;
+  const orphanedDraft = draft && <OrphanedDraft draft={draft} onDiscard={session.discardDraft} />;
+  if (data && editSession) return <Editor current={data} editSession={editSession} />;
   if (hasCode(error, 'schema-not-found'))
     return (
       <Empty icon="schemas" title="Schema not found">
         <TextLink to="/schemas">All schemas</TextLink>
-        {stranded}
+        {orphanedDraft}
       </Empty>
     );
-  if (!data && error) return <Trouble error={error} onRetry={() => void refetch()} />;
-  if (!opening.error) return <Skeleton h={320} />;
+  if (!data && error) return <ErrorAlert error={error} onRetry={() => void refetch()} />;
+  if (!session.error) return <Skeleton h={320} />;
   return (
     <>
-      <Trouble error={opening.error} onRetry={opening.retry} />
-      {stranded}
+      <ErrorAlert error={session.error} onRetry={session.retry} />
+      {orphanedDraft}
     </>
   );
 }
 
 interface EditorProps {
-  readonly current: Shapes['SchemaDto'];
-  readonly editing: ConfigEditing;
+  readonly current: ApiSchemas['SchemaDto'];
+  readonly editSession: EditSession;
 }
 
-function Editor({ current, editing }: EditorProps) {
+function Editor({ current, editSession }: EditorProps) {
   const { id: schemaId, name, version, updatedAt, draft, projectId: owner } = current;
   const rights = useSchemaRights();
   const { data: bundle } = useQuery(schemaBundle(schemaId));
   const search = useSearch({ from: '/schemas/$schemaId' });
   const navigate = useNavigate();
-  const show = useCallback(
+  const selectTab = useCallback(
     (next: SchemaSearch): void => void navigate({ to: '/schemas/$schemaId', params: { schemaId }, search: next }),
     [navigate, schemaId],
   );
   const [note, setNote] = useState('');
   const [impact, setImpact] = useState(noImpact);
-  const { text, parsed } = useSubject(editing.document.view);
+  const { text, parsed } = useSubject(editSession.document.view);
   /** The version that the edit is based on, so that publishing cannot overwrite a newer one. */
-  const base = useSubject(editing.base);
-  const mistakes = useMistakes(parsed);
-  const isFinished = useSubject(editing.document.unfinished).size === 0;
+  const base = useSubject(editSession.base);
+  const diagnostics = useSyntaxDiagnostics(parsed);
+  const isFinished = useSubject(editSession.document.unfinished).size === 0;
   // Forms show fields in schema order, so reordering counts as a change.
   const isPublished = text === base.text || (parsed.root !== undefined && compact(text) === compact(base.text));
   const isChanged = parsed.root !== undefined && !isPublished;
   const isOutdated = version > base.version;
-  useEffect(() => editing.follow(), [editing]);
+  useEffect(() => editSession.autosave(), [editSession]);
   useEffect(() => {
-    if (isOutdated && isPublished) editing.takeOver(baseOf(current));
-  }, [isOutdated, isPublished, current, editing]);
+    if (isOutdated && isPublished) editSession.fastForward(baseOf(current));
+  }, [isOutdated, isPublished, current, editSession]);
   const save = useChange(
     (_input: undefined, header) =>
       dataOf(
@@ -105,9 +109,9 @@ function Editor({ current, editing }: EditorProps) {
       ),
     {
       changes: [['schema', schemaId], ['schemas']],
-      done: (written) => `Published version ${written.version} of the schema.`,
-      onDone: (written) => {
-        editing.published(baseOf(written));
+      done: (saved) => `Published version ${saved.version} of the schema.`,
+      onDone: (saved) => {
+        editSession.markPublished(baseOf(saved));
         setNote('');
       },
       isQuiet: true,
@@ -115,43 +119,45 @@ function Editor({ current, editing }: EditorProps) {
   );
   const isConflict = hasCode(save.error, 'version-conflict');
   // Another user published first. Fetch their version, so that the page can offer a merge.
-  useEffect(() => void (isConflict && queries.invalidateQueries(schema(schemaId))), [isConflict, schemaId]);
+  useEffect(() => void (isConflict && queryClient.invalidateQueries(schema(schemaId))), [isConflict, schemaId]);
   // An error from a previous base version is stale.
+  // oxlint-disable-next-line react/exhaustive-deps -- Depending on `save` would clear each error as soon as it appears.
   useEffect(() => save.reset(), [base]);
-  const hindrance = [
+  const disabledReason = [
     !isFinished && 'Some fields have incomplete input',
     isPublished && 'No changes',
     !parsed.root && 'Invalid JSON',
     isOutdated && 'Merge the newer version first',
     impact.isBreaking && 'Fix these configs or loosen the schema first',
   ].find((each) => each !== false);
-  const { decide, isWaiting } = useDecision(impact.isChecked, () => {
-    if (hindrance === undefined) save.mutate(undefined);
+  const { trigger, isWaiting } = useDeferredAction(impact.isValidated, () => {
+    if (disabledReason === undefined) save.mutate(undefined);
   });
   const { above, buttons } = useSteadyHeight();
-  const mayPublish = rights.mayChange(owner);
+  const canPublish = rights.canEdit(owner);
   // Stay editable while the user's permissions load, so that no keystrokes are lost.
-  const isReadOnly = rights.isKnown && !mayPublish;
+  const isReadOnly = rights.isLoaded && !canPublish;
   return (
     <Screen
       title={name}
-      isWritten
+      isUserText
       back={
         <TextLink to="/schemas" inherit>
           Schemas
         </TextLink>
       }
-      about={
+      subtitle={
         <>
-          Version {version}, <When time={updatedAt} /> · JSON Schema {draft} · editable by <OwnerName owner={owner} />
+          Version {version}, <RelativeTime time={updatedAt} /> · JSON Schema {draft} · editable by{' '}
+          <OwnerName owner={owner} />
         </>
       }
       actions={
-        mayPublish && (
+        canPublish && (
           <>
             <ChangeOwner
               schema={current}
-              onDone={(written) => base.version === version && editing.published(baseOf(written))}
+              onDone={(saved) => base.version === version && editSession.markPublished(baseOf(saved))}
             />
             <DeleteSchema schema={current} />
           </>
@@ -159,32 +165,32 @@ function Editor({ current, editing }: EditorProps) {
       }
     >
       {isOutdated && !isPublished && (
-        <NewerVersion current={current} editing={editing} state={{ base, root: parsed.root }}>
+        <NewerVersion current={current} editSession={editSession} state={{ base, root: parsed.root }}>
           By another user
         </NewerVersion>
       )}
       <SchemaEditor
         {...search}
-        document={editing.document}
+        document={editSession.document}
         label={`Schema ${name}`}
-        mistakes={mistakes}
+        diagnostics={diagnostics}
         isReadOnly={isReadOnly}
         others={bundle?.others}
-        onTab={show}
+        onTab={selectTab}
       />
       {isReadOnly && (
         <p>
           You can view and use this schema. It can be edited by <OwnerName owner={owner} />.
         </p>
       )}
-      {mayPublish && (
+      {canPublish && (
         <Stack>
           {isChanged && (
             <div ref={above}>
-              <Impact schemaId={schemaId} text={text} onJudged={setImpact} />
+              <Impact schemaId={schemaId} text={text} onChecked={setImpact} />
             </div>
           )}
-          {save.error && <Trouble error={save.error} />}
+          {save.error && <ErrorAlert error={save.error} />}
           <Group align="flex-end" {...buttons}>
             <TextInput
               label="Reason"
@@ -195,15 +201,15 @@ function Editor({ current, editing }: EditorProps) {
               onChange={(event) => setNote(event.currentTarget.value)}
             />
             {!isPublished && (
-              <Button variant="subtle" color="gray" onClick={() => editing.discard()}>
+              <Button variant="subtle" color="gray" onClick={() => editSession.discard()}>
                 Discard
               </Button>
             )}
             <ChangeButton
-              onClick={decide}
+              onClick={trigger}
               loading={save.isPending || isWaiting}
-              hindrance={hindrance}
-              isChecked={impact.isChecked}
+              disabledReason={disabledReason}
+              isValidated={impact.isValidated}
             >
               Publish
             </ChangeButton>
@@ -213,7 +219,7 @@ function Editor({ current, editing }: EditorProps) {
       <SchemaVersions
         schemaId={schemaId}
         current={version}
-        onBringBack={mayPublish ? (earlier) => editing.document.replace(earlier) : undefined}
+        onRestore={canPublish ? (earlier) => editSession.document.replace(earlier) : undefined}
       />
     </Screen>
   );

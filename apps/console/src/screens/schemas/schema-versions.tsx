@@ -1,32 +1,32 @@
 import { Button, Stack, Title } from '@mantine/core';
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { queries, schemaVersion, schemaVersions } from '../../api/queries';
+import { queryClient, schemaVersion, schemaVersions } from '../../api/queries';
 import { pretty } from '../../json/json-tree';
-import { Awaited } from '../../ui/awaited';
-import { More } from '../../ui/more';
-import { tellTrouble } from '../../ui/notices';
-import { When } from '../../ui/when';
-import { Written } from '../../ui/written-text';
+import { QueryView } from '../../ui/query-view';
+import { LoadMore } from '../../ui/load-more';
+import { notifyError } from '../../ui/notices';
+import { RelativeTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
 
 interface SchemaVersionsProps {
   readonly schemaId: string;
   readonly current: number;
   /** Loads a version's text into the editor. Undefined for read-only users. */
-  readonly onBringBack: ((text: string) => void) | undefined;
+  readonly onRestore: ((text: string) => void) | undefined;
 }
 
 /** Lists all versions with their notes, and offers to restore each. */
-export function SchemaVersions({ schemaId, current, onBringBack }: SchemaVersionsProps) {
+export function SchemaVersions({ schemaId, current, onRestore }: SchemaVersionsProps) {
   const list = useInfiniteQuery(schemaVersions(schemaId));
-  const bringBack = async (version: number): Promise<void> => {
-    const { content } = await queries.fetchQuery(schemaVersion(schemaId, version));
-    onBringBack?.(pretty(content.text));
+  const restore = async (version: number): Promise<void> => {
+    const { content } = await queryClient.fetchQuery(schemaVersion(schemaId, version));
+    onRestore?.(pretty(content.text));
   };
   return (
     <Stack gap="xs">
       <Title order={2}>Versions</Title>
-      <Awaited answer={list} height={80}>
-        {(found) => (
+      <QueryView answer={list} height={80}>
+        {(items) => (
           <table className="rows">
             <thead>
               <tr>
@@ -39,21 +39,21 @@ export function SchemaVersions({ schemaId, current, onBringBack }: SchemaVersion
               </tr>
             </thead>
             <tbody>
-              {found.map(({ version, note, createdAt }) => (
+              {items.map(({ version, note, createdAt }) => (
                 <tr key={version}>
                   <td className="col-narrow" data-label="Version">
                     {version}
                   </td>
-                  <td className="col-wide">{note && <Written>{note}</Written>}</td>
+                  <td className="col-wide">{note && <UserText>{note}</UserText>}</td>
                   <td className="col-narrow">
-                    <When time={createdAt} />
+                    <RelativeTime time={createdAt} />
                   </td>
                   <td className="col-narrow">
-                    {onBringBack && version !== current && (
+                    {onRestore && version !== current && (
                       <Button
                         size="compact-sm"
                         variant="default"
-                        onClick={() => void bringBack(version).catch(tellTrouble)}
+                        onClick={() => void restore(version).catch(notifyError)}
                         aria-label={`Restore version ${version}`}
                       >
                         Restore
@@ -65,8 +65,8 @@ export function SchemaVersions({ schemaId, current, onBringBack }: SchemaVersion
             </tbody>
           </table>
         )}
-      </Awaited>
-      <More {...list} />
+      </QueryView>
+      <LoadMore {...list} />
     </Stack>
   );
 }

@@ -2,17 +2,17 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { deletedSchemas } from '../../api/deletion';
 import { schemas } from '../../api/queries';
-import { DeletedThings } from '../../shell/deleted-things';
-import { Awaited } from '../../ui/awaited';
-import { Brief } from '../../ui/brief';
+import { DeletedList } from '../../shell/deleted-list';
+import { QueryView } from '../../ui/query-view';
+import { ClampedText } from '../../ui/clamped-text';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
 import { Icon } from '../../ui/icons';
 import { ButtonLink, TextLink } from '../../ui/links';
-import { More } from '../../ui/more';
+import { LoadMore } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
-import { When } from '../../ui/when';
-import { Written } from '../../ui/written-text';
+import { RelativeTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
 import { deletedSchema } from './deleted-schema';
 import { OwnerName } from './owner-name';
 import { useSchemaRights } from './owners';
@@ -20,11 +20,11 @@ import { useSchemaRights } from './owners';
 export function SchemasScreen() {
   const { q = '' } = useSearch({ from: '/schemas' });
   const navigate = useNavigate();
-  const { isKnown, mayCreate } = useSchemaRights();
+  const { isLoaded, canCreate } = useSchemaRights();
   const list = useInfiniteQuery(schemas(q));
   const count = list.data?.length;
   const isFiltered = q !== '' || list.isPlaceholderData;
-  const create = mayCreate && (
+  const create = canCreate && (
     <ButtonLink to="/new-schema" leftSection={<Icon name="add" />}>
       Create schema
     </ButtonLink>
@@ -32,7 +32,7 @@ export function SchemasScreen() {
   return (
     <Screen
       title="Schemas"
-      about={`Schemas validate configs and are shared by all projects.${isKnown && !mayCreate ? ' Project admins can create them.' : ''}`}
+      subtitle={`Schemas validate configs and are shared by all projects.${isLoaded && !canCreate ? ' Project admins can create them.' : ''}`}
       actions={count !== 0 && create}
     >
       {(isFiltered || (count ?? 0) > 10) && (
@@ -43,9 +43,9 @@ export function SchemasScreen() {
           onChange={(text) => void navigate({ to: '/schemas', search: { q: text }, replace: true })}
         />
       )}
-      <Awaited answer={list}>
-        {(found) =>
-          found.length === 0 ? (
+      <QueryView answer={list}>
+        {(items) =>
+          items.length === 0 ? (
             <Empty icon="schemas" title={isFiltered ? 'No matching schemas' : 'No schemas yet'}>
               <p>A schema defines which values a config can have, and provides the labels and hints for its form.</p>
               {create}
@@ -61,15 +61,15 @@ export function SchemasScreen() {
                 </tr>
               </thead>
               <tbody>
-                {found.map(({ id, name, description, projectId, version, updatedAt }) => (
+                {items.map(({ id, name, description, projectId, version, updatedAt }) => (
                   <tr key={id}>
                     <td className="row-link">
                       <TextLink to="/schemas/$schemaId" params={{ schemaId: id }} fw={600}>
-                        <Brief text={name} />
+                        <ClampedText text={name} />
                       </TextLink>
                       {description && (
                         <div className="aside">
-                          <Written>{description}</Written>
+                          <UserText>{description}</UserText>
                         </div>
                       )}
                     </td>
@@ -80,7 +80,7 @@ export function SchemasScreen() {
                       {version}
                     </td>
                     <td className="col-narrow" data-label="Updated">
-                      <When time={updatedAt} />
+                      <RelativeTime time={updatedAt} />
                     </td>
                   </tr>
                 ))}
@@ -88,9 +88,9 @@ export function SchemasScreen() {
             </table>
           )
         }
-      </Awaited>
-      <More {...list} />
-      {mayCreate && <DeletedThings query={deletedSchemas()} deletedOf={deletedSchema} />}
+      </QueryView>
+      <LoadMore {...list} />
+      {canCreate && <DeletedList query={deletedSchemas()} toRestorable={deletedSchema} />}
     </Screen>
   );
 }

@@ -2,7 +2,7 @@ import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
-import { PublishItems } from '../changes/publish-items';
+import { PublishItems } from '../drafts/publish-items';
 
 interface ReplaceDialogProps {
   /** The current search query. */
@@ -18,11 +18,11 @@ interface Replacement {
 /** Finds and replaces text in config values across all projects, with a preview. */
 export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
   const [typed, setTyped] = useState<Replacement>({ find, replace: '' });
-  const [wanted, setWanted] = useState<Replacement>();
-  const isWanted = wanted?.find === typed.find && wanted.replace === typed.replace;
+  const [submitted, setSubmitted] = useState<Replacement>();
+  const isSubmitted = submitted?.find === typed.find && submitted.replace === typed.replace;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    setWanted(typed);
+    setSubmitted(typed);
   };
   return (
     <Modal opened onClose={onClose} size="xl" title="Replace in all projects">
@@ -46,22 +46,22 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
               value={typed.replace}
               onChange={(event) => setTyped({ ...typed, replace: event.currentTarget.value })}
             />
-            <Button type="submit" variant={isWanted ? 'default' : 'filled'} disabled={typed.find === typed.replace}>
+            <Button type="submit" variant={isSubmitted ? 'default' : 'filled'} disabled={typed.find === typed.replace}>
               Preview changes
             </Button>
           </Group>
         </form>
-        {isWanted ? (
+        {isSubmitted ? (
           <PublishItems
-            key={JSON.stringify(wanted)}
-            name={['replacement', wanted]}
-            propose={() => dataOf(api.POST('/v1/replacements', { body: wanted }))}
-            title={`Replace ${wanted.find} with ${wanted.replace || 'nothing'}`}
+            key={JSON.stringify(submitted)}
+            name={['replacement', submitted]}
+            propose={() => dataOf(api.POST('/v1/replacements', { body: submitted }))}
+            title={`Replace ${submitted.find} with ${submitted.replace || 'nothing'}`}
             verb="Replace in"
             noun="replacement"
-            done={(what) => `Replaced ${wanted.find} in ${what}.`}
-            nothing="No value contains this text. The match is case-sensitive."
-            isAllChosen={false}
+            done={(subject) => `Replaced ${submitted.find} in ${subject}.`}
+            emptyMessage="No value contains this text. The match is case-sensitive."
+            selectAll={false}
             onClose={onClose}
           />
         ) : (

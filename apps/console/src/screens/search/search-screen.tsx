@@ -2,30 +2,30 @@ import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import { everyFound } from '../../api/search';
-import { FoundValues, Marked, wordsOf } from '../../shell/found-values';
-import { PlaceName, usePlaces } from '../../shell/places';
-import { Awaited } from '../../ui/awaited';
+import { pagedConfigSearch } from '../../api/search';
+import { SearchMatches, Highlighted, searchTermsOf } from '../../shell/search-matches';
+import { QualifiedName, useProjectInfos } from '../../shell/project-info';
+import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
 import { TextLink } from '../../ui/links';
-import { More } from '../../ui/more';
+import { LoadMore } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
-import { Written } from '../../ui/written-text';
+import { UserText } from '../../ui/user-text';
 import { ReplaceDialog } from './replace-dialog';
 
 /** Searches the configs of all projects that the user can access. */
 export function SearchScreen() {
   const { q = '' } = useSearch({ from: '/search' });
   const navigate = useNavigate();
-  const list = useInfiniteQuery({ ...everyFound(q), enabled: q !== '' });
-  const places = usePlaces((list.data ?? []).map(({ projectId }) => projectId));
-  const words = wordsOf(q);
+  const list = useInfiniteQuery({ ...pagedConfigSearch(q), enabled: q !== '' });
+  const places = useProjectInfos((list.data ?? []).map(({ projectId }) => projectId));
+  const words = searchTermsOf(q);
   const [isReplacing, replacing] = useDisclosure();
   return (
     <Screen
       title="Search"
-      about="Searches keys, field names and values in all your projects, production first. Secrets are not searched."
+      subtitle="Searches keys, field names and values in all your projects, production first. Secrets are not searched."
       actions={
         (list.data?.length ?? 0) > 0 && (
           <Button variant="default" onClick={replacing.open}>
@@ -45,9 +45,9 @@ export function SearchScreen() {
           Enter a key, a value or part of a name, or combine several.
         </Empty>
       ) : (
-        <Awaited answer={list} height={240}>
-          {(found) =>
-            found.length === 0 ? (
+        <QueryView answer={list} height={240}>
+          {(items) =>
+            items.length === 0 ? (
               <Empty icon="search" title="No results">
                 Try fewer search terms. All of them must match.
               </Empty>
@@ -61,19 +61,19 @@ export function SearchScreen() {
                   </tr>
                 </thead>
                 <tbody>
-                  {found.map(({ projectId, key, matches = [] }) => {
+                  {items.map(({ projectId, key, matches = [] }) => {
                     const place = places.get(projectId);
                     return (
                       <tr key={`${projectId} ${key}`}>
                         <td className="row-link">
                           <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
-                            <Written isCode>{Marked({ text: key, words })}</Written>
+                            <UserText isCode>{Highlighted({ text: key, words })}</UserText>
                           </TextLink>
                         </td>
                         <td className="col-wide">
-                          {matches.length > 0 && <FoundValues values={matches} words={words} />}
+                          {matches.length > 0 && <SearchMatches values={matches} words={words} />}
                         </td>
-                        <td>{place && <PlaceName place={place} />}</td>
+                        <td>{place && <QualifiedName info={place} />}</td>
                       </tr>
                     );
                   })}
@@ -81,9 +81,9 @@ export function SearchScreen() {
               </table>
             )
           }
-        </Awaited>
+        </QueryView>
       )}
-      {q !== '' && <More {...list} />}
+      {q !== '' && <LoadMore {...list} />}
       {isReplacing && <ReplaceDialog find={q} onClose={replacing.close} />}
     </Screen>
   );

@@ -8,45 +8,45 @@ import { secrets } from '../../api/secrets';
 import { PutSecret } from '../../secrets/put-secret';
 import type { Project } from '../../shell/family';
 import { useFamily } from '../../shell/family';
-import { Awaited } from '../../ui/awaited';
+import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { environmentOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { Screen } from '../../ui/screen';
-import { LackingSecrets } from './lacking-secrets';
+import { MissingSecrets } from './missing-secrets';
 import { SecretRow } from './secret-row';
 
 /** The secrets of the given projects, as far as the user can access them. */
-const useNamesIn = (places: readonly Project[]) =>
+const useSecretsOf = (places: readonly Project[]) =>
   useQueries({
     queries: places.map(({ id }) => secrets(id)),
-    combine: (answers) =>
-      places.flatMap((place, at) => {
-        const { data } = answers[at] ?? {};
+    combine: (results) =>
+      places.flatMap((place, index) => {
+        const { data } = results[index] ?? {};
         return data ? [{ place, secrets: data, names: new Set(data.map(({ name }) => name)) }] : [];
       }),
   });
 
-interface Putting {
+interface DialogState {
   readonly name?: string;
-  readonly present?: Secret;
+  readonly existing?: Secret;
 }
 
 export function SecretsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/secrets' });
   const list = useQuery(secrets(projectId));
-  const { data: may } = useQuery(permissions(projectId));
+  const { data: access } = useQuery(permissions(projectId));
   const family = useFamily(projectId);
-  const others = useNamesIn((family?.all ?? []).filter(({ id }) => id !== projectId));
-  const [putting, setPutting] = useState<Putting>();
-  const mayPut = may?.permissions.includes('config.update') === true;
-  const isEnvironment = family !== undefined && family.here.parentId !== null;
+  const others = useSecretsOf((family?.all ?? []).filter(({ id }) => id !== projectId));
+  const [dialog, setDialog] = useState<DialogState>();
+  const canEdit = access?.permissions.includes('config.update') === true;
+  const isEnvironment = family !== undefined && family.current.parentId !== null;
   const base = isEnvironment ? others.find(({ place }) => place.id === family.parent?.id) : undefined;
-  const lacking = base?.secrets.filter(({ name }) => list.data?.every((own) => own.name !== name) === true) ?? [];
-  const lackedBy = (name: string): readonly string[] =>
+  const missing = base?.secrets.filter(({ name }) => list.data?.every((local) => local.name !== name) === true) ?? [];
+  const missingIn = (name: string): readonly string[] =>
     isEnvironment ? [] : others.flatMap(({ place, names }) => (names.has(name) ? [] : environmentOf(place)));
-  const add = mayPut && (
-    <Button leftSection={<Icon name="add" />} onClick={() => setPutting({})}>
+  const add = canEdit && (
+    <Button leftSection={<Icon name="add" />} onClick={() => setDialog({})}>
       Add secret
     </Button>
   );
@@ -54,12 +54,12 @@ export function SecretsScreen() {
   return (
     <Screen
       title="Secrets"
-      about="Configs reference passwords and keys by name. Only services receive the values."
-      actions={!(isEmpty && lacking.length === 0) && add}
+      subtitle="Configs reference passwords and keys by name. Only services receive the values."
+      actions={!(isEmpty && missing.length === 0) && add}
     >
-      <Awaited answer={list}>
-        {(found) =>
-          found.length > 0 ? (
+      <QueryView answer={list}>
+        {(items) =>
+          items.length > 0 ? (
             <table className="rows">
               <thead>
                 <tr>
@@ -72,19 +72,19 @@ export function SecretsScreen() {
                 </tr>
               </thead>
               <tbody>
-                {found.map((secret) => (
+                {items.map((secret) => (
                   <SecretRow
                     key={secret.name}
                     secret={secret}
-                    lackedBy={lackedBy(secret.name)}
-                    mayPut={mayPut}
-                    onPut={() => setPutting({ name: secret.name, present: secret })}
+                    missingIn={missingIn(secret.name)}
+                    canEdit={canEdit}
+                    onRotate={() => setDialog({ name: secret.name, existing: secret })}
                   />
                 ))}
               </tbody>
             </table>
           ) : (
-            lacking.length === 0 && (
+            missing.length === 0 && (
               <Empty icon="secret" title="No secrets yet">
                 <p>Store a password or key here, then reference it by name in a config.</p>
                 {add}
@@ -92,11 +92,11 @@ export function SecretsScreen() {
             )
           )
         }
-      </Awaited>
-      {lacking.length > 0 && (
-        <LackingSecrets secrets={lacking} mayPut={mayPut} onPut={(name) => setPutting({ name })} />
+      </QueryView>
+      {missing.length > 0 && (
+        <MissingSecrets secrets={missing} canEdit={canEdit} onCreate={(name) => setDialog({ name })} />
       )}
-      {putting && <PutSecret projectId={projectId} {...putting} onClose={() => setPutting(undefined)} />}
+      {dialog && <PutSecret projectId={projectId} {...dialog} onClose={() => setDialog(undefined)} />}
     </Screen>
   );
 }

@@ -4,8 +4,8 @@ import type { FormEvent } from 'react';
 import { useState } from 'react';
 import { login } from '../../api/login';
 import { hasCode } from '../../api/problem';
-import { Trouble } from '../../ui/trouble';
-import { providerLink } from './arrival';
+import { ErrorAlert } from '../../ui/error-alert';
+import { ssoUrl } from './sso-result';
 
 interface LinkAccountProps {
   /** The address shared by the SSO identity and the existing user. */
@@ -19,7 +19,7 @@ export function LinkAccount({ email, provider, onCancel }: LinkAccountProps) {
   const [password, setPassword] = useState('');
   const link = useMutation({
     mutationFn: () => login.link(password),
-    onSuccess: (next) => location.assign(providerLink(undefined, next)),
+    onSuccess: (next) => location.assign(ssoUrl(undefined, next)),
   });
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -45,7 +45,9 @@ export function LinkAccount({ email, provider, onCancel }: LinkAccountProps) {
           visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
         />
         {link.error && (
-          <Trouble error={hasCode(link.error, 'invalid-credentials') ? new Error('Incorrect password.') : link.error} />
+          <ErrorAlert
+            error={hasCode(link.error, 'invalid-credentials') ? new Error('Incorrect password.') : link.error}
+          />
         )}
         <Button type="submit" loading={link.isPending || link.isSuccess} fullWidth>
           Continue with {provider}

@@ -3,18 +3,18 @@ import { useMutation } from '@tanstack/react-query';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
 import { login } from '../../api/login';
-import { Trouble } from '../../ui/trouble';
+import { ErrorAlert } from '../../ui/error-alert';
 
 interface SignInFormProps {
   readonly knownEmail?: string;
   /** Whether SSO is offered above this form. */
-  readonly isSecond?: boolean;
+  readonly isSecondary?: boolean;
 }
 
-export function SignInForm({ knownEmail = '', isSecond = false }: SignInFormProps) {
+export function SignInForm({ knownEmail = '', isSecondary = false }: SignInFormProps) {
   const [email, setEmail] = useState(knownEmail);
   const [password, setPassword] = useState('');
-  const signIn = useMutation({ mutationFn: () => login.begin(email, password) });
+  const signIn = useMutation({ mutationFn: () => login.signIn(email, password) });
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     signIn.mutate();
@@ -31,8 +31,8 @@ export function SignInForm({ knownEmail = '', isSecond = false }: SignInFormProp
           withAsterisk={false}
           value={email}
           onChange={(event) => setEmail(event.currentTarget.value)}
-          data-autofocus={(!isSecond && knownEmail === '') || undefined}
-          autoFocus={!isSecond && knownEmail === ''}
+          data-autofocus={(!isSecondary && knownEmail === '') || undefined}
+          autoFocus={!isSecondary && knownEmail === ''}
         />
         <PasswordInput
           label="Password"
@@ -42,11 +42,11 @@ export function SignInForm({ knownEmail = '', isSecond = false }: SignInFormProp
           withAsterisk={false}
           value={password}
           onChange={(event) => setPassword(event.currentTarget.value)}
-          data-autofocus={(!isSecond && knownEmail !== '') || undefined}
+          data-autofocus={(!isSecondary && knownEmail !== '') || undefined}
           visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
         />
-        {signIn.error && <Trouble error={signIn.error} />}
-        <Button type="submit" variant={isSecond ? 'default' : 'filled'} loading={signIn.isPending} fullWidth>
+        {signIn.error && <ErrorAlert error={signIn.error} />}
+        <Button type="submit" variant={isSecondary ? 'default' : 'filled'} loading={signIn.isPending} fullWidth>
           Sign in
         </Button>
       </Stack>

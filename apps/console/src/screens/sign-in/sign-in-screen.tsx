@@ -2,25 +2,25 @@ import { Alert, Center, Paper, Stack, Text, Title } from '@mantine/core';
 import { useDocumentTitle } from '@mantine/hooks';
 import { login } from '../../api/login';
 import { useSubject } from '../../api/subject';
-import { isAnythingEdited } from '../../document/drafts';
+import { hasDrafts } from '../../document/drafts';
 import mark from '../../icon.svg';
-import { arrival } from './arrival';
+import { ssoResult } from './sso-result';
 import { LinkAccount } from './link-account';
-import { Refusal } from './refusal';
-import { SignInWays } from './sign-in-ways';
+import { SsoError } from './sso-error';
+import { SignInOptions } from './sign-in-options';
 
 interface SignInScreenProps {
   /** Why signing in is not possible at this URL. */
-  readonly refusal?: string;
+  readonly blockedReason?: string;
   /** Whether the user signed out in another tab. */
-  readonly hasLeft?: boolean;
+  readonly signedOutElsewhere?: boolean;
 }
 
 /** Shown in place of the requested page, which appears at the same URL after sign-in. */
-export function SignInScreen({ refusal, hasLeft = false }: SignInScreenProps) {
+export function SignInScreen({ blockedReason, signedOutElsewhere = false }: SignInScreenProps) {
   useDocumentTitle('Sign in · Config Guardian');
   const provider = useSubject(login.provider);
-  const arrived = useSubject(arrival);
+  const result = useSubject(ssoResult);
   return (
     <Center component="main" mih="100dvh" p="md">
       <Paper withBorder p="xl" w="100%" maw={400} shadow="sm">
@@ -29,22 +29,22 @@ export function SignInScreen({ refusal, hasLeft = false }: SignInScreenProps) {
             <img src={mark} width={44} height={44} alt="" />
             <Title order={1}>Config Guardian</Title>
           </Stack>
-          {refusal ? (
+          {blockedReason ? (
             <Alert color="orange" title="You cannot sign in here">
-              {refusal}
+              {blockedReason}
             </Alert>
-          ) : provider && arrived?.is === 'unlinked' ? (
-            <LinkAccount email={arrived.email} provider={provider.name} onCancel={() => arrival.set(undefined)} />
+          ) : provider && result?.status === 'unlinked' ? (
+            <LinkAccount email={result.email} provider={provider.name} onCancel={() => ssoResult.set(undefined)} />
           ) : (
             <>
-              {provider && arrived?.is === 'refused' && <Refusal refusal={arrived} provider={provider.name} />}
-              {hasLeft && (
+              {provider && result?.status === 'refused' && <SsoError failure={result} provider={provider.name} />}
+              {signedOutElsewhere && (
                 <Text role="status">
                   You signed out in another tab.
-                  {isAnythingEdited() && ' Your drafts will still be here when you sign in again.'}
+                  {hasDrafts() && ' Your drafts will still be here when you sign in again.'}
                 </Text>
               )}
-              <SignInWays />
+              <SignInOptions />
               {!provider && (
                 <Text component="details" size="sm" c="dimmed">
                   <summary className="link">First time here?</summary>

@@ -1,16 +1,19 @@
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { persistently } from '../../api/persistent-write';
-import type { Deleted } from '../../shell/bring-back';
+import { retryWrite } from '../../api/retry-write';
+import type { Restorable } from '../../shell/restore-deleted';
 
-export const deletedUser = ({ id, email }: Pick<Shapes['UserDto'], 'id' | 'email'>): Deleted => ({
-  ...{ id, name: email, newName: 'New email', changes: [['users']] },
-  restore: (given) =>
-    persistently((header) =>
+export const deletedUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'email'>): Restorable => ({
+  id,
+  name: email,
+  nameLabel: 'New email',
+  changes: [['users']],
+  restore: (newEmail) =>
+    retryWrite((header) =>
       dataOf(
         api.POST('/v1/users/{userId}/restore', {
           params: { path: { userId: id }, header },
-          body: { ...(given !== undefined && { email: given }) },
+          body: { ...(newEmail !== undefined && { email: newEmail }) },
         }),
       ),
     ),

@@ -4,32 +4,32 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { deletedUsers } from '../../api/deletion';
 import { me, users } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import { bringBack } from '../../shell/bring-back';
-import { DeletedThings } from '../../shell/deleted-things';
+import { restoreDeleted } from '../../shell/restore-deleted';
+import { DeletedList } from '../../shell/deleted-list';
 import { DeletionDialog } from '../../shell/deletion-dialog';
-import { Awaited } from '../../ui/awaited';
+import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
-import { More } from '../../ui/more';
-import { tellDone } from '../../ui/notices';
+import { LoadMore } from '../../ui/load-more';
+import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
-import { Trouble } from '../../ui/trouble';
-import { When } from '../../ui/when';
-import { Written } from '../../ui/written-text';
-import { ChangeUser } from './change-user';
+import { ErrorAlert } from '../../ui/error-alert';
+import { RelativeTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
+import { EditUser } from './edit-user';
 import { deletedUser } from './deleted-user';
 
 export function UsersScreen() {
-  const { data: self } = useQuery(me());
-  if (!self) return <Skeleton h={240} />;
-  if (self.isAdmin) return <AllUsers />;
+  const { data: currentUser } = useQuery(me());
+  if (!currentUser) return <Skeleton h={240} />;
+  if (currentUser.isAdmin) return <AllUsers />;
   return (
     <Empty icon="members" title="Only system administrators can view all users">
       You can find your teammates on a project's Members page. <TextLink to="/">All projects</TextLink>
@@ -42,24 +42,24 @@ function AllUsers() {
   const navigate = useNavigate();
   const list = useInfiniteQuery(users(q));
   const [isCreating, creating] = useDisclosure();
-  const [changed, setChanged] = useState<Shapes['UserDto']>();
-  const [deleted, setDeleted] = useState<Shapes['UserDto']>();
+  const [userToEdit, setUserToEdit] = useState<ApiSchemas['UserDto']>();
+  const [userToDelete, setUserToDelete] = useState<ApiSchemas['UserDto']>();
   const remove = useChange(
-    ({ id: userId }: Shapes['UserDto'], header) =>
+    ({ id: userId }: ApiSchemas['UserDto'], header) =>
       dataOf(api.DELETE('/v1/users/{userId}', { params: { path: { userId }, header } })),
     {
       changes: [['users']],
       onDone: (_result, user) =>
-        tellDone('User deleted.', {
+        notifySuccess('User deleted.', {
           label: 'Undo delete',
-          run: () => void bringBack(deletedUser(user)),
+          run: () => void restoreDeleted(deletedUser(user)),
         }),
     },
   );
   return (
     <Screen
       title="Users"
-      about="Everyone who can sign in. Their access is set on each project's Members page."
+      subtitle="Everyone who can sign in. Their access is set on each project's Members page."
       actions={
         <Button leftSection={<Icon name="add" />} onClick={creating.open}>
           Create user
@@ -72,9 +72,9 @@ function AllUsers() {
         value={q}
         onChange={(text) => void navigate({ to: '/users', search: { q: text }, replace: true })}
       />
-      <Awaited answer={list}>
-        {(found) =>
-          found.length === 0 ? (
+      <QueryView answer={list}>
+        {(items) =>
+          items.length === 0 ? (
             <Empty icon="members" title="No matching users" />
           ) : (
             <table className="rows">
@@ -88,20 +88,20 @@ function AllUsers() {
                 </tr>
               </thead>
               <tbody>
-                {found.map((user) => (
+                {items.map((user) => (
                   <tr key={user.id}>
                     <td>
-                      <Written>{user.email}</Written>{' '}
+                      <UserText>{user.email}</UserText>{' '}
                       {user.isAdmin && <span className="tag">system administrator</span>}{' '}
                       {user.suspendedAt && <span className="tag">suspended</span>}
                       {user.name && (
                         <div className="aside">
-                          <Written>{user.name}</Written>
+                          <UserText>{user.name}</UserText>
                         </div>
                       )}
                     </td>
                     <td className="col-narrow col-optional">
-                      <When time={user.createdAt} />
+                      <RelativeTime time={user.createdAt} />
                     </td>
                     <td className="col-narrow">
                       <Group gap="xs" justify="flex-end" wrap="nowrap">
@@ -109,7 +109,7 @@ function AllUsers() {
                           size="compact-sm"
                           variant="default"
                           aria-label={`Edit ${user.email}`}
-                          onClick={() => setChanged(user)}
+                          onClick={() => setUserToEdit(user)}
                         >
                           Edit
                         </Button>
@@ -117,7 +117,7 @@ function AllUsers() {
                           size="compact-sm"
                           variant="default"
                           aria-label={`Delete ${user.email}`}
-                          onClick={() => setDeleted(user)}
+                          onClick={() => setUserToDelete(user)}
                         >
                           Delete
                         </Button>
@@ -129,17 +129,17 @@ function AllUsers() {
             </table>
           )
         }
-      </Awaited>
-      <More {...list} />
-      <DeletedThings query={deletedUsers()} deletedOf={deletedUser} />
+      </QueryView>
+      <LoadMore {...list} />
+      <DeletedList query={deletedUsers()} toRestorable={deletedUser} />
       {isCreating && <CreateUser onClose={creating.close} />}
-      {deleted && (
+      {userToDelete && (
         <DeletionDialog
           kind="other"
-          path={`/v1/users/${deleted.id}`}
-          name={deleted.email}
-          onConfirm={() => remove.mutate(deleted)}
-          onClose={() => setDeleted(undefined)}
+          path={`/v1/users/${userToDelete.id}`}
+          name={userToDelete.email}
+          onConfirm={() => remove.mutate(userToDelete)}
+          onClose={() => setUserToDelete(undefined)}
         >
           <p>
             The user is signed out everywhere, and their API tokens stop working. If you restore the user, they get
@@ -147,7 +147,7 @@ function AllUsers() {
           </p>
         </DeletionDialog>
       )}
-      {changed && <ChangeUser present={changed} onClose={() => setChanged(undefined)} />}
+      {userToEdit && <EditUser user={userToEdit} onClose={() => setUserToEdit(undefined)} />}
     </Screen>
   );
 }
@@ -203,7 +203,7 @@ function CreateUser({ onClose }: { onClose: () => void }) {
             checked={isAdmin}
             onChange={(event) => setIsAdmin(event.currentTarget.checked)}
           />
-          {create.error && <Trouble error={create.error} />}
+          {create.error && <ErrorAlert error={create.error} />}
           <Group justify="flex-end">
             <Button type="submit" loading={create.isPending}>
               Create user

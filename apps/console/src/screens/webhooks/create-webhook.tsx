@@ -1,18 +1,18 @@
 import { Button, Group, Modal, Stack, Text } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
-import { CopiedText } from '../../ui/copied-text';
+import { CopyableText } from '../../ui/copyable-text';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';
 
 /** Shows the signing secret, which cannot be retrieved later. */
-export const SecretOnce = ({ secret, onDone }: { secret: string | undefined; onDone: () => void }) => (
+export const SecretReveal = ({ secret, onDone }: { secret: string | undefined; onDone: () => void }) => (
   <Stack>
     <Text size="sm">The receiver uses this secret to verify webhook signatures. It will not be shown again.</Text>
     {secret === undefined ? (
       <Text>The response was lost. Rotate the secret to get a new one.</Text>
     ) : (
-      <CopiedText label="secret" text={secret} />
+      <CopyableText label="secret" text={secret} />
     )}
     <Group justify="flex-end">
       <Button onClick={onDone}>I have copied the secret</Button>
@@ -41,12 +41,14 @@ export function CreateWebhook({ projectId, onClose }: { projectId: string; onClo
       closeOnEscape={!create.data}
     >
       {create.data ? (
-        <SecretOnce secret={create.data.secret} onDone={onClose} />
+        <SecretReveal secret={create.data.secret} onDone={onClose} />
       ) : (
         <WebhookForm
           projectId={projectId}
-          first={{
-            ...{ url: '', description: '', events: ['config.changed'] },
+          initial={{
+            url: '',
+            description: '',
+            events: ['config.changed'],
             format: 'standard',
             includeEnvironments: false,
           }}

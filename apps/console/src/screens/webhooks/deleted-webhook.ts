@@ -1,18 +1,20 @@
 import { webhookLabel } from '@config-guardian/values';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { persistently } from '../../api/persistent-write';
-import type { Deleted } from '../../shell/bring-back';
+import { retryWrite } from '../../api/retry-write';
+import type { Restorable } from '../../shell/restore-deleted';
 
 export const deletedWebhook = ({
   id,
   projectId,
   url,
   format,
-}: Pick<Shapes['WebhookDto'], 'id' | 'projectId' | 'url' | 'format'>): Deleted => ({
-  ...{ id, name: webhookLabel({ url, format }), changes: [['project', projectId, 'webhooks']] },
+}: Pick<ApiSchemas['WebhookDto'], 'id' | 'projectId' | 'url' | 'format'>): Restorable => ({
+  id,
+  name: webhookLabel({ url, format }),
+  changes: [['project', projectId, 'webhooks']],
   restore: () =>
-    persistently((header) =>
+    retryWrite((header) =>
       dataOf(
         api.POST('/v1/projects/{projectId}/webhooks/{webhookId}/restore', {
           params: { path: { projectId, webhookId: id }, header },

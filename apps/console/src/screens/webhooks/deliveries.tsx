@@ -1,18 +1,18 @@
 import { Button, Group } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { deliveries, delivery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import { Awaited } from '../../ui/awaited';
+import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
-import { More } from '../../ui/more';
-import { ClockTime, When } from '../../ui/when';
-import { Written } from '../../ui/written-text';
-import { eventName } from './told-events';
+import { LoadMore } from '../../ui/load-more';
+import { ClockTime, RelativeTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
+import { eventName } from './event-labels';
 
-type Delivery = Shapes['WebhookDeliveryDto'];
+type Delivery = ApiSchemas['WebhookDeliveryDto'];
 
 interface DeliveriesProps {
   readonly projectId: string;
@@ -30,9 +30,9 @@ export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
   });
   return (
     <>
-      <Awaited answer={list}>
-        {(found) =>
-          found.length === 0 ? (
+      <QueryView answer={list}>
+        {(item) =>
+          item.length === 0 ? (
             <Empty icon="webhooks" title="No deliveries yet">
               Send a test event, or change a config.
             </Empty>
@@ -50,23 +50,23 @@ export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
                 </tr>
               </thead>
               <tbody>
-                {found.map((each) => (
-                  <Row key={each.id} projectId={projectId} webhookId={webhookId} url={url} found={each} />
+                {item.map((each) => (
+                  <Row key={each.id} projectId={projectId} webhookId={webhookId} url={url} item={each} />
                 ))}
               </tbody>
             </table>
           )
         }
-      </Awaited>
-      <More {...list} />
+      </QueryView>
+      <LoadMore {...list} />
     </>
   );
 }
 
-function Row({ projectId, webhookId, url, found }: DeliveriesProps & { readonly found: Delivery }) {
+function Row({ projectId, webhookId, url, item }: DeliveriesProps & { readonly item: Delivery }) {
   const [isOpen, details] = useDisclosure();
   const route = '/v1/projects/{projectId}/webhooks/{webhookId}/deliveries/{deliveryId}/redeliver';
-  const again = useChange(
+  const redeliver = useChange(
     (deliveryId: string, header) =>
       dataOf(api.POST(route, { params: { path: { projectId, webhookId, deliveryId }, header } })),
     { changes: [['project', projectId, 'deliveries', webhookId]], done: () => 'Redelivery queued.' },
@@ -75,21 +75,21 @@ function Row({ projectId, webhookId, url, found }: DeliveriesProps & { readonly 
     <>
       <tr>
         <td>
-          {eventName(found.type)}{' '}
+          {eventName(item.type)}{' '}
           <button type="button" className="link" aria-expanded={isOpen} onClick={details.toggle}>
             {isOpen ? 'Hide request' : 'Show request'}
           </button>
         </td>
         <td>
-          <Progress {...found} />
+          <Progress {...item} />
         </td>
         <td data-label="Response">
-          <Result {...found} />
+          <Result {...item} />
         </td>
-        <td className="col-narrow">{found.lastAttemptAt && <When time={found.lastAttemptAt} />}</td>
+        <td className="col-narrow">{item.lastAttemptAt && <RelativeTime time={item.lastAttemptAt} />}</td>
         <td className="col-narrow">
           <Group justify="flex-end">
-            <Button size="compact-sm" variant="default" onClick={() => again.mutate(found.id)}>
+            <Button size="compact-sm" variant="default" onClick={() => redeliver.mutate(item.id)}>
               Redeliver
             </Button>
           </Group>
@@ -98,7 +98,7 @@ function Row({ projectId, webhookId, url, found }: DeliveriesProps & { readonly 
       {isOpen && (
         <tr className="detail">
           <td colSpan={5}>
-            <Message projectId={projectId} webhookId={webhookId} url={url} found={found} />
+            <DeliveryDetails projectId={projectId} webhookId={webhookId} url={url} item={item} />
           </td>
         </tr>
       )}
@@ -115,7 +115,7 @@ function Progress({ status, attempts, nextAttemptAt }: Delivery) {
       failed {attempts === 1 ? 'once' : `${attempts} times`}
       {nextAttemptAt ? (
         <>
-          , next attempt <When time={nextAttemptAt} isToCome />
+          , next attempt <RelativeTime time={nextAttemptAt} isFuture />
         </>
       ) : (
         ', waiting for the webhook to be enabled'
@@ -128,23 +128,23 @@ function Progress({ status, attempts, nextAttemptAt }: Delivery) {
 const Result = ({ lastResult }: Pick<Delivery, 'lastResult'>) =>
   lastResult !== null && (
     <span className="tag" data-is={/^2\d\d$/.test(lastResult) ? undefined : 'error'}>
-      <Written>{lastResult}</Written>
+      <UserText>{lastResult}</UserText>
     </span>
   );
 
-const lasting = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
+const formatDuration = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
 
 /** The request, and the result of the last attempt. */
-function Message({ projectId, webhookId, url, found }: DeliveriesProps & { readonly found: Delivery }) {
-  const { id, lastAttemptAt, lastResult, lastDurationMs } = found;
-  const answer = useQuery(delivery(projectId, webhookId, id));
+function DeliveryDetails({ projectId, webhookId, url, item }: DeliveriesProps & { readonly item: Delivery }) {
+  const { id, lastAttemptAt, lastResult, lastDurationMs } = item;
+  const query = useQuery(delivery(projectId, webhookId, id));
   return (
-    <Awaited answer={answer} height={120}>
+    <QueryView answer={query} height={120}>
       {({ body }) => (
         <dl className="facts">
           <dt>Request</dt>
           <dd>
-            <Written isCode>POST {url}</Written>
+            <UserText isCode>POST {url}</UserText>
             <pre tabIndex={0} aria-label="Request body">
               {JSON.stringify(JSON.parse(body), null, 2)}
             </pre>
@@ -154,7 +154,7 @@ function Message({ projectId, webhookId, url, found }: DeliveriesProps & { reado
           {lastDurationMs !== null && (
             <>
               <dt>Duration</dt>
-              <dd>{lasting(lastDurationMs)}</dd>
+              <dd>{formatDuration(lastDurationMs)}</dd>
             </>
           )}
           {lastAttemptAt && (
@@ -167,10 +167,10 @@ function Message({ projectId, webhookId, url, found }: DeliveriesProps & { reado
           )}
           <dt>webhook-id</dt>
           <dd>
-            <Written isCode>{id}</Written>
+            <UserText isCode>{id}</UserText>
           </dd>
         </dl>
       )}
-    </Awaited>
+    </QueryView>
   );
 }

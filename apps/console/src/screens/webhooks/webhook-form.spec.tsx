@@ -1,17 +1,20 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen } from '@testing-library/react';
-import { answer, draw } from '../../../test/draw';
+import { mockApi, renderPage } from '../../../test/render-page';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';
 
 const first: WebhookInput = {
-  ...{ url: 'https://chat.example.com/', description: '', events: ['config.changed'] },
-  ...{ format: 'standard', includeEnvironments: false },
+  url: 'https://chat.example.com/',
+  description: '',
+  events: ['config.changed'],
+  format: 'standard',
+  includeEnvironments: false,
 };
 
 describe('WebhookForm', () => {
   beforeEach(() => {
-    answer({
+    mockApi({
       'GET /v1/projects/shop': { id: 'shop', name: 'shop', parentId: null },
       'GET /v1/projects/live': { id: 'live', name: 'live', parentId: 'shop' },
     });
@@ -19,12 +22,12 @@ describe('WebhookForm', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const form = (projectId: string, onSubmit = jest.fn()) => (
-    <WebhookForm projectId={projectId} first={first} label="Add" onSubmit={onSubmit} isPending={false} error={null} />
+    <WebhookForm projectId={projectId} initial={first} label="Add" onSubmit={onSubmit} isPending={false} error={null} />
   );
 
   it('submits a chat webhook for change requests that includes environments', async () => {
     const onSubmit = jest.fn();
-    const { user } = draw(form('shop', onSubmit));
+    const { user } = renderPage(form('shop', onSubmit));
     await user.click(await screen.findByLabelText(/Include events from/));
     await user.click(screen.getByLabelText(/Slack/));
     await user.click(screen.getByLabelText('A change request is published'));
@@ -34,7 +37,7 @@ describe('WebhookForm', () => {
   });
 
   it('offers to include environments only in a base project', async () => {
-    draw([form('live'), form('shop')].map((each) => <div key={each.props.projectId}>{each}</div>));
+    renderPage([form('live'), form('shop')].map((each) => <div key={each.props.projectId}>{each}</div>));
     // The environment's form loads first, so it has already rendered by then.
     expect(await screen.findAllByLabelText(/Include events from/)).toHaveLength(1);
   });

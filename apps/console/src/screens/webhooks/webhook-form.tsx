@@ -2,13 +2,13 @@ import { Button, Checkbox, Group, Radio, Stack, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { project } from '../../api/queries';
-import { Trouble } from '../../ui/trouble';
-import type { EventType } from './told-events';
-import { events as known } from './told-events';
+import { ErrorAlert } from '../../ui/error-alert';
+import type { EventType } from './event-labels';
+import { eventLabels as known } from './event-labels';
 
-type Format = Shapes['WebhookFormat'];
+type Format = ApiSchemas['WebhookFormat'];
 
 export interface WebhookInput {
   readonly url: string;
@@ -22,7 +22,7 @@ export interface WebhookInput {
 interface WebhookFormProps {
   readonly projectId: string;
   /** The initial values of the fields. */
-  readonly first: WebhookInput;
+  readonly initial: WebhookInput;
   /** Set if the current URL is hidden. The field may then stay empty. */
   readonly maskedUrl?: string | undefined;
   /** The submit button's label. */
@@ -33,13 +33,13 @@ interface WebhookFormProps {
 }
 
 /** The form for a webhook's URL, description, payload format and events. */
-export function WebhookForm({ projectId, first, maskedUrl, label, onSubmit, isPending, error }: WebhookFormProps) {
-  const [url, setUrl] = useState(first.url);
-  const [description, setDescription] = useState(first.description);
-  const [events, setEvents] = useState<string[]>(first.events);
-  const [format, setFormat] = useState<string>(first.format);
-  const [includeEnvironments, setIncludeEnvironments] = useState(first.includeEnvironments);
-  const { data: here } = useQuery(project(projectId));
+export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, isPending, error }: WebhookFormProps) {
+  const [url, setUrl] = useState(initial.url);
+  const [description, setDescription] = useState(initial.description);
+  const [events, setEvents] = useState<string[]>(initial.events);
+  const [format, setFormat] = useState<string>(initial.format);
+  const [includeEnvironments, setIncludeEnvironments] = useState(initial.includeEnvironments);
+  const { data: currentProject } = useQuery(project(projectId));
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     onSubmit({ url, description, events: events as EventType[], format: format as Format, includeEnvironments });
@@ -72,19 +72,19 @@ export function WebhookForm({ projectId, first, maskedUrl, label, onSubmit, isPe
         </Radio.Group>
         <Checkbox.Group label="Trigger when" value={events} onChange={setEvents}>
           <Stack gap="xs" mt="xs">
-            {Object.entries(known).map(([type, what]) => (
-              <Checkbox key={type} value={type} label={what} />
+            {Object.entries(known).map(([type, eventLabel]) => (
+              <Checkbox key={type} value={type} label={eventLabel} />
             ))}
           </Stack>
         </Checkbox.Group>
-        {here?.parentId === null && (
+        {currentProject?.parentId === null && (
           <Checkbox
             label="Include events from this project's environments"
             checked={includeEnvironments}
             onChange={(event) => setIncludeEnvironments(event.currentTarget.checked)}
           />
         )}
-        {error && <Trouble error={error} />}
+        {error && <ErrorAlert error={error} />}
         <Group justify="flex-end">
           <Button type="submit" loading={isPending} disabled={events.length === 0}>
             {label}

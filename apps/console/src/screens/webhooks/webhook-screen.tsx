@@ -3,32 +3,32 @@ import { Button, Modal } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useParams } from '@tanstack/react-router';
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { queries, webhook } from '../../api/queries';
+import { queryClient, webhook } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import { bringBack } from '../../shell/bring-back';
+import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
-import { Awaited } from '../../ui/awaited';
-import { Brief } from '../../ui/brief';
+import { QueryView } from '../../ui/query-view';
+import { ClampedText } from '../../ui/clamped-text';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
-import { tellDone } from '../../ui/notices';
+import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
-import { When } from '../../ui/when';
-import { ChangeWebhook } from './change-webhook';
-import { SecretOnce } from './create-webhook';
+import { RelativeTime } from '../../ui/relative-time';
+import { EditWebhook } from './edit-webhook';
+import { SecretReveal } from './create-webhook';
 import { deletedWebhook } from './deleted-webhook';
 import { Deliveries } from './deliveries';
-import { whenTold } from './told-events';
+import { describeTriggers } from './event-labels';
 import { WebhookState } from './webhook-state';
 
 export function WebhookScreen() {
   const { projectId, webhookId } = useParams({ from: '/projects/$projectId/webhooks/$webhookId' });
-  const answer = useQuery(webhook(projectId, webhookId));
-  if (hasCode(answer.error, 'webhook-not-found'))
+  const query = useQuery(webhook(projectId, webhookId));
+  if (hasCode(query.error, 'webhook-not-found'))
     return (
       <Empty icon="webhooks" title="Webhook not found">
         <TextLink to="/projects/$projectId/webhooks" params={{ projectId }}>
@@ -37,17 +37,17 @@ export function WebhookScreen() {
       </Empty>
     );
   return (
-    <Awaited answer={answer} height={200}>
-      {(found) => <OneWebhook projectId={projectId} found={found} />}
-    </Awaited>
+    <QueryView answer={query} height={200}>
+      {(current) => <WebhookDetails projectId={projectId} current={current} />}
+    </QueryView>
   );
 }
 
-function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['WebhookDto'] }) {
-  const { id: webhookId, description, events, enabled, failingSince, includeEnvironments } = found;
-  const url = webhookLabel(found);
-  const [isChanging, changing] = useDisclosure();
-  const [isDeleting, deleting] = useDisclosure();
+function WebhookDetails({ projectId, current }: { projectId: string; current: ApiSchemas['WebhookDto'] }) {
+  const { id: webhookId, description, events, enabled, failingSince, includeEnvironments } = current;
+  const url = webhookLabel(current);
+  const [isEditing, editDialog] = useDisclosure();
+  const [isDeleting, deleteDialog] = useDisclosure();
   const navigate = useNavigate();
   const path = { projectId, webhookId };
   const changes = [
@@ -55,7 +55,7 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
     ['project', projectId, 'deliveries', webhookId],
   ];
   const route = '/v1/projects/{projectId}/webhooks/{webhookId}';
-  const turn = useChange(
+  const setEnabled = useChange(
     (next: boolean, header) => dataOf(api.PATCH(route, { params: { path, header }, body: { enabled: next } })),
     { changes, done: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.') },
   );
@@ -66,7 +66,7 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
       done: () => 'Test event queued.',
     },
   );
-  const replace = useChange(
+  const rotateSecret = useChange(
     (_input: undefined, header) => dataOf(api.POST(`${route}/rotate-secret`, { params: { path, header } })),
     { changes },
   );
@@ -75,38 +75,38 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
     onDone: () => {
       // Navigate away first, or this screen would refetch the deleted webhook.
       void navigate({ to: '/projects/$projectId/webhooks', params: { projectId } }).then(() =>
-        queries.invalidateQueries({ queryKey: ['project', projectId, 'webhooks'] }),
+        queryClient.invalidateQueries({ queryKey: ['project', projectId, 'webhooks'] }),
       );
-      tellDone('Webhook deleted.', {
+      notifySuccess('Webhook deleted.', {
         label: 'Undo delete',
-        run: () => void bringBack(deletedWebhook(found)),
+        run: () => void restoreDeleted(deletedWebhook(current)),
       });
     },
   });
   return (
     <Screen
       title={url}
-      isWritten
+      isUserText
       back={
         <TextLink to="/projects/$projectId/webhooks" params={{ projectId }} inherit>
           Webhooks
         </TextLink>
       }
-      about={
+      subtitle={
         <>
           {description && (
             <div>
-              <Brief text={description} />
+              <ClampedText text={description} />
             </div>
           )}
-          <WebhookState webhook={found} />
+          <WebhookState webhook={current} />
           {failingSince && (
             <>
               {' '}
-              since <When time={failingSince} />
+              since <RelativeTime time={failingSince} />
             </>
           )}
-          {` · triggers ${whenTold(events)}${includeEnvironments ? ', including in environments' : ''}`}
+          {` · triggers ${describeTriggers(events)}${includeEnvironments ? ', including in environments' : ''}`}
         </>
       }
       actions={
@@ -114,19 +114,19 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
           <Button variant="default" onClick={() => test.mutate(undefined)} loading={test.isPending}>
             Send test event
           </Button>
-          <Button variant="default" onClick={() => turn.mutate(!enabled)} loading={turn.isPending}>
+          <Button variant="default" onClick={() => setEnabled.mutate(!enabled)} loading={setEnabled.isPending}>
             {enabled ? 'Pause' : 'Enable'}
           </Button>
-          <Button variant="default" onClick={changing.open}>
+          <Button variant="default" onClick={editDialog.open}>
             Edit
           </Button>
           <ConfirmButton
             size="sm"
             label="Rotate secret"
             question="The old secret stays valid for one more day."
-            onConfirm={() => replace.mutate(undefined)}
+            onConfirm={() => rotateSecret.mutate(undefined)}
           />
-          <Button variant="default" onClick={deleting.open}>
+          <Button variant="default" onClick={deleteDialog.open}>
             Delete
           </Button>
         </>
@@ -139,7 +139,7 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
           path={`/v1/projects/${projectId}/webhooks/${webhookId}`}
           name={url}
           onConfirm={() => remove.mutate(undefined)}
-          onClose={deleting.close}
+          onClose={deleteDialog.close}
         >
           <p>
             Nothing more will be sent to this URL. If you restore the webhook, it only receives new events. To stop it
@@ -147,16 +147,16 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
           </p>
         </DeletionDialog>
       )}
-      {isChanging && <ChangeWebhook present={found} onClose={changing.close} />}
+      {isEditing && <EditWebhook webhook={current} onClose={editDialog.close} />}
       <Modal
-        opened={replace.data !== undefined}
-        onClose={replace.reset}
+        opened={rotateSecret.data !== undefined}
+        onClose={rotateSecret.reset}
         title="New signing secret"
         size="lg"
         closeOnClickOutside={false}
         closeOnEscape={false}
       >
-        <SecretOnce secret={replace.data?.secret} onDone={replace.reset} />
+        <SecretReveal secret={rotateSecret.data?.secret} onDone={rotateSecret.reset} />
       </Modal>
     </Screen>
   );

@@ -1,4 +1,4 @@
-import type { Shapes } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 
 const reasons: Readonly<Record<string, string>> = {
   paused: 'paused',
@@ -8,11 +8,11 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 /** The webhook's status, in red if it is failing. */
-export function WebhookState({ webhook }: { webhook: Shapes['WebhookDto'] }) {
+export function WebhookState({ webhook }: { webhook: ApiSchemas['WebhookDto'] }) {
   const { enabled, disabledReason, failingSince } = webhook;
-  const isWrong = enabled ? failingSince !== null : disabledReason !== 'paused';
+  const isUnhealthy = enabled ? failingSince !== null : disabledReason !== 'paused';
   return (
-    <span className="tag" data-is={isWrong ? 'error' : undefined}>
+    <span className="tag" data-is={isUnhealthy ? 'error' : undefined}>
       {enabled ? (failingSince ? 'failing' : 'active') : (reasons[disabledReason ?? ''] ?? 'disabled')}
     </span>
   );

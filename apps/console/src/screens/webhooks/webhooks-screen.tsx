@@ -5,17 +5,17 @@ import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { deletedWebhooks } from '../../api/deletion';
 import { webhooks } from '../../api/queries';
-import { DeletedThings } from '../../shell/deleted-things';
-import { Awaited } from '../../ui/awaited';
-import { Brief } from '../../ui/brief';
+import { DeletedList } from '../../shell/deleted-list';
+import { QueryView } from '../../ui/query-view';
+import { ClampedText } from '../../ui/clamped-text';
 import { Empty } from '../../ui/empty';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
-import { Written } from '../../ui/written-text';
+import { UserText } from '../../ui/user-text';
 import { CreateWebhook } from './create-webhook';
 import { deletedWebhook } from './deleted-webhook';
-import { whenTold } from './told-events';
+import { describeTriggers } from './event-labels';
 import { WebhookState } from './webhook-state';
 
 export function WebhooksScreen() {
@@ -30,12 +30,12 @@ export function WebhooksScreen() {
   return (
     <Screen
       title="Webhooks"
-      about="Notify other systems when something changes in this project."
+      subtitle="Notify other systems when something changes in this project."
       actions={list.data?.length !== 0 && create}
     >
-      <Awaited answer={list}>
-        {(found) =>
-          found.length === 0 ? (
+      <QueryView answer={list}>
+        {(items) =>
+          items.length === 0 ? (
             <Empty icon="webhooks" title="No webhooks yet">
               <p>A webhook sends an HTTP request to your endpoint whenever a config changes.</p>
               {create}
@@ -50,7 +50,7 @@ export function WebhooksScreen() {
                 </tr>
               </thead>
               <tbody>
-                {found.map((webhook) => (
+                {items.map((webhook) => (
                   <tr key={webhook.id}>
                     <td className="row-link">
                       <TextLink
@@ -58,16 +58,16 @@ export function WebhooksScreen() {
                         params={{ projectId, webhookId: webhook.id }}
                         fw={600}
                       >
-                        <Written isCode>{webhookLabel(webhook)}</Written>
+                        <UserText isCode>{webhookLabel(webhook)}</UserText>
                       </TextLink>
                       {webhook.description && (
                         <div className="aside">
-                          <Written>{webhook.description}</Written>
+                          <UserText>{webhook.description}</UserText>
                         </div>
                       )}
                     </td>
                     <td>
-                      <Brief text={whenTold(webhook.events)} />
+                      <ClampedText text={describeTriggers(webhook.events)} />
                     </td>
                     <td className="col-narrow">
                       <WebhookState webhook={webhook} />
@@ -78,8 +78,8 @@ export function WebhooksScreen() {
             </table>
           )
         }
-      </Awaited>
-      <DeletedThings query={deletedWebhooks(projectId)} deletedOf={deletedWebhook} />
+      </QueryView>
+      <DeletedList query={deletedWebhooks(projectId)} toRestorable={deletedWebhook} />
       {isCreating && <CreateWebhook projectId={projectId} onClose={creating.close} />}
     </Screen>
   );

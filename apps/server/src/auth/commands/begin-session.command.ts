@@ -4,19 +4,19 @@ import { anyone, defineCommand } from '../../consensus/command';
 import type { WritableState } from '../../consensus/state/transaction';
 import { refreshFamilies } from '../../users/refresh-families.table';
 import { users } from '../../users/users.table';
-import { sessionBegun, sessionEnded } from '../session.events';
+import { sessionStarted, sessionEnded } from '../session.events';
 
 /** The maximum number of sessions per user. A new session beyond that evicts the least recently used one. */
-export const maxSessionsOfUser = 100;
+export const maxSessionsPerUser = 100;
 
-export interface OpenedLogin {
+export interface NewSession {
   readonly familyId: string;
   readonly userId: string;
   readonly tokenHash: string;
   readonly ttlMs: number;
 }
 
-export interface BeginSession extends OpenedLogin {
+export interface BeginSession extends NewSession {
   /** The hash that the password was checked against. */
   readonly checkedPasswordHash: string;
 }
@@ -25,31 +25,31 @@ export const beginSession = defineCommand<BeginSession, { readonly userId: strin
   type: 'session.begin',
   version: 1,
   requires: anyone,
-  apply(state, { checkedPasswordHash, ...login }, context) {
-    const { userId } = login;
+  apply(state, { checkedPasswordHash, ...session }, context) {
+    const { userId } = session;
     const user = state.of(users).get(userId);
     if (user?.passwordHash !== checkedPasswordHash) reject('invalid-credentials');
-    openLogin(state, login, context);
+    createSession(state, session, context);
     return { userId };
   },
   audit: ({ userId }) => ({ subject: { type: 'user', id: userId }, summary: 'log in' }),
 });
 
 /** Creates a session for a user who has been authenticated, by any method. */
-export function openLogin(
+export function createSession(
   state: WritableState,
-  { familyId: id, userId, tokenHash, ttlMs }: OpenedLogin,
+  { familyId: id, userId, tokenHash, ttlMs }: NewSession,
   { index: modIndex, at: createdAt, atMs }: ApplyContext,
 ): void {
-  displaceOldSessions(state, userId);
+  evictOldSessions(state, userId);
   const expiresAt = new Date(atMs + ttlMs).toISOString();
   state.of(refreshFamilies).put({ id, userId, tokenHash, expiresAt, createdAt, modIndex });
-  state.emit(sessionBegun({ familyId: id, userId }));
+  state.emit(sessionStarted({ familyId: id, userId }));
 }
 
-function displaceOldSessions(state: WritableState, userId: string): void {
+function evictOldSessions(state: WritableState, userId: string): void {
   const families = [...state.of(refreshFamilies).list('byUser', [userId])].sort((a, b) => a.modIndex - b.modIndex);
-  for (const { id } of families.slice(0, Math.max(0, families.length - maxSessionsOfUser + 1))) {
+  for (const { id } of families.slice(0, Math.max(0, families.length - maxSessionsPerUser + 1))) {
     state.of(refreshFamilies).delete(id);
     state.emit(sessionEnded({ familyId: id, userId, reason: 'displaced' }));
   }

@@ -15,11 +15,11 @@ export const raiseVersion = defineCommand<ClusterVersionView, ClusterVersionView
     if (clusterVersion <= commonClusterVersion(state)) state.raiseClusterVersion(clusterVersion);
     return { clusterVersion: state.clusterVersion };
   },
-  audit: ({ clusterVersion: wanted }, result) => ({
+  audit: ({ clusterVersion: requested }, result) => ({
     subject: { type: 'cluster', id: 'version' },
     summary:
-      result?.clusterVersion === wanted
-        ? `The cluster runs at version ${wanted}`
-        : `The cluster was to run at version ${wanted}, which not all of its members understand`,
+      result?.clusterVersion === requested
+        ? `The cluster runs at version ${requested}`
+        : `The cluster was to run at version ${requested}, which not all of its members understand`,
   }),
 });

@@ -6,7 +6,7 @@ interface RouterLayer {
 }
 
 /** The methods that controllers can declare. A layer that handles every method is middleware. */
-const declarable = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
+const routeMethods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
 
 /**
  * Returns a path's methods for the Allow header of a 405, or an empty list for an unknown path. Reads them from the
@@ -18,7 +18,7 @@ export function allowedMethods(request: Request): readonly string[] {
   for (const layer of stack) {
     const declared = layer.route?.methods ?? {};
     if ('options' in declared || !layer.match(request.path)) continue;
-    for (const method of declarable) if (declared[method.toLowerCase()]) methods.add(method);
+    for (const method of routeMethods) if (declared[method.toLowerCase()]) methods.add(method);
   }
   if (methods.has('GET')) methods.add('HEAD');
   return [...methods].sort();

@@ -5,7 +5,7 @@ import type { ProblemCode } from '../problems/problems';
 import { describeProblems, Problems } from './problem-docs';
 
 /** Problems that any route may return. */
-const always: readonly ProblemCode[] = [
+const commonProblems: readonly ProblemCode[] = [
   'validation-failed',
   'internal-error',
   'no-leader',
@@ -14,9 +14,9 @@ const always: readonly ProblemCode[] = [
   'timeout',
   'rate-limited',
 ];
-const authenticated: readonly ProblemCode[] = ['unauthenticated', 'token-expired'];
-const reading: readonly ProblemCode[] = ['too-stale', 'index-not-reached'];
-const writing: readonly ProblemCode[] = [
+const authProblems: readonly ProblemCode[] = ['unauthenticated', 'token-expired'];
+const readProblems: readonly ProblemCode[] = ['too-stale', 'index-not-reached'];
+const writeProblems: readonly ProblemCode[] = [
   'malformed-json',
   'request-timeout',
   'payload-too-large',
@@ -89,7 +89,7 @@ export function Reads(
     ...(list ? [] : [consistency]),
     ...(tagged ? [conditional] : []),
     ApiResponse({ status: 200, type, isArray, description: 'OK', headers: { ...index, ...age, ...(tagged && etag) } }),
-    Problems(...always, ...authenticated, ...reading, ...codes),
+    Problems(...commonProblems, ...authProblems, ...readProblems, ...codes),
   );
 }
 
@@ -107,7 +107,7 @@ export function Writes(
   {
     status = 200,
     problems: codes = [],
-    takesIfMatch = codes.includes('version-conflict'),
+    takesIfMatch: acceptsIfMatch = codes.includes('version-conflict'),
   }: { status?: 200 | 201 | 204; problems?: readonly ProblemCode[]; takesIfMatch?: boolean } = {},
 ) {
   const location = { Location: { description: 'The URL of the new resource.', schema: { type: 'string' as const } } };
@@ -119,14 +119,14 @@ export function Writes(
         'A unique key that makes the request safe to retry. A retry with the same key returns the original result.',
       schema: { type: 'string', maxLength: 255 },
     }),
-    ...(takesIfMatch ? [ifMatch] : []),
+    ...(acceptsIfMatch ? [ifMatch] : []),
     ApiResponse({
       status,
       description: status === 201 ? 'Created' : status === 204 ? 'Done' : 'OK',
       headers: { ...index, ...(status === 201 && location), ...(status !== 204 && etag) },
       ...(type && { type }),
     }),
-    describeProblems([...always, ...authenticated, ...writing, ...codes], takesIfMatch),
+    describeProblems([...commonProblems, ...authProblems, ...writeProblems, ...codes], acceptsIfMatch),
   );
 }
 
@@ -147,24 +147,24 @@ export function ReadsStream(
     problems?: readonly ProblemCode[];
   },
 ) {
-  const more = Object.entries(headers).map(([name, means]) => [
+  const extraHeaders = Object.entries(headers).map(([name, headerDescription]) => [
     name,
-    { description: means, schema: { type: 'string' as const } },
+    { description: headerDescription, schema: { type: 'string' as const } },
   ]);
   return applyDecorators(
     consistency,
     ApiResponse({
       status: 200,
       description,
-      headers: { ...index, ...(Object.fromEntries(more) as typeof etag) },
+      headers: { ...index, ...(Object.fromEntries(extraHeaders) as typeof etag) },
       content: Object.fromEntries([media].flat().map((type) => [type, type.endsWith('json') ? anyObject : binary])),
     }),
-    Problems(...always, ...authenticated, ...reading, 'forbidden', ...codes),
+    Problems(...commonProblems, ...authProblems, ...readProblems, 'forbidden', ...codes),
   );
 }
 
 /** Documents a route that accepts a byte stream and returns `type`. */
-export function TakesStream(
+export function AcceptsStream(
   media: string | readonly string[],
   type: Type<unknown>,
   { problems: codes = [] }: { problems?: readonly ProblemCode[] } = {},
@@ -174,7 +174,7 @@ export function TakesStream(
     ApiBody({ required: true, schema: binary.schema }),
     ApiConsumes(...[media].flat()),
     ApiResponse({ status: 200, type, description: 'OK', headers: index }),
-    Problems(...always, ...authenticated, ...body, 'forbidden', ...codes),
+    Problems(...commonProblems, ...authProblems, ...body, 'forbidden', ...codes),
   );
 }
 

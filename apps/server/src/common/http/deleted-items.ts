@@ -4,7 +4,7 @@ import { IsFlag } from './is-flag';
 import { nameProperty, StampedDto } from './stamped.dto';
 
 /** A list query flag that selects deleted items instead of live ones. */
-export const TakesDeleted = (description: string) =>
+export const DeletedFlag = (description: string) =>
   applyDecorators(ApiPropertyOptional({ type: Boolean, default: false, description }), IsFlag());
 
 /** A resource that can be restored after deletion. */

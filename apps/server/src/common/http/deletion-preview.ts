@@ -78,7 +78,7 @@ export class DeletionPreviewDto {
 }
 
 /** `restorableUntil` for resources whose revisions are kept as long as their project exists. */
-export const withoutEnd = '9999-12-31T23:59:59.999Z';
+export const restorableForever = '9999-12-31T23:59:59.999Z';
 
 /** The preview for a resource that instances do not use directly. */
 export const unusedPreview = (name: string, restorableUntil: string | null = null): DeletionPreviewDto => ({
@@ -90,7 +90,7 @@ export const unusedPreview = (name: string, restorableUntil: string | null = nul
 });
 
 /** Documents a DELETE route that supports `dryRun`. */
-export const ShowsDeletion = () =>
+export const ApiDeletionPreview = () =>
   applyDecorators(
     ApiQuery({
       name: 'dryRun',

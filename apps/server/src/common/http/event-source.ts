@@ -12,7 +12,7 @@ export const isEventSource = ({ method, url = '', headers }: IncomingMessage): b
  * ends (HTML Standard, 9.2.3), so this sends a stream that sets a retry delay and ends immediately. It omits the blank
  * line, which would dispatch an event and could reset the last event ID.
  */
-export function tellEventSource(response: ServerResponse, code: string, retryAfterSeconds: number): void {
+export function sendEventSourceRetry(response: ServerResponse, code: string, retryAfterSeconds: number): void {
   response.statusCode = 200;
   response.setHeader('Content-Type', 'text/event-stream; charset=utf-8');
   response.setHeader('Cache-Control', 'private, no-store');

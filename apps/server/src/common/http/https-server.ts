@@ -10,10 +10,15 @@ const handshakeTimeout = 10_000;
  * RSA key exchange, CBC and SHA-1.
  */
 const ciphers = [
-  ...['TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256', 'TLS_AES_128_GCM_SHA256'],
-  ...['ECDHE-ECDSA-AES256-GCM-SHA384', 'ECDHE-RSA-AES256-GCM-SHA384'],
-  ...['ECDHE-ECDSA-CHACHA20-POLY1305', 'ECDHE-RSA-CHACHA20-POLY1305'],
-  ...['ECDHE-ECDSA-AES128-GCM-SHA256', 'ECDHE-RSA-AES128-GCM-SHA256'],
+  'TLS_AES_256_GCM_SHA384',
+  'TLS_CHACHA20_POLY1305_SHA256',
+  'TLS_AES_128_GCM_SHA256',
+  'ECDHE-ECDSA-AES256-GCM-SHA384',
+  'ECDHE-RSA-AES256-GCM-SHA384',
+  'ECDHE-ECDSA-CHACHA20-POLY1305',
+  'ECDHE-RSA-CHACHA20-POLY1305',
+  'ECDHE-ECDSA-AES128-GCM-SHA256',
+  'ECDHE-RSA-AES128-GCM-SHA256',
 ].join(':');
 
 /**
@@ -21,16 +26,16 @@ const ciphers = [
  * themselves.
  */
 export function httpsOptions({ cert, key, ca }: KeyPair) {
-  const asking = ca !== undefined && ({ ca, requestCert: true, rejectUnauthorized: false } as const);
-  return { cert, key, minVersion: 'TLSv1.2', ciphers, handshakeTimeout, ...asking } as const;
+  const clientAuth = ca !== undefined && ({ ca, requestCert: true, rejectUnauthorized: false } as const);
+  return { cert, key, minVersion: 'TLSv1.2', ciphers, handshakeTimeout, ...clientAuth } as const;
 }
 
 /** Only new connections use the new certificate. */
-export function showCertificate(server: Server, pair: KeyPair): void {
+export function setCertificate(server: Server, pair: KeyPair): void {
   (server as HttpsServer).setSecureContext(httpsOptions(pair));
 }
 
 /** Closes the socket after a failed handshake, because the client could not read an HTTP response. */
-export function hangUpWithoutTls(server: Server): void {
+export function closeOnTlsError(server: Server): void {
   server.prependListener('tlsClientError', (_error: Error, socket: { destroy(): void }) => socket.destroy());
 }

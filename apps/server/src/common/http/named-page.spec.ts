@@ -12,7 +12,7 @@ function pagesOf(teams: readonly Team[], query: Partial<SearchQuery>): readonly 
     const { items, nextCursor } = namedPage({ limit: 50, ...query, cursor } as SearchQuery, 1e6, {
       rowsAfter: (id = '') => teams.filter((team) => team.id > id),
       nameOf: ({ name }) => name,
-      textsOf: ({ name }) => [name],
+      searchableTexts: ({ name }) => [name],
       present: ({ name }) => name,
     });
     pages.push(items);
@@ -48,7 +48,7 @@ describe('namedPage', () => {
 
   it('rejects a cursor from a different sort order', () => {
     const query = { limit: 1, sort: 'name', cursor: Buffer.from('["id-1"]').toString('base64url') } as SearchQuery;
-    const rows = { rowsAfter: () => teams, nameOf: () => '', textsOf: () => [], present: () => '' };
+    const rows = { rowsAfter: () => teams, nameOf: () => '', searchableTexts: () => [], present: () => '' };
     expect(() => namedPage(query, 1e6, rows)).toThrow(expect.objectContaining({ code: 'validation-failed' }));
   });
 });

@@ -7,32 +7,32 @@ export interface NamedRows<Row, Item> {
   readonly rowsAfter: (id?: string) => Iterable<Row>;
   readonly nameOf: (row: Row) => string;
   /** Returns the strings that `q` is matched against. */
-  readonly textsOf: (row: Row) => readonly (string | null)[];
+  readonly searchableTexts: (row: Row) => readonly (string | null)[];
   readonly present: (row: Row) => Item;
 }
 
 type Position = readonly [name: string, id: string];
 
-const names = new Intl.Collator('en', { numeric: true, sensitivity: 'base' });
+const collator = new Intl.Collator('en', { numeric: true, sensitivity: 'base' });
 
 const compare = ([name, id]: Position, [otherName, otherId]: Position): number =>
-  names.compare(name, otherName) || (id < otherId ? -1 : Number(id > otherId));
+  collator.compare(name, otherName) || (id < otherId ? -1 : Number(id > otherId));
 
 /** Returns one page of the rows that match the query, in the requested order. */
 export function namedPage<Row extends { readonly id: string }, Item>(
   { limit, cursor, q, sort }: SearchQuery,
   maxBytes: number,
-  { rowsAfter, nameOf, textsOf, present }: NamedRows<Row, Item>,
+  { rowsAfter, nameOf, searchableTexts, present }: NamedRows<Row, Item>,
 ): Page<Item> {
   const limits = { limit, maxBytes };
   const position = (row: Row): Position => [nameOf(row), row.id];
   if (sort === undefined) {
     const after = cursor === undefined ? undefined : decodeCursor(cursor, 1)[0];
-    return toPage(rowsContaining(rowsAfter(after), q, textsOf), limits, present, ({ id }) => [id]);
+    return toPage(rowsContaining(rowsAfter(after), q, searchableTexts), limits, present, ({ id }) => [id]);
   }
   const after = cursor === undefined ? undefined : (decodeCursor(cursor, 2) as Position);
   // Fetch one extra row to detect whether there is a next page.
-  const rows = firstAfter(after, rowsContaining(rowsAfter(), q, textsOf), position, limit + 1);
+  const rows = firstAfter(after, rowsContaining(rowsAfter(), q, searchableTexts), position, limit + 1);
   return toPage(rows, limits, present, position);
 }
 
@@ -46,17 +46,17 @@ function firstAfter<Row>(
   position: (row: Row) => Position,
   count: number,
 ): readonly Row[] {
-  let kept: { readonly row: Row; readonly at: Position }[] = [];
-  let last: Position | undefined;
-  const keepFirst = (): void => void (kept = kept.sort((a, b) => compare(a.at, b.at)).slice(0, count));
+  let candidates: { readonly row: Row; readonly at: Position }[] = [];
+  let cutoff: Position | undefined;
+  const trimCandidates = (): void => void (candidates = candidates.sort((a, b) => compare(a.at, b.at)).slice(0, count));
   for (const row of rows) {
-    const at = position(row);
-    if ((after && compare(at, after) <= 0) || (last && compare(at, last) > 0)) continue;
-    kept.push({ row, at });
-    if (kept.length < 4 * count) continue;
-    keepFirst();
-    last = kept.at(-1)?.at;
+    const rowPosition = position(row);
+    if ((after && compare(rowPosition, after) <= 0) || (cutoff && compare(rowPosition, cutoff) > 0)) continue;
+    candidates.push({ row, at: rowPosition });
+    if (candidates.length < 4 * count) continue;
+    trimCandidates();
+    cutoff = candidates.at(-1)?.at;
   }
-  keepFirst();
-  return kept.map(({ row }) => row);
+  trimCandidates();
+  return candidates.map(({ row }) => row);
 }

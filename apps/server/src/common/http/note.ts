@@ -2,19 +2,19 @@ import { applyDecorators } from '@nestjs/common';
 import { ApiPropertyOptional } from '@nestjs/swagger';
 import { IsOptional, IsString, MaxLength } from 'class-validator';
 
-const longest = 500;
+const maxNoteLength = 500;
 
 /** An optional reason for a change, in a body or a query. */
-export const TakesNote = () =>
+export const NoteProperty = () =>
   applyDecorators(
     ApiPropertyOptional({
       type: String,
       nullable: true,
-      maxLength: longest,
+      maxLength: maxNoteLength,
       example: 'The payment provider migrates on Monday.',
       description: 'The reason for the change. Shown in the history and the audit log.',
     }),
     IsOptional(),
     IsString(),
-    MaxLength(longest),
+    MaxLength(maxNoteLength),
   );

@@ -24,39 +24,39 @@ interface OpenResponse {
   isAwaited: boolean;
 }
 
-type Placed = ServerResponse & { [placeIn]?: Slot<OpenResponse> | undefined };
+type TrackedResponse = ServerResponse & { [slotKey]?: Slot<OpenResponse> | undefined };
 
-const placeIn = Symbol('open response slot');
+const slotKey = Symbol('open response slot');
 
 /**
  * Tracks a server's in-flight requests and notifies listeners when they end. The fast read path calls `end` directly,
  * because a listener on each response would cost a tenth of its time.
  */
 export class OpenRequests {
-  static readonly #ofServer = new WeakMap<Server, OpenRequests>();
+  static readonly #byServer = new WeakMap<Server, OpenRequests>();
 
   readonly #open = new DenseSet<OpenResponse>();
   readonly #queued = new QueuedResponses();
   readonly #endListeners: EndListener[] = [];
   #isStopping = false;
-  #handlersTell = false;
+  #handlersReportEnd = false;
   #onEmpty: (() => void) | undefined;
 
   static of(server: Server): OpenRequests {
-    const known = OpenRequests.#ofServer.get(server);
-    if (known) return known;
+    const existing = OpenRequests.#byServer.get(server);
+    if (existing) return existing;
     const requests = new OpenRequests();
-    OpenRequests.#ofServer.set(server, requests);
+    OpenRequests.#byServer.set(server, requests);
     // Registered ahead of Express, so requests that middleware delays are counted too.
     server.prependListener('request', (_request, response: ServerResponse) =>
-      requests.#handlersTell ? void requests.#add(response) : requests.awaitEnd(response),
+      requests.#handlersReportEnd ? void requests.#add(response) : requests.awaitEnd(response),
     );
     return requests;
   }
 
   /** Makes the server's handlers responsible for calling `end` or `awaitEnd` for each response. */
-  leaveToHandlers(): this {
-    this.#handlersTell = true;
+  delegateToHandlers(): this {
+    this.#handlersReportEnd = true;
     return this;
   }
 
@@ -69,12 +69,12 @@ export class OpenRequests {
     this.#end(response, true);
   }
 
-  #end(response: Placed, isComplete: boolean): void {
-    const place = response[placeIn];
-    if (!place) return;
-    response[placeIn] = undefined;
-    this.#open.remove(place);
-    for (const listener of this.#endListeners) listener(response, { startedAt: place.of.startedAt, isComplete });
+  #end(response: TrackedResponse, isComplete: boolean): void {
+    const slot = response[slotKey];
+    if (!slot) return;
+    response[slotKey] = undefined;
+    this.#open.remove(slot);
+    for (const listener of this.#endListeners) listener(response, { startedAt: slot.item.startedAt, isComplete });
     if (this.size === 0) this.#onEmpty?.();
   }
 
@@ -82,8 +82,8 @@ export class OpenRequests {
    * Listens for the end of the response. Also works for requests that did not arrive through the server's `request`
    * event.
    */
-  awaitEnd(response: Placed): void {
-    const open = (response[placeIn] ?? this.#add(response)).of;
+  awaitEnd(response: TrackedResponse): void {
+    const open = (response[slotKey] ?? this.#add(response)).item;
     if (open.isAwaited) return;
     open.isAwaited = true;
     if (response.destroyed) return this.#end(response, response.writableFinished);
@@ -93,7 +93,7 @@ export class OpenRequests {
   }
 
   /** Wraps a handler so that the end of each response is detected automatically. */
-  awaiting(handler: Handler): Handler {
+  track(handler: Handler): Handler {
     return (request, response) => {
       this.awaitEnd(response);
       handler(request, response);
@@ -105,9 +105,9 @@ export class OpenRequests {
   }
 
   /** Closes each connection after its current response, so that no further requests arrive. */
-  hangUpAfterEach(): void {
+  disableKeepAlive(): void {
     this.#isStopping = true;
-    for (const { response } of this.#open.all()) hangUpAfterwards(response);
+    for (const { response } of this.#open.all()) closeAfterResponse(response);
   }
 
   /** Resolves when no requests are in flight. */
@@ -119,25 +119,25 @@ export class OpenRequests {
    * Fails the remaining requests at the end of the shutdown grace period. Responses that have already started are left
    * alone.
    */
-  answerTheRest(): void {
-    for (const { response } of this.#open.all()) if (!response.headersSent) answer(response.req, response);
+  failRemaining(): void {
+    for (const { response } of this.#open.all()) if (!response.headersSent) sendShutdownProblem(response.req, response);
   }
 
-  #add(response: Placed): Slot<OpenResponse> {
+  #add(response: TrackedResponse): Slot<OpenResponse> {
     const open = response as Response;
-    const place = this.#open.add({ response: open, startedAt: performance.now(), isAwaited: false });
-    response[placeIn] = place;
+    const slot = this.#open.add({ response: open, startedAt: performance.now(), isAwaited: false });
+    response[slotKey] = slot;
     if (open.socket === null) this.#queued.add(open);
-    if (this.#isStopping) hangUpAfterwards(open);
-    return place;
+    if (this.#isStopping) closeAfterResponse(open);
+    return slot;
   }
 }
 
-function hangUpAfterwards(response: Response): void {
+function closeAfterResponse(response: Response): void {
   if (!response.headersSent) response.setHeader('Connection', 'close');
 }
 
-function answer(request: Request, response: Response): void {
+function sendShutdownProblem(request: Request, response: Response): void {
   const { context } = request as Partial<ContextRequest>;
   const rejection = context?.deadline.hasProposed
     ? new Rejected('outcome-unknown', { retryAfterSeconds: 1 })
@@ -146,7 +146,7 @@ function answer(request: Request, response: Response): void {
 }
 
 /** Maximum pipelined requests that may wait on one connection. */
-export const mostQueued = 128;
+export const maxQueuedResponses = 128;
 
 /**
  * Tracks pipelined responses that wait behind another one on the same connection. Older Node releases emit `close` only
@@ -157,15 +157,15 @@ export class QueuedResponses {
 
   add(response: ServerResponse): void {
     const { socket } = response.req;
-    const queued = this.#of(socket);
+    const queued = this.#queueFor(socket);
     queued.push(response);
     response.once('close', () => queued.splice(queued.indexOf(response), 1));
-    if (queued.length > mostQueued) socket.destroy();
+    if (queued.length > maxQueuedResponses) socket.destroy();
   }
 
-  #of(socket: Socket): ServerResponse[] {
-    const known = this.#bySocket.get(socket);
-    if (known) return known;
+  #queueFor(socket: Socket): ServerResponse[] {
+    const existing = this.#bySocket.get(socket);
+    if (existing) return existing;
     const queued: ServerResponse[] = [];
     this.#bySocket.set(socket, queued);
     // Defer, because newer Node releases close all of them in the current tick.

@@ -7,7 +7,7 @@ import { StrictValidationPipe } from './strict-validation.pipe';
 export const OptionalBody = (dto: Type<object>) => Body(new OptionalBodyPipe(dto));
 
 /** Documents the optional body, because Swagger cannot infer it from a parameter that has no class. */
-export const TakesOptionalBody = (dto: Type<object>) => applyDecorators(ApiBody({ type: dto, required: false }));
+export const ApiOptionalBody = (dto: Type<object>) => applyDecorators(ApiBody({ type: dto, required: false }));
 
 class OptionalBodyPipe implements PipeTransform {
   readonly #strict = new StrictValidationPipe();

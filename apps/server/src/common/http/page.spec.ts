@@ -6,7 +6,7 @@ describe('rowsContaining', () => {
     { name: 'mail', note: 'for the CHECK' },
     { name: 'straße', note: '' },
   ];
-  const found = (q: string | undefined) =>
+  const search = (q: string | undefined) =>
     Array.from(
       rowsContaining(rows, q, ({ name, note }) => [name, note]),
       ({ name }) => name,
@@ -19,7 +19,7 @@ describe('rowsContaining', () => {
     ['CHECKO', ['Checkout']],
     ['STRAß', ['straße']],
     ['null', []],
-  ])('filters by %j', (q, expected) => expect(found(q)).toEqual(expected));
+  ])('filters by %j', (q, expected) => expect(search(q)).toEqual(expected));
 });
 
 describe('decodeCursor', () => {

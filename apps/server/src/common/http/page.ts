@@ -71,10 +71,10 @@ export function decodeCursor(cursor: string, length: number): readonly string[] 
   } catch {
     // Not valid JSON: rejected below.
   }
-  return refuseCursor();
+  return rejectCursor();
 }
 
-export function refuseCursor(): never {
+export function rejectCursor(): never {
   return reject('validation-failed', {
     errors: [{ parameter: 'cursor', message: 'must be a nextCursor returned by this list' }],
   });
@@ -86,9 +86,9 @@ export function* rowsContaining<Row>(
   q: string | undefined,
   textsOf: (row: Row) => readonly (string | null)[],
 ): Generator<Row> {
-  const wanted = q?.toLowerCase() ?? '';
+  const needle = q?.toLowerCase() ?? '';
   for (const row of rows) {
-    if (wanted === '' || textsOf(row).some((text) => text?.toLowerCase().includes(wanted))) yield row;
+    if (needle === '' || textsOf(row).some((text) => text?.toLowerCase().includes(needle))) yield row;
   }
 }
 

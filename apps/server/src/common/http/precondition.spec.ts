@@ -80,30 +80,30 @@ describe('If-None-Match on a write (RFC 9110, section 13.1.2)', () => {
 });
 
 describe('the detail of a failed precondition', () => {
-  const faster = 'The ETag in If-Match is not the current one.';
+  const staleDetail = 'The ETag in If-Match is not the current one.';
   const detailOf = async (ifMatch: string, currentVersion?: number): Promise<Rejected['detail']> => {
     const failure = {
-      detail: faster,
+      detail: staleDetail,
       failedPrecondition: 'if-match' as const,
       ...(currentVersion && { currentVersion }),
     };
     const write = Promise.reject(new Rejected('version-conflict', failure));
-    const ended = withEtagInRejection({ ifMatch, ifNoneMatch: null }, () => etag, write);
-    return ended.catch(({ detail }: Rejected) => detail);
+    const result = withEtagInRejection({ ifMatch, ifNoneMatch: null }, () => etag, write);
+    return result.catch(({ detail }: Rejected) => detail);
   };
 
   it.each(['W/"42"', 'W/"42-gzip"', '"41", W/"42"'])(
     'explains that %s is a weak ETag and suggests a fix',
     async (header) => {
-      const ofConfig = await detailOf(header, 3);
-      expect(ofConfig).toMatchObject({ etag, detail: expect.stringMatching(/weak \(W\/\).*expectedVersion/) });
-      const ofProject = await detailOf(header);
-      expect(ofProject).toMatchObject({ etag, detail: expect.stringMatching(/weak \(W\/\).*without W\//) });
-      expect(ofProject.detail).not.toContain('expectedVersion');
+      const configDetail = await detailOf(header, 3);
+      expect(configDetail).toMatchObject({ etag, detail: expect.stringMatching(/weak \(W\/\).*expectedVersion/) });
+      const projectDetail = await detailOf(header);
+      expect(projectDetail).toMatchObject({ etag, detail: expect.stringMatching(/weak \(W\/\).*without W\//) });
+      expect(projectDetail.detail).not.toContain('expectedVersion');
     },
   );
 
   it.each(['"41"', 'W/"41"'])('reports %s as stale', async (header) => {
-    expect(await detailOf(header, 3)).toMatchObject({ etag, detail: faster });
+    expect(await detailOf(header, 3)).toMatchObject({ etag, detail: staleDetail });
   });
 });

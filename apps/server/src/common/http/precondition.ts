@@ -1,5 +1,5 @@
 import { reject, Rejected } from '../problems/rejected';
-import { matchEtag, modIndexIn } from './etag';
+import { matchEtag, parseModIndex } from './etag';
 import type { RequestContext } from './request-context';
 
 /** The resource state that the caller expects. It is part of the command, so that `apply` can check it. */
@@ -21,7 +21,7 @@ export const preconditionOf = (
   conditions: Conditions,
   etag: string | undefined,
 ): Precondition => ({
-  expectedVersion: isRuledOut(conditions, etag) ? null : (expectedVersion ?? null),
+  expectedVersion: failsIfNoneMatch(conditions, etag) ? null : (expectedVersion ?? null),
   ifMatch: ifMatchOf(conditions, etag),
 });
 
@@ -30,41 +30,41 @@ export const preconditionOf = (
  * that is created before the write is applied. A list can be checked up front, because an outdated ETag never becomes
  * current again.
  */
-function isRuledOut({ ifNoneMatch }: Conditions, etag: string | undefined): boolean {
+function failsIfNoneMatch({ ifNoneMatch }: Conditions, etag: string | undefined): boolean {
   if (ifNoneMatch === null) return false;
   return ifNoneMatch.trim() === '*' || (etag !== undefined && matchEtag(ifNoneMatch, etag) !== undefined);
 }
 
 /** One list element and its separator. Elements may be empty (RFC 9110, section 5.6.1). */
-const element = /[\t ]*(?:(W\/)?"([\x21\x23-\x7e\x80-\xff]*)"[\t ]*)?(,|$)/y;
+const listElement = /[\t ]*(?:(W\/)?"([\x21\x23-\x7e\x80-\xff]*)"[\t ]*)?(,|$)/y;
 
 /** Combines both headers into one condition on modIndex, because released commands have no field for If-None-Match. */
 export function ifMatchOf(conditions: Conditions, etag: string | undefined): Precondition['ifMatch'] {
-  const asked = modIndexesIn(conditions.ifMatch);
-  return isRuledOut(conditions, etag) ? -1 : asked;
+  const requested = parseIfMatch(conditions.ifMatch);
+  return failsIfNoneMatch(conditions, etag) ? -1 : requested;
 }
 
 /** Parses If-Match (RFC 9110, section 13.1.1): one ETag, a list of alternatives, or `*`. */
-function modIndexesIn(ifMatch: string | null): Precondition['ifMatch'] {
+function parseIfMatch(ifMatch: string | null): Precondition['ifMatch'] {
   if (ifMatch === null || ifMatch.trim() === '*') return null;
-  const own = new Set<number>();
-  let named = 0;
-  element.lastIndex = 0;
+  const modIndexes = new Set<number>();
+  let etagCount = 0;
+  listElement.lastIndex = 0;
   for (let separator: string | undefined = ','; separator === ',';) {
-    const [, weak, opaque, next] = element.exec(ifMatch) ?? refuseIfMatch();
+    const [, weak, opaque, next] = listElement.exec(ifMatch) ?? rejectIfMatch();
     separator = next;
     if (opaque === undefined) continue;
-    named += 1;
+    etagCount += 1;
     // If-Match uses the strong comparison, in which a weak ETag never matches.
-    const modIndex = weak === undefined ? modIndexIn(opaque) : undefined;
-    if (modIndex !== undefined) own.add(modIndex);
+    const modIndex = weak === undefined ? parseModIndex(opaque) : undefined;
+    if (modIndex !== undefined) modIndexes.add(modIndex);
   }
-  if (named === 0) refuseIfMatch();
-  const [first = -1, ...more] = own;
+  if (etagCount === 0) rejectIfMatch();
+  const [first = -1, ...more] = modIndexes;
   return more.length === 0 ? first : [first, ...more];
 }
 
-function refuseIfMatch(): never {
+function rejectIfMatch(): never {
   const message = 'must be an ETag in double quotes, such as "42", a list of them, or *';
   return reject('validation-failed', { errors: [{ header: 'If-Match', message }] });
 }
@@ -108,18 +108,18 @@ export async function withEtagInRejection<T>(
     const etag = current();
     if (etag === undefined) throw error;
     const hasVersion = error.detail.currentVersion !== undefined;
-    const detail = failureOf(conditions, etag, hasVersion) ?? error.detail.detail;
+    const detail = explainFailure(conditions, etag, hasVersion) ?? error.detail.detail;
     throw new Rejected(error.code, { ...error.detail, ...(detail !== undefined && { detail }), etag });
   }
 }
 
 /** Returns undefined if the precondition failed only because of a concurrent change. */
-function failureOf(conditions: Conditions, etag: string, hasVersion: boolean): string | undefined {
-  if (isRuledOut(conditions, etag))
+function explainFailure(conditions: Conditions, etag: string, hasVersion: boolean): string | undefined {
+  if (failsIfNoneMatch(conditions, etag))
     return 'The resource already exists and matches If-None-Match, so the change was not applied.';
   if (!isWeakened(conditions, etag)) return undefined;
-  const instead = hasVersion ? 'Send expectedVersion instead, or the ETag without W/.' : 'Send it without W/.';
-  return `The ETag in If-Match is current but weak (W/), and a weak ETag never matches. A compressing proxy may have added the prefix. ${instead}`;
+  const advice = hasVersion ? 'Send expectedVersion instead, or the ETag without W/.' : 'Send it without W/.';
+  return `The ETag in If-Match is current but weak (W/), and a weak ETag never matches. A compressing proxy may have added the prefix. ${advice}`;
 }
 
 /** Whether If-Match holds the current ETag in the weak form (W/) that some proxies produce. */

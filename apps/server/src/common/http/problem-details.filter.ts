@@ -9,12 +9,12 @@ import { problems } from '../problems/problems';
 import { describeErrors, Rejected } from '../problems/rejected';
 import { inCurrentWording } from '../problems/released-messages';
 import type { RejectionDetail } from '../problems/rejected';
-import { namesOf } from './middleware/access-log.middleware';
+import { requestLogFields } from './middleware/access-log.middleware';
 import { allowedMethods } from './allowed-methods';
-import { isPreflight } from './cross-origin';
-import { isEventSource, tellEventSource } from './event-source';
-import { describeMistake } from './mistaken-names';
-import { configAge } from './read-query';
+import { isPreflight } from './cors';
+import { isEventSource, sendEventSourceRetry } from './event-source';
+import { describeMistake } from './mistake-hints';
+import { formatConfigAge } from './read-query';
 import { redactPath } from './redact-path';
 import type { ContextRequest } from './request-context';
 import { rememberProblem } from './sent-problem';
@@ -36,7 +36,7 @@ export interface ProblemDocument {
   readonly changesets?: RejectionDetail['changesets'];
 }
 
-const longestText = 1000;
+const maxTextLength = 1000;
 
 export function problemDocument(
   rejection: Rejected,
@@ -53,8 +53,8 @@ export function problemDocument(
     type: `/problems/${code}`,
     title,
     status: failedPrecondition === undefined ? status : 412,
-    detail: shorten(request.mistake ?? detail ?? describeErrors(errors) ?? explanation, longestText),
-    instance: uriReference(request.path, longestText),
+    detail: shorten(request.mistake ?? detail ?? describeErrors(errors) ?? explanation, maxTextLength),
+    instance: uriReference(request.path, maxTextLength),
     code,
     requestId: request.requestId,
     ...(errors && { errors }),
@@ -79,7 +79,7 @@ export class ProblemDetailsFilter implements ExceptionFilter {
     const response = host.switchToHttp().getResponse<Response>();
     const rejection = error instanceof Rejected ? error : this.#translate(error, request);
     if (rejection.code === 'internal-error')
-      this.logger.error({ err: error, ...namesOf(request) }, 'unexpected exception');
+      this.logger.error({ err: error, ...requestLogFields(request) }, 'unexpected exception');
     sendProblem(request, response, rejection);
   }
 
@@ -107,12 +107,13 @@ export function sendProblem(request: Request, response: Response, rejection: Rej
   if (retryAfterSeconds !== undefined || isTemporary) response.setHeader('Retry-After', String(retryAfter));
   const { stateIndex, stateAgeMs } = (request as Partial<ContextRequest>).context ?? {};
   if (stateIndex && !response.hasHeader('X-Config-Index')) response.setHeader('X-Config-Index', String(stateIndex()));
-  if (stateAgeMs && !response.hasHeader('X-Config-Age')) response.setHeader('X-Config-Age', configAge(stateAgeMs()));
+  if (stateAgeMs && !response.hasHeader('X-Config-Age'))
+    response.setHeader('X-Config-Age', formatConfigAge(stateAgeMs()));
   if (etag !== undefined) response.setHeader('ETag', etag);
   if (allow) response.setHeader('Allow', allow.join(', '));
   if (problem.status === 401)
     response.setHeader('WWW-Authenticate', problem.code === 'invalid-api-key' ? 'ApiKey' : 'Bearer');
-  if (isTemporary && isEventSource(request)) return tellEventSource(response, problem.code, retryAfter);
+  if (isTemporary && isEventSource(request)) return sendEventSourceRetry(response, problem.code, retryAfter);
   response.status(problem.status).type('application/problem+json').send(JSON.stringify(problem));
 }
 

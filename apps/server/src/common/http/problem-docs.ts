@@ -115,17 +115,17 @@ export class ProblemDto {
 export const Problems = (...codes: readonly ProblemCode[]) =>
   describeProblems(codes, codes.includes('version-conflict'));
 
-export function describeProblems(codes: readonly ProblemCode[], takesIfMatch: boolean) {
+export function describeProblems(codes: readonly ProblemCode[], acceptsIfMatch: boolean) {
   const byStatus = new Map<number, ProblemCode[]>();
   for (const code of new Set(codes)) {
     const { status } = problems[code];
     byStatus.set(status, [...(byStatus.get(status) ?? []), code]);
   }
-  const now = { ETag: { description: 'The current ETag.', schema: { type: 'string' as const } } };
+  const etagHeader = { ETag: { description: 'The current ETag.', schema: { type: 'string' as const } } };
   return applyDecorators(
     ApiExtraModels(ProblemDto),
-    ...[...byStatus].map(([status, all]) => problemResponse(status, all)),
-    ...(takesIfMatch ? [problemResponse(412, ['version-conflict'], now)] : []),
+    ...[...byStatus].map(([status, statusCodes]) => problemResponse(status, statusCodes)),
+    ...(acceptsIfMatch ? [problemResponse(412, ['version-conflict'], etagHeader)] : []),
   );
 }
 

@@ -4,7 +4,7 @@ import type { Server, ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { connect } from 'node:net';
 import { eventually } from '../../../../../test/support/eventually';
-import { OpenRequests, mostQueued } from './open-requests';
+import { OpenRequests, maxQueuedResponses } from './open-requests';
 
 describe('pipelined requests', () => {
   const server: Server = createServer();
@@ -16,7 +16,7 @@ describe('pipelined requests', () => {
   afterAll(() => new Promise((resolve) => server.close(resolve)));
   beforeEach(() => (responses = []));
 
-  async function sent(count: number): Promise<Socket> {
+  async function sendPipelined(count: number): Promise<Socket> {
     const socket = connect((server.address() as AddressInfo).port, '127.0.0.1');
     socket.on('error', () => undefined);
     await once(socket, 'connect');
@@ -25,7 +25,7 @@ describe('pipelined requests', () => {
   }
 
   it('all end when the connection closes', async () => {
-    const socket = await sent(20);
+    const socket = await sendPipelined(20);
     await eventually(() => responses.length === 20);
     expect(requests.size).toBe(20);
     const closed: number[] = [];
@@ -37,7 +37,7 @@ describe('pipelined requests', () => {
   });
 
   it('also end if their response was finished but not yet sent', async () => {
-    const socket = await sent(3);
+    const socket = await sendPipelined(3);
     await eventually(() => responses.length === 3);
     responses[2]!.end('third');
     socket.destroy();
@@ -45,7 +45,7 @@ describe('pipelined requests', () => {
   });
 
   it('get one response each, in order', async () => {
-    const socket = await sent(3);
+    const socket = await sendPipelined(3);
     await eventually(() => responses.length === 3);
     let text = '';
     socket.on('data', (chunk: Buffer) => (text += chunk.toString()));
@@ -59,9 +59,9 @@ describe('pipelined requests', () => {
     expect(closed).toEqual([0, 1, 2]);
   });
 
-  it(`close the connection when more than ${mostQueued} are queued`, async () => {
-    const socket = await sent(mostQueued + 1);
-    await eventually(() => responses.length === mostQueued + 1);
+  it(`close the connection when more than ${maxQueuedResponses} are queued`, async () => {
+    const socket = await sendPipelined(maxQueuedResponses + 1);
+    await eventually(() => responses.length === maxQueuedResponses + 1);
     expect(socket.destroyed).toBe(false);
     socket.write('GET / HTTP/1.1\r\nHost: node\r\n\r\n');
     await once(socket, 'close');

@@ -46,7 +46,7 @@ export class ReadQuery {
 export const readParameters: ReadonlySet<string> = new Set(['consistency', 'maxStaleness', 'minIndex']);
 
 /** For routes without a query DTO: rejects unknown parameters, just as unknown body fields are rejected. */
-export function refuseOtherParameters(request: Pick<Request, 'query'>, known: ReadonlySet<string>): void {
+export function rejectUnknownParameters(request: Pick<Request, 'query'>, known: ReadonlySet<string>): void {
   const errors = Object.keys(request.query)
     .filter((name) => !known.has(name))
     .map((parameter) => ({ parameter, message: 'is not recognized' }));
@@ -54,7 +54,7 @@ export function refuseOtherParameters(request: Pick<Request, 'query'>, known: Re
 }
 
 /** Parses and validates a request's consistency parameters. */
-export function readConsistencyOf(request: Pick<Request, 'query'>): ReadConsistency {
+export function parseReadConsistency(request: Pick<Request, 'query'>): ReadConsistency {
   const { consistency = 'linearizable', maxStaleness, minIndex } = request.query;
   const errors: InputError[] = [];
   if (consistency !== 'linearizable' && consistency !== 'local')
@@ -75,4 +75,4 @@ export function readConsistencyOf(request: Pick<Request, 'query'>): ReadConsiste
 }
 
 /** The value of X-Config-Age, rounded up to whole milliseconds. */
-export const configAge = (ageMs: number): string => String(Math.ceil(ageMs));
+export const formatConfigAge = (ageMs: number): string => String(Math.ceil(ageMs));

@@ -1,12 +1,12 @@
 /** A segment this long is more likely an API key than a config key. */
 const suspiciousLength = 40;
 /** Matches an API key or API token. Shorter strings are allowed, because a config may be named `cfg_app`. */
-const keyPart = /c(?:fg|gt)_[^/]{20,}/i;
+const keyPattern = /c(?:fg|gt)_[^/]{20,}/i;
 /** Matches access tokens, even truncated ones, and refresh tokens. */
-const tokenPart = /eyJ[\w-]{10,}\.|[\w-]{22}\.[\w-]{43}/;
+const tokenPattern = /eyJ[\w-]{10,}\.|[\w-]{22}\.[\w-]{43}/;
 
 /** Whether the text contains something shaped like one of our credentials. */
-export const holdsCredential = (text: string): boolean => keyPart.test(text) || tokenPart.test(text);
+export const containsCredential = (text: string): boolean => keyPattern.test(text) || tokenPattern.test(text);
 
 /**
  * Decodes repeatedly, because a path may be encoded more than once. Never throws, even on invalid UTF-8 such as `%ff`.
@@ -25,11 +25,11 @@ function decodeSegment(segment: string): string {
 export function redactPath(url: string | undefined): string {
   const path = /^[^?#]*/.exec(url ?? '')?.[0].replace(/^[a-z][a-z0-9+.-]*:\/\/[^/]*/i, '') ?? '';
   const segments = path.split('/');
-  const plain = segments.map(decodeSegment);
-  const [first = '', version = '', api = '', , ...rest] = plain;
-  const isForKeys = first === '' && version.toLowerCase() === 'v1' && /^(read|watch)$/i.test(api);
-  const isKey = (text: string, place: number): boolean =>
-    holdsCredential(text) ||
-    (isForKeys && place === 3 && (rest.length > 0 || text.length >= suspiciousLength || /^cfg_/i.test(text)));
-  return segments.map((segment, place) => (isKey(plain[place] ?? '', place) ? '***' : segment)).join('/');
+  const decoded = segments.map(decodeSegment);
+  const [first = '', version = '', api = '', , ...rest] = decoded;
+  const isApiKeyRoute = first === '' && version.toLowerCase() === 'v1' && /^(read|watch)$/i.test(api);
+  const isKey = (text: string, index: number): boolean =>
+    containsCredential(text) ||
+    (isApiKeyRoute && index === 3 && (rest.length > 0 || text.length >= suspiciousLength || /^cfg_/i.test(text)));
+  return segments.map((segment, index) => (isKey(decoded[index] ?? '', index) ? '***' : segment)).join('/');
 }

@@ -1,7 +1,7 @@
 import type { Request } from 'express';
 import type { Caller, TokenLimits } from '../caller';
 import type { Deadline } from '../deadline';
-import type { RequestMark, RequestMarks } from './request-marks';
+import type { RequestFingerprint, RequestFingerprinter } from './request-fingerprint';
 import type { Rejected } from '../problems/rejected';
 
 export type ReadLevel = 'linearizable' | 'local';
@@ -32,12 +32,12 @@ export interface RequestContext extends Caller {
   /** Distinguishes this request from others with the same command ID. Set once the body is read. */
   fingerprint: string;
   /** Set only with an Idempotency-Key. */
-  plainHash?: RequestMark['plainHash'];
-  isOfThisRequest?: RequestMark['isOfThisRequest'];
+  plainHash?: RequestFingerprint['plainHash'];
+  matchesStored?: RequestFingerprint['matchesStored'];
   /** Fingerprints the request once its body is read. */
-  readonly marks?: RequestMarks;
+  readonly fingerprinter?: RequestFingerprinter;
   /** Why the body was left unread: the caller was not authenticated at that point. */
-  bodyRefusal?: Rejected;
+  bodyRejection?: Rejected;
   /** The authenticated user; null on public routes. */
   actorId: string | null;
   /** The API token's restrictions, if the request uses one. */
@@ -62,6 +62,6 @@ export interface RequestContext extends Caller {
 }
 
 /** The fields that identify a retry of the same request. */
-export type RequestIdentity = Pick<RequestContext, 'commandId' | 'fingerprint' | 'plainHash' | 'isOfThisRequest'>;
+export type RequestIdentity = Pick<RequestContext, 'commandId' | 'fingerprint' | 'plainHash' | 'matchesStored'>;
 
 export type ContextRequest = Request & { context: RequestContext };

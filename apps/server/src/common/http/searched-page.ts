@@ -3,28 +3,28 @@ import type { Page, PageLimits } from './page';
 import { encodeCursor } from './page';
 
 /** A key that a search examined, and the item found there, if any. */
-export interface Searched<Item> {
+export interface SearchResult<Item> {
   readonly key: string;
   readonly item?: Item | undefined;
 }
 
 /** A non-empty page ends after this many keys without a match. The next page resumes from there. */
-const mostInVain = 2_000;
+const maxMisses = 2_000;
 
 /** Like `toPage`, for items found by scanning. The cursor is the last key examined. */
 export async function toSearchedPage<Item>(
-  places: AsyncIterable<Searched<Item>>,
+  results: AsyncIterable<SearchResult<Item>>,
   { limit, maxBytes }: PageLimits,
 ): Promise<Page<Item>> {
   const items: Item[] = [];
-  let [bytes, inVain, last] = [0, 0, ''];
-  for await (const { key, item } of places) {
-    if (item === undefined) inVain += 1;
+  let [bytes, misses, lastKey] = [0, 0, ''];
+  for await (const { key, item } of results) {
+    if (item === undefined) misses += 1;
     else bytes += Buffer.byteLength(jsonText(item));
-    const isFull = item === undefined ? inVain > mostInVain : items.length === limit || bytes > maxBytes;
-    if (isFull && items.length > 0) return { items, nextCursor: encodeCursor([last]) };
+    const isFull = item === undefined ? misses > maxMisses : items.length === limit || bytes > maxBytes;
+    if (isFull && items.length > 0) return { items, nextCursor: encodeCursor([lastKey]) };
     if (item !== undefined) items.push(item);
-    last = key;
+    lastKey = key;
   }
   return { items, nextCursor: null };
 }

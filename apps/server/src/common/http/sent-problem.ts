@@ -12,4 +12,4 @@ export const rememberProblem = (response: ServerResponse, { status, code, detail
   void sentProblems.set(response, { status, code, detail });
 
 /** Returns the problem that was sent in this response, if any. */
-export const problemIn = (response: ServerResponse): SentProblem | undefined => sentProblems.get(response);
+export const findSentProblem = (response: ServerResponse): SentProblem | undefined => sentProblems.get(response);

@@ -24,7 +24,7 @@ function problemOf(type: 'body' | 'query', metatype: Dto, value: unknown) {
     return { detail, errors };
   }
 }
-const place = ({ pointer, parameter, keyword }: { pointer?: string; parameter?: string; keyword?: string }) =>
+const summarize = ({ pointer, parameter, keyword }: { pointer?: string; parameter?: string; keyword?: string }) =>
   `${pointer ?? parameter} ${keyword}`;
 
 const user = { email: 'ada@example.com', password: 'correct horse' };
@@ -51,17 +51,19 @@ describe('a value of the wrong type', () => {
     [GrantRoleDto, { role: 7 }, '/role isIn'],
     [ListDto, { names: 'shop' }, '/names isArray'],
   ])('is reported as a type error: %p %j', (dto, body, expected) => {
-    expect(problemOf('body', dto, body)?.errors?.map(place)).toEqual([expected]);
+    expect(problemOf('body', dto, body)?.errors?.map(summarize)).toEqual([expected]);
   });
 
   it('is distinguished from a missing value and from an out-of-range one', () => {
-    expect(problemOf('body', CreateProjectDto, {})?.errors?.map(place)).toEqual(['/name required']);
-    expect(problemOf('body', CreateSchemaDto, { name: 'x' })?.errors?.map(place)).toEqual(['/content required']);
-    expect(problemOf('query', DiffQuery, { from: '1' })?.errors?.map(place)).toEqual(['to required']);
-    expect(problemOf('query', PageQuery, { limit: 'x' })?.errors?.map(place)).toEqual(['limit isInt']);
-    expect(problemOf('query', PageQuery, { limit: '0' })?.errors?.map(place)).toEqual(['limit min']);
-    expect(problemOf('body', RollbackDto, { targetVersion: 0 })?.errors?.map(place)).toEqual(['/targetVersion min']);
-    expect(problemOf('body', CreateProjectDto, { name: 'x'.repeat(201) })?.errors?.map(place)).toEqual([
+    expect(problemOf('body', CreateProjectDto, {})?.errors?.map(summarize)).toEqual(['/name required']);
+    expect(problemOf('body', CreateSchemaDto, { name: 'x' })?.errors?.map(summarize)).toEqual(['/content required']);
+    expect(problemOf('query', DiffQuery, { from: '1' })?.errors?.map(summarize)).toEqual(['to required']);
+    expect(problemOf('query', PageQuery, { limit: 'x' })?.errors?.map(summarize)).toEqual(['limit isInt']);
+    expect(problemOf('query', PageQuery, { limit: '0' })?.errors?.map(summarize)).toEqual(['limit min']);
+    expect(problemOf('body', RollbackDto, { targetVersion: 0 })?.errors?.map(summarize)).toEqual([
+      '/targetVersion min',
+    ]);
+    expect(problemOf('body', CreateProjectDto, { name: 'x'.repeat(201) })?.errors?.map(summarize)).toEqual([
       '/name maxLength',
     ]);
   });
@@ -91,8 +93,12 @@ describe('the error message for a field', () => {
     [CreateProjectDto, { name: 5 }, ['name']],
     [CreateProjectDto, { name: null }, ['name']],
     [CreateSchemaDto, { name: {}, content: 1 }, ['name']],
-  ] as const)('names the expected type: %p %j', (dto, body, wrong) => {
-    const errors = wrong.map((name) => ({ pointer: `/${name}`, keyword: 'isString', message: 'must be a string' }));
+  ] as const)('names the expected type: %p %j', (dto, body, invalidFields) => {
+    const errors = invalidFields.map((name) => ({
+      pointer: `/${name}`,
+      keyword: 'isString',
+      message: 'must be a string',
+    }));
     expect(problemOf('body', dto, body)?.errors).toEqual(errors);
   });
 
@@ -113,7 +119,7 @@ describe('the error message for a field', () => {
 });
 
 describe('a name', () => {
-  const named: readonly [Dto, object][] = [
+  const dtosWithName: readonly [Dto, object][] = [
     [CreateProjectDto, {}],
     [UpdateProjectDto, {}],
     [CreateUserDto, user],
@@ -123,7 +129,7 @@ describe('a name', () => {
   ];
 
   it.each(['', '   ', '\t\n', '\u00a0\u3000', '\u200b', ' \u200d\ufeff '])('is rejected if blank: %j', (name) => {
-    for (const [dto, body] of named) {
+    for (const [dto, body] of dtosWithName) {
       expect(problemOf('body', dto, { ...body, name })?.errors).toMatchObject([
         { pointer: '/name', keyword: 'matches', message: 'must not be blank' },
       ]);
@@ -131,7 +137,7 @@ describe('a name', () => {
   });
 
   it.each(['x', ' x ', '名', '👩‍🚀', '-'])('is accepted if it has a visible character: %j', (name) => {
-    for (const [dto, body] of named) expect(problemOf('body', dto, { ...body, name })).toBeUndefined();
+    for (const [dto, body] of dtosWithName) expect(problemOf('body', dto, { ...body, name })).toBeUndefined();
   });
 
   it('may be null or omitted for a user', () => {

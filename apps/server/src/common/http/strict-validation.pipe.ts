@@ -7,7 +7,7 @@ import { reject } from '../problems/rejected';
 import { pointerOf } from '@config-guardian/values';
 import { limitErrors } from '../problems/input-errors';
 
-const rules = { forbidUnknownValues: false } as const;
+const validatorOptions = { forbidUnknownValues: false } as const;
 const primitives = new Set<unknown>([String, Number, Boolean, Array, Object, undefined]);
 
 /**
@@ -20,24 +20,24 @@ export class StrictValidationPipe implements PipeTransform {
     if (type === 'param') return checkPathParameter(value, data);
     if (primitives.has(metatype) || type === 'custom') return value;
     const dto = metatype as Type<object>;
-    const place = type === 'body' ? ('pointer' as const) : ('parameter' as const);
-    if (place === 'pointer' && !isPlainObject(value)) {
+    const location = type === 'body' ? ('pointer' as const) : ('parameter' as const);
+    if (location === 'pointer' && !isPlainObject(value)) {
       reject('validation-failed', { errors: [{ pointer: '', message: 'must be a JSON object' }] });
     }
-    if (place === 'parameter' && isEmpty(value) && allowsNothing(dto)) return new dto();
-    const known = knownMembers(dto);
+    if (location === 'parameter' && isEmpty(value) && allowsEmpty(dto)) return new dto();
+    const known = knownFields(dto);
     const unknown = Object.keys(value ?? {}).filter((name) => !known.has(name));
-    const members = Object.fromEntries(
+    const fields = Object.fromEntries(
       Object.entries(value ?? {})
         .filter(([name]) => known.has(name))
-        .map(([name, member]) => [name, withoutSurplusItems(member, known.get(name))]),
+        .map(([name, field]) => [name, withoutSurplusItems(field, known.get(name))]),
     );
-    const instance = place === 'pointer' ? Object.assign(new dto(), members) : plainToInstance(dto, members);
-    const failures = known.size > 0 ? validateSync(instance, rules) : [];
+    const instance = location === 'pointer' ? Object.assign(new dto(), fields) : plainToInstance(dto, fields);
+    const failures = known.size > 0 ? validateSync(instance, validatorOptions) : [];
     const errors = [
-      ...unknown.map((name) => inputError(name, place, 'unknown', 'is not recognized')),
-      ...failures.map((failure) => toInputError(failure, place)),
-      ...findRefusedCharacters(instance, place),
+      ...unknown.map((name) => inputError(name, location, 'unknown', 'is not recognized')),
+      ...failures.map((failure) => toInputError(failure, location)),
+      ...findNulCharacters(instance, location),
     ];
     if (errors.length > 0) reject('validation-failed', { errors: limitErrors(errors) });
     return instance;
@@ -45,23 +45,23 @@ export class StrictValidationPipe implements PipeTransform {
 }
 
 /** The fields of a DTO, each with its `@ArrayMaxSize` if it has one. */
-type KnownMembers = ReadonlyMap<string, number | undefined>;
+type KnownFields = ReadonlyMap<string, number | undefined>;
 
-const membersOf = new Map<Type<object>, KnownMembers>();
+const knownFieldsCache = new Map<Type<object>, KnownFields>();
 
 /**
  * Returns the fields that a DTO has rules for. Only these are copied, because a body may contain `__proto__` or
  * `constructor`.
  */
-function knownMembers(dto: Type<object>): KnownMembers {
-  const cached = membersOf.get(dto);
+function knownFields(dto: Type<object>): KnownFields {
+  const cached = knownFieldsCache.get(dto);
   if (cached) return cached;
   const known = new Map<string, number | undefined>();
   for (const rule of getMetadataStorage().getTargetValidationMetadatas(dto, '', false, false)) {
     const maxItems = rule.name === 'arrayMaxSize' ? Number(rule.constraints[0]) : undefined;
     known.set(rule.propertyName, known.get(rule.propertyName) ?? maxItems);
   }
-  membersOf.set(dto, known);
+  knownFieldsCache.set(dto, known);
   return known;
 }
 
@@ -69,14 +69,14 @@ function knownMembers(dto: Type<object>): KnownMembers {
 const withoutSurplusItems = (value: unknown, maxItems: number | undefined): unknown =>
   maxItems !== undefined && Array.isArray(value) && value.length > maxItems ? value.slice(0, maxItems + 1) : value;
 
-const nothingAllowed = new Map<Type<object>, boolean>();
+const allowsEmptyCache = new Map<Type<object>, boolean>();
 
 /** Cached, because most requests have no query and class-validator looks up all rules again for each instance. */
-function allowsNothing(dto: Type<object>): boolean {
-  let allowed = nothingAllowed.get(dto);
+function allowsEmpty(dto: Type<object>): boolean {
+  let allowed = allowsEmptyCache.get(dto);
   if (allowed === undefined) {
-    allowed = knownMembers(dto).size === 0 || validateSync(new dto(), rules).length === 0;
-    nothingAllowed.set(dto, allowed);
+    allowed = knownFields(dto).size === 0 || validateSync(new dto(), validatorOptions).length === 0;
+    allowsEmptyCache.set(dto, allowed);
   }
   return allowed;
 }
@@ -89,10 +89,10 @@ function isEmpty(value: unknown): boolean {
 const isPlainObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-type Place = 'pointer' | 'parameter';
+type ErrorLocation = 'pointer' | 'parameter';
 
-const inputError = (name: string, place: Place, keyword: string, message: string): InputError =>
-  place === 'pointer' ? { pointer: pointerOf([name]), keyword, message } : { parameter: name, keyword, message };
+const inputError = (name: string, location: ErrorLocation, keyword: string, message: string): InputError =>
+  location === 'pointer' ? { pointer: pointerOf([name]), keyword, message } : { parameter: name, keyword, message };
 
 /**
  * Type and format rules, most basic first. A value of the wrong type usually also fails the size and content rules,
@@ -101,33 +101,33 @@ const inputError = (name: string, place: Place, keyword: string, message: string
 const typeRules = ['isArray', 'arrayMaxSize', 'isString', 'isInt', 'isBoolean', 'isEmail', 'isIn', 'rfc3339'];
 
 /** class-validator's message for an empty string. */
-const atLeastOne = 'must be longer than or equal to 1 characters';
+const emptyStringMessage = 'must be longer than or equal to 1 characters';
 
 /** Reports only the most basic rule that failed. */
-function toInputError({ property, value, constraints }: ValidationError, place: Place): InputError {
-  if (value === undefined) return inputError(property, place, 'required', 'is required');
-  const broken = Object.entries(constraints ?? {});
+function toInputError({ property, value, constraints }: ValidationError, location: ErrorLocation): InputError {
+  if (value === undefined) return inputError(property, location, 'required', 'is required');
+  const violations = Object.entries(constraints ?? {});
   const rule = typeRules.find((name) => constraints?.[name] !== undefined);
-  const [keyword, message] = broken.find(([name]) => name === rule) ?? broken[0] ?? ['invalid', 'is invalid'];
+  const [keyword, message] = violations.find(([name]) => name === rule) ?? violations[0] ?? ['invalid', 'is invalid'];
   const text = message.startsWith(`${property} `) ? message.slice(property.length + 1) : message;
-  return inputError(property, place, keyword, text === atLeastOne ? 'must not be empty' : text);
+  return inputError(property, location, keyword, text === emptyStringMessage ? 'must not be empty' : text);
 }
 
 /** PostgreSQL cannot store NUL in a text column. It is allowed in a config's content, where JSON escapes it. */
-function findRefusedCharacters(instance: object, place: Place): InputError[] {
+function findNulCharacters(instance: object, location: ErrorLocation): InputError[] {
   return Object.entries(instance)
-    .filter(([name, member]) => name !== 'content' && typeof member === 'string' && member.includes('\0'))
-    .map(([name]) => inputError(name, place, 'noNul', 'must not contain a NUL character'));
+    .filter(([name, field]) => name !== 'content' && typeof field === 'string' && field.includes('\0'))
+    .map(([name]) => inputError(name, location, 'noNul', 'must not contain a NUL character'));
 }
 
 /** Longer than any valid name or ID. Routes apply their own stricter checks. */
-const longestPathParameter = 1000;
+const maxPathParameterLength = 1000;
 
 function checkPathParameter(value: unknown, name = 'path'): unknown {
   if (typeof value !== 'string') return value;
-  const refuse = (message: string): never => reject('validation-failed', { errors: [{ parameter: name, message }] });
-  if (value.includes('\0')) refuse('must not contain a NUL character');
-  if (value.length > longestPathParameter)
-    refuse(`must be at most ${longestPathParameter} characters long (got ${value.length})`);
+  const fail = (message: string): never => reject('validation-failed', { errors: [{ parameter: name, message }] });
+  if (value.includes('\0')) fail('must not contain a NUL character');
+  if (value.length > maxPathParameterLength)
+    fail(`must be at most ${maxPathParameterLength} characters long (got ${value.length})`);
   return value;
 }

@@ -5,13 +5,13 @@ import type { Server } from 'node:http';
 import { connect } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import type { PinoLogger } from 'nestjs-pino';
-import { answerOf, sendRaw } from '../../../../../test/support/raw-http';
-import type { RawAnswer } from '../../../../../test/support/raw-http';
+import { readResponse, sendRaw } from '../../../../../test/support/raw-http';
+import type { RawResponse } from '../../../../../test/support/raw-http';
 import { problems } from '../problems/problems';
 import type { ProblemCode } from '../problems/problems';
 import { contextMiddleware } from './middleware/context.middleware';
 import { jsonBodyMiddleware } from './middleware/json-body.middleware';
-import { answerUnreadableRequests } from './unreadable-requests';
+import { handleUnreadableRequests } from './unreadable-requests';
 
 const maxRequestBytes = 1_000;
 const head = (...lines: readonly string[]): string => [...lines, '', ''].join('\r\n');
@@ -28,7 +28,7 @@ beforeAll(async () => {
     .use(contextMiddleware(60_000), ...jsonBodyMiddleware({ maxRequestBytes, maxDepth: 10 }))
     .use((request, response) => void response.json(request.body ?? null));
   server = createServer({ connectionsCheckingInterval: 20 }, app);
-  answerUnreadableRequests(server, { info: (line: unknown) => logged.push(line) } as unknown as PinoLogger);
+  handleUnreadableRequests(server, { info: (line: unknown) => logged.push(line) } as unknown as PinoLogger);
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -39,17 +39,17 @@ afterAll(() => {
   server.close();
 });
 
-function expectProblem(answer: RawAnswer, code: ProblemCode): void {
+function expectProblem(response: RawResponse, code: ProblemCode): void {
   const { status } = problems[code];
-  const problem = JSON.parse(answer.body) as Record<string, unknown>;
-  expect(answer.status).toBe(status);
-  expect(answer.head).toMatch(/^Content-Type: application\/problem\+json/im);
-  expect(answer.head).toMatch(new RegExp(`^X-Request-Id: ${String(problem['requestId'])}$`, 'im'));
+  const problem = JSON.parse(response.body) as Record<string, unknown>;
+  expect(response.status).toBe(status);
+  expect(response.head).toMatch(/^Content-Type: application\/problem\+json/im);
+  expect(response.head).toMatch(new RegExp(`^X-Request-Id: ${String(problem['requestId'])}$`, 'im'));
   expect(problem).toMatchObject({ code, status, type: `/problems/${code}`, title: problems[code].title });
-  for (const member of ['detail', 'instance']) expect(problem[member]).toEqual(expect.stringMatching(/./));
+  for (const field of ['detail', 'instance']) expect(problem[field]).toEqual(expect.stringMatching(/./));
 }
 
-const isClosed = (answer: RawAnswer): void => expect(answer.head).toMatch(/^Connection: close$/im);
+const expectClosed = (response: RawResponse): void => expect(response.head).toMatch(/^Connection: close$/im);
 
 describe('a request that Node cannot parse', () => {
   const unreadable: readonly (readonly [string, ProblemCode, string])[] = [
@@ -75,10 +75,10 @@ describe('a request that Node cannot parse', () => {
   ];
 
   it.each(unreadable)('%s: returns %s and closes the connection', async (_what, code, request) => {
-    const answer = await sendRaw(url, request);
-    expectProblem(answer, code);
-    isClosed(answer);
-    if (code !== 'malformed-request') expect(answer.head).toMatch(/^X-Content-Type-Options: nosniff$/im);
+    const response = await sendRaw(url, request);
+    expectProblem(response, code);
+    expectClosed(response);
+    if (code !== 'malformed-request') expect(response.head).toMatch(/^X-Content-Type-Options: nosniff$/im);
   });
 
   it('is logged with the request ID of the response', async () => {
@@ -88,8 +88,8 @@ describe('a request that Node cannot parse', () => {
   });
 
   it('keeps its request ID if only the body is malformed', async () => {
-    const answer = await sendRaw(url, `${post('X-Request-Id: mine', 'Transfer-Encoding: chunked')}zz\r\n`);
-    expect(answer.head).toMatch(/^X-Request-Id: mine$/im);
+    const response = await sendRaw(url, `${post('X-Request-Id: mine', 'Transfer-Encoding: chunked')}zz\r\n`);
+    expect(response.head).toMatch(/^X-Request-Id: mine$/im);
   });
 
   it('returns request-timeout when the headers arrive too slowly', async () => {
@@ -103,60 +103,60 @@ describe('a request that Node cannot parse', () => {
 });
 
 describe('an oversized body', () => {
-  function begun(...parts: readonly string[]): Socket {
+  function startRequest(...parts: readonly string[]): Socket {
     const socket = connect(Number(new URL(url).port), '127.0.0.1');
     for (const part of parts) socket.write(part);
     return socket;
   }
 
   it('is rejected by its Content-Length before it is sent', async () => {
-    const answer = await answerOf(begun(post('Content-Length: 1001')));
-    expectProblem(answer, 'payload-too-large');
+    const response = await readResponse(startRequest(post('Content-Length: 1001')));
+    expectProblem(response, 'payload-too-large');
   });
 
   it('is rejected as soon as a chunked body exceeds the limit', async () => {
-    const socket = begun(post('Transfer-Encoding: chunked'), chunk('"'.padEnd(600)), chunk(''.padEnd(600)));
-    expectProblem(await answerOf(socket), 'payload-too-large');
+    const socket = startRequest(post('Transfer-Encoding: chunked'), chunk('"'.padEnd(600)), chunk(''.padEnd(600)));
+    expectProblem(await readResponse(socket), 'payload-too-large');
   });
 
   it('is reported to a client that keeps sending briefly', async () => {
-    const socket = begun(post('Content-Length: 3000000'), 'x'.repeat(1_000_000));
-    const answer = answerOf(socket);
+    const socket = startRequest(post('Content-Length: 3000000'), 'x'.repeat(1_000_000));
+    const response = readResponse(socket);
     await once(socket, 'data');
     socket.write('x'.repeat(1_000_000));
-    expectProblem(await answer, 'payload-too-large');
+    expectProblem(await response, 'payload-too-large');
   });
 
   it('is reported immediately, and the connection stays open until the client has sent everything', async () => {
-    const socket = begun(post('Content-Length: 3000000', 'Connection: close'), 'x'.repeat(1_000_000));
+    const socket = startRequest(post('Content-Length: 3000000', 'Connection: close'), 'x'.repeat(1_000_000));
     const errors: unknown[] = [];
     socket.on('error', (error) => errors.push(error));
-    const answer = answerOf(socket);
+    const response = readResponse(socket);
     await once(socket, 'data');
     for (let parts = 0; parts < 20; parts += 1) {
       await new Promise((resolve) => socket.write('x'.repeat(100_000), resolve));
       await new Promise(setImmediate);
     }
-    expectProblem(await answer, 'payload-too-large');
+    expectProblem(await response, 'payload-too-large');
     expect([errors, socket.bytesWritten > 3_000_000]).toEqual([[], true]);
   });
 
   it('closes the connection once the client stops sending', async () => {
-    const socket = begun(post('Content-Length: 3000000', 'Connection: close'), 'x'.repeat(1_000_000));
-    expectProblem(await answerOf(socket), 'payload-too-large');
+    const socket = startRequest(post('Content-Length: 3000000', 'Connection: close'), 'x'.repeat(1_000_000));
+    expectProblem(await readResponse(socket), 'payload-too-large');
   });
 
   it('leaves the connection usable once the client has sent everything', async () => {
     const next = head('GET / HTTP/1.1', 'Host: x', 'Connection: close');
-    const answer = await answerOf(begun(post('Content-Length: 1001'), 'x'.repeat(1001), next));
-    expect(answer.status).toBe(413);
-    expect(answer.body).toMatch(/HTTP\/1\.1 200 OK/);
+    const response = await readResponse(startRequest(post('Content-Length: 1001'), 'x'.repeat(1001), next));
+    expect(response.status).toBe(413);
+    expect(response.body).toMatch(/HTTP\/1\.1 200 OK/);
   });
 
   it('gets an immediate 413 instead of 100 Continue', async () => {
-    const answer = await answerOf(begun(post('Content-Length: 1001', 'Expect: 100-continue')));
-    expectProblem(answer, 'payload-too-large');
-    isClosed(answer);
+    const response = await readResponse(startRequest(post('Content-Length: 1001', 'Expect: 100-continue')));
+    expectProblem(response, 'payload-too-large');
+    expectClosed(response);
   });
 });
 
@@ -164,11 +164,11 @@ describe('a client that waits for 100 Continue', () => {
   it('gets 100 Continue, then the response', async () => {
     const socket = connect(Number(new URL(url).port), '127.0.0.1');
     socket.write(post('Content-Length: 2', 'Expect: 100-continue', 'Connection: close'));
-    const answer = answerOf(socket);
+    const response = readResponse(socket);
     const [first] = (await once(socket, 'data')) as [Buffer];
     expect(String(first)).toMatch(/^HTTP\/1\.1 100 Continue/);
     socket.write('42');
-    expect((await answer).body).toMatch(/HTTP\/1\.1 200 OK[^]*42$/);
+    expect((await response).body).toMatch(/HTTP\/1\.1 200 OK[^]*42$/);
   });
 
   it('gets only the final response over HTTP/1.0', async () => {
@@ -178,16 +178,16 @@ describe('a client that waits for 100 Continue', () => {
       'Content-Length: 2',
       'Expect: 100-continue',
     );
-    const answer = await sendRaw(url, `${request}42`);
-    expect(answer.status).toBe(200);
-    expect(answer.body).toBe('42');
+    const response = await sendRaw(url, `${request}42`);
+    expect(response.status).toBe(200);
+    expect(response.body).toBe('42');
   });
 
   it('is rejected immediately and disconnected if the media type is unsupported', async () => {
     const request = head('POST / HTTP/1.1', 'Host: x', 'Content-Type: text/plain', 'Content-Length: 2');
-    const answer = await sendRaw(url, request.replace(/\r\n\r\n$/, '\r\nExpect: 100-continue\r\n\r\n'));
-    expectProblem(answer, 'unsupported-media-type');
-    isClosed(answer);
+    const response = await sendRaw(url, request.replace(/\r\n\r\n$/, '\r\nExpect: 100-continue\r\n\r\n'));
+    expectProblem(response, 'unsupported-media-type');
+    expectClosed(response);
   });
 
   it('is served normally if it sends a different Expect value', async () => {

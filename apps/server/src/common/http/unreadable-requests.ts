@@ -6,7 +6,7 @@ import type { PinoLogger } from 'nestjs-pino';
 import { Rejected } from '../problems/rejected';
 import { problemDocument } from './problem-details.filter';
 import { requestIdOf } from './request-id';
-import { hearOut } from './unfinished-requests';
+import { drainBodyBeforeEnd } from './unfinished-requests';
 import { plainHeaders } from './middleware/security-headers.middleware';
 
 /** A socket with the response that Node is currently sending on it, if any. */
@@ -15,16 +15,16 @@ type HttpSocket = Socket & { readonly _httpMessage?: ServerResponse | null };
 type Log = Pick<PinoLogger, 'info'>;
 
 /** Emitted on the server, with the problem code, for each problem that `request` listeners never see. */
-export const problemToldEvent = 'problemTold';
+export const problemSentEvent = 'problemTold';
 
 /** Node's own response to an unparsable request has no body. This sends a problem document instead. */
-export function answerUnreadableRequests(server: Server, log: Log): void {
-  answerWhatIsNotHttp(server, log);
+export function handleUnreadableRequests(server: Server, log: Log): void {
+  handleProtocolErrors(server, log);
   // A single listener, because each one adds measurably to the cost of a simple read.
   server.prependListener('request', (request: IncomingMessage, response: ServerResponse) => {
-    rememberLackOfPath(request);
-    closeBehindEndlessBody(request, response);
-    hearOut(request, response);
+    markMissingPath(request);
+    closeAfterAmbiguousBody(request, response);
+    drainBodyBeforeEnd(request, response);
   });
   // The code that reads the body sends 100 Continue with `sendContinue`. Other expectations may be ignored (RFC 9110,
   // 10.1.1).
@@ -37,12 +37,12 @@ export function answerUnreadableRequests(server: Server, log: Log): void {
 }
 
 /** Handles protocol errors only, which is enough for a server that just forwards requests. */
-export function answerWhatIsNotHttp(server: Server, log: Log): void {
+export function handleProtocolErrors(server: Server, log: Log): void {
   // The context middleware rejects a missing Host instead, after assigning a request ID.
   (server as Server & { requireHostHeader: boolean }).requireHostHeader = false;
-  const refuse = (socket: Socket, rejection: Rejected, requestId: string): void => {
-    server.emit(problemToldEvent, rejection.code);
-    socket.end(problemMessage(rejection, requestId), () => socket.destroy());
+  const sendRejection = (socket: Socket, rejection: Rejected, requestId: string): void => {
+    server.emit(problemSentEvent, rejection.code);
+    socket.end(formatProblemResponse(rejection, requestId), () => socket.destroy());
   };
   server.on('clientError', (error: NodeJS.ErrnoException, socket: HttpSocket) => {
     if (error.code === 'ECONNRESET' || !socket.writable) return void socket.destroy();
@@ -51,14 +51,14 @@ export function answerWhatIsNotHttp(server: Server, log: Log): void {
     const rejection = rejectionOf(error);
     const requestId = String(socket._httpMessage?.getHeader('X-Request-Id') ?? randomUUID());
     log.info({ reqId: requestId, code: error.code }, `request rejected: ${rejection.code}`);
-    refuse(socket, rejection, requestId);
+    sendRejection(socket, rejection, requestId);
   });
   // CONNECT asks for a tunnel. Without a listener, Node would close the connection without a response.
   server.on('connect', (request: IncomingMessage, socket: Socket) => {
     const rejection = new Rejected('method-not-allowed', {
       detail: 'CONNECT is not supported: this server is not a proxy.',
     });
-    refuse(socket, rejection, requestIdOf(request));
+    sendRejection(socket, rejection, requestIdOf(request));
   });
 }
 
@@ -66,14 +66,14 @@ export function answerWhatIsNotHttp(server: Server, log: Log): void {
  * Closes the connection after the response if the body's framing is ambiguous (RFC 9112, 6.1), so that no second
  * request can follow it.
  */
-export function closeBehindEndlessBody({ headers, httpVersion }: IncomingMessage, response: ServerResponse): void {
+export function closeAfterAmbiguousBody({ headers, httpVersion }: IncomingMessage, response: ServerResponse): void {
   const coding = headers['transfer-encoding'];
   if (coding === undefined) return;
   if (httpVersion === '1.0' || !/(^|,)\s*chunked\s*$/i.test(coding)) response.setHeader('Connection', 'close');
 }
 
 /** Rewrites a target without a path, for which Express would send its own error page before any middleware runs. */
-function rememberLackOfPath(request: IncomingMessage): void {
+function markMissingPath(request: IncomingMessage): void {
   const { url = '' } = request;
   if (url.startsWith('/') || url === '*' || /^https?:\/\/|^[a-z][a-z0-9+.-]*:\/\/[^/?#]*\//i.test(url)) return;
   withoutPath.add(request);
@@ -86,7 +86,7 @@ const withoutPath = new WeakSet<IncomingMessage>();
 export const hasNoPath = (request: IncomingMessage): boolean => withoutPath.has(request);
 
 /** Tells a client that sent `Expect: 100-continue` to send its body. */
-export function askForBody(request: IncomingMessage, response: ServerResponse): void {
+export function sendContinue(request: IncomingMessage, response: ServerResponse): void {
   // HTTP/1.0 has no 100 Continue (RFC 9110, 10.1.1).
   if (request.httpVersion === '1.0' || !/^100-continue$/i.test(request.headers.expect ?? '')) return;
   response.removeHeader('Connection');
@@ -107,7 +107,7 @@ function rejectionOf({ code, message }: NodeJS.ErrnoException): Rejected {
 }
 
 /** Formats a raw HTTP response, for a socket without a response object. */
-function problemMessage(rejection: Rejected, requestId: string): string {
+function formatProblemResponse(rejection: Rejected, requestId: string): string {
   // The request has no path, so use its ID as the instance.
   const problem = problemDocument(rejection, { path: `urn:uuid:${requestId}`, requestId });
   const body = JSON.stringify(problem);

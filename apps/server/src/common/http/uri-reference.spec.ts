@@ -14,7 +14,7 @@ describe('uriReference', () => {
 
   it('truncates without splitting a percent escape', () => {
     expect(uriReference(`/${'x'.repeat(50)}`, 10)).toBe(`/${'x'.repeat(9)}`);
-    expect(['/ab%41c', '/ab%41c', '/ab%41c'].map((path, place) => uriReference(path, 4 + place))).toEqual([
+    expect(['/ab%41c', '/ab%41c', '/ab%41c'].map((path, index) => uriReference(path, 4 + index))).toEqual([
       '/ab',
       '/ab',
       '/ab%41',

@@ -6,13 +6,13 @@ import { Rejected } from '../problems/rejected';
  * A large body that was parsed on a worker thread. Contents stay serialized and long arrays are split into parts, so
  * that the main thread never has to create many values at once.
  */
-export type BodyParts = readonly BodyMember[] | null;
+export type BodyParts = readonly BodyField[] | null;
 
-type BodyMember =
+type BodyField =
   /** The canonical JSON of a `content` field. */
   | { readonly kind: 'content'; readonly name: string; readonly text: string }
   | { readonly kind: 'list'; readonly name: string; readonly parts: readonly ListPart[] }
-  | { readonly kind: 'object'; readonly name: string; readonly members: readonly BodyMember[] }
+  | { readonly kind: 'object'; readonly name: string; readonly members: readonly BodyField[] }
   | { readonly kind: 'value'; readonly name: string; readonly text: string };
 
 /** A slice of an array as JSON text, without the items' `content` fields. */
@@ -29,29 +29,29 @@ export interface ReadBodyRequest extends ParseLimits {
 /** The only nested object that is treated like a body and may hold long arrays: a change request's promotion. */
 export const nestedBody = 'promotion';
 
-const partCharacters = 32 * 1024;
+const partLength = 32 * 1024;
 /** More fields than any route accepts. */
-const mostMembers = 1_000;
+const maxFields = 1_000;
 /** No route accepts an object or array whose JSON is longer, except for contents, `nestedBody` and top-level arrays. */
-const longestContainer = 4 * 1024;
+const maxContainerLength = 4 * 1024;
 
 /** Splits a body into parts, or returns null if it is not an object. Rejects a body with too many fields. */
-export function partsOf(body: JsonValue): BodyParts {
-  return isJsonObject(body) ? membersOf(body, '') : null;
+export function splitBody(body: JsonValue): BodyParts {
+  return isJsonObject(body) ? splitFields(body, '') : null;
 }
 
-function membersOf(body: JsonObject, pointer: string): readonly BodyMember[] {
-  const members = Object.entries(body);
-  if (members.length > mostMembers) {
-    const message = `has ${members.length} fields, but the limit is ${mostMembers}`;
+function splitFields(body: JsonObject, pointer: string): readonly BodyField[] {
+  const fields = Object.entries(body);
+  if (fields.length > maxFields) {
+    const message = `has ${fields.length} fields, but the limit is ${maxFields}`;
     throw new Rejected('validation-failed', { errors: [{ pointer, message }] });
   }
-  return members.map(([name, value]): BodyMember => {
+  return fields.map(([name, value]): BodyField => {
     if (name === 'content') return { kind: 'content', name, text: jsonText(value) };
     if (isJsonArray(value)) return { kind: 'list', name, parts: [...listParts(value)] };
     if (pointer === '' && name === nestedBody && isJsonObject(value))
-      return { kind: 'object', name, members: membersOf(value, `/${name}`) };
-    return { kind: 'value', name, text: jsonText(short(value)) };
+      return { kind: 'object', name, members: splitFields(value, `/${name}`) };
+    return { kind: 'value', name, text: jsonText(dropIfOversized(value)) };
   });
 }
 
@@ -60,10 +60,10 @@ function* listParts(items: readonly JsonValue[]): Generator<ListPart> {
   for (const item of items) {
     if (isJsonObject(item) && Object.hasOwn(item, 'content'))
       contents.push([texts.length, jsonText(item['content'] ?? null)]);
-    const text = jsonText(isJsonObject(item) ? aboutItem(item) : short(item));
+    const text = jsonText(isJsonObject(item) ? withoutContent(item) : dropIfOversized(item));
     texts.push(text);
     characters += text.length;
-    if (characters < partCharacters) continue;
+    if (characters < partLength) continue;
     yield { text: `[${texts.join()}]`, contents };
     [texts, contents, characters] = [[], [], 0];
   }
@@ -71,16 +71,16 @@ function* listParts(items: readonly JsonValue[]): Generator<ListPart> {
 }
 
 /** An item with too many fields is rejected anyway, so the excess is dropped. */
-const aboutItem = (item: JsonObject): JsonObject =>
+const withoutContent = (item: JsonObject): JsonObject =>
   Object.fromEntries(
     Object.entries(item)
       .filter(([name]) => name !== 'content')
-      .slice(0, mostMembers)
-      .map(([name, value]) => [name, short(value)]),
+      .slice(0, maxFields)
+      .map(([name, value]) => [name, dropIfOversized(value)]),
   );
 
 /** Replaces an oversized object or array with an empty object, which validation rejects just the same. */
-function short(value: JsonValue): JsonValue {
+function dropIfOversized(value: JsonValue): JsonValue {
   if (typeof value !== 'object' || value === null) return value;
-  return jsonText(value).length > longestContainer ? {} : value;
+  return jsonText(value).length > maxContainerLength ? {} : value;
 }

@@ -1,17 +1,17 @@
 import { Rejected } from '../problems/rejected';
 import type { RejectionCode, RejectionDetail } from '../problems/rejected';
-import { answerRequests } from '../threads/thread-messages';
+import { handleJobs } from '../threads/thread-messages';
 import type { BodyParts, ReadBodyRequest } from './body-parts';
-import { partsOf } from './body-parts';
+import { splitBody } from './body-parts';
 import { readBody } from './read-body';
 
 export type ReadBodyReply =
   | { readonly kind: 'read'; readonly parts: BodyParts }
   | { readonly kind: 'refused'; readonly code: RejectionCode; readonly detail: RejectionDetail };
 
-answerRequests((request: ReadBodyRequest): ReadBodyReply => {
+handleJobs((request: ReadBodyRequest): ReadBodyReply => {
   try {
-    return { kind: 'read', parts: partsOf(readBody(request)) };
+    return { kind: 'read', parts: splitBody(readBody(request)) };
   } catch (error) {
     if (error instanceof Rejected) return { kind: 'refused', code: error.code, detail: error.detail };
     throw error;

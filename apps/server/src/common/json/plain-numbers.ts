@@ -1,5 +1,5 @@
 import { reject } from '../problems/rejected';
-import { isExactNumber, isJsonArray, isJsonObject, KeptNumber } from '@config-guardian/values';
+import { isExactNumber, isJsonArray, isJsonObject, RawNumber } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { ErrorList } from '../problems/input-errors';
 import { appendShortened } from './shortened-pointers';
@@ -10,22 +10,22 @@ import { appendShortened } from './shortened-pointers';
  */
 export function withPlainNumbers(body: JsonValue): JsonValue {
   const errors = new ErrorList();
-  const plain = (value: JsonValue, pointer: string): JsonValue => {
-    if (value instanceof KeptNumber) {
+  const convert = (value: JsonValue, pointer: string): JsonValue => {
+    if (value instanceof RawNumber) {
       if (!isExactNumber(value.text))
         errors.add({ pointer, message: `${shorten(value.text)} cannot be represented exactly` });
       return Number(value.text);
     }
-    if (isJsonArray(value)) return value.map((item, index) => plain(item, appendShortened(pointer, index)));
+    if (isJsonArray(value)) return value.map((item, index) => convert(item, appendShortened(pointer, index)));
     if (!isJsonObject(value)) return value;
-    const members = value as Record<string, JsonValue>;
-    for (const name of Object.keys(members))
-      if (name !== 'content') members[name] = plain(members[name] ?? null, appendShortened(pointer, name));
-    return members;
+    const fields = value as Record<string, JsonValue>;
+    for (const name of Object.keys(fields))
+      if (name !== 'content') fields[name] = convert(fields[name] ?? null, appendShortened(pointer, name));
+    return fields;
   };
-  const result = plain(body, '');
-  const found = errors.toArray();
-  if (found.length > 0) reject('value-not-representable', { detail: found[0]?.message, errors: found });
+  const result = convert(body, '');
+  const errorList = errors.toArray();
+  if (errorList.length > 0) reject('value-not-representable', { detail: errorList[0]?.message, errors: errorList });
   return result;
 }
 

@@ -1,16 +1,16 @@
-import { appendToken, endOfString, longestPart, shorten } from '@config-guardian/values';
+import { appendToken, endOfString, maxQuotedLength, shorten } from '@config-guardian/values';
 
 /**
  * Same result as `shorten(appendToken(…))`, in constant time. A field name can be as long as the document, so building
  * the full pointer of every value below it would take quadratic time.
  */
 export function appendShortened(pointer: string, token: string | number): string {
-  const isCut = pointer.length >= longestPart - 1 && pointer.endsWith('…');
-  if (isCut) return pointer;
-  return shorten(appendToken(pointer, typeof token === 'string' ? token.slice(0, longestPart) : token));
+  const isTruncated = pointer.length >= maxQuotedLength - 1 && pointer.endsWith('…');
+  if (isTruncated) return pointer;
+  return shorten(appendToken(pointer, typeof token === 'string' ? token.slice(0, maxQuotedLength) : token));
 }
 
-export interface ValuePlace {
+export interface ValueLocation {
   /** Offset of the value's first character. */
   readonly at: number;
   /** Shortened, as in error messages. */
@@ -26,7 +26,7 @@ interface Container {
 }
 
 /** Finds values in canonical JSON text without parsing it, so that callers can stop or pause at any point. */
-export function* findValues(text: string, isWanted: (at: number) => boolean): Generator<ValuePlace, void> {
+export function* findValues(text: string, matches: (at: number) => boolean): Generator<ValueLocation, void> {
   const open: Container[] = [];
   const currentPointer = (): string => {
     const parent = open.at(-1);
@@ -45,7 +45,7 @@ export function* findValues(text: string, isWanted: (at: number) => boolean): Ge
         at = end;
         continue;
       }
-      if (isWanted(at)) yield { at, pointer: currentPointer(), topLevel: open[0]?.token };
+      if (matches(at)) yield { at, pointer: currentPointer(), topLevel: open[0]?.token };
       if (char === '{' || char === '[') open.push({ pointer: currentPointer(), isArray: char === '[', token: 0 });
       at = end - 1;
     }

@@ -1,14 +1,14 @@
-import { longestPart, shorten } from '@config-guardian/values';
+import { maxQuotedLength, shorten } from '@config-guardian/values';
 import type { InputError } from './rejected';
 
 /** The maximum number of errors in a response. The rest are only counted. */
-export const mostErrors = 100;
+export const maxErrors = 100;
 
-const parts = ['pointer', 'parameter', 'header', 'keyword', 'message', 'missing'] as const;
+const textFields = ['pointer', 'parameter', 'header', 'keyword', 'message', 'missing'] as const;
 
 export function shortenError<E extends InputError>(error: E): E {
-  const long = parts.filter((part) => (error[part]?.length ?? 0) > longestPart);
-  return long.reduce((told, part) => ({ ...told, [part]: shorten(told[part] ?? '') }), error);
+  const tooLong = textFields.filter((field) => (error[field]?.length ?? 0) > maxQuotedLength);
+  return tooLong.reduce((shortened, field) => ({ ...shortened, [field]: shorten(shortened[field] ?? '') }), error);
 }
 
 /** The last entry of a list when validation stopped early. */
@@ -30,7 +30,7 @@ export class ErrorList<E extends InputError = InputError> {
   }
 
   get isFull(): boolean {
-    return this.#kept.length === mostErrors;
+    return this.#kept.length === maxErrors;
   }
 
   add(error: E): void {
@@ -49,7 +49,7 @@ export class ErrorList<E extends InputError = InputError> {
 
   /** For a caller that stops checking because the list is full: the last entry says so. */
   toUnfinishedArray(): readonly (E | InputError)[] {
-    return [...this.#kept.slice(0, mostErrors - 1), notAllChecked];
+    return [...this.#kept.slice(0, maxErrors - 1), notAllChecked];
   }
 }
 

@@ -29,7 +29,7 @@ export class ProblemCatalogueDto {
   readonly items: ProblemTypeDto[];
 }
 
-const Represented = (type: typeof ProblemTypeDto | typeof ProblemCatalogueDto) =>
+const ApiJsonOrHtml = (type: typeof ProblemTypeDto | typeof ProblemCatalogueDto) =>
   ApiResponse({
     status: 200,
     description: 'OK',
@@ -51,10 +51,10 @@ export class ProblemsController {
     summary: 'List problem types',
     description: 'Returns JSON, or HTML if the Accept header prefers it.',
   })
-  @Represented(ProblemCatalogueDto)
+  @ApiJsonOrHtml(ProblemCatalogueDto)
   @Problems('internal-error', 'rate-limited')
   list(@Req() request: Request, @Res() response: Response) {
-    answer(response, request.accepts(['json', 'html']) === 'html', cataloguePage, () => ({
+    respond(response, request.accepts(['json', 'html']) === 'html', cataloguePage, () => ({
       items: problemCodes.map(problemType),
     }));
   }
@@ -65,11 +65,11 @@ export class ProblemsController {
     summary: 'Get a problem type',
     description: 'Returns HTML, or JSON if the Accept header prefers it.',
   })
-  @Represented(ProblemTypeDto)
+  @ApiJsonOrHtml(ProblemTypeDto)
   @Problems('problem-not-found', 'internal-error', 'rate-limited')
   get(@Param('code') code: string, @Req() request: Request, @Res() response: Response) {
     if (!isProblemCode(code)) reject('problem-not-found');
-    answer(
+    respond(
       response,
       request.accepts(['html', 'json']) !== 'json',
       () => problemPage(code),
@@ -78,8 +78,8 @@ export class ProblemsController {
   }
 }
 
-function answer(response: Response, asPage: boolean, page: () => string, document: () => object): void {
+function respond(response: Response, asHtml: boolean, page: () => string, document: () => object): void {
   response.vary('Accept').setHeader('Cache-Control', 'public, max-age=3600');
-  if (asPage) response.type('html').send(page());
+  if (asHtml) response.type('html').send(page());
   else response.json(document());
 }

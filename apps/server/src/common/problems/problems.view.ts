@@ -27,10 +27,10 @@ const page = (title: string, body: string): string =>
 
 export function problemPage(code: ProblemCode): string {
   const { status, title, explanation } = problems[code];
-  const also = code === 'version-conflict' ? ' or 412' : '';
+  const extraStatus = code === 'version-conflict' ? ' or 412' : '';
   return page(
     title,
-    `<h1>${escapeHtml(title)}</h1>\n<p><code>${code}</code>, HTTP status ${status}${also}</p>\n<p>${escapeHtml(explanation)}</p>\n` +
+    `<h1>${escapeHtml(title)}</h1>\n<p><code>${code}</code>, HTTP status ${status}${extraStatus}</p>\n<p>${escapeHtml(explanation)}</p>\n` +
       '<p><a href="/problems">All problems</a> · <a href="/docs">API documentation</a></p>',
   );
 }

@@ -21,8 +21,8 @@ export interface InputError {
 export function describeErrors(errors: readonly InputError[] | undefined): string | undefined {
   const first = errors?.[0];
   if (!first) return undefined;
-  const place = first.pointer ?? first.parameter ?? first.header;
-  return place === '' || place === undefined ? `The body ${first.message}.` : `${place}: ${first.message}`;
+  const location = first.pointer ?? first.parameter ?? first.header;
+  return location === '' || location === undefined ? `The body ${first.message}.` : `${location}: ${first.message}`;
 }
 
 /** Plain JSON: stored with the outcome of a command, and copied into the problem document. */

@@ -27,10 +27,10 @@ export interface CircuitOptions {
   /** The number of consecutive failed attempts that opens the circuit. */
   readonly failures: number;
   /** The initial and maximum time that the circuit stays open. It grows exponentially, with jitter. */
-  readonly restMs: readonly [initial: number, max: number];
+  readonly cooldownMs: readonly [initial: number, max: number];
   /** The maximum numbers of concurrent and queued calls. */
-  readonly atOnce: number;
-  readonly waiting: number;
+  readonly maxConcurrent: number;
+  readonly maxQueued: number;
 }
 
 export const callOutcomes = ['ok', 'failed', 'timed-out', 'refused'] as const;
@@ -38,8 +38,8 @@ export type CallOutcome = (typeof callOutcomes)[number];
 export type CircuitStatus = 'closed' | 'half-open' | 'open';
 
 /** Shared by all calls. The library's own signal would warn of a leak at the eleventh listener. */
-const nobodyCancels = new AbortController().signal;
-setMaxListeners(0, nobodyCancels);
+const neverAborted = new AbortController().signal;
+setMaxListeners(0, neverAborted);
 
 /**
  * Guards calls to an external service with a timeout, retries with backoff, a circuit breaker and a concurrency limit.
@@ -51,19 +51,19 @@ export class Circuit {
   readonly #breaker: ReturnType<typeof circuitBreaker>;
 
   constructor(readonly options: CircuitOptions) {
-    const { timeoutMs, attempts, failures, restMs, atOnce, waiting } = options;
-    const [initialDelay, maxDelay] = restMs;
+    const { timeoutMs, attempts, failures, cooldownMs, maxConcurrent, maxQueued } = options;
+    const [initialDelay, maxDelay] = cooldownMs;
     this.#breaker = circuitBreaker(handleAll, {
       halfOpenAfter: new ExponentialBackoff({ initialDelay, maxDelay }),
       breaker: new ConsecutiveBreaker(failures),
     });
     this.#breaker.onStateChange(() => this.#listeners.forEach((listener) => listener()));
-    const again = retry(
-      handleWhen((error) => !isRefusal(error)),
+    const retryPolicy = retry(
+      handleWhen((error) => !isRejectedByCircuit(error)),
       { maxAttempts: attempts - 1, backoff: new ExponentialBackoff({ initialDelay: 20, maxDelay }) },
     ).dangerouslyUnref();
-    const inTime = timeout(timeoutMs, TimeoutStrategy.Aggressive).dangerouslyUnref();
-    this.#policy = wrap(bulkhead(atOnce, waiting), again, this.#breaker, inTime);
+    const timeoutPolicy = timeout(timeoutMs, TimeoutStrategy.Aggressive).dangerouslyUnref();
+    this.#policy = wrap(bulkhead(maxConcurrent, maxQueued), retryPolicy, this.#breaker, timeoutPolicy);
   }
 
   get status(): CircuitStatus {
@@ -85,7 +85,7 @@ export class Circuit {
   /** Rejects with the last attempt's error, or with the reason why no attempt was made. */
   async run<Result>(call: () => Promise<Result>): Promise<Result> {
     try {
-      const result = await this.#policy.execute(call, nobodyCancels);
+      const result = await this.#policy.execute(call, neverAborted);
       this.counts.ok += 1;
       return result;
     } catch (error) {
@@ -95,10 +95,10 @@ export class Circuit {
   }
 }
 
-const isRefusal = (error: unknown): boolean => isBrokenCircuitError(error) || isBulkheadRejectedError(error);
+const isRejectedByCircuit = (error: unknown): boolean => isBrokenCircuitError(error) || isBulkheadRejectedError(error);
 
 function outcomeOf(error: unknown): CallOutcome {
-  if (isRefusal(error)) return 'refused';
+  if (isRejectedByCircuit(error)) return 'refused';
   // `isTaskCancelledError` in version 3.2.1 of the library checks the marker of the wrong error type.
   return error instanceof TaskCancelledError ? 'timed-out' : 'failed';
 }

@@ -2,16 +2,16 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { itUnless, withoutTools } from '../../../../../test/support/lacking';
+import { itUnless, withoutTools } from '../../../../../test/support/skip-reasons';
 import { ownRaftAddress } from './cluster-settings';
-import { parseEnvironment } from './env';
+import { parseSettings } from './settings';
 
 const secret = 'a secret of sixteen';
 const peers = 'node-1=10.0.0.1:7400,node-2=raft.example:7400';
 const inCluster = { CLUSTER_PEERS: peers, CLUSTER_SECRET: secret };
-const refusal = (variables: Readonly<Record<string, string>>): string => {
+const errorFor = (variables: Readonly<Record<string, string>>): string => {
   try {
-    parseEnvironment(variables);
+    parseSettings(variables);
   } catch (error) {
     return (error as Error).message;
   }
@@ -20,7 +20,7 @@ const refusal = (variables: Readonly<Record<string, string>>): string => {
 
 describe('cluster settings', () => {
   it('default to a single node', () => {
-    expect(parseEnvironment({})).toMatchObject({
+    expect(parseSettings({})).toMatchObject({
       raftListen: '127.0.0.1:7400',
       raftAdvertise: null,
       clusterPeers: null,
@@ -32,7 +32,7 @@ describe('cluster settings', () => {
   });
 
   it('parse the initial nodes', () => {
-    const { clusterPeers } = parseEnvironment(inCluster);
+    const { clusterPeers } = parseSettings(inCluster);
     expect([...(clusterPeers ?? [])]).toEqual([
       ['node-1', '10.0.0.1:7400'],
       ['node-2', 'raft.example:7400'],
@@ -47,20 +47,18 @@ describe('cluster settings', () => {
     ['no port', 'node-1=a'],
     ['an out-of-range port', 'node-1=a:65536'],
   ])('reject peers with %s', (_what, CLUSTER_PEERS) => {
-    expect(refusal({ CLUSTER_PEERS, CLUSTER_SECRET: secret })).toMatch(/^CLUSTER_PEERS: got .*; expected node-1=/);
+    expect(errorFor({ CLUSTER_PEERS, CLUSTER_SECRET: secret })).toMatch(/^CLUSTER_PEERS: got .*; expected node-1=/);
   });
 
   it.each(['a:7400', 'a:7400, [::1]:7400', 'srv:_raft._tcp.config'])('accept CLUSTER_JOIN=%s', (CLUSTER_JOIN) => {
-    expect(parseEnvironment({ CLUSTER_JOIN, CLUSTER_SECRET: secret }).clusterJoin).toBe(
-      CLUSTER_JOIN.replace(', ', ','),
-    );
+    expect(parseSettings({ CLUSTER_JOIN, CLUSTER_SECRET: secret }).clusterJoin).toBe(CLUSTER_JOIN.replace(', ', ','));
   });
 
   it('accept several secrets, and reject a short one without echoing it', () => {
-    const { clusterSecrets } = parseEnvironment({ CLUSTER_SECRET: `${secret}, another of sixteen` });
+    const { clusterSecrets } = parseSettings({ CLUSTER_SECRET: `${secret}, another of sixteen` });
     expect(clusterSecrets).toEqual([secret, 'another of sixteen']);
-    expect(refusal({ CLUSTER_SECRET: `${secret},short` })).toMatch(/^CLUSTER_SECRET: got an invalid secret value;/);
-    expect(refusal({ CLUSTER_SECRET: `${secret},short` })).not.toMatch(/short\b.*;/);
+    expect(errorFor({ CLUSTER_SECRET: `${secret},short` })).toMatch(/^CLUSTER_SECRET: got an invalid secret value;/);
+    expect(errorFor({ CLUSTER_SECRET: `${secret},short` })).not.toMatch(/short\b.*;/);
   });
 
   it.each([
@@ -91,13 +89,13 @@ describe('cluster settings', () => {
     ],
     [{ API_ADVERTISE: 'http://a:1/?x=1' }, /^API_ADVERTISE: got "http:\/\/a:1\/\?\*\*\*"; expected a URL/],
   ])('reject the invalid combination %j', (variables, expected) => {
-    const message = refusal(variables as Record<string, string>);
+    const message = errorFor(variables as Record<string, string>);
     expect(message).toMatch(expected);
     expect(message).not.toContain('\n');
   });
 
   it("determine this node's advertised Raft address", () => {
-    const address = (variables: Record<string, string>) => ownRaftAddress(parseEnvironment(variables));
+    const address = (variables: Record<string, string>) => ownRaftAddress(parseSettings(variables));
     expect(address({})).toBe('127.0.0.1:7400');
     expect(address({ ...inCluster, RAFT_LISTEN: '0.0.0.0:7400' })).toBe('10.0.0.1:7400');
     expect(address({ ...inCluster, RAFT_ADVERTISE: 'elsewhere:1' })).toBe('elsewhere:1');
@@ -119,7 +117,7 @@ describe('cluster settings', () => {
         '/CN=a',
       ];
       execFileSync('openssl', [...request, '-keyout', key, '-out', cert], { stdio: 'pipe' });
-      const { raftTlsCert } = parseEnvironment({ RAFT_TLS_CERT: cert, RAFT_TLS_KEY_FILE: key, RAFT_TLS_CA_FILE: cert });
+      const { raftTlsCert } = parseSettings({ RAFT_TLS_CERT: cert, RAFT_TLS_KEY_FILE: key, RAFT_TLS_CA_FILE: cert });
       expect(raftTlsCert?.text).toMatch(/^-----BEGIN CERTIFICATE-----/);
     } finally {
       rmSync(directory, { recursive: true });

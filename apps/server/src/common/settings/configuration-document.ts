@@ -1,9 +1,9 @@
-import { settings } from './env';
+import { settingDefinitions } from './settings';
 import type { Setting } from './setting';
 
 const introduction = `# Configuration
 
-<!-- Generated from the code by \`npm run docs:configuration\`. A test fails if this file is out of date. -->
+<!-- Generated from the code by \`npm run generate -- configuration\`. A test fails if this file is out of date. -->
 
 A node is configured entirely with environment variables. Every variable is optional.
 [.env.example](../../.env.example) lists them all in a form that you can copy.
@@ -16,7 +16,7 @@ A node is configured entirely with environment variables. Every variable is opti
   and keys are in PEM format, either inline or as a file path.
 `;
 
-type Name = keyof typeof settings;
+type Name = keyof typeof settingDefinitions;
 
 const sections: Readonly<Record<string, readonly Name[]>> = {
   Node: ['port', 'host', 'dataDir', 'nodeId', 'consensus', 'logLevel', 'readWorkers'],
@@ -101,20 +101,22 @@ const sections: Readonly<Record<string, readonly Name[]>> = {
 
 /** Renders the configuration reference as Markdown. */
 export function configurationDocument(): string {
-  const shown = Object.entries(sections).map(([title, names]) => section(title, names));
-  return [introduction, ...shown].join('\n');
+  const rendered = Object.entries(sections).map(([title, names]) => section(title, names));
+  return [introduction, ...rendered].join('\n');
 }
 
 function section(title: string, names: readonly Name[]): string {
   const rows = names.map((name): readonly string[] => {
-    const { name: variable, fallback, expected, meaning }: Setting<unknown> = settings[name];
-    return [`\`${variable}\``, fallback === null ? '' : `\`${fallback}\``, briefly(expected), meaning].map(escapeBars);
+    const { name: variable, fallback, expected, description }: Setting<unknown> = settingDefinitions[name];
+    return [`\`${variable}\``, fallback === null ? '' : `\`${fallback}\``, shortenFormat(expected), description].map(
+      escapeBars,
+    );
   });
   return `## ${title}\n\n${table(['Variable', 'Default', 'Values', 'Description'], rows)}\n`;
 }
 
 /** Drops the formats of durations, sizes and certificates, which the introduction explains once. */
-const briefly = (expected: string): string =>
+const shortenFormat = (expected: string): string =>
   expected
     .replace(/^(a duration|a size) .*?from /, '$1 from ')
     .replace(/ in PEM format, inline or as a file path$/, '');

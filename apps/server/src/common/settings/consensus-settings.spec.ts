@@ -1,7 +1,7 @@
 import { replicaName } from './consensus-settings';
-import { parseEnvironment } from './env';
+import { parseSettings } from './settings';
 
-const whole = {
+const sharedDatabase = {
   CONSENSUS: 'database',
   DATABASE_URL: 'postgres://config@db.internal/config',
   JWT_SECRETS: '2026-01:a-secret-of-at-least-thirty-two-characters',
@@ -10,12 +10,12 @@ const whole = {
 
 describe('consensus settings', () => {
   it('default to Raft', () => {
-    expect(parseEnvironment({})).toMatchObject({ consensus: 'raft', nodeId: 'node-1' });
+    expect(parseSettings({})).toMatchObject({ consensus: 'raft', nodeId: 'node-1' });
   });
 
   it('name a replica after its host unless NODE_ID is set', () => {
-    expect(parseEnvironment(whole)).toMatchObject({ consensus: 'database', nodeId: replicaName() });
-    expect(parseEnvironment({ ...whole, NODE_ID: 'node-1' }).nodeId).toBe('node-1');
+    expect(parseSettings(sharedDatabase)).toMatchObject({ consensus: 'database', nodeId: replicaName() });
+    expect(parseSettings({ ...sharedDatabase, NODE_ID: 'node-1' }).nodeId).toBe('node-1');
   });
 
   it.each([
@@ -28,17 +28,17 @@ describe('consensus settings', () => {
   });
 
   it.each(['DATABASE_URL', 'JWT_SECRETS', 'ADMIN_PASSWORD'])('reject a shared database without %s', (name) => {
-    expect(() => parseEnvironment({ ...whole, [name]: '' })).toThrow(
+    expect(() => parseSettings({ ...sharedDatabase, [name]: '' })).toThrow(
       `${name}: got no value, but CONSENSUS is database`,
     );
   });
 
   it('reject Raft peer settings with a shared database', () => {
     const secret = { CLUSTER_SECRET: 'a secret of sixteen' };
-    expect(() => parseEnvironment({ ...whole, ...secret })).toThrow(
+    expect(() => parseSettings({ ...sharedDatabase, ...secret })).toThrow(
       'CLUSTER_SECRET: got a value, but CONSENSUS is database',
     );
-    expect(() => parseEnvironment({ ...whole, ...secret, CLUSTER_JOIN: '10.0.0.1:7400' })).toThrow(
+    expect(() => parseSettings({ ...sharedDatabase, ...secret, CLUSTER_JOIN: '10.0.0.1:7400' })).toThrow(
       'CLUSTER_JOIN: got a value, but CONSENSUS is database',
     );
   });

@@ -1,8 +1,8 @@
 import { hostname } from 'node:os';
 import { nodeIdPattern } from './cluster-settings';
-import type { ClusterEnvironment } from './cluster-settings';
-import type { LoginEnvironment } from './login-settings';
-import { required, WrongSetting } from './setting';
+import type { ClusterSettings } from './cluster-settings';
+import type { LoginSettings } from './login-settings';
+import { required, InvalidSettingError } from './setting';
 import type { ValuesOf } from './setting';
 
 const engines = ['raft', 'database'] as const;
@@ -15,23 +15,23 @@ export const consensusSettings = {
     fallback: 'raft',
     expected: engines.join(' or '),
     parse: (value): ConsensusEngine | undefined => engines.find((engine) => engine === value),
-    meaning:
+    description:
       "Where the replicated log is stored. `raft`: on the nodes' disks. `database`: in the PostgreSQL database " +
       'at DATABASE_URL, shared by all replicas; this also requires JWT_SECRETS and ADMIN_PASSWORD. Must be the ' +
       'same on all nodes.',
   }),
 } as const;
 
-type Checked = ValuesOf<typeof consensusSettings> &
-  Pick<LoginEnvironment, 'jwtSecrets' | 'adminPassword'> &
-  Pick<ClusterEnvironment, 'clusterPeers' | 'clusterJoin' | 'clusterSecrets'> & { readonly databaseUrl: string | null };
+type SharedDatabaseSettings = ValuesOf<typeof consensusSettings> &
+  Pick<LoginSettings, 'jwtSecrets' | 'adminPassword'> &
+  Pick<ClusterSettings, 'clusterPeers' | 'clusterJoin' | 'clusterSecrets'> & { readonly databaseUrl: string | null };
 
 /** Replicas share only a database: they have no disk for generated secrets and no network link to each other. */
-export function requireSharedDatabase(environment: Checked): void {
-  const { consensus, databaseUrl, jwtSecrets, adminPassword, clusterPeers, clusterJoin, clusterSecrets } = environment;
+export function validateSharedDatabase(settings: SharedDatabaseSettings): void {
+  const { consensus, databaseUrl, jwtSecrets, adminPassword, clusterPeers, clusterJoin, clusterSecrets } = settings;
   if (consensus !== 'database') return;
-  const beside = 'but CONSENSUS is database';
-  const needed = {
+  const conflict = 'but CONSENSUS is database';
+  const requiredValues = {
     DATABASE_URL: [databaseUrl, 'the URL of the PostgreSQL database that all replicas share'],
     JWT_SECRETS: [jwtSecrets, 'the same secrets on all replicas, because a replica cannot store a generated one'],
     ADMIN_PASSWORD: [
@@ -39,12 +39,16 @@ export function requireSharedDatabase(environment: Checked): void {
       "the first administrator's password, because a replica cannot store a generated one",
     ],
   } as const;
-  for (const [name, [value, expected]] of Object.entries(needed))
-    if (value === null) throw new WrongSetting(name, `no value, ${beside}`, expected);
-  const ofPeers = { CLUSTER_PEERS: clusterPeers, CLUSTER_JOIN: clusterJoin, CLUSTER_SECRET: clusterSecrets };
-  for (const [name, value] of Object.entries(ofPeers))
+  for (const [name, [value, expected]] of Object.entries(requiredValues))
+    if (value === null) throw new InvalidSettingError(name, `no value, ${conflict}`, expected);
+  const peerValues = { CLUSTER_PEERS: clusterPeers, CLUSTER_JOIN: clusterJoin, CLUSTER_SECRET: clusterSecrets };
+  for (const [name, value] of Object.entries(peerValues))
     if (value !== null)
-      throw new WrongSetting(name, `a value, ${beside}`, 'no value, because replicas coordinate through the database');
+      throw new InvalidSettingError(
+        name,
+        `a value, ${conflict}`,
+        'no value, because replicas coordinate through the database',
+      );
 }
 
 /** A replica's default node ID: the host name of its container or machine. */

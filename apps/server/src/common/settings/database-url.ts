@@ -1,4 +1,4 @@
-export const databaseUrlTakes =
+export const databaseUrlFormat =
   'a URL such as postgres://user:password@host:port/database, with a single host and percent-encoded special ' +
   'characters (% as %25)';
 
@@ -12,8 +12,8 @@ export function parseDatabaseUrl(value: string): string | undefined {
   try {
     decodeURIComponent(authority + rest);
     // Validate the host and port, substituting localhost for a missing host.
-    const at = authority.lastIndexOf('@') + 1;
-    const hostAndPort = authority.slice(at);
+    const hostStart = authority.lastIndexOf('@') + 1;
+    const hostAndPort = authority.slice(hostStart);
     // libpq supports a list of hosts, but the driver would treat it as one host name.
     if (hostAndPort.includes(',')) return undefined;
     new URL(`http://${hostAndPort === '' ? 'localhost' : hostAndPort.replace(/^:/, 'localhost:')}`);

@@ -7,7 +7,7 @@ export interface NamedSecret {
 }
 export type JwtSecret = NamedSecret;
 
-export const namedSecrets = 'kid:secret,kid:secret with unique key IDs and secrets of at least 32 characters';
+export const namedSecretsFormat = 'kid:secret,kid:secret with unique key IDs and secrets of at least 32 characters';
 
 export function parseNamedSecrets(value: string): readonly NamedSecret[] | undefined {
   const secrets = value.split(',').map((part) => {
@@ -16,8 +16,8 @@ export function parseNamedSecrets(value: string): readonly NamedSecret[] | undef
     // token.
     return { kid: part.slice(0, Math.max(0, colon)), secret: part.slice(colon + 1) };
   });
-  const sound = secrets.every(({ kid, secret }) => /^[A-Za-z0-9._-]{1,64}$/.test(kid) && secret.length >= 32);
-  return sound && new Set(secrets.map(({ kid }) => kid)).size === secrets.length ? secrets : undefined;
+  const isValid = secrets.every(({ kid, secret }) => /^[A-Za-z0-9._-]{1,64}$/.test(kid) && secret.length >= 32);
+  return isValid && new Set(secrets.map(({ kid }) => kid)).size === secrets.length ? secrets : undefined;
 }
 
 /** `fetch` rejects URLs that contain credentials. */
@@ -36,30 +36,30 @@ export const loginSettings = {
     name: 'ADMIN_EMAIL',
     fallback: 'admin@example.com',
     ...text('an email address', /^[^\s@]{1,64}@[^\s@]{1,190}$/),
-    meaning: 'The email address of the first administrator, who is created when a new cluster starts.',
+    description: 'The email address of the first administrator, who is created when a new cluster starts.',
   }),
   adminPassword: optional({
     name: 'ADMIN_PASSWORD',
     ...text('8 to 128 characters', /^[^]{8,128}$/),
     secret: true,
-    meaning:
+    description:
       "The first administrator's password. If unset, one is generated and stored in DATA_DIR/admin-password (mode 0600).",
   }),
   jwtSecrets: optional({
     name: 'JWT_SECRETS',
-    expected: namedSecrets,
+    expected: namedSecretsFormat,
     parse: parseNamedSecrets,
     secret: true,
-    meaning:
+    description:
       'The secrets for access tokens: the first signs, and all verify. If unset, a secret is derived from ' +
       'CLUSTER_SECRET, or generated and stored in DATA_DIR (mode 0600).',
   }),
   passwordPeppers: optional({
     name: 'PASSWORD_PEPPERS',
-    expected: namedSecrets,
+    expected: namedSecretsFormat,
     parse: parseNamedSecrets,
     secret: true,
-    meaning:
+    description:
       'Secrets mixed into password hashes. New hashes use the first, and all are accepted. If you remove one, ' +
       'users whose hash depends on it cannot log in. Must be the same on all nodes.',
   }),
@@ -67,20 +67,20 @@ export const loginSettings = {
     name: 'ACCESS_TOKEN_TTL',
     fallback: '15m',
     ...duration(1000, 86_400_000, 'from 1s to 1d'),
-    meaning: 'The lifetime of an access token.',
+    description: 'The lifetime of an access token.',
   }),
   refreshTokenTtlMs: required({
     name: 'REFRESH_TOKEN_TTL',
     fallback: '30d',
     ...duration(1000, 31_536_000_000, 'from 1s to 365d'),
-    meaning: 'The lifetime of a refresh token.',
+    description: 'The lifetime of a refresh token.',
   }),
   authRules: required({
     name: 'AUTH_RULES',
     fallback: 'standard',
     expected: authRules.join(' or '),
     parse: (value): AuthRules | undefined => authRules.find((rules) => rules === value),
-    meaning:
+    description:
       '`strict` follows OWASP ASVS level 2: passwords need at least 12 characters and must not be common, and a ' +
       'session expires after 12 hours, or after 30 minutes without a refresh. Must be the same on all nodes.',
   }),
@@ -89,10 +89,10 @@ export const loginSettings = {
     expected: 'a URL such as https://mail.internal/notices?token=..., without credentials or a fragment',
     parse: parseNoticesUrl,
     secret: true,
-    meaning:
+    description:
       "A URL that receives a POST when a user's password or email address changes, or a refresh token is reused, " +
       'so that you can notify the user. Disabled if unset.',
   }),
 } as const;
 
-export type LoginEnvironment = ValuesOf<typeof loginSettings>;
+export type LoginSettings = ValuesOf<typeof loginSettings>;

@@ -1,7 +1,7 @@
-import type { Environment } from './env';
+import type { Settings } from './settings';
 
 export type OtlpSettings = Pick<
-  Environment,
+  Settings,
   | 'telemetryDisabled'
   | 'otlpEndpoint'
   | 'otlpTracesEndpoint'
@@ -33,9 +33,9 @@ export function metricsTarget(settings: OtlpSettings): OtlpTarget | null {
 function targetOf(
   { otlpEndpoint, otlpHeaders }: OtlpSettings,
   signal: 'traces' | 'metrics',
-  ownEndpoint: string | null,
-  ownHeaders: OtlpTarget['headers'] | null,
+  signalEndpoint: string | null,
+  signalHeaders: OtlpTarget['headers'] | null,
 ): OtlpTarget | null {
-  const url = ownEndpoint ?? (otlpEndpoint && new URL(`v1/${signal}`, `${otlpEndpoint.replace(/\/*$/, '')}/`).href);
-  return url === null ? null : { url, headers: { ...otlpHeaders, ...ownHeaders } };
+  const url = signalEndpoint ?? (otlpEndpoint && new URL(`v1/${signal}`, `${otlpEndpoint.replace(/\/*$/, '')}/`).href);
+  return url === null ? null : { url, headers: { ...otlpHeaders, ...signalHeaders } };
 }

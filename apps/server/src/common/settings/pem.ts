@@ -3,11 +3,11 @@ import { existsSync, readFileSync } from 'node:fs';
 /** Accepts PEM text or a file path, and returns the PEM text. */
 export function parsePem(value: string): string | undefined {
   const isPath = !value.includes('-----BEGIN') && existsSync(value);
-  const pem = isPath ? readable(value) : value;
+  const pem = isPath ? tryReadFile(value) : value;
   return pem?.includes('-----BEGIN') ? pem : undefined;
 }
 
-function readable(path: string): string | undefined {
+function tryReadFile(path: string): string | undefined {
   try {
     return readFileSync(path, 'utf8');
   } catch {
@@ -22,12 +22,12 @@ export interface Pem {
 }
 
 /** Like `parsePem`, but also records the source file. `file` is set if the value itself came from NAME_FILE. */
-function sourceOf(value: string, file: string | null = null): Pem | undefined {
+function parsePemSource(value: string, file: string | null = null): Pem | undefined {
   const text = parsePem(value);
   return text === undefined ? undefined : { text, file: text === value ? file : value };
 }
 
-export const pem = (what: string) => ({
-  expected: `${what} in PEM format, inline or as a file path`,
-  parse: sourceOf,
+export const pem = (description: string) => ({
+  expected: `${description} in PEM format, inline or as a file path`,
+  parse: parsePemSource,
 });

@@ -1,7 +1,7 @@
 import { createSecureContext } from 'node:tls';
 import { parsePem } from './pem';
-import { isWhole } from '../tls/key-pair';
-import { WrongSetting, optional, required, yesNo } from './setting';
+import { isCompleteChain } from '../tls/key-pair';
+import { InvalidSettingError, optional, required, trueOrFalse } from './setting';
 import type { ValuesOf } from './setting';
 
 function parseRedisUrl(value: string): string | undefined {
@@ -17,7 +17,7 @@ export const redisSettings = {
     expected: 'redis://user:password@host:6379/0, or rediss:// for TLS, without a query',
     parse: parseRedisUrl,
     secret: true,
-    meaning:
+    description:
       'A Redis server through which the nodes share rate limits. While it is unavailable, each node enforces the ' +
       'limits on its own.',
   }),
@@ -25,31 +25,31 @@ export const redisSettings = {
     name: 'REDIS_TLS_CA',
     expected: 'one or more certificates in PEM format, inline or as a file path',
     parse: parsePem,
-    meaning: 'The CA certificates used to verify Redis. Defaults to the CAs that Node.js trusts.',
+    description: 'The CA certificates used to verify Redis. Defaults to the CAs that Node.js trusts.',
   }),
   redisMirror: required({
     name: 'REDIS_MIRROR',
     fallback: 'false',
-    ...yesNo,
-    meaning:
+    ...trueOrFalse,
+    description:
       'Whether to mirror configs to Redis, for software that reads them from there. Plaintext passwords in ' +
       'configs are mirrored too, but secret values are not.',
   }),
 } as const;
 
 /** Checks the Redis settings that depend on each other. */
-export function requireRedis({ redisUrl, redisTlsCa, redisMirror }: ValuesOf<typeof redisSettings>): void {
+export function validateRedisSettings({ redisUrl, redisTlsCa, redisMirror }: ValuesOf<typeof redisSettings>): void {
   if (redisMirror && redisUrl === null)
-    throw new WrongSetting('REDIS_MIRROR', 'true without REDIS_URL', 'REDIS_URL to be set as well');
+    throw new InvalidSettingError('REDIS_MIRROR', 'true without REDIS_URL', 'REDIS_URL to be set as well');
   if (redisTlsCa === null) return;
   if (!redisUrl?.startsWith('rediss:'))
-    throw new WrongSetting('REDIS_TLS_CA', 'a value', 'no value unless REDIS_URL starts with rediss://');
+    throw new InvalidSettingError('REDIS_TLS_CA', 'a value', 'no value unless REDIS_URL starts with rediss://');
   try {
     createSecureContext({ ca: redisTlsCa });
     // OpenSSL would accept a private key or a truncated certificate as a CA.
-    if (!isWhole(redisTlsCa)) throw new Error('the certificate is missing or truncated');
+    if (!isCompleteChain(redisTlsCa)) throw new Error('the certificate is missing or truncated');
   } catch (error) {
     const [reason] = (error as Error).message.split('\n');
-    throw new WrongSetting('REDIS_TLS_CA', `an unusable value (${reason})`, redisSettings.redisTlsCa.expected);
+    throw new InvalidSettingError('REDIS_TLS_CA', `an unusable value (${reason})`, redisSettings.redisTlsCa.expected);
   }
 }

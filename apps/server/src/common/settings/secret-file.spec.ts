@@ -2,7 +2,7 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { secretFile } from './secret-file';
-import { WrongSetting } from './setting';
+import { InvalidSettingError } from './setting';
 
 describe('secretFile', () => {
   const directory = mkdtempSync(join(tmpdir(), 'secret-file-'));
@@ -23,7 +23,7 @@ describe('secretFile', () => {
     (text) => {
       writeFileSync(path, text, { mode: 0o600 });
       const readSecret = () => secretFile(path, 32, () => 'n'.repeat(32));
-      expect(readSecret).toThrow(WrongSetting);
+      expect(readSecret).toThrow(InvalidSettingError);
       expect(readSecret).toThrow(path);
       expect(readSecret).toThrow('at least 32 characters');
       expect(readFileSync(path, 'utf8')).toBe(text);

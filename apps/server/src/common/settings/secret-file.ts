@@ -11,30 +11,30 @@ import {
   writeSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
-import { WrongSetting } from './setting';
+import { InvalidSettingError } from './setting';
 
 /**
  * Reads the secret from a file with mode 0600, creating it atomically and durably on the first call. A secret shorter
  * than `minCharacters` was emptied or truncated, and is rejected because generating a new one would hide the damage.
  */
-export function secretFile(path: string, minCharacters: number, make: () => string): string {
-  const found = readSecret(path, minCharacters);
-  if (found !== undefined) return found;
+export function secretFile(path: string, minCharacters: number, generate: () => string): string {
+  const existing = readSecret(path, minCharacters);
+  if (existing !== undefined) return existing;
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-  const draft = `${path}.${process.pid}`;
-  const file = openSync(draft, 'w', 0o600);
+  const temporaryPath = `${path}.${process.pid}`;
+  const file = openSync(temporaryPath, 'w', 0o600);
   try {
-    writeSync(file, `${make()}\n`);
+    writeSync(file, `${generate()}\n`);
     fsyncSync(file);
   } finally {
     closeSync(file);
   }
   try {
-    linkSync(draft, path);
+    linkSync(temporaryPath, path);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
   } finally {
-    unlinkSync(draft);
+    unlinkSync(temporaryPath);
   }
   const directory = openSync(dirname(path), 'r');
   fsyncSync(directory);
@@ -53,7 +53,7 @@ export function readSecret(path: string, minCharacters: number): string | undefi
   }
   if (secret.length < minCharacters) {
     const expected = `a secret of at least ${minCharacters} characters; restore the file, or delete it to generate a new secret`;
-    throw new WrongSetting(path, `${secret.length} characters`, expected);
+    throw new InvalidSettingError(path, `${secret.length} characters`, expected);
   }
   keepPrivate(path);
   return secret;

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { anAuthority } from '../../../../../libs/raft-node/test/a-certificate';
-import { parseEnvironment } from './env';
+import { parseSettings } from './settings';
 
 describe('a secret from NAME_FILE', () => {
   const directory = mkdtempSync(join(tmpdir(), 'setting-'));
@@ -15,7 +15,7 @@ describe('a secret from NAME_FILE', () => {
   ])('ignores %s', (_what, text) => {
     const file = join(directory, 'secret');
     writeFileSync(file, text);
-    expect(parseEnvironment({ CLUSTER_SECRET_FILE: file }).clusterSecrets).toEqual(['a secret of the cluster']);
+    expect(parseSettings({ CLUSTER_SECRET_FILE: file }).clusterSecrets).toEqual(['a secret of the cluster']);
   });
 });
 
@@ -23,12 +23,12 @@ describe('CORS_ORIGINS', () => {
   it.each(['https://*.example.com', 'https://console.example.com/', 'console.example.com', 'null'])(
     'rejects %s, which no browser would send',
     (origin) => {
-      expect(() => parseEnvironment({ CORS_ORIGINS: origin })).toThrow(/^CORS_ORIGINS: got .*; expected/);
+      expect(() => parseSettings({ CORS_ORIGINS: origin })).toThrow(/^CORS_ORIGINS: got .*; expected/);
     },
   );
 
   it('accepts origins in the form that browsers send', () => {
-    expect(parseEnvironment({ CORS_ORIGINS: 'https://a.example.com, http://b:8080' }).corsOrigins).toEqual([
+    expect(parseSettings({ CORS_ORIGINS: 'https://a.example.com, http://b:8080' }).corsOrigins).toEqual([
       'https://a.example.com',
       'http://b:8080',
     ]);
@@ -40,10 +40,8 @@ describe('REDIS_TLS_CA', () => {
   const { ca, issue } = anAuthority('redis');
 
   it('accepts only complete certificates', () => {
-    expect(parseEnvironment({ REDIS_URL, REDIS_TLS_CA: ca }).redisTlsCa).toBe(ca);
-    for (const wrong of [issue('redis').key, ca + ca.slice(0, 100)])
-      expect(() => parseEnvironment({ REDIS_URL, REDIS_TLS_CA: wrong })).toThrow(
-        /^REDIS_TLS_CA: got an unusable value/,
-      );
+    expect(parseSettings({ REDIS_URL, REDIS_TLS_CA: ca }).redisTlsCa).toBe(ca);
+    for (const invalid of [issue('redis').key, ca + ca.slice(0, 100)])
+      expect(() => parseSettings({ REDIS_URL, REDIS_TLS_CA: invalid })).toThrow(/^REDIS_TLS_CA: got an unusable value/);
   });
 });

@@ -7,7 +7,7 @@ export interface Setting<Value> {
   /** The default, written as an operator would. Null means that the setting is optional and has no default. */
   readonly fallback: string | null;
   readonly expected: string;
-  readonly meaning: string;
+  readonly description: string;
   readonly secret?: boolean;
   /** Log and ignore an invalid value instead of failing. Used for OpenTelemetry's variables. */
   readonly isLenient?: boolean;
@@ -16,14 +16,14 @@ export interface Setting<Value> {
 }
 
 /** Aborts startup with a one-line message. */
-export class WrongSetting extends Error {
+export class InvalidSettingError extends Error {
   constructor(name: string, got: string, expected: string) {
     super(`${name}: got ${got}; expected ${expected}`);
     this.name = 'InvalidSettingError';
   }
 }
 
-interface Text {
+interface RawValue {
   readonly text: string | null;
   readonly file: string | null;
 }
@@ -31,12 +31,12 @@ interface Text {
 type Variables = Readonly<Record<string, string | undefined>>;
 
 /** Returns the value of NAME, or the contents of the file at NAME_FILE without trailing newlines. */
-function textOf(setting: Setting<unknown>, variables: Variables): Text {
+function readRawValue(setting: Setting<unknown>, variables: Variables): RawValue {
   const { name, expected } = setting;
   const direct = variables[name];
   const file = variables[`${name}_FILE`];
   if (direct !== undefined && direct !== '' && file !== undefined && file !== '') {
-    throw new WrongSetting(`${name}_FILE`, `a value, but ${name} is also set`, 'only one of them');
+    throw new InvalidSettingError(`${name}_FILE`, `a value, but ${name} is also set`, 'only one of them');
   }
   if (file !== undefined && file !== '') {
     try {
@@ -48,7 +48,7 @@ function textOf(setting: Setting<unknown>, variables: Variables): Text {
         file,
       };
     } catch (error) {
-      throw new WrongSetting(
+      throw new InvalidSettingError(
         `${name}_FILE`,
         `"${file}" (${(error as NodeJS.ErrnoException).code ?? 'unreadable'})`,
         `the path of a readable file that contains ${expected}`,
@@ -58,7 +58,7 @@ function textOf(setting: Setting<unknown>, variables: Variables): Text {
   return { text: direct === undefined || direct === '' ? setting.fallback : direct, file: null };
 }
 
-const mostTold = 200;
+const maxEchoedLength = 200;
 
 /** Matches base64 runs long enough to be a key, and longer than any ordinary name or path. */
 const keyLike = /[A-Za-z0-9+/=]{60,}/g;
@@ -68,7 +68,7 @@ const keyLike = /[A-Za-z0-9+/=]{60,}/g;
  * invalid URL the password could end anywhere, because it may contain any of `/?#@`.
  */
 function describeValue(text: string): string {
-  if (text.length > mostTold) return `a string of ${text.length} characters`;
+  if (text.length > maxEchoedLength) return `a string of ${text.length} characters`;
   const withoutUser = /:[^]*@/.test(text) ? text.replace(/^([a-z][a-z0-9+.-]*:\/\/)?[^]*$/i, '$1***') : text;
   const withoutQuery = text.includes('://') ? withoutUser.replace(/([?#])[^]*$/, '$1***') : withoutUser;
   return JSON.stringify(withoutQuery.replace(keyLike, '***'));
@@ -80,17 +80,17 @@ export function readSetting<Value>(
   variables: Variables,
   warn: (warning: string) => void,
 ): Value | null {
-  const { text, file } = textOf(setting, variables);
+  const { text, file } = readRawValue(setting, variables);
   if (text === null) return null;
   const value = setting.parse(text, file);
   if (value !== undefined) return value;
-  const wrong = new WrongSetting(
+  const error = new InvalidSettingError(
     setting.name,
     setting.secret ? 'an invalid secret value' : describeValue(text),
     setting.expected,
   );
-  if (!setting.isLenient) throw wrong;
-  warn(`${wrong.message}. The value is ignored.`);
+  if (!setting.isLenient) throw error;
+  warn(`${error.message}. The value is ignored.`);
   return setting.fallback === null ? null : (setting.parse(setting.fallback) ?? null);
 }
 
@@ -98,7 +98,7 @@ export const text = (expected: string, pattern: RegExp) => ({
   expected,
   parse: (value: string) => (pattern.test(value) ? value : undefined),
 });
-export const wholeNumber = (min: number, max: number) => ({
+export const integer = (min: number, max: number) => ({
   expected: `an integer from ${min} to ${max}`,
   parse: (value: string) =>
     /^\d{1,15}$/.test(value) && Number(value) >= min && Number(value) <= max ? Number(value) : undefined,
@@ -117,7 +117,10 @@ export const size = (min: number, max: number, range: string) => ({
     return bytes !== undefined && bytes >= min && bytes <= max ? bytes : undefined;
   },
 });
-export const yesNo = { expected: 'true or false', parse: (value: string) => ({ true: true, false: false })[value] };
+export const trueOrFalse = {
+  expected: 'true or false',
+  parse: (value: string) => ({ true: true, false: false })[value],
+};
 
 /** A setting with a default always has a value, and one without may be null. `ValuesOf` derives the types from this. */
 export const required = <Value>(

@@ -1,17 +1,17 @@
 import type { DynamicModule } from '@nestjs/common';
 import { Global, Module } from '@nestjs/common';
-import { ENVIRONMENT } from './env';
-import type { Environment } from './env';
+import { SETTINGS } from './settings';
+import type { Settings } from './settings';
 import { Certificates } from '../tls/certificates';
 
 @Global()
 @Module({})
 export class SettingsModule {
-  static with(environment: Environment): DynamicModule {
+  static with(settings: Settings): DynamicModule {
     return {
       module: SettingsModule,
-      providers: [{ provide: ENVIRONMENT, useValue: environment }, Certificates],
-      exports: [ENVIRONMENT, Certificates],
+      providers: [{ provide: SETTINGS, useValue: settings }, Certificates],
+      exports: [SETTINGS, Certificates],
     };
   }
 }

@@ -1,33 +1,33 @@
 import { createHash, createHmac, hkdfSync, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import type { Environment, JwtSecret } from './env';
+import type { Settings, JwtSecret } from './settings';
 import { secretFile } from './secret-file';
 
 /** The same minimum as for JWT_SECRETS. */
-const shortestSecret = 32;
+const minSecretLength = 32;
 
-type Sources = Pick<Environment, 'jwtSecrets' | 'clusterSecrets' | 'dataDir'>;
+type SecretSources = Pick<Settings, 'jwtSecrets' | 'clusterSecrets' | 'dataDir'>;
 
 /** Returns the secrets that all nodes share, current one first. A single node generates and stores its own. */
-export function sharedSecrets({ jwtSecrets, clusterSecrets, dataDir }: Sources): readonly JwtSecret[] {
+export function sharedSecrets({ jwtSecrets, clusterSecrets, dataDir }: SecretSources): readonly JwtSecret[] {
   return jwtSecrets ?? clusterSecrets?.map(deriveSecret) ?? [ensureSecret(join(dataDir, 'jwt-secret'))];
 }
 
 /** All nodes derive the same secret, so a token issued by one is valid on all. */
 function deriveSecret(clusterSecret: string): JwtSecret {
   const key = Buffer.from(hkdfSync('sha256', clusterSecret, '', 'config-guardian access tokens', 32));
-  return nameSecret('cluster', key.toString('base64url'));
+  return withKeyId('cluster', key.toString('base64url'));
 }
 
 function ensureSecret(path: string): JwtSecret {
-  return nameSecret(
+  return withKeyId(
     'generated',
-    secretFile(path, shortestSecret, () => randomBytes(32).toString('base64url')),
+    secretFile(path, minSecretLength, () => randomBytes(32).toString('base64url')),
   );
 }
 
 /** The kid is derived from the secret, so a new secret is never confused with the old one. */
-function nameSecret(origin: string, secret: string): JwtSecret {
+function withKeyId(origin: string, secret: string): JwtSecret {
   return { kid: `${origin}-${createHash('sha256').update(secret).digest('hex').slice(0, 8)}`, secret };
 }
 
@@ -35,11 +35,11 @@ function nameSecret(origin: string, secret: string): JwtSecret {
  * Returns a function that pseudonymizes personal data such as email addresses with a keyed hash, identically on all
  * nodes.
  */
-export function privateNames(environment: Sources): (value: string) => string {
+export function createPseudonymizer(settings: SecretSources): (value: string) => string {
   let key: Buffer | undefined;
   return (value) => {
     key ??= Buffer.from(
-      hkdfSync('sha256', sharedSecrets(environment)[0]?.secret ?? '', '', 'config-guardian private names', 32),
+      hkdfSync('sha256', sharedSecrets(settings)[0]?.secret ?? '', '', 'config-guardian private names', 32),
     );
     return createHmac('sha256', key).update(value).digest('base64url');
   };

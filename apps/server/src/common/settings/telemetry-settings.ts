@@ -61,64 +61,64 @@ const headers = {
  * OpenTelemetry defines these variables, and they are often set for every workload in a cluster, so invalid values are
  * ignored, as its specification requires. The SDK reads others directly (OTEL_BSP_*, OTEL_EXPORTER_OTLP_TIMEOUT).
  */
-const ofOpenTelemetry = {
+const otelSettings = {
   telemetryDisabled: required({
     name: 'OTEL_SDK_DISABLED',
     fallback: 'false',
     expected: 'true or false',
     parse: (value: string) => ({ true: true, false: false })[value.toLowerCase()],
-    meaning: 'Disables the export of traces and metrics, regardless of the other variables.',
+    description: 'Disables the export of traces and metrics, regardless of the other variables.',
   }),
   otlpEndpoint: optional({
     name: 'OTEL_EXPORTER_OTLP_ENDPOINT',
     ...endpoint,
-    meaning:
+    description:
       'The base URL of an OTLP/HTTP receiver. Traces go to /v1/traces and metrics to /v1/metrics. Export is disabled if unset.',
   }),
   otlpTracesEndpoint: optional({
     name: 'OTEL_EXPORTER_OTLP_TRACES_ENDPOINT',
     ...endpoint,
-    meaning: 'The full URL for traces. Overrides OTEL_EXPORTER_OTLP_ENDPOINT.',
+    description: 'The full URL for traces. Overrides OTEL_EXPORTER_OTLP_ENDPOINT.',
   }),
   otlpMetricsEndpoint: optional({
     name: 'OTEL_EXPORTER_OTLP_METRICS_ENDPOINT',
     ...endpoint,
-    meaning: 'The full URL for metrics. Overrides OTEL_EXPORTER_OTLP_ENDPOINT.',
+    description: 'The full URL for metrics. Overrides OTEL_EXPORTER_OTLP_ENDPOINT.',
   }),
   otlpProtocol: required({
     name: 'OTEL_EXPORTER_OTLP_PROTOCOL',
     fallback: 'http/json',
     expected: 'http/json, which collectors accept on the OTLP/HTTP port (4318)',
     parse: (value: string) => (value.toLowerCase() === 'http/json' ? ('http/json' as const) : undefined),
-    meaning: 'The protocol for exporting traces and metrics.',
+    description: 'The protocol for exporting traces and metrics.',
   }),
   otlpHeaders: optional({
     name: 'OTEL_EXPORTER_OTLP_HEADERS',
     ...headers,
-    meaning: 'Headers sent with every export, such as credentials.',
+    description: 'Headers sent with every export, such as credentials.',
   }),
   otlpTracesHeaders: optional({
     name: 'OTEL_EXPORTER_OTLP_TRACES_HEADERS',
     ...headers,
-    meaning: 'Additional headers for traces.',
+    description: 'Additional headers for traces.',
   }),
   otlpMetricsHeaders: optional({
     name: 'OTEL_EXPORTER_OTLP_METRICS_HEADERS',
     ...headers,
-    meaning: 'Additional headers for metrics.',
+    description: 'Additional headers for metrics.',
   }),
   tracesExporter: required({
     name: 'OTEL_TRACES_EXPORTER',
     fallback: 'otlp',
     ...exporter,
-    meaning: 'Whether to export traces when an endpoint is set.',
+    description: 'Whether to export traces when an endpoint is set.',
   }),
   tracesSampler: required({
     name: 'OTEL_TRACES_SAMPLER',
     fallback: 'parentbased_always_on',
     expected: samplers.join(', '),
     parse: (value: string): TracesSampler | undefined => samplers.find((sampler) => sampler === value.toLowerCase()),
-    meaning: "The trace sampler. The parentbased samplers follow the caller's sampling decision.",
+    description: "The trace sampler. The parentbased samplers follow the caller's sampling decision.",
   }),
   tracesSamplerArg: required({
     name: 'OTEL_TRACES_SAMPLER_ARG',
@@ -126,36 +126,38 @@ const ofOpenTelemetry = {
     expected: 'a number from 0 to 1',
     parse: (value: string) =>
       /^(?:0?\.\d{1,12}|[01](?:\.0{1,12})?|0\.\d{1,12})$/.test(value) ? Number(value) : undefined,
-    meaning: 'The sampling ratio for the traceidratio samplers: 0.01 samples one trace in a hundred.',
+    description: 'The sampling ratio for the traceidratio samplers: 0.01 samples one trace in a hundred.',
   }),
   metricsExporter: required({
     name: 'OTEL_METRICS_EXPORTER',
     fallback: 'none',
     ...exporter,
-    meaning: 'Whether to also push the series of /metrics to the endpoint.',
+    description: 'Whether to also push the series of /metrics to the endpoint.',
   }),
   metricExportIntervalMs: required({
     name: 'OTEL_METRIC_EXPORT_INTERVAL',
     fallback: '60000',
     expected: 'milliseconds from 100 to 3600000, or a duration such as 30s',
     parse: (value: string) => duration(100, 3_600_000, '').parse(/^\d+$/.test(value) ? `${value}ms` : value),
-    meaning: 'The interval between metric exports.',
+    description: 'The interval between metric exports.',
   }),
   serviceName: optional({
     name: 'OTEL_SERVICE_NAME',
     ...text('1 to 255 printable ASCII characters', /^[\x20-\x7e]{1,255}$/),
-    meaning:
+    description:
       'The service name in traces and metrics. Defaults to the one in OTEL_RESOURCE_ATTRIBUTES, or to `config-guardian`.',
   }),
   resourceAttributes: optional({
     name: 'OTEL_RESOURCE_ATTRIBUTES',
     expected: headers.expected,
     parse: parseHeaders,
-    meaning: 'Additional resource attributes for traces and metrics, such as deployment.environment=production.',
+    description: 'Additional resource attributes for traces and metrics, such as deployment.environment=production.',
   }),
 } as const;
 
-const lenient = <Settings extends Readonly<Record<string, Setting<unknown>>>>(all: Settings): Settings =>
-  Object.fromEntries(Object.entries(all).map(([name, setting]) => [name, { ...setting, isLenient: true }])) as Settings;
+const lenient = <Settings extends Readonly<Record<string, Setting<unknown>>>>(definitions: Settings): Settings =>
+  Object.fromEntries(
+    Object.entries(definitions).map(([name, setting]) => [name, { ...setting, isLenient: true }]),
+  ) as Settings;
 
-export const telemetrySettings = lenient(ofOpenTelemetry);
+export const telemetrySettings = lenient(otelSettings);

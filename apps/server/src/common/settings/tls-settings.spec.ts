@@ -1,5 +1,5 @@
 import { anAuthority } from '../../../../../libs/raft-node/test/a-certificate';
-import { parseEnvironment } from './env';
+import { parseSettings } from './settings';
 
 const { issue, ca } = anAuthority('clients');
 const [{ cert, key }, other] = [issue('127.0.0.1'), issue('127.0.0.1')];
@@ -19,16 +19,16 @@ describe('HTTPS settings', () => {
     [{ TLS_CERT: cert, TLS_KEY: key, ADMIN_TLS_CA: broken }, /^ADMIN_TLS_CA: got an unusable value/],
     [{ REQUIRE_HTTPS: 'true' }, /^REQUIRE_HTTPS: got "true" without TLS_CERT or TRUST_PROXY/],
   ])('reject invalid combination %#', (variables, message) => {
-    expect(() => parseEnvironment(variables)).toThrow(message);
+    expect(() => parseSettings(variables)).toThrow(message);
     try {
-      parseEnvironment(variables);
+      parseSettings(variables);
     } catch (error) {
       expect((error as Error).message).not.toContain('PRIVATE');
     }
   });
 
   it('accept a matching certificate and key', () => {
-    expect(parseEnvironment({ TLS_CERT: cert, TLS_KEY: key, REQUIRE_HTTPS: 'true' }).tlsCert?.text).toBe(cert);
+    expect(parseSettings({ TLS_CERT: cert, TLS_KEY: key, REQUIRE_HTTPS: 'true' }).tlsCert?.text).toBe(cert);
   });
 });
 
@@ -39,11 +39,11 @@ describe('TRUST_PROXY', () => {
     ['true', 1],
     ['2', 2],
     ['10.0.0.0/8, loopback,::1', ['10.0.0.0/8', 'loopback', '::1']],
-  ])('accepts %s', (value, understood) => {
-    expect(parseEnvironment({ TRUST_PROXY: value }).trustProxy).toEqual(understood);
+  ])('accepts %s', (value, expected) => {
+    expect(parseSettings({ TRUST_PROXY: value }).trustProxy).toEqual(expected);
   });
 
   it.each(['yes', '-1', '10.0.0.0/33', 'proxy.example.com', '10.0.0.1/', '10.0.0.1,,'])('rejects %s', (value) => {
-    expect(() => parseEnvironment({ TRUST_PROXY: value })).toThrow(/^TRUST_PROXY: got /);
+    expect(() => parseSettings({ TRUST_PROXY: value })).toThrow(/^TRUST_PROXY: got /);
   });
 });

@@ -1,7 +1,7 @@
-import { WrongSetting, optional, required, yesNo } from './setting';
+import { InvalidSettingError, optional, required, trueOrFalse } from './setting';
 import type { ValuesOf } from './setting';
 import type { KeyPair } from '../tls/key-pair';
-import { faultOf } from '../tls/key-pair';
+import { findKeyPairProblem } from '../tls/key-pair';
 import type { Pem } from './pem';
 import { pem } from './pem';
 import { parseTrustProxy } from './trust-proxy';
@@ -11,7 +11,7 @@ export const tlsSettings = {
   tlsCert: optional({
     name: 'TLS_CERT',
     ...pem('a certificate chain'),
-    meaning:
+    description:
       'Enables HTTPS (TLS 1.2 or later). List the server certificate first, then any intermediates. Requires ' +
       'TLS_KEY. Files are reloaded when they change.',
   }),
@@ -19,20 +19,20 @@ export const tlsSettings = {
     name: 'TLS_KEY',
     ...pem('a private key'),
     secret: true,
-    meaning: 'The private key for TLS_CERT.',
+    description: 'The private key for TLS_CERT.',
   }),
   adminTlsCa: optional({
     name: 'ADMIN_TLS_CA',
     ...pem('one or more certificates'),
-    meaning:
+    description:
       'Requires a client certificate from one of these CAs for logins and the admin API. Reads, watches, probes ' +
       'and metrics are exempt. Requires TLS_CERT, and cannot be combined with READ_WORKERS.',
   }),
   requireHttps: required({
     name: 'REQUIRE_HTTPS',
     fallback: 'false',
-    ...yesNo,
-    meaning: 'Rejects requests sent over plain HTTP, except probes and metrics. Requires TRUST_PROXY or TLS_CERT.',
+    ...trueOrFalse,
+    description: 'Rejects requests sent over plain HTTP, except probes and metrics. Requires TRUST_PROXY or TLS_CERT.',
   }),
   trustProxy: required({
     name: 'TRUST_PROXY',
@@ -41,37 +41,38 @@ export const tlsSettings = {
       'false, true (the nearest proxy), a number of proxies, or a comma-separated list of addresses, networks ' +
       'such as 10.0.0.0/8, loopback, linklocal and uniquelocal',
     parse: parseTrustProxy,
-    meaning: 'The proxies whose X-Forwarded-For and X-Forwarded-Proto headers are trusted.',
+    description: 'The proxies whose X-Forwarded-For and X-Forwarded-Proto headers are trusted.',
   }),
 } as const;
 
-type TlsEnvironment = ValuesOf<typeof tlsSettings>;
+type TlsSettings = ValuesOf<typeof tlsSettings>;
 
-type Parts = { readonly [Part in keyof KeyPair]: Pem };
+type KeyPairSources = { readonly [Part in keyof KeyPair]: Pem };
 
 /** Aborts startup if the certificate, key and CA cannot be used together. */
-export function requireUsable(name: string, { cert, key, ca }: Parts, expected: string): void {
-  const fault = faultOf({ cert: cert.text, key: key.text, ...(ca && { ca: ca.text }) });
-  if (fault !== undefined) throw new WrongSetting(name, `an unusable value (${fault})`, expected);
+export function requireUsableKeyPair(name: string, { cert, key, ca }: KeyPairSources, expected: string): void {
+  const fault = findKeyPairProblem({ cert: cert.text, key: key.text, ...(ca && { ca: ca.text }) });
+  if (fault !== undefined) throw new InvalidSettingError(name, `an unusable value (${fault})`, expected);
 }
 
-export function requireWholeHttps(environment: TlsEnvironment & { readonly readWorkers: number }): void {
-  const { tlsCert: cert, tlsKey: key, adminTlsCa, readWorkers, requireHttps, trustProxy } = environment;
+export function validateHttpsSettings(settings: TlsSettings & { readonly readWorkers: number }): void {
+  const { tlsCert: cert, tlsKey: key, adminTlsCa, readWorkers, requireHttps, trustProxy } = settings;
   if (cert === null && key !== null)
-    throw new WrongSetting('TLS_CERT', 'no value, but TLS_KEY is set', 'both or neither');
+    throw new InvalidSettingError('TLS_CERT', 'no value, but TLS_KEY is set', 'both or neither');
   if (cert !== null && key === null)
-    throw new WrongSetting('TLS_KEY', 'no value, but TLS_CERT is set', 'both or neither');
-  if (cert !== null && key !== null) requireUsable('TLS_CERT', { cert, key }, 'a certificate that matches TLS_KEY');
+    throw new InvalidSettingError('TLS_KEY', 'no value, but TLS_CERT is set', 'both or neither');
+  if (cert !== null && key !== null)
+    requireUsableKeyPair('TLS_CERT', { cert, key }, 'a certificate that matches TLS_KEY');
   if (adminTlsCa !== null && (cert === null || readWorkers > 0))
-    throw new WrongSetting(
+    throw new InvalidSettingError(
       'ADMIN_TLS_CA',
       cert === null ? 'a value without TLS_CERT' : 'a value, but READ_WORKERS is set',
       'a CA only when the node itself serves HTTPS and has no read workers',
     );
   if (cert !== null && key !== null && adminTlsCa !== null)
-    requireUsable('ADMIN_TLS_CA', { cert, key, ca: adminTlsCa }, 'one or more CA certificates in PEM format');
+    requireUsableKeyPair('ADMIN_TLS_CA', { cert, key, ca: adminTlsCa }, 'one or more CA certificates in PEM format');
   if (requireHttps && cert === null && trustProxy === false)
-    throw new WrongSetting(
+    throw new InvalidSettingError(
       'REQUIRE_HTTPS',
       '"true" without TLS_CERT or TRUST_PROXY',
       'true only when this node or a trusted proxy serves HTTPS',

@@ -3,7 +3,7 @@ import { isIP } from 'node:net';
 /** The proxies whose headers Express trusts: none, the nearest N, or those with these addresses. */
 export type TrustProxy = false | number | readonly string[];
 
-const ranges: ReadonlySet<string> = new Set(['loopback', 'linklocal', 'uniquelocal']);
+const namedRanges: ReadonlySet<string> = new Set(['loopback', 'linklocal', 'uniquelocal']);
 
 function isNetwork(text: string): boolean {
   const [address = '', bits, ...rest] = text.split('/');
@@ -17,6 +17,6 @@ export function parseTrustProxy(value: string): TrustProxy | undefined {
   // Express would trust every proxy for `true`. Here it means the nearest one.
   if (value === 'true') return 1;
   if (/^\d{1,2}$/.test(value)) return Number(value);
-  const places = value.split(',').map((place) => place.trim());
-  return places.every((place) => ranges.has(place) || isNetwork(place)) ? places : undefined;
+  const entries = value.split(',').map((entry) => entry.trim());
+  return entries.every((entry) => namedRanges.has(entry) || isNetwork(entry)) ? entries : undefined;
 }

@@ -17,7 +17,7 @@ export const webhookSettings = {
     name: 'PUBLIC_URL',
     expected: 'a URL such as https://config.example.com, without a query',
     parse: parseUrl,
-    meaning:
+    description:
       'The URL at which users reach the console, without /console. Used for links in webhook messages and for ' +
       'the SSO redirect. Must be the same on all nodes.',
   }),
@@ -25,7 +25,7 @@ export const webhookSettings = {
     name: 'WEBHOOK_ALLOWED_HOSTS',
     expected: 'a comma-separated list of host names and IP addresses, without ports',
     parse: parseHosts,
-    meaning:
+    description:
       'Webhook receivers that may have private addresses and use plain HTTP. All others must use HTTPS and public addresses.',
   }),
 } as const;

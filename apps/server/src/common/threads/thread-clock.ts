@@ -15,17 +15,19 @@ export function systemThreadId(): number | null {
  */
 export class ThreadClock {
   readonly #file: number | undefined;
-  readonly #text = Buffer.alloc(64);
+  readonly #buffer = Buffer.alloc(64);
 
   constructor(threadId: number | null) {
-    this.#file = openTimes(threadId);
+    this.#file = openSchedstat(threadId);
   }
 
-  get computedMs(): number {
+  get cpuTimeMs(): number {
     try {
       // The first number is the CPU time in nanoseconds (see Linux's Documentation/scheduler/sched-stats.rst).
       if (this.#file !== undefined)
-        return Number.parseInt(this.#text.toString('latin1', 0, readSync(this.#file, this.#text, 0, 64, 0)), 10) / 1e6;
+        return (
+          Number.parseInt(this.#buffer.toString('latin1', 0, readSync(this.#file, this.#buffer, 0, 64, 0)), 10) / 1e6
+        );
     } catch {
       // The thread has exited. The pool handles that through its `exit` event.
     }
@@ -38,7 +40,7 @@ export class ThreadClock {
   }
 }
 
-function openTimes(threadId: number | null): number | undefined {
+function openSchedstat(threadId: number | null): number | undefined {
   if (threadId === null) return undefined;
   try {
     return openSync(`/proc/self/task/${threadId}/schedstat`, 'r');

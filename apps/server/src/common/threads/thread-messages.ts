@@ -9,12 +9,12 @@ export type ThreadMessage<Reply> =
   | { readonly kind: 'reply'; readonly reply: Reply };
 
 /** Runs in the worker thread and handles requests one at a time. An error terminates the thread and fails the job. */
-export function answerRequests<Request, Reply>(
-  answer: (request: Request, nextPhase: () => void) => Promise<Reply> | Reply,
+export function handleJobs<Request, Reply>(
+  handler: (request: Request, nextPhase: () => void) => Promise<Reply> | Reply,
 ): void {
   const post = (message: ThreadMessage<Reply>): void => parentPort?.postMessage(message);
   parentPort?.on('message', (request: Request) => {
-    void Promise.resolve(answer(request, () => post({ kind: 'next-phase' }))).then((reply) =>
+    void Promise.resolve(handler(request, () => post({ kind: 'next-phase' }))).then((reply) =>
       post({ kind: 'reply', reply }),
     );
   });

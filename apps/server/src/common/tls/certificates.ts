@@ -1,48 +1,52 @@
-import { untimelyCertificate } from '@config-guardian/raft-node';
+import { checkCertificateDates } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import { ENVIRONMENT } from '../settings/env';
-import type { Environment } from '../settings/env';
-import { WrongSetting } from '../settings/setting';
+import { SETTINGS } from '../settings/settings';
+import type { Settings } from '../settings/settings';
+import { InvalidSettingError } from '../settings/setting';
 import { isSignedBy } from './key-pair';
-import { ReloadedKeyPair } from './reloaded-key-pair';
+import { ReloadingKeyPair } from './reloading-key-pair';
 
 /**
  * Checked only when starting a node, because no peer would connect to it. Offline commands need no valid certificate.
  */
-export function requireTimelyCertificate({ raftTlsCert: cert }: Pick<Environment, 'raftTlsCert'>): void {
-  const untimely = cert && untimelyCertificate(cert.text);
-  if (untimely)
-    throw new WrongSetting('RAFT_TLS_CERT', `a certificate that ${untimely}`, 'a currently valid certificate');
+export function requireValidPeerCertificate({ raftTlsCert: cert }: Pick<Settings, 'raftTlsCert'>): void {
+  const validityProblem = cert && checkCertificateDates(cert.text);
+  if (validityProblem)
+    throw new InvalidSettingError(
+      'RAFT_TLS_CERT',
+      `a certificate that ${validityProblem}`,
+      'a currently valid certificate',
+    );
 }
 
 /** This node's API and peer certificates, if configured. */
 @Injectable()
 export class Certificates implements OnApplicationBootstrap, OnModuleDestroy {
-  readonly api: ReloadedKeyPair | undefined;
-  readonly peers: ReloadedKeyPair | undefined;
+  readonly api: ReloadingKeyPair | undefined;
+  readonly peers: ReloadingKeyPair | undefined;
 
   constructor(
-    @Inject(ENVIRONMENT) environment: Environment,
+    @Inject(SETTINGS) settings: Settings,
     private readonly logger: PinoLogger,
   ) {
     const log = { info: (text: string) => logger.info(text), error: (text: string) => logger.error(text) };
-    const { tlsCert, tlsKey, adminTlsCa, raftTlsCert, raftTlsKey, raftTlsCa, clusterSecrets } = environment;
+    const { tlsCert, tlsKey, adminTlsCa, raftTlsCert, raftTlsKey, raftTlsCa, clusterSecrets } = settings;
     if (tlsCert !== null && tlsKey !== null)
-      this.api = new ReloadedKeyPair(
+      this.api = new ReloadingKeyPair(
         'TLS_CERT',
         { cert: tlsCert, key: tlsKey, ...(adminTlsCa && { ca: adminTlsCa }) },
         log,
       );
     if (clusterSecrets !== null && raftTlsCert !== null && raftTlsKey !== null && raftTlsCa !== null) {
       const parts = { cert: raftTlsCert, key: raftTlsKey, ca: raftTlsCa };
-      this.peers = new ReloadedKeyPair('RAFT_TLS_CERT', parts, log);
+      this.peers = new ReloadingKeyPair('RAFT_TLS_CERT', parts, log);
     }
   }
 
   onApplicationBootstrap(): void {
-    this.#tellFaults();
+    this.#logProblems();
     this.api?.start();
     this.peers?.start();
   }
@@ -53,11 +57,11 @@ export class Certificates implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /** Logs problems that stop others from connecting, but do not stop this node from running. */
-  #tellFaults(): void {
-    const untimely = this.api && untimelyCertificate(this.api.current.cert);
-    if (untimely !== undefined)
+  #logProblems(): void {
+    const validityProblem = this.api && checkCertificateDates(this.api.current.cert);
+    if (validityProblem !== undefined)
       this.logger.error(
-        `TLS_CERT: the certificate ${untimely}, so clients will reject it; replace the files (no restart needed)`,
+        `TLS_CERT: the certificate ${validityProblem}, so clients will reject it; replace the files (no restart needed)`,
       );
     const { cert, ca } = this.peers?.current ?? {};
     if (cert !== undefined && ca !== undefined && !isSignedBy(cert, ca))

@@ -8,31 +8,31 @@ export interface KeyPair {
   readonly ca?: string;
 }
 
-const certificate = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+const certificatePattern = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 const datesOf = (chain: string, date: 'validFrom' | 'validTo'): readonly number[] =>
-  (chain.match(certificate) ?? []).map((text) => Date.parse(new X509Certificate(text)[date]));
+  (chain.match(certificatePattern) ?? []).map((text) => Date.parse(new X509Certificate(text)[date]));
 
 /** Returns the earliest expiry time in a chain, in milliseconds since the epoch. */
 export const expiryOf = (chain: string): number => Math.min(...datesOf(chain, 'validTo'));
 
 /** Returns why the chain is not currently valid, or undefined if it is. */
-export function untimelinessOf(chain: string): string | undefined {
+export function findValidityProblem(chain: string): string | undefined {
   if (expiryOf(chain) <= Date.now()) return 'the certificate has expired';
-  const beginning = Math.max(...datesOf(chain, 'validFrom'));
-  return beginning > Date.now()
-    ? `the certificate is not valid before ${new Date(beginning).toISOString()}`
+  const validFrom = Math.max(...datesOf(chain, 'validFrom'));
+  return validFrom > Date.now()
+    ? `the certificate is not valid before ${new Date(validFrom).toISOString()}`
     : undefined;
 }
 
 /** Returns why the key pair is unusable, or undefined if it is usable. The message never contains key material. */
-export function faultOf({ cert, key, ca }: KeyPair): string | undefined {
+export function findKeyPairProblem({ cert, key, ca }: KeyPair): string | undefined {
   // OpenSSL ignores an empty key, and would then fail every handshake.
   if (key.trim() === '') return 'the key is empty';
   try {
     // OpenSSL checks that the key matches the certificate.
     createSecureContext({ cert, key, ...(ca !== undefined && { ca }) });
-    return [cert, ca ?? cert].every(isWhole) ? undefined : 'a certificate is missing or truncated';
+    return [cert, ca ?? cert].every(isCompleteChain) ? undefined : 'a certificate is missing or truncated';
   } catch (error) {
     const message = (error as Error).message.split('\n')[0];
     return message?.includes('key values mismatch') ? 'the key does not match the certificate' : message;
@@ -40,19 +40,19 @@ export function faultOf({ cert, key, ca }: KeyPair): string | undefined {
 }
 
 /** Whether a certificate in the chain is one of these CAs, or was signed by one. */
-export function isSignedBy(chain: string, authorities: string): boolean {
-  const [signed, signers] = [chain, authorities].map((text) =>
-    (text.match(certificate) ?? []).map((one) => new X509Certificate(one)),
+export function isSignedBy(chain: string, cas: string): boolean {
+  const [signed, signers] = [chain, cas].map((text) =>
+    (text.match(certificatePattern) ?? []).map((item) => new X509Certificate(item)),
   );
-  return signed!.some((one) =>
+  return signed!.some((item) =>
     signers!.some(
       (signer) =>
-        one.fingerprint256 === signer.fingerprint256 || (one.checkIssued(signer) && one.verify(signer.publicKey)),
+        item.fingerprint256 === signer.fingerprint256 || (item.checkIssued(signer) && item.verify(signer.publicKey)),
     ),
   );
 }
 
 /** Whether every certificate in the chain can be parsed. OpenSSL silently stops at the first one that cannot. */
-export const isWhole = (chain: string): boolean =>
+export const isCompleteChain = (chain: string): boolean =>
   Number.isFinite(expiryOf(chain)) &&
-  chain.split('-----BEGIN CERTIFICATE').length - 1 === chain.match(certificate)?.length;
+  chain.split('-----BEGIN CERTIFICATE').length - 1 === chain.match(certificatePattern)?.length;

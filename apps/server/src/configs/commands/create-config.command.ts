@@ -3,18 +3,18 @@ import { defineCommand } from '../../consensus/command';
 import { stampCreation } from '../../consensus/stamp';
 import { projectRole } from '../../roles/roles.permissions';
 import { configCreated } from '../config.events';
-import type { CheckedContent, ConfigSummary } from '../config.rules';
+import type { ValidatedContent, ConfigSummary } from '../config.rules';
 import {
   appendRevision,
   configSubject,
   configSummary,
   firstVersionOf,
-  requireStillChecked,
-  withUrgency,
+  requireStillValid,
+  withEmergencyNote,
 } from '../config.rules';
 import { configs, configTombstones } from '../configs.table';
 
-export interface CreateConfig extends CheckedContent {
+export interface CreateConfig extends ValidatedContent {
   readonly projectId: string;
   readonly key: string;
 }
@@ -24,14 +24,14 @@ export const createConfig = defineCommand<CreateConfig, ConfigSummary>({
   type: 'config.create',
   version: 1,
   requires: projectRole('admin'),
-  isForPrograms: true,
+  allowsApiTokens: true,
   apply(state, payload, context) {
     const { projectId, key, schemaId, content } = payload;
     if (state.of(configs).get(projectId, key)) reject('key-taken');
-    const found = requireStillChecked(state, projectId, payload);
+    const validation = requireStillValid(state, projectId, payload);
     const version = firstVersionOf(state, projectId, key);
     if (version > 1) state.of(configTombstones).delete(projectId, key);
-    const row = { projectId, key, schemaId, ...found, version, content, ...stampCreation(context) };
+    const row = { projectId, key, schemaId, ...validation, version, content, ...stampCreation(context) };
     const config = state.of(configs).put(row);
     appendRevision(state, config, { ...payload, operation: 'create', before: undefined }, context);
     state.emit(configCreated({ config }));
@@ -39,7 +39,7 @@ export const createConfig = defineCommand<CreateConfig, ConfigSummary>({
   },
   audit: (payload, result) => ({
     subject: configSubject(payload),
-    summary: withUrgency(`create config ${payload.key}`, payload),
+    summary: withEmergencyNote(`create config ${payload.key}`, payload),
     versionAfter: result?.version,
   }),
 });

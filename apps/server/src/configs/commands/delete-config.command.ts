@@ -1,14 +1,14 @@
-import type { MayBeUrgent } from '../../approvals/agreed-changes.rules';
+import type { EmergencyFields } from '../../change-requests/core/enforce-protection.rules';
 import type { Precondition } from '../../common/http/precondition';
 import { defineCommand } from '../../consensus/command';
-import type { MayHaveNote } from '../../consensus/command-note';
+import type { OptionalNote } from '../../consensus/command-note';
 import { projectRole } from '../../roles/roles.permissions';
-import type { MayHaveBase } from '../config-base.rules';
+import type { BaseVersionField } from '../config-base.rules';
 import { configDeleted } from '../config.events';
-import { appendRevision, configSubject, requireConfig, requireKnownVersion, withUrgency } from '../config.rules';
+import { appendRevision, configSubject, requireConfig, requireKnownVersion, withEmergencyNote } from '../config.rules';
 import { configs, configTombstones } from '../configs.table';
 
-export interface DeleteConfig extends Precondition, MayHaveNote, MayHaveBase, MayBeUrgent {
+export interface DeleteConfig extends Precondition, OptionalNote, BaseVersionField, EmergencyFields {
   readonly projectId: string;
   readonly key: string;
 }
@@ -20,7 +20,7 @@ export const deleteConfig = defineCommand<DeleteConfig, ConfigDeletion>({
   type: 'config.delete',
   version: 1,
   requires: projectRole('admin'),
-  isForPrograms: true,
+  allowsApiTokens: true,
   apply(state, payload, context) {
     const { projectId, key } = payload;
     const config = requireConfig(state, projectId, key);
@@ -35,7 +35,7 @@ export const deleteConfig = defineCommand<DeleteConfig, ConfigDeletion>({
   },
   audit: (payload, result) => ({
     subject: configSubject(payload),
-    summary: withUrgency(`delete config ${payload.key}`, payload),
+    summary: withEmergencyNote(`delete config ${payload.key}`, payload),
     versionBefore: result && result.version - 1,
     versionAfter: result?.version,
   }),

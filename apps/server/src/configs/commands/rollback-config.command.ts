@@ -3,7 +3,7 @@ import { reject } from '../../common/problems/rejected';
 import { defineCommand } from '../../consensus/command';
 import { projectRole } from '../../roles/roles.permissions';
 import { configRolledBack } from '../config.events';
-import type { CheckedContent, ConfigSummary } from '../config.rules';
+import type { ValidatedContent, ConfigSummary } from '../config.rules';
 import {
   appendRevision,
   configSubject,
@@ -11,11 +11,11 @@ import {
   putNextVersion,
   requireConfig,
   requireKnownVersion,
-  withUrgency,
+  withEmergencyNote,
 } from '../config.rules';
 
 /** The in-memory state has no history, so the command carries the old content. */
-export interface RollbackConfig extends CheckedContent, Precondition {
+export interface RollbackConfig extends ValidatedContent, Precondition {
   readonly projectId: string;
   readonly key: string;
   readonly targetVersion: number;
@@ -25,7 +25,7 @@ export const rollbackConfig = defineCommand<RollbackConfig, ConfigSummary>({
   type: 'config.rollback',
   version: 1,
   requires: projectRole('admin'),
-  isForPrograms: true,
+  allowsApiTokens: true,
   apply(state, payload, context) {
     const { projectId, key, targetVersion, schemaId } = payload;
     const before = requireConfig(state, projectId, key);
@@ -39,7 +39,7 @@ export const rollbackConfig = defineCommand<RollbackConfig, ConfigSummary>({
   },
   audit: (payload, result) => ({
     subject: configSubject(payload),
-    summary: withUrgency(`roll config ${payload.key} back to version ${payload.targetVersion}`, payload),
+    summary: withEmergencyNote(`roll config ${payload.key} back to version ${payload.targetVersion}`, payload),
     versionBefore: result && result.version - 1,
     versionAfter: result?.version,
   }),

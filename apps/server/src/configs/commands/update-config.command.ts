@@ -1,10 +1,10 @@
-import type { AgreedContext } from '../../approvals/agreed-changes.rules';
+import type { AuthorizedContext } from '../../change-requests/core/enforce-protection.rules';
 import type { Precondition } from '../../common/http/precondition';
 import { reject } from '../../common/problems/rejected';
 import { defineCommand } from '../../consensus/command';
 import { projectRole, requireProjectRole } from '../../roles/roles.permissions';
 import { configUpdated } from '../config.events';
-import type { CheckedContent, ConfigSummary } from '../config.rules';
+import type { ValidatedContent, ConfigSummary } from '../config.rules';
 import {
   appendRevision,
   configSubject,
@@ -12,10 +12,10 @@ import {
   putNextVersion,
   requireConfig,
   requireKnownVersion,
-  withUrgency,
+  withEmergencyNote,
 } from '../config.rules';
 
-export interface UpdateConfig extends CheckedContent, Precondition {
+export interface UpdateConfig extends ValidatedContent, Precondition {
   readonly projectId: string;
   readonly key: string;
   /** True if the caller specified the schema. Otherwise `schemaId` is the config's schema at validation time. */
@@ -28,15 +28,15 @@ export const updateConfig = defineCommand<UpdateConfig, ConfigSummary>({
   type: 'config.update',
   version: 1,
   requires: projectRole('editor'),
-  isForPrograms: true,
-  apply(state, payload, context: AgreedContext) {
+  allowsApiTokens: true,
+  apply(state, payload, context: AuthorizedContext) {
     const { projectId, key, schemaId, namesSchema } = payload;
     const before = requireConfig(state, projectId, key);
     requireKnownVersion(before, payload);
     if (schemaId !== before.schemaId) {
       if (!namesSchema) reject('schema-changed');
       // Expiry runs as the system, so skip the role check: the author may have left.
-      if (context.agreedBy !== 'end') requireProjectRole(state, context, projectId, 'admin');
+      if (context.authorization !== 'end') requireProjectRole(state, context, projectId, 'admin');
     }
     const config = putNextVersion(state, before, payload, context);
     appendRevision(state, config, { ...payload, operation: 'update', before }, context);
@@ -45,7 +45,7 @@ export const updateConfig = defineCommand<UpdateConfig, ConfigSummary>({
   },
   audit: (payload, result) => ({
     subject: configSubject(payload),
-    summary: withUrgency(`update config ${payload.key}`, payload),
+    summary: withEmergencyNote(`update config ${payload.key}`, payload),
     versionBefore: result && result.version - 1,
     versionAfter: result?.version,
   }),

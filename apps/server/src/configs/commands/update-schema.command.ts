@@ -1,7 +1,7 @@
 import type { Precondition } from '../../common/http/precondition';
 import { checkPrecondition } from '../../common/http/precondition';
 import { defineCommand } from '../../consensus/command';
-import type { MayHaveNote } from '../../consensus/command-note';
+import type { OptionalNote } from '../../consensus/command-note';
 import { stampChange } from '../../consensus/stamp';
 import { schemaUpdated } from '../../schemas/schema.events';
 import type { SchemaSummary, SchemaVersionRef } from '../../schemas/schema.rules';
@@ -9,7 +9,7 @@ import {
   appendVersion,
   requireFreeName,
   requireFreeUri,
-  requireNotReferredTo,
+  requireUnreferenced,
   requireSchema,
   requireUnchanged,
   summaryOf,
@@ -18,9 +18,9 @@ import {
 import { requireNewOwner } from '../../schemas/schema-owner.rules';
 import { schemaAdmin } from '../../schemas/schemas.permissions';
 import { schemas } from '../../schemas/schemas.table';
-import { requireNothingNewSince } from '../schema-change.rules';
+import { requireNoChangesSince } from '../schema-change.rules';
 
-export interface UpdateSchema extends Precondition, MayHaveNote {
+export interface UpdateSchema extends Precondition, OptionalNote {
   readonly schemaId: string;
   /** Unchanged if omitted. */
   readonly name?: string;
@@ -41,7 +41,7 @@ export const updateSchema = defineCommand<UpdateSchema, SchemaSummary>({
   type: 'schema.update',
   version: 1,
   requires: schemaAdmin,
-  isForPrograms: true,
+  allowsApiTokens: true,
   apply(state, payload, context) {
     const { schemaId, content, draft, schemaUri, references, closure, checkedIndex } = payload;
     const before = requireSchema(state, schemaId);
@@ -50,9 +50,9 @@ export const updateSchema = defineCommand<UpdateSchema, SchemaSummary>({
     if (payload.projectId !== undefined) requireNewOwner(state, context, payload.projectId);
     requireFreeName(state, name, schemaId);
     requireFreeUri(state, schemaUri, schemaId);
-    if (schemaUri !== before.schemaUri) requireNotReferredTo(state, schemaId);
+    if (schemaUri !== before.schemaUri) requireUnreferenced(state, schemaId);
     requireUnchanged(state, closure);
-    requireNothingNewSince(state, schemaId, checkedIndex);
+    requireNoChangesSince(state, schemaId, checkedIndex);
     const version = before.version + 1;
     const row = { ...before, name, description, schemaUri, draft, version, content, projectId };
     const schema = state.of(schemas).put({ ...row, ...stampChange(context) });

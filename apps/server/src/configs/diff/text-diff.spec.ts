@@ -45,7 +45,7 @@ describe('TextDiff', () => {
       Array.from({ length: 100_000 }, (_, n) => n),
       Array.from({ length: 100_000 }, (_, n) => (n * 7919) % 100_000),
     ],
-  ])('limits the diff size and does not block the event loop for %s', async (_what, from, to) => {
+  ])('limits the diff size and does not block the event loop for %s', async (_name, from, to) => {
     let isPending = true;
     const comparing = between(from, to).finally(() => (isPending = false));
     let turns = 0;

@@ -1,20 +1,20 @@
 import { JsonText } from '@config-guardian/values';
 import { workerEntry } from '../../common/threads/worker-entry';
-import { refusalOfPool } from '../../common/threads/pool-refusal';
-import { JobCutOff, JobStarved, WorkerPool } from '../../common/threads/worker-pool';
+import { toPoolRejection } from '../../common/threads/pool-rejection';
+import { JobLimitError, JobStarvedError, WorkerPool } from '../../common/threads/worker-pool';
 import type { DiffRequest } from './diff-text';
 import { diffTexts, replacementText } from './diff-text';
 
 /** Inputs up to this combined length are diffed on the main thread, which takes a few milliseconds at most. */
-const shortTexts = 16 * 1024;
-const limitMs = 5000;
-const threads = { size: 1, wallLimitMs: 8000, maxWaiting: 32, maxHeapMb: 512 };
+const maxInlineLength = 16 * 1024;
+const timeoutMs = 5000;
+const poolOptions = { size: 1, wallLimitMs: 8000, maxWaiting: 32, maxHeapMb: 512 };
 
 /** Diffs canonical JSON texts. Large ones are diffed in a worker thread, so that they do not block other requests. */
 export class TextDiff {
   readonly #pool = new WorkerPool<DiffRequest, Uint8Array>({
     entry: workerEntry(__dirname, 'diff.worker'),
-    ...threads,
+    ...poolOptions,
   });
 
   /**
@@ -23,12 +23,12 @@ export class TextDiff {
    */
   async between(request: DiffRequest): Promise<string | Uint8Array> {
     if (request.before === request.after) return '"patch":[],"changes":[]';
-    if (request.before.length + request.after.length <= shortTexts) return diffTexts(request);
+    if (request.before.length + request.after.length <= maxInlineLength) return diffTexts(request);
     try {
-      return await this.#pool.run(request, [limitMs]);
+      return await this.#pool.run(request, [timeoutMs]);
     } catch (error) {
-      if (error instanceof JobCutOff || error instanceof JobStarved) return replacementText(request);
-      throw refusalOfPool(error);
+      if (error instanceof JobLimitError || error instanceof JobStarvedError) return replacementText(request);
+      throw toPoolRejection(error);
     }
   }
 
@@ -39,8 +39,8 @@ export class TextDiff {
       return new JsonText(text === null ? '[]' : `[{"pointer":"","kind":"${kind}","${side}":${text}}]`);
     }
     if (before === after) return new JsonText('[]');
-    const found = await this.between({ before, after, maxBytes, withoutPatch: true });
-    const text = typeof found === 'string' ? found : Buffer.from(found).toString();
+    const diff = await this.between({ before, after, maxBytes, withoutPatch: true });
+    const text = typeof diff === 'string' ? diff : Buffer.from(diff).toString();
     return new JsonText(text.slice('"changes":'.length));
   }
 

@@ -1,6 +1,6 @@
 import type { ProblemCode } from '../../common/problems/problems';
 import { reject } from '../../common/problems/rejected';
-import type { ApplyContext, Succeeding } from '../command';
+import type { ApplyContext, VersionChain } from '../command';
 import type { StateView } from '../state/state';
 import type { TableDefinition, VersionedRow } from '../state/table-definition';
 import type { WritableState } from '../state/transaction';
@@ -8,19 +8,19 @@ import { formerClusters } from '../succession/former-clusters.table';
 import type { DeletionEntity } from './deletion.entity';
 import { deletions } from './deletions.table';
 
-const day = 24 * 3_600_000;
+const restoreWindowMs = 24 * 3_600_000;
 
-export const restorableFrom = (atMs: number): string => new Date(atMs + day).toISOString();
+export const restoreDeadlineFrom = (atMs: number): string => new Date(atMs + restoreWindowMs).toISOString();
 
 /**
  * Returns how long something that this command deletes now would stay restorable. Null if the cluster version only
  * supports permanent deletion.
  */
-export const restorableAfter = (
+export const projectedRestoreDeadline = (
   { clusterVersion }: StateView,
-  { since = 1 }: Succeeding,
+  { since = 1 }: VersionChain,
   nowMs: number,
-): string | null => (clusterVersion >= since ? restorableFrom(nowMs) : null);
+): string | null => (clusterVersion >= since ? restoreDeadlineFrom(nowMs) : null);
 
 /** The placeholder stored in the unique columns of a deleted row. No user can choose this name. */
 export const nameWhileDeleted = (id: string): string => ` ${id}`;
@@ -57,18 +57,20 @@ export function* deletedRows<Row extends VersionedRow>(
  * Returns the time until which a deleted item can be restored. After a backup is restored, everything deleted in it
  * gets another day, because recovering such an item may be the reason for the restore.
  */
-export function restorableUntil(state: StateView, { restorableUntil: promised }: DeletionEntity): string {
-  let latest = promised;
+export function restorableUntil(state: StateView, { restorableUntil: original }: DeletionEntity): string {
+  let latest = original;
   for (const { createdAt } of state.of(formerClusters).all()) {
-    const until = restorableFrom(Date.parse(createdAt));
+    const until = restoreDeadlineFrom(Date.parse(createdAt));
     if (until > latest) latest = until;
   }
   return latest;
 }
 
 /** Returns the deletion details shown in lists of deleted items. */
-export const aboutDeletion = (state: StateView, deletion: DeletionEntity, deletedByName: string | null) => ({
-  ...{ deletedAt: deletion.deletedAt, deletedBy: deletion.deletedBy, deletedByName },
+export const toDeletionView = (state: StateView, deletion: DeletionEntity, deletedByName: string | null) => ({
+  deletedAt: deletion.deletedAt,
+  deletedBy: deletion.deletedBy,
+  deletedByName,
   restorableUntil: restorableUntil(state, deletion),
 });
 
@@ -84,7 +86,7 @@ export function requireRestorable<Row extends VersionedRow>(
   return found;
 }
 
-interface Hidden {
+interface SoftDeleteTarget {
   readonly id: string;
   readonly name: string;
   /** The parent whose deletion cascaded to this row. Restoring the parent restores this row too. */
@@ -95,18 +97,18 @@ interface Hidden {
  * Soft-deletes a row for one day, together with everything that would cascade from it. The caller must free its unique
  * names.
  */
-export function hide(
+export function softDelete(
   state: WritableState,
   { name: kind }: Pick<TableDefinition, 'name'>,
-  { id, name, withId = null }: Hidden,
+  { id, name, withId = null }: SoftDeleteTarget,
   { index: modIndex, at: deletedAt, atMs, actorId: deletedBy }: ApplyContext,
 ): void {
-  const until = restorableFrom(atMs);
+  const until = restoreDeadlineFrom(atMs);
   state.of(deletions).put({ id, kind, name, withId, deletedAt, deletedBy, restorableUntil: until, modIndex });
 }
 
 /** Rejects with `missing` if the item is not deleted or can still be restored. */
-export function requireOver(
+export function requireRestoreWindowPassed(
   state: StateView,
   { name: kind }: Pick<TableDefinition, 'name'>,
   id: string,
@@ -121,7 +123,7 @@ export function requireOver(
  * Permanently deletes the row and everything that cascades from it. Returns the row, or undefined if an earlier cascade
  * already removed it.
  */
-export function removeForGood<Row extends VersionedRow>(
+export function purgeRow<Row extends VersionedRow>(
   state: WritableState,
   table: TableDefinition<Row, string>,
   id: string,

@@ -4,21 +4,23 @@ import { join } from 'node:path';
 import { freePort } from '../../../../../test/support/free-port';
 import { temporaryDirectory } from '../../../../../test/support/postgres-directory';
 import { Readiness } from '../../common/readiness';
-import { parseEnvironment } from '../../common/settings/env';
+import { parseSettings } from '../../common/settings/settings';
 import { Certificates } from '../../common/tls/certificates';
 import { LogBootstrap } from './log-bootstrap';
 import { PeerNetwork } from './peer-network';
 
-const nothing = (): void => undefined;
-const logger = { info: nothing, warn: nothing, error: nothing, debug: nothing } as unknown as PinoLogger;
+const noop = (): void => undefined;
+const logger = { info: noop, warn: noop, error: noop, debug: noop } as unknown as PinoLogger;
 
-const handlers = { onUnreachable: nothing } as unknown as TransportHandlers;
+const handlers = { onUnreachable: noop } as unknown as TransportHandlers;
 
 /** A node with a cluster secret, but without CLUSTER_PEERS or CLUSTER_JOIN. */
 async function aNode(nodeId: string) {
   const address = `127.0.0.1:${await freePort()}`;
-  const environment = parseEnvironment({
-    ...{ NODE_ID: nodeId, RAFT_LISTEN: address, CLUSTER_SECRET: 'a secret of more than sixteen characters' },
+  const environment = parseSettings({
+    NODE_ID: nodeId,
+    RAFT_LISTEN: address,
+    CLUSTER_SECRET: 'a secret of more than sixteen characters',
   });
   const network = new PeerNetwork(environment, logger, new Certificates(environment, logger));
   await network.start();
@@ -30,9 +32,9 @@ describe('LogBootstrap without data, peers or a cluster to join', () => {
   afterAll(() => directory.remove());
   let one: Awaited<ReturnType<typeof aNode>>;
   let readiness: Readiness;
-  const begin = new AbortController();
+  const startup = new AbortController();
   const find = () =>
-    new LogBootstrap(one.environment, one.network, readiness, logger).find(join(directory.path, 'log'), begin.signal);
+    new LogBootstrap(one.environment, one.network, readiness, logger).find(join(directory.path, 'log'), startup.signal);
 
   beforeEach(async () => {
     one = await aNode('node-1');
@@ -54,9 +56,9 @@ describe('LogBootstrap without data, peers or a cluster to join', () => {
         const identity = { nodeId, clusterId: `cluster of ${nodeId}`, incarnation: 'x' } as LogIdentity;
         network.serve({ identity, handlers });
       }
-      const called = new Promise((resolve) => one.network.onForeigner(resolve));
+      const foreignPeer = new Promise((resolve) => one.network.onForeignPeer(resolve));
       two.network.transport?.setPeers(new Map([['node-1', one.address]]));
-      await expect(called).resolves.toMatchObject({ nodeId: 'node-2', clusterId: 'cluster of node-2' });
+      await expect(foreignPeer).resolves.toMatchObject({ nodeId: 'node-2', clusterId: 'cluster of node-2' });
     } finally {
       await two.network.stop();
     }
@@ -67,19 +69,19 @@ describe('LogBootstrap without data, peers or a cluster to join', () => {
     try {
       const identity = { nodeId: 'node-2', clusterId: 'the-real-one', incarnation: 'x' } as LogIdentity;
       two.network.serve({ identity, handlers });
-      const told = new Promise<void>((resolve) =>
+      const reported = new Promise<void>((resolve) =>
         readiness.onChange(
           () => readiness.reason?.includes('node-2 of cluster the-real-one is trying to reach') && resolve(),
         ),
       );
       const bootstrap = new LogBootstrap(one.environment, one.network, readiness, logger);
       // A new node's database takes seconds to start, so peers connect before the node looks for its log.
-      const met = new Promise<unknown>((resolve) => one.network.onPeer(resolve));
+      const connected = new Promise<unknown>((resolve) => one.network.onPeer(resolve));
       two.network.transport?.setPeers(new Map([['node-1', one.address]]));
-      await met;
-      const found = bootstrap.find(join(directory.path, 'log'), begin.signal);
-      await told;
-      begin.abort();
+      await connected;
+      const found = bootstrap.find(join(directory.path, 'log'), startup.signal);
+      await reported;
+      startup.abort();
       await expect(found).rejects.toThrow();
     } finally {
       await two.network.stop();

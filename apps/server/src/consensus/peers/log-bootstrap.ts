@@ -1,21 +1,21 @@
-import type { FirstLog, LogStatus, PeerIdentity } from '@config-guardian/raft-node';
+import type { InitialLog, LogStatus, PeerIdentity } from '@config-guardian/raft-node';
 import {
   decodeJson,
   encodeJson,
   Formation,
   formationMethods,
   invitedMethod,
-  Joining,
+  ClusterJoiner,
   logExists,
-  loneMember,
+  singleNodeLog,
   PeerError,
   waitingMethod,
 } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { setTimeout as delay } from 'node:timers/promises';
-import { ENVIRONMENT } from '../../common/settings/env';
-import type { Environment } from '../../common/settings/env';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
 import { Readiness } from '../../common/readiness';
 import { PeerNetwork } from './peer-network';
 
@@ -23,12 +23,12 @@ import { PeerNetwork } from './peer-network';
 const listenMs = 3_000;
 
 /** The advice for an operator when members of another cluster connect to a node that has no data. */
-export const lostDisk = ({ nodeId, clusterId }: PeerIdentity): string =>
+export const lostDiskMessage = ({ nodeId, clusterId }: PeerIdentity): string =>
   `${nodeId} of cluster ${clusterId} is trying to reach this node, which has no data. Mount its disk at DATA_DIR ` +
   'and restart it; if the disk is lost, rejoin with CLUSTER_JOIN and a new NODE_ID';
 
-interface Way {
-  answer(method: string, body: Uint8Array): Uint8Array;
+interface BootstrapProtocol {
+  handleRequest(method: string, body: Uint8Array): Uint8Array;
   finish(): void;
 }
 
@@ -39,35 +39,35 @@ interface Way {
 @Injectable()
 export class LogBootstrap {
   /** Resolves with the first peer that connects and already belongs to a cluster. */
-  readonly #called: Promise<PeerIdentity>;
+  readonly #firstClusterPeer: Promise<PeerIdentity>;
 
   constructor(
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
     private readonly network: PeerNetwork,
     private readonly readiness: Readiness,
     private readonly logger: PinoLogger,
   ) {
     // Listen from the start, because members connect while the database is starting and do not connect again.
-    this.#called = new Promise((resolve) =>
+    this.#firstClusterPeer = new Promise((resolve) =>
       network.onPeer((peer) => (peer.clusterId === null ? undefined : resolve(peer))),
     );
   }
 
   /** Returns undefined if the log already exists. Rejects with FormationError if this node must not join. */
-  async find(logDirectory: string, signal: AbortSignal): Promise<FirstLog | undefined> {
-    const { nodeId, clusterPeers } = this.environment;
+  async find(logDirectory: string, signal: AbortSignal): Promise<InitialLog | undefined> {
+    const { nodeId, clusterPeers } = this.settings;
     if (logExists(logDirectory)) return undefined;
     const transport = this.network.transport;
-    if (!transport) return loneMember(nodeId);
+    if (!transport) return singleNodeLog(nodeId);
     const [formation, joining] = [this.#formation(), this.#joining()];
     if (formation && clusterPeers) {
-      this.#answerWith(formation, Object.values(formationMethods));
-      this.#waitFor('waiting for the peers in CLUSTER_PEERS');
+      this.#registerHandlers(formation, Object.values(formationMethods));
+      this.#reportWaiting('waiting for the peers in CLUSTER_PEERS');
       return formation.run(transport, signal);
     }
-    if (!joining) return this.#alone(signal);
-    this.#answerWith(joining, [waitingMethod, invitedMethod]);
-    this.#waitFor('waiting to be added to the cluster');
+    if (!joining) return this.#startAlone(signal);
+    this.#registerHandlers(joining, [waitingMethod, invitedMethod]);
+    this.#reportWaiting('waiting to be added to the cluster');
     return joining.run(transport, signal);
   }
 
@@ -81,42 +81,43 @@ export class LogBootstrap {
     this.network.on(formationMethods.status, () => describeFormed(status()));
     for (const method of [formationMethods.prepare, waitingMethod, invitedMethod])
       this.network.on(method, () => {
-        throw new PeerError('formed', `${this.environment.nodeId} already belongs to cluster ${status().clusterId}`);
+        throw new PeerError('formed', `${this.settings.nodeId} already belongs to cluster ${status().clusterId}`);
       });
     this.network.on(formationMethods.commit, (body) => ({
       committed: (body as { readonly clusterId?: unknown }).clusterId === status().clusterId,
     }));
   }
 
-  #answerWith(way: Way, methods: readonly string[]): void {
-    for (const method of methods) this.network.on(method, (body) => decodeJson(way.answer(method, encodeJson(body))));
+  #registerHandlers(protocol: BootstrapProtocol, methods: readonly string[]): void {
+    for (const method of methods)
+      this.network.on(method, (body) => decodeJson(protocol.handleRequest(method, encodeJson(body))));
   }
 
-  readonly #waitFor = (what: string): void => {
-    this.readiness.wait(`The node is starting: ${what}.`);
-    this.logger.info(what);
+  readonly #reportWaiting = (activity: string): void => {
+    this.readiness.wait(`The node is starting: ${activity}.`);
+    this.logger.info(activity);
   };
 
   /** A member that lost its disk must not start a new cluster, because it would reject all clients of the real one. */
-  async #alone(signal: AbortSignal): Promise<FirstLog> {
-    this.#waitFor('listening for members of a cluster that this node may belong to');
-    const caller = await Promise.race([this.#called, delay(listenMs, undefined, { signal })]);
-    if (caller === undefined) return loneMember(this.environment.nodeId);
-    this.#waitFor(lostDisk(caller));
+  async #startAlone(signal: AbortSignal): Promise<InitialLog> {
+    this.#reportWaiting('listening for members of a cluster that this node may belong to');
+    const clusterPeer = await Promise.race([this.#firstClusterPeer, delay(listenMs, undefined, { signal })]);
+    if (clusterPeer === undefined) return singleNodeLog(this.settings.nodeId);
+    this.#reportWaiting(lostDiskMessage(clusterPeer));
     // Wait until shutdown: only a restart with different settings or the right disk can fix this.
     return new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason as Error)));
   }
 
   #formation(): Formation | undefined {
-    const { nodeId, clusterPeers: peers, dataDir: directory } = this.environment;
-    return peers ? new Formation({ nodeId, peers, directory, log: this.#waitFor }) : undefined;
+    const { nodeId, clusterPeers: peers, dataDir: directory } = this.settings;
+    return peers ? new Formation({ nodeId, peers, directory, log: this.#reportWaiting }) : undefined;
   }
 
-  #joining(): Joining | undefined {
-    const { clusterJoin: join, clusterRole: role, dataDir: directory } = this.environment;
+  #joining(): ClusterJoiner | undefined {
+    const { clusterJoin: join, clusterRole: role, dataDir: directory } = this.settings;
     const { nodeId, raftAddress, apiAddress } = this.network.identity;
     if (join === null) return undefined;
-    return new Joining({ nodeId, raftAddress, apiAddress, role, join, directory, log: this.#waitFor });
+    return new ClusterJoiner({ nodeId, raftAddress, apiAddress, role, join, directory, log: this.#reportWaiting });
   }
 }
 

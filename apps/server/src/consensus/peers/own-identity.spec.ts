@@ -1,4 +1,4 @@
-import { parseEnvironment } from '../../common/settings/env';
+import { parseSettings } from '../../common/settings/settings';
 import { ownApiAddress } from './own-identity';
 
 describe('ownApiAddress', () => {
@@ -8,6 +8,6 @@ describe('ownApiAddress', () => {
     [{ HOST: '0.0.0.0', RAFT_ADVERTISE: 'node-1.local:7400' }, 'http://node-1.local:8080'],
     [{ API_ADVERTISE: 'https://config.example.com/' }, 'https://config.example.com'],
   ])('%j: %s', (variables, url) => {
-    expect(ownApiAddress(parseEnvironment(variables as Record<string, string>))).toBe(url);
+    expect(ownApiAddress(parseSettings(variables as Record<string, string>))).toBe(url);
   });
 });

@@ -1,15 +1,15 @@
 import type { PeerIdentity } from '@config-guardian/raft-node';
 import { ownRaftAddress } from '../../common/settings/cluster-settings';
-import type { Environment } from '../../common/settings/env';
+import type { Settings } from '../../common/settings/settings';
 import { newestClusterVersion, release } from '../../common/release';
 
-type Addressed = Pick<
-  Environment,
+type AddressSettings = Pick<
+  Settings,
   'nodeId' | 'raftAdvertise' | 'raftListen' | 'clusterPeers' | 'apiAdvertise' | 'host' | 'port' | 'tlsCert'
 >;
 
 /** Returns the identity of a node that does not belong to a cluster yet. */
-export function identityOf(environment: Addressed): PeerIdentity {
+export function identityOf(environment: AddressSettings): PeerIdentity {
   return {
     nodeId: environment.nodeId,
     incarnation: '',
@@ -22,7 +22,7 @@ export function identityOf(environment: Addressed): PeerIdentity {
 }
 
 /** If the node listens on all interfaces, clients can use the same host name as its peers. */
-export function ownApiAddress(environment: Addressed): string {
+export function ownApiAddress(environment: AddressSettings): string {
   const { apiAdvertise, host, port, tlsCert } = environment;
   const scheme = tlsCert === null ? 'http' : 'https';
   if (apiAdvertise !== null) return apiAdvertise;

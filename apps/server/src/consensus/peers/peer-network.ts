@@ -2,11 +2,11 @@ import type { LogIdentity, PeerIdentity, TransportHandlers, TransportStats } fro
 import { decodeJson, encodeJson, PeerError, TcpTransport } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import { ENVIRONMENT } from '../../common/settings/env';
-import type { Environment } from '../../common/settings/env';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
 import { Certificates } from '../../common/tls/certificates';
 import type { KeyPair } from '../../common/tls/key-pair';
-import { WrongSetting } from '../../common/settings/setting';
+import { InvalidSettingError } from '../../common/settings/setting';
 import { identityOf } from './own-identity';
 
 /** Handles a JSON request from a peer. If it throws a PeerError, the peer receives that error with its code. */
@@ -28,24 +28,24 @@ export class PeerNetwork {
   readonly transport: TcpTransport | undefined;
   readonly #methods = new Map<string, PeerMethod>();
   readonly #listeners: ((peer: PeerIdentity) => void)[] = [];
-  #refused: (peer: PeerIdentity) => void = () => undefined;
+  #foreignPeerListener: (peer: PeerIdentity) => void = () => undefined;
   #identity: PeerIdentity;
   #log: TransportHandlers | undefined;
   #databasePeers: DatabasePeers | undefined;
 
   constructor(
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
     private readonly logger: PinoLogger,
     private readonly certificates: Certificates,
   ) {
-    this.#identity = identityOf(environment);
-    this.transport = this.#transport();
+    this.#identity = identityOf(settings);
+    this.transport = this.#createTransport();
     certificates.peers?.onChange((pair) => this.transport?.setTls(tlsOf(pair)));
   }
 
   /** True if other nodes may exist. */
   get hasPeers(): boolean {
-    return this.transport !== undefined || this.environment.consensus === 'database';
+    return this.transport !== undefined || this.settings.consensus === 'database';
   }
 
   /** The identity that this node presents to its peers. */
@@ -60,10 +60,10 @@ export class PeerNetwork {
         onRequest: (method, body, from) => this.answer(method, body, from),
         onUnreachable: (nodeId) => this.#log?.onUnreachable(nodeId),
         onPeer: (peer) => this.announcePeer(peer),
-        onForeigner: (peer) => this.#refused(peer),
+        onForeignPeer: (peer) => this.#foreignPeerListener(peer),
       });
     } catch (error) {
-      throw unusable(error, this.environment.raftListen);
+      throw toListenError(error, this.settings.raftListen);
     }
     if (this.transport) this.logger.info(`listening for peers at ${this.transport.address}`);
   }
@@ -93,28 +93,28 @@ export class PeerNetwork {
   }
 
   /** Calls the listener for each rejected connection from a member of another cluster. */
-  onForeigner(listener: (peer: PeerIdentity) => void): void {
-    this.#refused = listener;
+  onForeignPeer(listener: (peer: PeerIdentity) => void): void {
+    this.#foreignPeerListener = listener;
   }
 
-  async ask<Answer>(nodeId: string, method: string, body: unknown, timeoutMs: number): Promise<Answer> {
-    const question = encodeJson(body);
+  async request<Response>(nodeId: string, method: string, body: unknown, timeoutMs: number): Promise<Response> {
+    const encoded = encodeJson(body);
     const response =
-      this.#databasePeers?.request(nodeId, method, question, timeoutMs) ??
-      this.transport?.request(nodeId, method, question, { timeoutMs });
-    return decodeJson((await response) ?? alone()) as Answer;
+      this.#databasePeers?.request(nodeId, method, encoded, timeoutMs) ??
+      this.transport?.request(nodeId, method, encoded, { timeoutMs });
+    return decodeJson((await response) ?? throwNoPeers()) as Response;
   }
 
   /** Like `request`, but addressed to whichever node is listening at the address. */
-  async askAt<Answer>(
+  async requestAt<Response>(
     address: string,
     method: string,
     body: unknown,
     timeoutMs: number,
-  ): Promise<{ readonly from: PeerIdentity; readonly answer: Answer }> {
-    const asked = this.transport?.requestAt(address, method, encodeJson(body), { timeoutMs });
-    const answered = (await asked) ?? alone();
-    return { from: answered.from, answer: decodeJson(answered.body) as Answer };
+  ): Promise<{ readonly from: PeerIdentity; readonly answer: Response }> {
+    const pending = this.transport?.requestAt(address, method, encodeJson(body), { timeoutMs });
+    const response = (await pending) ?? throwNoPeers();
+    return { from: response.from, answer: decodeJson(response.body) as Response };
   }
 
   stats(): TransportStats | undefined {
@@ -137,8 +137,8 @@ export class PeerNetwork {
     return this.#log.onRequest(method, body, from);
   }
 
-  #transport(): TcpTransport | undefined {
-    const { clusterSecrets, raftListen } = this.environment;
+  #createTransport(): TcpTransport | undefined {
+    const { clusterSecrets, raftListen } = this.settings;
     const { peers } = this.certificates;
     if (clusterSecrets === null) return undefined;
     return new TcpTransport({
@@ -153,17 +153,17 @@ export class PeerNetwork {
 
 const tlsOf = ({ cert, key, ca = '' }: KeyPair) => ({ cert, key, ca });
 
-function alone(): never {
+function throwNoPeers(): never {
   throw new PeerError('unreachable', 'this node has no CLUSTER_SECRET, so it has no peers');
 }
 
-function unusable(error: unknown, listen: string): unknown {
+function toListenError(error: unknown, listen: string): unknown {
   const { code = '' } = error as NodeJS.ErrnoException;
-  const takes = {
+  const expected = {
     EADDRINUSE: 'a host:port that is not in use',
     EACCES: 'a port that this user has permission to listen on',
   }[code];
-  const isElsewhere = ['EADDRNOTAVAIL', 'EAI_AGAIN', 'ENOTFOUND'].includes(code);
-  if (takes === undefined && !isElsewhere) return error;
-  return new WrongSetting('RAFT_LISTEN', JSON.stringify(listen), takes ?? 'an address of this machine');
+  const isNotLocal = ['EADDRNOTAVAIL', 'EAI_AGAIN', 'ENOTFOUND'].includes(code);
+  if (expected === undefined && !isNotLocal) return error;
+  return new InvalidSettingError('RAFT_LISTEN', JSON.stringify(listen), expected ?? 'an address of this machine');
 }

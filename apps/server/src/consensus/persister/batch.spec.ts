@@ -5,7 +5,7 @@ import type { PendingGroup } from './queue';
 
 /** Returns the number of event loop turns that had passed when each statement was sent. */
 async function turnsAt(bytes: number): Promise<ReadonlyMap<string, number>> {
-  let [turns, isOver] = [0, false];
+  let [turns, isDone] = [0, false];
   const sent = new Map<string, number>();
   const session = {
     queryAll: async (statements: readonly Statement[]) => {
@@ -15,17 +15,19 @@ async function turnsAt(bytes: number): Promise<ReadonlyMap<string, number>> {
     query: async () => ({ command: 'COMMIT' }),
   } as unknown as DatabaseSession;
   const rowOf = (name: string) => ({
-    ...{ key: name, deleted: false, row: {} },
+    key: name,
+    deleted: false,
+    row: {},
     table: { kind: 'history', layout: { columns: [] }, write: () => ({ text: name, values: [] }) },
   });
   const position = { index: 1, lastAtMs: 0, auditHead: {} };
   const group = { position, membership: '', entries: 1, rows: ['one', 'other'].map(rowOf), bytes };
-  const others = (async () => {
-    for (; !isOver; turns++) await setImmediate();
+  const turnCounter = (async () => {
+    for (; !isDone; turns++) await setImmediate();
   })();
   await writeBatch(session, [group as unknown as PendingGroup], 0, { durable: false, windowLength: 10 });
-  isOver = true;
-  await others;
+  isDone = true;
+  await turnCounter;
   return sent;
 }
 

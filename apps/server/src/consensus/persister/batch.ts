@@ -1,10 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
 import type { QueryResult } from 'pg';
 import type { DatabaseSession, Statement } from '../../database/database-session';
-import { metaValues, moveMeta, touchMeta } from './meta';
-import { memoryOf } from './pending';
+import { metaValues, advanceMeta, touchMeta } from './meta';
+import { estimateBytes } from './pending';
 import type { PendingGroup, PendingRow } from './queue';
-import type { PersisterTable, SetStatement } from './table';
+import type { PersisterTable, BulkStatement } from './table';
 
 /** The database is not at the index where this node left it, so another process has written to it. Never retried. */
 export class ForeignWriteError extends Error {
@@ -19,35 +19,35 @@ export class ForeignWriteError extends Error {
 }
 
 /** A larger transaction is slow to serialize, so it is sent in parts, yielding to the event loop between them. */
-const longBytes = 4 * 1024 ** 2;
+const largeBatchBytes = 4 * 1024 ** 2;
 const partBytes = 1024 ** 2;
 
 /** Yields deletions first, then writes. Multiple changes to a current row collapse into the last one. */
-function* rowsOf(groups: readonly PendingGroup[], isLong: boolean): Generator<SetStatement> {
+function* rowStatements(groups: readonly PendingGroup[], isLarge: boolean): Generator<BulkStatement> {
   const last = new Map<PersisterTable, Map<string, PendingRow>>();
   const history = new Map<PersisterTable, object[]>();
   for (const pending of groups.flatMap((group) => group.rows)) {
     const { table, key } = pending;
-    if (table.kind === 'history') entryOf(history, table, () => []).push(pending.row);
-    else entryOf(last, table, () => new Map<string, PendingRow>()).set(key, pending);
+    if (table.kind === 'history') getOrCreate(history, table, () => []).push(pending.row);
+    else getOrCreate(last, table, () => new Map<string, PendingRow>()).set(key, pending);
   }
   const written: (readonly [PersisterTable, readonly object[]])[] = [];
   for (const [table, rows] of last) {
-    const [gone, kept] = [true, false].map((deleted) =>
+    const [removed, upserted] = [true, false].map((deleted) =>
       [...rows.values()].filter((pending) => pending.deleted === deleted).map(({ row }) => row),
     ) as [object[], object[]];
-    if (gone.length > 0) yield table.delete(gone);
-    if (kept.length > 0) written.push([table, kept]);
+    if (removed.length > 0) yield table.delete(removed);
+    if (upserted.length > 0) written.push([table, upserted]);
   }
   for (const [table, rows] of [...written, ...history])
-    for (const part of isLong ? partsOf(table, rows) : [rows]) yield table.write(part);
+    for (const part of isLarge ? splitRows(table, rows) : [rows]) yield table.write(part);
 }
 
-function* partsOf(table: PersisterTable, rows: readonly object[]): Generator<readonly object[]> {
+function* splitRows(table: PersisterTable, rows: readonly object[]): Generator<readonly object[]> {
   let [part, bytes] = [[] as object[], 0];
   for (const row of rows) {
     part.push(row);
-    bytes += memoryOf({ table, row });
+    bytes += estimateBytes({ table, row });
     if (bytes < partBytes) continue;
     yield part;
     [part, bytes] = [[], 0];
@@ -59,9 +59,9 @@ function* partsOf(table: PersisterTable, rows: readonly object[]): Generator<rea
 async function send(
   session: DatabaseSession,
   statements: Iterable<Statement>,
-  isLong: boolean,
+  isLarge: boolean,
 ): Promise<readonly PromiseSettledResult<QueryResult>[]> {
-  if (!isLong) return session.queryAll([...statements]);
+  if (!isLarge) return session.queryAll([...statements]);
   const outcomes: ReturnType<DatabaseSession['queryAll']>[] = [];
   for (const statement of statements) {
     outcomes.push(session.queryAll([statement]));
@@ -73,23 +73,23 @@ async function send(
 interface BatchOptions {
   readonly durable: boolean;
   readonly windowLength: number;
-  readonly extraStatements?: readonly SetStatement[];
+  readonly extraStatements?: readonly BulkStatement[];
   /** Disables the statement timeout. */
   readonly disableTimeout?: boolean;
 }
 
-function* transactionOf(
+function* transactionStatements(
   groups: readonly PendingGroup[],
   { position, membership }: PendingGroup,
   from: number,
   options: BatchOptions,
-  isLong: boolean,
+  isLarge: boolean,
 ): Generator<Statement> {
-  const patience = options.disableTimeout ? '; SET LOCAL statement_timeout = 0' : '';
-  yield { text: `BEGIN; SET LOCAL synchronous_commit = ${options.durable ? 'on' : 'off'}${patience}` };
+  const timeoutSetting = options.disableTimeout ? '; SET LOCAL statement_timeout = 0' : '';
+  yield { text: `BEGIN; SET LOCAL synchronous_commit = ${options.durable ? 'on' : 'off'}${timeoutSetting}` };
   // Must come first: its row lock waits for any transaction that a lost connection left open.
-  yield { text: moveMeta, values: metaValues(from, position, membership) };
-  yield* rowsOf(groups, isLong);
+  yield { text: advanceMeta, values: metaValues(from, position, membership) };
+  yield* rowStatements(groups, isLarge);
   yield { text: 'DELETE FROM command_outcomes WHERE index <= $1', values: [position.index - options.windowLength] };
   yield* options.extraStatements ?? [];
 }
@@ -106,17 +106,17 @@ export async function writeBatch(
 ): Promise<void> {
   const newest = groups[groups.length - 1];
   if (!newest) return;
-  const isLong = groups.reduce((sum, group) => sum + group.bytes, 0) > longBytes;
-  const outcomes = await send(session, transactionOf(groups, newest, from, options, isLong), isLong);
-  const moved = outcomes[1];
+  const isLarge = groups.reduce((sum, group) => sum + group.bytes, 0) > largeBatchBytes;
+  const outcomes = await send(session, transactionStatements(groups, newest, from, options, isLarge), isLarge);
+  const metaUpdate = outcomes[1];
   // Check this first: if another process has written, that is the cause of any other failure.
-  if (moved?.status === 'fulfilled' && moved.value.rowCount !== 1) throw new ForeignWriteError(from);
+  if (metaUpdate?.status === 'fulfilled' && metaUpdate.value.rowCount !== 1) throw new ForeignWriteError(from);
   for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   await commit(session);
 }
 
 /** Makes everything up to `index` survive a PostgreSQL crash: a synchronous commit also flushes all earlier commits. */
-export async function writeThrough(session: DatabaseSession, index: number): Promise<void> {
+export async function forceDurable(session: DatabaseSession, index: number): Promise<void> {
   await session.query('BEGIN; SET LOCAL synchronous_commit = on');
   const touched = await session.query(touchMeta, [index]);
   if (touched.rowCount !== 1) throw new ForeignWriteError(index);
@@ -128,7 +128,7 @@ async function commit(session: DatabaseSession): Promise<void> {
   if (command !== 'COMMIT') throw new Error(`the transaction ended in ${command}`);
 }
 
-function entryOf<Key, Value>(map: Map<Key, Value>, key: Key, make: () => Value): Value {
+function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, make: () => Value): Value {
   let value = map.get(key);
   if (value === undefined) map.set(key, (value = make()));
   return value;

@@ -10,7 +10,7 @@ export interface NodeIdentity {
 }
 
 /** Advances the single `raft_meta` row, provided it is at the expected index. The row lock excludes a second writer. */
-export const moveMeta = `UPDATE raft_meta SET applied_index = $2, applied_term = $3, last_at = $4, row_hash = $5,
+export const advanceMeta = `UPDATE raft_meta SET applied_index = $2, applied_term = $3, last_at = $4, row_hash = $5,
   audit_head_index = $6, audit_head_hash = $7, cluster_version = $8, membership = $9
   WHERE id = 1 AND applied_index = $1`;
 

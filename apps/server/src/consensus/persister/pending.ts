@@ -1,7 +1,7 @@
 import type { DataSource } from 'typeorm';
 import { layoutOf } from '../../database/table-layout';
 import type { PendingRow } from './queue';
-import { unstorable } from './storable';
+import { findUnstorableValue } from './storable';
 import { PersisterTable } from './table';
 import type { Applied } from '../state-machine';
 import type { RowChange } from '../state/transaction';
@@ -21,24 +21,27 @@ export class PendingRows {
   }
 
   of(applied: readonly Applied[]): { readonly rows: readonly PendingRow[]; readonly bytes: number } {
-    const rows = applied.flatMap(({ changes }) => changes.map((change) => this.#pending(change)));
-    return { rows, bytes: rows.reduce((sum, pending) => sum + memoryOf(pending), rowOverheadBytes * applied.length) };
+    const rows = applied.flatMap(({ changes }) => changes.map((change) => this.#toPendingRow(change)));
+    return {
+      rows,
+      bytes: rows.reduce((sum, pending) => sum + estimateBytes(pending), rowOverheadBytes * applied.length),
+    };
   }
 
   /** Returns the reason why the database could not store these changes, or undefined. Used in a command's dry run. */
-  refusal(changes: readonly RowChange[]): string | undefined {
+  findUnstorable(changes: readonly RowChange[]): string | undefined {
     for (const { table, after } of changes) {
-      const fault = after && unstorable(this.#table(table.name).layout, after);
+      const fault = after && findUnstorableValue(this.#table(table.name).layout, after);
       if (fault !== undefined) return fault;
     }
     return undefined;
   }
 
-  #pending(change: RowChange): PendingRow {
+  #toPendingRow(change: RowChange): PendingRow {
     const table = this.#table(change.table.name);
     const row = change.after ?? change.before;
     if (!row) throw new Error(`a change to ${table.name} has no row`);
-    const fault = this.refusal([change]);
+    const fault = this.findUnstorable([change]);
     if (fault !== undefined) {
       throw new Error(
         `the state contains a row that the database cannot store: ${fault}. The command should have been rejected.`,
@@ -57,7 +60,7 @@ export class PendingRows {
 }
 
 /** Estimates how much memory a queued row uses. */
-export function memoryOf({ table, row }: Pick<PendingRow, 'table' | 'row'>): number {
+export function estimateBytes({ table, row }: Pick<PendingRow, 'table' | 'row'>): number {
   let bytes = rowOverheadBytes;
   for (const { property, type } of table.layout.columns) {
     const value = (row as Readonly<Record<string, unknown>>)[property];

@@ -28,7 +28,7 @@ describe('Persister', () => {
       ['schemas', aSchemaRow('schema-1')],
     ] as const,
   };
-  const holdRaftMeta = async () => {
+  const lockRaftMeta = async () => {
     const client = new Client({ connectionString: database.url });
     await client.connect();
     await client.query('BEGIN');
@@ -151,7 +151,7 @@ describe('Persister', () => {
     await dataSource.destroy();
     dataSource = await openedDataSource(database.url, { statementTimeoutMs: 2_000 });
     const node = await PersistedNode.boot(dataSource, { maxPendingRows: 30 });
-    const letGo = await holdRaftMeta();
+    const unlock = await lockRaftMeta();
     let admitted = 0;
     const writer = (async () => {
       for (; admitted < 100; admitted++) {
@@ -163,9 +163,9 @@ describe('Persister', () => {
     await eventually(() => node.warnings.join().includes('statement timeout'));
     expect(admitted).toBeLessThanOrEqual(10);
     expect(node.persister.status().flushedIndex).toBe(0);
-    const beyond = node.persister.waitForFlush(node.index, AbortSignal.timeout(50));
-    await expect(beyond).rejects.toMatchObject({ name: 'TimeoutError' });
-    await letGo();
+    const flush = node.persister.waitForFlush(node.index, AbortSignal.timeout(50));
+    await expect(flush).rejects.toMatchObject({ name: 'TimeoutError' });
+    await unlock();
     await writer;
     await node.flush();
     expect(await databaseRows(dataSource)).toEqual(stateRows(node.machine));
@@ -197,12 +197,12 @@ describe('Persister', () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 3_600_000 });
     node.change(basics);
     await node.flush();
-    const letGo = await holdRaftMeta(); // The lock above simulates the server side of a connection that the node has abandoned.
+    const unlock = await lockRaftMeta(); // The lock above simulates the server side of a connection that the node has abandoned.
     await endPersisterSessions();
     node.change({ put: [['users', aUserRow('user-1')]] });
     await new Promise((resolve) => setTimeout(resolve, 100));
     expect(node.persister.status().flushedIndex).toBe(1);
-    await letGo();
+    await unlock();
     await node.flush();
     expect(await databaseRows(dataSource)).toEqual(stateRows(node.machine));
     await node.persister.stop();
@@ -244,25 +244,25 @@ describe('Persister', () => {
     const index = node.change(basics);
     await node.persister.stop();
     expect(node.durable.at(-1)).toBe(index);
-    const again = await PersistedNode.boot(dataSource, {}, node.entries);
-    expect(again.machine.hash).toBe(node.machine.hash);
-    await again.persister.stop();
+    const restarted = await PersistedNode.boot(dataSource, {}, node.entries);
+    expect(restarted.machine.hash).toBe(node.machine.hash);
+    await restarted.persister.stop();
   });
 
   it('stops within the timeout when the database hangs, and catches up from the log on the next start', async () => {
     const node = await PersistedNode.boot(dataSource, { stopTimeoutMs: 100 });
-    const letGo = await holdRaftMeta();
+    const unlock = await lockRaftMeta();
     node.change(basics);
     const started = performance.now();
     await node.persister.stop();
     expect(performance.now() - started).toBeLessThan(60_000); // This only detects a hang.
     expect(node.warnings.join()).toContain('the rest is in the log');
-    await letGo();
-    const again = await PersistedNode.boot(dataSource, {}, node.entries);
-    await again.flush();
-    expect(again.machine.hash).toBe(node.machine.hash);
+    await unlock();
+    const restarted = await PersistedNode.boot(dataSource, {}, node.entries);
+    await restarted.flush();
+    expect(restarted.machine.hash).toBe(node.machine.hash);
     expect(await databaseRows(dataSource)).toEqual(stateRows(node.machine));
-    await again.persister.stop();
+    await restarted.persister.stop();
   });
 
   it('rejects entries that are out of order', async () => {

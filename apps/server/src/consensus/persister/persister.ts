@@ -2,7 +2,7 @@ import { IndexWaiters } from '@config-guardian/raft-node';
 import type { DataSource } from 'typeorm';
 import { DatabaseSession } from '../../database/database-session';
 import { errorText } from '../../database/transient-error';
-import { ForeignWriteError, writeBatch, writeThrough } from './batch';
+import { ForeignWriteError, writeBatch, forceDurable } from './batch';
 import { PendingRows } from './pending';
 import { readAppliedIndex } from './meta';
 import type { PersisterOptions, PersisterStatus } from './options';
@@ -32,7 +32,7 @@ export class Persister {
   readonly #flushed = new IndexWaiters();
   readonly #alarm: Alarm;
   /** Cuts short the wait for a batch to accumulate. */
-  readonly #wanted: Alarm;
+  readonly #batchAlarm: Alarm;
   readonly #spaceFreed = new ConditionVariable();
   readonly #stall: StallTimer;
   #session: DatabaseSession | undefined;
@@ -46,12 +46,12 @@ export class Persister {
   #lastSyncMs = -Infinity;
   /** When the current batch of unsent rows started to accumulate. */
   #gatheringSinceMs = -Infinity;
-  #syncWanted = false;
+  #syncRequested = false;
   readonly #retries: PersisterRetries;
   #batchRows: number;
   #lastError: string | null = null;
   #stopping = false;
-  #cut = false;
+  #aborted = false;
   #failure: Error | undefined;
 
   constructor(
@@ -61,7 +61,7 @@ export class Persister {
   ) {
     this.#options = { ...persisterDefaults, ...options };
     this.#alarm = new Alarm(this.#options.clock);
-    this.#wanted = new Alarm(this.#options.clock);
+    this.#batchAlarm = new Alarm(this.#options.clock);
     this.#stall = new StallTimer(this.#options.clock);
     this.#rows = new PendingRows(dataSource, tables);
     this.#retries = new PersisterRetries(this.#options);
@@ -96,17 +96,17 @@ export class Persister {
    * Returns the reason why the database could not store a command's changes, or undefined. Such a command must not be
    * proposed.
    */
-  refusal(changes: readonly RowChange[]): string | undefined {
-    return this.#rows.refusal(changes);
+  findUnstorable(changes: readonly RowChange[]): string | undefined {
+    return this.#rows.findUnstorable(changes);
   }
 
   /** Resolves immediately if the queue has room, or otherwise once enough of it has been written. */
   ready(): Promise<void> {
     if (this.#failure) return Promise.reject(this.#failure);
     if (!this.#isFull()) return Promise.resolve();
-    this.#syncWanted = true;
+    this.#syncRequested = true;
     this.#alarm.ring();
-    this.#wanted.ring();
+    this.#batchAlarm.ring();
     return this.#spaceFreed.wait();
   }
 
@@ -129,17 +129,17 @@ export class Persister {
    */
   waitForFlush(index: number, signal?: AbortSignal): Promise<void> {
     if (this.#failure) return Promise.reject(this.#failure);
-    if (this.#cut) return Promise.reject(stoppedError());
+    if (this.#aborted) return Promise.reject(stoppedError());
     if (this.#isConnected && index <= this.#queue.sentIndex) return Promise.resolve();
-    this.#wanted.ring();
+    this.#batchAlarm.ring();
     return this.#flushed.wait(index, signal);
   }
 
   /** Requests a synchronous commit now, rather than at the end of the interval. */
   sync(): void {
-    this.#syncWanted = true;
+    this.#syncRequested = true;
     this.#alarm.ring();
-    this.#wanted.ring();
+    this.#batchAlarm.ring();
   }
 
   status(): PersisterStatus {
@@ -158,13 +158,13 @@ export class Persister {
   async stop(): Promise<void> {
     this.#stopping = true;
     this.#alarm.ring();
-    this.#wanted.ring();
-    this.#retries.hurry();
+    this.#batchAlarm.ring();
+    this.#retries.skipPause();
     await orTimeout(this.#running, this.#options.stopTimeoutMs, this.#options.clock);
-    this.#cut = true;
+    this.#aborted = true;
     this.#session?.close();
     this.#alarm.ring();
-    this.#retries.hurry();
+    this.#retries.skipPause();
     const { lastIndex } = this.#queue;
     if (!this.#failure && this.#durableIndex < lastIndex) {
       this.#options.log.warn(
@@ -176,7 +176,7 @@ export class Persister {
   }
 
   async #run(): Promise<void> {
-    while (!this.#cut && !this.#failure) {
+    while (!this.#aborted && !this.#failure) {
       try {
         const session = await this.#connect();
         if (await this.#writeUntilStopped(session)) return;
@@ -189,26 +189,26 @@ export class Persister {
 
   /** Resolves with true once the persister is stopping and everything has been written. */
   async #writeUntilStopped(session: DatabaseSession): Promise<boolean> {
-    while (!this.#cut) {
+    while (!this.#aborted) {
       if (session.lost) throw session.lost;
       await this.#gather();
-      const wait = this.#untilSync();
+      const msUntilSync = this.#msUntilSync();
       const groups = this.#queue.next(this.#batchRows, this.#options.maxBatchBytes);
       const from = this.#queue.sentIndex;
       if (groups.length > 0) {
-        const durable = wait === 0;
+        const durable = msUntilSync === 0;
         const startedAt = performance.now();
         await writeBatch(session, groups, from, { durable, windowLength: this.#options.windowLength });
         this.#queue.markSent(groups);
         this.#onCommit(durable);
         this.#options.onBatch({ from, to: this.#queue.sentIndex, startedAt, durable });
-      } else if (wait === 0) {
-        await writeThrough(session, from);
+      } else if (msUntilSync === 0) {
+        await forceDurable(session, from);
         this.#onCommit(true);
       } else if (this.#stopping) {
         return true;
       } else {
-        await this.#alarm.sleep(wait);
+        await this.#alarm.sleep(msUntilSync);
       }
     }
     return false;
@@ -218,8 +218,8 @@ export class Persister {
   async #gather(): Promise<void> {
     const { gatherMs, gatherEntries, clock } = this.#options;
     const [unsent, pauseMs] = [this.#queue.unsentEntries, this.#gatheringSinceMs + gatherMs - clock.monotonic()];
-    if (pauseMs <= 0 || this.#flushed.size > 0 || this.#syncWanted || this.#stopping) return;
-    if (unsent > 0 && unsent < gatherEntries) await this.#wanted.sleep(pauseMs);
+    if (pauseMs <= 0 || this.#flushed.size > 0 || this.#syncRequested || this.#stopping) return;
+    if (unsent > 0 && unsent < gatherEntries) await this.#batchAlarm.sleep(pauseMs);
   }
 
   async #connect(): Promise<DatabaseSession> {
@@ -250,22 +250,22 @@ export class Persister {
     const index = this.#queue.sentIndex;
     const now = (this.#gatheringSinceMs = this.#options.clock.monotonic());
     if (durable) {
-      this.#queue.forgetSent();
+      this.#queue.dropSent();
       this.#durableIndex = index;
       this.#lastSyncMs = now;
-      this.#syncWanted = false;
+      this.#syncRequested = false;
       this.#options.onDurable(index);
     }
     this.#stall.end(this.#queue.entries > 0);
     this.#flushed.resolveUpTo(index);
-    if (this.#isFull()) this.#syncWanted = true;
+    if (this.#isFull()) this.#syncRequested = true;
     else this.#spaceFreed.notifyAll();
   }
 
   /** Returns the milliseconds until a synchronous commit is due, or undefined if everything is already durable. */
-  #untilSync(): number | undefined {
+  #msUntilSync(): number | undefined {
     if (this.#queue.unsentEntries === 0 && this.#durableIndex === this.#queue.sentIndex) return undefined;
-    if (this.#syncWanted || this.#stopping) return 0;
+    if (this.#syncRequested || this.#stopping) return 0;
     return Math.max(0, this.#lastSyncMs + this.#options.syncIntervalMs - this.#options.clock.monotonic());
   }
 
@@ -273,9 +273,9 @@ export class Persister {
     return this.#hasResumed && this.#session?.lost === undefined;
   }
 
-  #isFull(share = 1): boolean {
+  #isFull(fraction = 1): boolean {
     const { maxPendingRows, maxPendingBytes } = this.#options;
-    return this.#queue.rows >= share * maxPendingRows || this.#queue.bytes >= share * maxPendingBytes;
+    return this.#queue.rows >= fraction * maxPendingRows || this.#queue.bytes >= fraction * maxPendingBytes;
   }
 
   async #recover(error: unknown): Promise<void> {
@@ -283,9 +283,9 @@ export class Persister {
     this.#stall.begin();
     this.#session?.close();
     this.#session = undefined;
-    if (this.#cut) return;
-    const lasting = this.#retries.refuse(error);
-    if (lasting) return this.#fail(lasting);
+    if (this.#aborted) return;
+    const fatalError = this.#retries.recordFailure(error);
+    if (fatalError) return this.#fail(fatalError);
     const text = errorText(error);
     if (this.#lastError !== text)
       this.#options.log.warn(`database is unavailable, buffering applied changes in memory: ${text}`);

@@ -87,12 +87,12 @@ export class PersisterQueue {
   }
 
   /** Drops the sent groups. Call this once a synchronous commit covers them. */
-  forgetSent(): void {
-    const forgotten = this.#groups.slice(0, this.#sent);
+  dropSent(): void {
+    const dropped = this.#groups.slice(0, this.#sent);
     this.#floor = this.sentIndex;
     this.#groups = this.#groups.slice(this.#sent);
     this.#sent = 0;
-    for (const group of forgotten) this.#count(group, -1);
+    for (const group of dropped) this.#count(group, -1);
   }
 
   /** Resumes sending after `index`. Returns false if none of this node's transactions ended at that index. */

@@ -6,26 +6,26 @@ const deadlock = withCode('40P01', 'deadlock detected');
 const { maxRefusals } = persisterDefaults;
 
 /** Records the same failure `count` times and returns each result's message. */
-const refusals = (retries: PersisterRetries, error: Error, count: number): (string | undefined)[] =>
-  Array.from({ length: count }, () => retries.refuse(error)?.message);
-const goesOn = (count: number): undefined[] => Array.from({ length: count }, () => undefined);
+const failRepeatedly = (retries: PersisterRetries, error: Error, count: number): (string | undefined)[] =>
+  Array.from({ length: count }, () => retries.recordFailure(error)?.message);
+const allRetried = (count: number): undefined[] => Array.from({ length: count }, () => undefined);
 
 describe('PersisterRetries', () => {
   it('gives up after a reachable server rejects a batch 30 times in a row', () => {
     const retries = new PersisterRetries(persisterDefaults);
     expect(maxRefusals).toBe(30);
-    expect(refusals(retries, deadlock, maxRefusals - 1)).toEqual(goesOn(maxRefusals - 1));
-    const last = retries.refuse(deadlock);
+    expect(failRepeatedly(retries, deadlock, maxRefusals - 1)).toEqual(allRetried(maxRefusals - 1));
+    const last = retries.recordFailure(deadlock);
     expect(last?.message).toBe('the database rejected the same batch 30 times in a row: deadlock detected');
     expect(last?.cause).toBe(deadlock);
   });
 
   it('resets the count after a success', () => {
     const retries = new PersisterRetries(persisterDefaults);
-    refusals(retries, deadlock, maxRefusals - 1);
+    failRepeatedly(retries, deadlock, maxRefusals - 1);
     retries.reset();
-    expect(refusals(retries, deadlock, maxRefusals - 1)).toEqual(goesOn(maxRefusals - 1));
-    expect(retries.refuse(deadlock)).toBeInstanceOf(Error);
+    expect(failRepeatedly(retries, deadlock, maxRefusals - 1)).toEqual(allRetried(maxRefusals - 1));
+    expect(retries.recordFailure(deadlock)).toBeInstanceOf(Error);
   });
 
   it.each([
@@ -34,23 +34,23 @@ describe('PersisterRetries', () => {
     ['is starting up', withCode('57P03')],
     ['is shut down', withCode('57P01')],
     ['is out of disk space', withCode('53100')],
-  ])('retries forever while the database %s, without changing the count', (_what, away) => {
+  ])('retries forever while the database %s, without changing the count', (_what, outage) => {
     const retries = new PersisterRetries(persisterDefaults);
-    refusals(retries, deadlock, maxRefusals - 1);
-    expect(refusals(retries, away, 3 * maxRefusals)).toEqual(goesOn(3 * maxRefusals));
-    expect(retries.refuse(deadlock)?.message).toContain(`${maxRefusals} times in a row`);
+    failRepeatedly(retries, deadlock, maxRefusals - 1);
+    expect(failRepeatedly(retries, outage, 3 * maxRefusals)).toEqual(allRetried(3 * maxRefusals));
+    expect(retries.recordFailure(deadlock)?.message).toContain(`${maxRefusals} times in a row`);
   });
 
   it('does not retry a permanent error, and leaves values out of its message', () => {
     const detail = 'Key (email)=(ada@example.com) already exists.';
-    const place = { severity: 'ERROR', table: 'users', constraint: 'users_email_unique', detail };
-    const lasting = Object.assign(withCode('23505', 'duplicate key value'), place);
+    const fields = { severity: 'ERROR', table: 'users', constraint: 'users_email_unique', detail };
+    const permanent = Object.assign(withCode('23505', 'duplicate key value'), fields);
     const retries = new PersisterRetries(persisterDefaults);
-    expect(retries.refuse(lasting)?.message).toBe(
+    expect(retries.recordFailure(permanent)?.message).toBe(
       'PostgreSQL cannot store the state: duplicate key value (SQLSTATE 23505, users, users_email_unique)',
     );
-    const mistake = new TypeError('undefined is not a function');
-    expect(retries.refuse(mistake)).toBe(mistake);
-    expect(retries.refuse('text')?.message).toBe('text');
+    const bug = new TypeError('undefined is not a function');
+    expect(retries.recordFailure(bug)).toBe(bug);
+    expect(retries.recordFailure('text')?.message).toBe('text');
   });
 });

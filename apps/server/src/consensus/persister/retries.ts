@@ -1,5 +1,5 @@
 import { isNativeError } from 'node:util/types';
-import { errorText, isAnswer, isTransient } from '../../database/transient-error';
+import { errorText, isServerResponse, isTransient } from '../../database/transient-error';
 import type { PersisterOptions } from './options';
 import { Alarm } from './waiters';
 
@@ -9,7 +9,7 @@ type RetryOptions = Pick<PersisterOptions, 'firstPauseMs' | 'longestPauseMs' | '
 export class PersisterRetries {
   readonly #alarm: Alarm;
   #pauseMs = 0;
-  #refusals = 0;
+  #rejections = 0;
 
   constructor(private readonly options: RetryOptions) {
     this.#alarm = new Alarm(options.clock);
@@ -17,14 +17,14 @@ export class PersisterRetries {
 
   reset(): void {
     this.#pauseMs = 0;
-    this.#refusals = 0;
+    this.#rejections = 0;
   }
 
   /** Records a failure. Returns the error to give up with, or undefined if the write should be retried. */
-  refuse(error: unknown): Error | undefined {
-    if (!isTransient(error)) return lasting(error);
-    if (!isAnswer(error) || ++this.#refusals < this.options.maxRefusals) return undefined;
-    const text = `the database rejected the same batch ${this.#refusals} times in a row: ${errorText(error)}`;
+  recordFailure(error: unknown): Error | undefined {
+    if (!isTransient(error)) return toPermanentError(error);
+    if (!isServerResponse(error) || ++this.#rejections < this.options.maxRefusals) return undefined;
+    const text = `the database rejected the same batch ${this.#rejections} times in a row: ${errorText(error)}`;
     return new Error(text, { cause: error });
   }
 
@@ -36,18 +36,21 @@ export class PersisterRetries {
   }
 
   /** Ends the current pause, or makes the next one return immediately. */
-  hurry(): void {
+  skipPause(): void {
     this.#alarm.ring();
   }
 }
 
 /** Names the table and the constraint but no values, because an error's detail may contain sensitive data. */
-function lasting(error: unknown): Error {
+function toPermanentError(error: unknown): Error {
   if (!isNativeError(error)) return new Error(String(error));
   if (!('severity' in error)) return error;
   const { code, table, constraint } = error as { code?: string; table?: string; constraint?: string };
-  const place = [table, constraint].filter(Boolean).join(', ');
-  return new Error(`PostgreSQL cannot store the state: ${error.message} (SQLSTATE ${code}${place && `, ${place}`})`, {
-    cause: error,
-  });
+  const location = [table, constraint].filter(Boolean).join(', ');
+  return new Error(
+    `PostgreSQL cannot store the state: ${error.message} (SQLSTATE ${code}${location && `, ${location}`})`,
+    {
+      cause: error,
+    },
+  );
 }

@@ -65,23 +65,23 @@ describe('rows that the persister accepts', () => {
   });
 
   it('are stored exactly, for any string, number, timestamp or null', async () => {
-    let made = 0;
+    let rowCount = 0;
     const nullable = fc.option(storableText(60));
-    const moment = fc
+    const timestamp = fc
       .date({ min: new Date('0001-01-01'), max: new Date('9999-12-31'), noInvalidDate: true })
       .map((at) => at.toISOString());
     const rows = fc.tuple(
       storableText(60),
       nullable,
       storableText(300),
-      moment,
+      timestamp,
       fc.boolean(),
       fc.integer({ min: -(2 ** 31) + 1, max: 2 ** 31 - 1 }),
     );
     await fc.assert(
       fc.asyncProperty(fc.array(rows, { minLength: 1, maxLength: 20 }), async (batch) => {
         const changes = batch.map(([text, optional, long, at, flag, number]) => {
-          const id = `${++made} ${text}`;
+          const id = `${++rowCount} ${text}`;
           return {
             put: [
               ['users', aUserRow(id, { email: id, name: optional, passwordHash: long, isAdmin: flag, createdAt: at })],
@@ -98,7 +98,7 @@ describe('rows that the persister accepts', () => {
       { numRuns: 60 },
     );
     const revisions = (await databaseRows(dataSource, 'history'))['config_revisions'];
-    expect(revisions).toHaveLength(made);
+    expect(revisions).toHaveLength(rowCount);
   });
 
   it('are stored with indexed strings of the maximum length, even if incompressible', async () => {
@@ -143,10 +143,10 @@ describe('rows that PostgreSQL cannot store', () => {
       /users.created_at is not an RFC 3339 timestamp/,
     ],
     ['a missing value', { passwordHash: undefined }, /users.password_hash is null/],
-  ])('are rejected before being queued: %s', async (_what, more, message) => {
+  ])('are rejected before being queued: %s', async (_what, overrides, message) => {
     await dataSource.query('TRUNCATE users, audit_records, command_outcomes, raft_meta CASCADE');
     const node = await PersistedNode.boot(dataSource);
-    expect(() => node.change({ put: [['users', aUserRow('user-1', more)]] })).toThrow(message);
+    expect(() => node.change({ put: [['users', aUserRow('user-1', overrides)]] })).toThrow(message);
     expect(node.persister.status().pendingEntries).toBe(0);
     await node.persister.stop();
   });
@@ -162,10 +162,10 @@ describe('rows that PostgreSQL cannot store', () => {
   });
 
   it('cannot be left to PostgreSQL, which rejects NUL and long keys and silently replaces a lone surrogate', async () => {
-    const sent = (value: string) =>
+    const roundTrip = (value: string) =>
       dataSource.query<{ value: string }[]>('SELECT * FROM unnest($1::text[]) AS value', [[value]]);
-    await expect(sent('a\u0000')).rejects.toMatchObject({ code: '22021' });
-    expect(await sent('a\ud800')).toEqual([{ value: 'a\ufffd' }]);
+    await expect(roundTrip('a\u0000')).rejects.toMatchObject({ code: '22021' });
+    expect(await roundTrip('a\ud800')).toEqual([{ value: 'a\ufffd' }]);
     await dataSource.query('CREATE TEMPORARY TABLE names (name text PRIMARY KEY)');
     await expect(dataSource.query('INSERT INTO names VALUES ($1)', [noise])).rejects.toMatchObject({ code: '54000' });
   });

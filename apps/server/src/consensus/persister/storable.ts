@@ -27,9 +27,9 @@ function walk(value: unknown): void {
   if (typeof value === 'string') requireText(value);
   else if (Array.isArray(value)) value.forEach(walk);
   else if (typeof value === 'object' && value !== null) {
-    for (const [name, member] of Object.entries(value)) {
+    for (const [name, child] of Object.entries(value)) {
       requireText(name);
-      walk(member);
+      walk(child);
     }
   } else if (typeof value === 'number' && !Number.isFinite(value))
     throw new Error('the command contains a number that JSON cannot represent');
@@ -39,16 +39,16 @@ function requireText(text: string): void {
   if (text.includes('\0') || !text.isWellFormed()) throw new Error('the command contains a NUL or a lone surrogate');
 }
 
-const largestInteger = 2 ** 31 - 1;
+const maxInteger = 2 ** 31 - 1;
 /** RFC 3339 with milliseconds. JavaScript uses a longer format for years after 9999, which PostgreSQL cannot parse. */
-const moment = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
+const timestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 
 /**
  * Returns the reason why PostgreSQL cannot store this row exactly, or undefined. The database must accept whatever
  * `apply` accepts, or every node fails on the same row forever. A lone surrogate would even be silently stored as a
  * different character.
  */
-export function unstorable(layout: TableLayout, row: object): string | undefined {
+export function findUnstorableValue(layout: TableLayout, row: object): string | undefined {
   const values = row as Readonly<Record<string, unknown>>;
   for (const column of layout.columns) {
     const fault = faultOf(column, values[column.property]);
@@ -63,15 +63,13 @@ function faultOf(column: LayoutColumn, value: unknown): string | undefined {
     case 'text':
       return typeof value === 'string' ? textFault(value, column.indexed) : 'is not a string';
     case 'integer':
-      return Number.isInteger(value) && Math.abs(value as number) <= largestInteger
-        ? undefined
-        : 'is not a 32-bit integer';
+      return Number.isInteger(value) && Math.abs(value as number) <= maxInteger ? undefined : 'is not a 32-bit integer';
     case 'bigint':
       return Number.isSafeInteger(value) ? undefined : 'is not a safe integer';
     case 'boolean':
       return typeof value === 'boolean' ? undefined : 'is not a boolean';
     default:
-      return typeof value === 'string' && moment.test(value) ? undefined : 'is not an RFC 3339 timestamp';
+      return typeof value === 'string' && timestampPattern.test(value) ? undefined : 'is not an RFC 3339 timestamp';
   }
 }
 

@@ -3,7 +3,7 @@ import { quote } from '../../database/table-layout';
 import { textArray } from './text-array';
 
 /** A bulk statement, with one array parameter per column. */
-export interface SetStatement {
+export interface BulkStatement {
   readonly text: string;
   readonly values: readonly (string | Buffer)[];
 }
@@ -42,17 +42,17 @@ export class PersisterTable {
   /**
    * History rows are inserted, never upserted: an existing row means that another process wrote it, which must fail.
    */
-  write(rows: readonly object[]): SetStatement {
+  write(rows: readonly object[]): BulkStatement {
     const text = this.kind === 'history' ? this.#insert : this.#upsert;
     return { text, values: this.#columns.map((column) => arrayOf(column, rows)) };
   }
 
   /** Skips rows that already exist. Used when the same history can arrive from two sources. */
-  writeMissing(rows: readonly object[]): SetStatement {
+  writeMissing(rows: readonly object[]): BulkStatement {
     return { ...this.write(rows), text: `${this.#insert} ON CONFLICT DO NOTHING` };
   }
 
-  delete(rows: readonly object[]): SetStatement {
+  delete(rows: readonly object[]): BulkStatement {
     return { text: this.#delete, values: this.layout.key.map((column) => arrayOf(column, rows)) };
   }
 }
@@ -65,8 +65,8 @@ const arraysOf = (columns: readonly LayoutColumn[]): string =>
 /** Only strings need escaping. PostgreSQL parses all other values from their text form. */
 function arrayOf({ property, toDatabase, type }: LayoutColumn, rows: readonly object[]): string | Buffer {
   const elements = rows.map((row) => {
-    const held = (row as Readonly<Record<string, unknown>>)[property];
-    const value = toDatabase ? toDatabase(held) : held;
+    const raw = (row as Readonly<Record<string, unknown>>)[property];
+    const value = toDatabase ? toDatabase(raw) : raw;
     return value === null || value === undefined ? null : String(value);
   });
   return type === 'text' ? textArray(elements) : `{${elements.map((element) => element ?? 'NULL').join(',')}}`;

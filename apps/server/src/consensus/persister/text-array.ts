@@ -10,11 +10,12 @@ export function textArray(values: readonly (string | null)[]): Buffer {
   const lengths = values.map((value) => (value === null ? -1 : Buffer.byteLength(value)));
   const bytes = lengths.reduce((sum, length) => sum + lengthBytes + Math.max(length, 0), headerBytes);
   const array = Buffer.allocUnsafe(bytes);
-  let at = 0;
-  for (const word of [1, lengths.includes(-1) ? 1 : 0, textOid, values.length, 1]) at = array.writeInt32BE(word, at);
-  values.forEach((value, place) => {
-    at = array.writeInt32BE(lengths[place] ?? -1, at);
-    if (value !== null) at += array.write(value, at);
+  let offset = 0;
+  for (const word of [1, lengths.includes(-1) ? 1 : 0, textOid, values.length, 1])
+    offset = array.writeInt32BE(word, offset);
+  values.forEach((value, index) => {
+    offset = array.writeInt32BE(lengths[index] ?? -1, offset);
+    if (value !== null) offset += array.write(value, offset);
   });
   return array;
 }

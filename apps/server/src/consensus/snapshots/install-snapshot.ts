@@ -5,12 +5,12 @@ import { layoutOf, quote } from '../../database/table-layout';
 import type { CommandOutcomeEntity } from '../command-outcome.entity';
 import type { CommandRegistry } from '../command.registry';
 import type { NodeIdentity } from '../persister/meta';
-import { insertMetaRow, lockAppliedIndex, metaValues, moveMeta } from '../persister/meta';
+import { insertMetaRow, lockAppliedIndex, metaValues, advanceMeta } from '../persister/meta';
 import { PersisterTable } from '../persister/table';
 import { StateMachine } from '../state-machine';
 import type { VersionedRow } from '../state/table-definition';
 import type { SnapshotHeader } from './snapshot-lines';
-import { headerOf, linesOf, rowOf } from './snapshot-lines';
+import { parseHeader, readFileLines, parseRow } from './snapshot-lines';
 import { currentFile } from './take-snapshot';
 
 export const historyFile = 'history';
@@ -19,16 +19,16 @@ export const historyFile = 'history';
 const maxRows = 2_000;
 const maxChars = 4 * 1024 ** 2;
 /** Emptying a large table can take longer than any other statement, but a hung server must not block forever. */
-const longestMs = 15 * 60_000;
+const queryTimeoutMs = 15 * 60_000;
 
-export interface Installed {
+export interface InstalledSnapshot {
   readonly machine: StateMachine;
   readonly header: SnapshotHeader;
 }
 
 /** The snapshot's rows do not match its header. Nothing was changed. */
-export class SnapshotRefused extends Error {
-  override readonly name = 'SnapshotRefused';
+export class InvalidSnapshotError extends Error {
+  override readonly name = 'InvalidSnapshotError';
 }
 
 export interface InstallOptions {
@@ -48,9 +48,9 @@ export async function installSnapshot(
   directory: string,
   snapshot: { readonly index: number; readonly membership: string },
   { windowLength, newOwner }: InstallOptions = {},
-): Promise<Installed> {
+): Promise<InstalledSnapshot> {
   const session = await DatabaseSession.open(dataSource, 'config-guardian install', undefined, {
-    query_timeout: longestMs,
+    query_timeout: queryTimeoutMs,
   });
   try {
     await session.query('BEGIN; SET LOCAL synchronous_commit = on; SET LOCAL statement_timeout = 0');
@@ -63,12 +63,12 @@ export async function installSnapshot(
     }
     const machine = new StateMachine(registry, windowLength === undefined ? {} : { windowLength });
     const header = await loadFile(dataSource, session, registry, directory, machine);
-    refuseOther(header, snapshot.index, machine);
+    verifySnapshot(header, snapshot.index, machine);
     machine.restore(header, snapshot.membership);
-    const moved = newOwner
+    const isMetaUpdated = newOwner
       ? await insertMetaRow(session, newOwner, machine.position, snapshot.membership)
-      : (await session.query(moveMeta, metaValues(from ?? 0, machine.position, snapshot.membership))).rowCount === 1;
-    if (!moved) throw new Error(`the database moved from index ${from} while a snapshot was being installed`);
+      : (await session.query(advanceMeta, metaValues(from ?? 0, machine.position, snapshot.membership))).rowCount === 1;
+    if (!isMetaUpdated) throw new Error(`the database moved from index ${from} while a snapshot was being installed`);
     const { command } = await session.query('COMMIT');
     if (command !== 'COMMIT') throw new Error(`the transaction ended in ${command}`);
     return { machine, header };
@@ -86,31 +86,31 @@ async function loadFile(
 ): Promise<SnapshotHeader> {
   const batches = new RowBatches(dataSource, registry, session);
   let header: SnapshotHeader | undefined;
-  for await (const line of linesOf(join(directory, currentFile))) {
+  for await (const line of readFileLines(join(directory, currentFile))) {
     if (!header) {
-      header = headerOf(line);
+      header = parseHeader(line);
       continue;
     }
-    const { table, row } = rowOf(line);
+    const { table, row } = parseRow(line);
     if (table === 'command_outcomes') {
       const { commandId, index, fingerprint, outcome } = row as CommandOutcomeEntity;
-      machine.window.keep(commandId, index, fingerprint, outcome);
+      machine.window.add(commandId, index, fingerprint, outcome);
     } else machine.state.load(table, row as VersionedRow);
     await batches.add(table, row, line.length);
   }
-  for await (const line of linesOf(join(directory, historyFile))) {
-    const { table, row } = rowOf(line);
+  for await (const line of readFileLines(join(directory, historyFile))) {
+    const { table, row } = parseRow(line);
     await batches.add(table, row, line.length);
   }
   await batches.write();
-  return headerOf(header && JSON.stringify(header));
+  return parseHeader(header && JSON.stringify(header));
 }
 
-function refuseOther(header: SnapshotHeader, index: number, machine: StateMachine): void {
-  if (header.index !== index) throw new SnapshotRefused(`the snapshot is at index ${header.index}, not ${index}`);
+function verifySnapshot(header: SnapshotHeader, index: number, machine: StateMachine): void {
+  if (header.index !== index) throw new InvalidSnapshotError(`the snapshot is at index ${header.index}, not ${index}`);
   const { rowHash } = machine.position;
   if (rowHash === header.rowHash) return;
-  throw new SnapshotRefused(`the snapshot's rows hash to ${rowHash} instead of ${header.rowHash}`);
+  throw new InvalidSnapshotError(`the snapshot's rows hash to ${rowHash} instead of ${header.rowHash}`);
 }
 
 /** Buffers rows one table at a time and writes them in bulk. */
@@ -141,7 +141,8 @@ class RowBatches {
   async write(): Promise<void> {
     const [rows, table] = [this.#rows, this.#tables.get(this.#name)];
     if (rows.length === 0) return;
-    if (!table) throw new SnapshotRefused(`the snapshot contains table ${this.#name}, which is unknown to this build`);
+    if (!table)
+      throw new InvalidSnapshotError(`the snapshot contains table ${this.#name}, which is unknown to this build`);
     this.#rows = [];
     this.#chars = 0;
     const { text, values } = table.kind === 'history' ? table.writeMissing(rows) : table.write(rows);

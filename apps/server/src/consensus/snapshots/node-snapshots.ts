@@ -3,8 +3,8 @@ import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DataSource } from 'typeorm';
 import type { CommandRegistry } from '../command.registry';
-import type { NodeObservation, SnapshotWay } from '../node-observation';
-import type { Installed } from './install-snapshot';
+import type { NodeObservation, SnapshotOperation } from '../node-observation';
+import type { InstalledSnapshot } from './install-snapshot';
 import { installSnapshot } from './install-snapshot';
 import { readHistory } from './read-history';
 import { takeSnapshot } from './take-snapshot';
@@ -16,7 +16,7 @@ export class NodeSnapshots implements StateSnapshots {
     private readonly registry: CommandRegistry,
     private readonly windowLength: number,
     /** Runs the installation while nothing else writes to the database, then switches to the installed state. */
-    private readonly replaceState: (install: () => Promise<Installed>) => Promise<void>,
+    private readonly replaceState: (install: () => Promise<InstalledSnapshot>) => Promise<void>,
     private readonly observed: Pick<NodeObservation, 'onSnapshot'> = { onSnapshot: () => undefined },
   ) {}
 
@@ -41,10 +41,10 @@ export class NodeSnapshots implements StateSnapshots {
     await this.#recordDurationAndSize('installed', startedAt, directory);
   }
 
-  async #recordDurationAndSize(way: SnapshotWay, startedAt: number, directory: string): Promise<void> {
+  async #recordDurationAndSize(operation: SnapshotOperation, startedAt: number, directory: string): Promise<void> {
     const seconds = (performance.now() - startedAt) / 1000;
     const sizes = (await readdir(directory)).map(async (name) => (await stat(join(directory, name))).size);
     const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
-    this.observed.onSnapshot(way, seconds, bytes);
+    this.observed.onSnapshot(operation, seconds, bytes);
   }
 }

@@ -54,11 +54,11 @@ export async function readHistory(
   const select = <Row>(list: string, count: number): Promise<Row[]> =>
     dataSource.query<Row[]>(...nextRows(layout, list, range, key, count));
   const sizes = await select<{ size: number }>(sizeOf(layout), maxRows);
-  const fitting = countThatFits(sizes);
-  const found = await select<Record<string, unknown>>(selectList(layout), fitting);
+  const rowCount = countThatFits(sizes);
+  const found = await select<Record<string, unknown>>(selectList(layout), rowCount);
   const rows = found.map(rowReader(layout));
   const lines = [...rowTexts(name, rows)].join('');
-  if (fitting < sizes.length || sizes.length === maxRows) {
+  if (rowCount < sizes.length || sizes.length === maxRows) {
     const last = rows.at(-1) as Readonly<Record<string, unknown>>;
     return { lines, next: JSON.stringify({ table: name, key: table.key.map((column) => String(last[column])) }) };
   }
@@ -93,9 +93,9 @@ function nextRows(
   const index = quote(indexColumn(layout.columns).name);
   const names = layout.key.map(({ name }) => quote(name)).join(', ');
   const values = layout.key.map(({ type }, n) => `$${n + 3}::${type}`).join(', ');
-  const beyond = key.length > 0 ? `AND (${names}) > (${values})` : '';
+  const afterCursor = key.length > 0 ? `AND (${names}) > (${values})` : '';
   const text = `SELECT ${list} FROM ${quote(layout.name)}
-      WHERE ${index} > $1 AND ${index} <= $2 ${beyond} ORDER BY ${names} LIMIT ${count}`;
+      WHERE ${index} > $1 AND ${index} <= $2 ${afterCursor} ORDER BY ${names} LIMIT ${count}`;
   return [text, [after, upTo, ...key]];
 }
 

@@ -13,23 +13,23 @@ export interface SnapshotRow {
 }
 
 /** UTF-8 JSON, one value per line. */
-export const lineOf = (value: SnapshotHeader | SnapshotRow): string => `${JSON.stringify(value)}\n`;
+export const toLine = (value: SnapshotHeader | SnapshotRow): string => `${JSON.stringify(value)}\n`;
 
-const textChars = 256 * 1024;
+const chunkChars = 256 * 1024;
 
 /** Yields one line per row, in small chunks: a string is limited to half a gibibyte, and each chunk blocks writes. */
 export function* rowTexts(table: string, rows: readonly object[]): Generator<string> {
   let text = '';
   for (const row of rows) {
-    text += lineOf({ table, row });
-    if (text.length < textChars) continue;
+    text += toLine({ table, row });
+    if (text.length < chunkChars) continue;
     yield text;
     text = '';
   }
   if (text !== '') yield text;
 }
 
-export function headerOf(line: string | undefined): SnapshotHeader {
+export function parseHeader(line: string | undefined): SnapshotHeader {
   const header = line === undefined ? undefined : (JSON.parse(line) as Partial<SnapshotHeader>);
   if (header?.format !== 1) {
     throw new Error(`the snapshot has format ${String(header?.format)}, but this build supports only format 1`);
@@ -37,32 +37,32 @@ export function headerOf(line: string | undefined): SnapshotHeader {
   return header as SnapshotHeader;
 }
 
-export const rowOf = (line: string): SnapshotRow => JSON.parse(line) as SnapshotRow;
+export const parseRow = (line: string): SnapshotRow => JSON.parse(line) as SnapshotRow;
 
 const lineFeed = 0x0a;
 
-export const linesOf = (path: string): AsyncGenerator<string> =>
-  linesIn(createReadStream(path, { highWaterMark: 1 << 18 }));
+export const readFileLines = (path: string): AsyncGenerator<string> =>
+  splitLines(createReadStream(path, { highWaterMark: 1 << 18 }));
 
 /**
  * Splits a stream into lines. `node:readline` is unsuitable because it also splits at U+2028, which JSON may contain.
  * Throws a RangeError if a line is longer than `maxBytes`.
  */
-export async function* linesIn(stream: AsyncIterable<Buffer>, maxBytes = Infinity): AsyncGenerator<string> {
-  let begun: Buffer[] = [];
+export async function* splitLines(stream: AsyncIterable<Buffer>, maxBytes = Infinity): AsyncGenerator<string> {
+  let partialLine: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of stream) {
     let from = 0;
     for (let end = chunk.indexOf(lineFeed); end >= 0; end = chunk.indexOf(lineFeed, from)) {
-      yield Buffer.concat([...begun, chunk.subarray(from, end)]).toString('utf8');
-      begun = [];
+      yield Buffer.concat([...partialLine, chunk.subarray(from, end)]).toString('utf8');
+      partialLine = [];
       bytes = 0;
       from = end + 1;
     }
     if (from === chunk.length) continue;
-    begun.push(chunk.subarray(from));
+    partialLine.push(chunk.subarray(from));
     bytes += chunk.length - from;
     if (bytes > maxBytes) throw new RangeError(`it exceeds ${maxBytes} bytes`);
   }
-  if (begun.length > 0) yield Buffer.concat(begun).toString('utf8');
+  if (partialLine.length > 0) yield Buffer.concat(partialLine).toString('utf8');
 }

@@ -16,7 +16,7 @@ import {
   aWebhookRow,
 } from '../../../../../test/support/rows';
 import { aRowRegistry, databaseRows, stateRows } from '../../../../../test/support/state-rows';
-import { installSnapshot, SnapshotRefused } from './install-snapshot';
+import { installSnapshot, InvalidSnapshotError } from './install-snapshot';
 import { readHistory } from './read-history';
 import { takeSnapshot } from './take-snapshot';
 
@@ -64,7 +64,7 @@ describe('state snapshots', () => {
     ] as const,
   };
 
-  async function fetched(source: PersistedNode, after: number, upTo: number): Promise<number> {
+  async function fetchHistory(source: PersistedNode, after: number, upTo: number): Promise<number> {
     const { tables } = aRowRegistry();
     let parts = 0;
     for (let cursor: string | null = null; ;) {
@@ -80,7 +80,7 @@ describe('state snapshots', () => {
     const position = await takeSnapshot(source.dataSource, aRowRegistry().tables, 65_536, directory);
     // The requested range starts at an entry that the receiver already has, because it can rely only on what is
     // durable.
-    await fetched(source, to.index - 1, position.index);
+    await fetchHistory(source, to.index - 1, position.index);
     return position.index;
   }
 
@@ -118,8 +118,8 @@ describe('state snapshots', () => {
 
   it('closes its connection when the file cannot be written', async () => {
     const { dataSource, persister } = await aNode();
-    const nowhere = join(directory, 'nowhere');
-    await expect(takeSnapshot(dataSource, aRowRegistry().tables, 0, nowhere)).rejects.toThrow('ENOENT');
+    const missingDirectory = join(directory, 'nowhere');
+    await expect(takeSnapshot(dataSource, aRowRegistry().tables, 0, missingDirectory)).rejects.toThrow('ENOENT');
     await eventually('the connection is closed', async () => {
       const open = await dataSource.query<unknown[]>(
         `SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'config-guardian snapshot'`,
@@ -136,7 +136,7 @@ describe('state snapshots', () => {
       leader.change(...Array.from({ length: 500 }, (_, n) => aVersion(first + n)));
     }
     await leader.flush();
-    expect(await fetched(leader, 0, leader.index)).toBeGreaterThan(3);
+    expect(await fetchHistory(leader, 0, leader.index)).toBeGreaterThan(3);
     const lines = readFileSync(join(directory, 'history'), 'utf8').trimEnd().split('\n');
     expect(new Set(lines).size).toBe(lines.length);
     const { config_revisions: revisions = [], audit_records: records = [] } = await databaseRows(
@@ -160,12 +160,12 @@ describe('state snapshots', () => {
     }
     const read: number[] = [];
     const query = leader.dataSource.query.bind(leader.dataSource);
-    const spy = jest.spyOn(leader.dataSource, 'query').mockImplementation(async (...asked) => {
-      const rows: unknown = await query(...asked);
+    const spy = jest.spyOn(leader.dataSource, 'query').mockImplementation(async (...args) => {
+      const rows: unknown = await query(...args);
       read.push(JSON.stringify(rows).length);
       return rows;
     });
-    expect(await fetched(leader, 0, leader.index)).toBeGreaterThanOrEqual(6);
+    expect(await fetchHistory(leader, 0, leader.index)).toBeGreaterThanOrEqual(6);
     spy.mockRestore();
     expect(Math.max(...read)).toBeLessThan(5 * 1024 ** 2);
     expect(read.reduce((sum, chars) => sum + chars, 0)).toBeLessThan(1.1 * 24 * large.length);
@@ -183,9 +183,9 @@ describe('state snapshots', () => {
     for (const name of ['current', 'history']) {
       const file = join(directory, name);
       const rows = readFileSync(file, 'utf8');
-      const grown = rows.replaceAll('"row":{', '"row":{"team":null,');
-      expect(grown).not.toBe(rows);
-      writeFileSync(file, grown);
+      const withExtraColumn = rows.replaceAll('"row":{', '"row":{"team":null,');
+      expect(withExtraColumn).not.toBe(rows);
+      writeFileSync(file, withExtraColumn);
     }
     const { machine } = await installSnapshot(follower.dataSource, aRowRegistry(), directory, { index, membership });
     expect(machine.hash).toBe(leader.machine.hash);
@@ -207,7 +207,7 @@ describe('state snapshots', () => {
     const file = join(directory, 'current');
     writeFileSync(file, readFileSync(file, 'utf8').replace('project-1', 'project-2'));
     const install = installSnapshot(follower.dataSource, aRowRegistry(), directory, { index, membership });
-    await expect(install).rejects.toBeInstanceOf(SnapshotRefused);
+    await expect(install).rejects.toBeInstanceOf(InvalidSnapshotError);
     expect(await databaseRows(follower.dataSource)).toEqual(before);
     await leader.persister.stop();
   });

@@ -6,8 +6,8 @@ import { DatabaseSession } from '../../database/database-session';
 import { outcomesInWindow } from '../outcome-window';
 import type { StatePosition } from '../state-hash';
 import type { TableDefinition } from '../state/table-definition';
-import { eachChunk, positionOf, readMeta } from '../stored-rows';
-import { lineOf, rowTexts } from './snapshot-lines';
+import { forEachChunk, positionOf, readMeta } from '../stored-rows';
+import { toLine, rowTexts } from './snapshot-lines';
 
 export const currentFile = 'current';
 
@@ -22,10 +22,10 @@ export async function takeSnapshot(
   directory: string,
 ): Promise<StatePosition> {
   const file = await open(join(directory, currentFile), 'w');
-  const room = new DiskSpaceGuard(directory);
+  const diskSpace = new DiskSpaceGuard(directory);
   try {
     const position = await writeLines(dataSource, tables, windowLength, async (text) => {
-      await room.reserve(text.length);
+      await diskSpace.reserve(text.length);
       await file.write(text);
     });
     await file.sync();
@@ -47,12 +47,12 @@ async function writeLines(
     const meta = await readMeta(session, dataSource);
     if (!meta) throw new Error('the database has no state yet');
     const position = positionOf(meta);
-    await write(lineOf({ format: 1, ...position }));
+    await write(toLine({ format: 1, ...position }));
     for (const table of tables) {
       const isWindow = table.name === 'command_outcomes';
       if (table.kind === 'history' && !isWindow) continue;
       const condition = isWindow ? outcomesInWindow(position.index, windowLength) : '';
-      await eachChunk(session, dataSource, table, condition, async (rows) => {
+      await forEachChunk(session, dataSource, table, condition, async (rows) => {
         for (const text of rowTexts(table.name, rows)) await write(text);
       });
     }

@@ -5,7 +5,7 @@ import type { ReferenceDefinition, VersionedRow } from './table-definition';
 import { hasNull, keyOf } from './table-definition';
 
 /** A cascading reference: if the parent row is hidden, so is the row that refers to it. */
-interface Belonging {
+interface ParentReference {
   readonly index: string;
   readonly columns: readonly string[];
   readonly to: string;
@@ -17,7 +17,7 @@ interface Belonging {
  */
 export class HiddenRows {
   readonly #deletions: Table | undefined;
-  readonly #belongings = new Map<string, readonly Belonging[]>();
+  readonly #parentReferences = new Map<string, readonly ParentReference[]>();
   /** The tables whose rows can be hidden. Precomputed, because every read checks it. */
   readonly #hideable: ReadonlySet<string>;
 
@@ -26,7 +26,7 @@ export class HiddenRows {
     private readonly references: readonly ReferenceDefinition[],
   ) {
     this.#deletions = tables.get(deletions.name);
-    for (const name of tables.keys()) this.#belongings.set(name, this.#belongingsOf(name));
+    for (const name of tables.keys()) this.#parentReferences.set(name, this.#findParentReferences(name));
     this.#hideable = new Set([...tables.keys()].filter((name) => this.#canBeHidden(name)));
   }
 
@@ -38,7 +38,7 @@ export class HiddenRows {
   isHidden(table: string, row: VersionedRow): boolean {
     if (this.#isRestorable(table) && this.#isDeleted(table, keyOf(row, this.tables.get(table)?.definition.key ?? [])))
       return true;
-    return this.#belongsTo(table).some(
+    return this.#parentsOf(table).some(
       ({ columns, to }) => !hasNull(row, columns) && this.#isKeyHidden(to, keyOf(row, columns)),
     );
   }
@@ -48,16 +48,16 @@ export class HiddenRows {
    * checked.
    */
   isValueHidden(table: string, index: string, value: string): boolean | undefined {
-    const belongings = this.#belongsTo(table);
-    const belonging = belongings.find((one) => one.index === index);
-    if (!belonging) return undefined;
-    if (this.#isKeyHidden(belonging.to, value)) return true;
-    return belongings.length === 1 && !this.#isRestorable(table) ? false : undefined;
+    const parents = this.#parentsOf(table);
+    const parent = parents.find((reference) => reference.index === index);
+    if (!parent) return undefined;
+    if (this.#isKeyHidden(parent.to, value)) return true;
+    return parents.length === 1 && !this.#isRestorable(table) ? false : undefined;
   }
 
   #isKeyHidden(table: string, key: string): boolean {
     if (this.#isRestorable(table) && this.#isDeleted(table, key)) return true;
-    if (this.#belongsTo(table).length === 0) return false;
+    if (this.#parentsOf(table).length === 0) return false;
     const row = this.tables.get(table)?.get(key);
     return row !== undefined && this.isHidden(table, row);
   }
@@ -70,18 +70,18 @@ export class HiddenRows {
     return this.tables.get(table)?.definition.isRestorable === true;
   }
 
-  #belongsTo(table: string): readonly Belonging[] {
-    return this.#belongings.get(table) ?? [];
+  #parentsOf(table: string): readonly ParentReference[] {
+    return this.#parentReferences.get(table) ?? [];
   }
 
   /** Returns only the references whose parent can be hidden. */
-  #belongingsOf(table: string): readonly Belonging[] {
+  #findParentReferences(table: string): readonly ParentReference[] {
     return this.references
       .filter(({ from, to, onDelete }) => from.name === table && onDelete === 'cascade' && this.#canBeHidden(to.name))
       .map(({ from, index, to }) => ({ index, columns: from.indexes[index] ?? [], to: to.name }));
   }
 
   #canBeHidden(table: string): boolean {
-    return this.#isRestorable(table) || this.#belongingsOf(table).length > 0;
+    return this.#isRestorable(table) || this.#findParentReferences(table).length > 0;
   }
 }

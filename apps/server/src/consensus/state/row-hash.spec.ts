@@ -9,13 +9,13 @@ describe('RowHash', () => {
     addConfig(machine, 'p1', 'key', 's');
     const row = machine.state.of(configs).get('p1', 'key')!;
     const [long, longer] = [5_000, 6_000].map((length) => ({ ...row, content: `"${'x'.repeat(length)}"` }));
-    const [changed, made] = [new RowHash(), new RowHash()];
-    const empty = made.value;
+    const [changed, fresh] = [new RowHash(), new RowHash()];
+    const empty = fresh.value;
     changed.change(configs, undefined, row);
     changed.change(configs, row, long);
     changed.change(configs, long, longer);
-    made.change(configs, undefined, { ...longer });
-    expect(changed.value).toBe(made.value);
+    fresh.change(configs, undefined, { ...longer });
+    expect(changed.value).toBe(fresh.value);
     changed.change(configs, longer, undefined);
     expect(changed.value).toBe(empty);
   });

@@ -4,7 +4,7 @@ import type { TableDefinition } from './table-definition';
 
 const modulus = 1n << 128n;
 /** The hash of a row whose JSON is at least this long is cached, because the next change to the row needs it again. */
-const longText = 4096;
+const minCachedChars = 4096;
 
 /**
  * An order-independent hash of a set of rows: the sum, modulo 2^128, of 128 bits of each row's SHA-256. Adding or
@@ -12,7 +12,7 @@ const longText = 4096;
  */
 export class RowHash {
   #sum = 0n;
-  readonly #ofLongRows = new WeakMap<object, bigint>();
+  readonly #largeRowHashes = new WeakMap<object, bigint>();
   readonly #columns = new Map<string, { readonly first: readonly string[]; readonly later: readonly string[] }>();
 
   get value(): string {
@@ -21,17 +21,17 @@ export class RowHash {
 
   change(table: TableDefinition<object, string>, before: object | undefined, after: object | undefined): void {
     if (!table.isHashed) return;
-    if (before) this.#sum = (this.#sum + modulus - this.#of(table, before)) % modulus;
-    if (after) this.#sum = (this.#sum + this.#of(table, after)) % modulus;
+    if (before) this.#sum = (this.#sum + modulus - this.#hashRow(table, before)) % modulus;
+    if (after) this.#sum = (this.#sum + this.#hashRow(table, after)) % modulus;
   }
 
   /**
    * A table's original columns are hashed by position. Columns added later are hashed by name and only if they have a
    * value, so adding an empty column does not change the hash.
    */
-  #of(table: TableDefinition<object, string>, row: object): bigint {
-    const kept = this.#ofLongRows.get(row);
-    if (kept !== undefined) return kept;
+  #hashRow(table: TableDefinition<object, string>, row: object): bigint {
+    const cached = this.#largeRowHashes.get(row);
+    if (cached !== undefined) return cached;
     let columns = this.#columns.get(table.name);
     if (!columns) {
       const { first, later } = shapeOf(table);
@@ -41,12 +41,12 @@ export class RowHash {
     const values: unknown[] = [table.name];
     for (const column of columns.first) values.push(record[column]);
     if (columns.later.length > 0) {
-      const held = columns.later.filter((column) => record[column] !== undefined && record[column] !== null);
-      if (held.length > 0) values.push(Object.fromEntries(held.map((column) => [column, record[column]])));
+      const populated = columns.later.filter((column) => record[column] !== undefined && record[column] !== null);
+      if (populated.length > 0) values.push(Object.fromEntries(populated.map((column) => [column, record[column]])));
     }
     const text = JSON.stringify(values);
     const value = BigInt(`0x${hash('sha256', text, 'hex').slice(0, 32)}`);
-    if (text.length >= longText) this.#ofLongRows.set(row, value);
+    if (text.length >= minCachedChars) this.#largeRowHashes.set(row, value);
     return value;
   }
 }

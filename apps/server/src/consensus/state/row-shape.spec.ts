@@ -9,7 +9,7 @@ import { defineTable } from './table-definition';
 type Table = TableDefinition<object, string>;
 
 /** Returns the table's violations of the rules in CONTRIBUTING.md for adding columns. */
-function faultsOf(table: Table): readonly string[] {
+function findViolations(table: Table): readonly string[] {
   const { first, later } = shapeOf(table);
   return [
     ...later.filter((name) => !isNullable(table.entity, name)).map((name) => `${table.name}.${name} is not nullable`),
@@ -34,27 +34,27 @@ class LooseProject extends ProjectEntity {
 describe('table column rules', () => {
   it('are met by every current table', () => {
     const current = createRegistry().tables.filter(({ kind }) => kind === 'current');
-    expect(current.flatMap(faultsOf)).toEqual([]);
+    expect(current.flatMap(findViolations)).toEqual([]);
     expect(current.filter(({ firstColumns }) => !firstColumns)).toEqual([]);
   });
 
   it('detect an added column that is not nullable, which the compiler also rejects', () => {
     Column({ type: 'text', nullable: true })(LooseProject.prototype, 'team');
     Column({ type: 'text' })(TeamProject.prototype, 'team');
-    const grown = {
+    const definition = {
       name: 'projects',
       firstColumns: projects.firstColumns as readonly (keyof ProjectEntity)[],
       key: ['id'],
     } as const;
-    const loose = defineTable<LooseProject>()({ ...grown, entity: LooseProject });
+    const loose = defineTable<LooseProject>()({ ...definition, entity: LooseProject });
     // @ts-expect-error: team is not optional
-    const strict = defineTable<TeamProject>()({ ...grown, entity: TeamProject });
-    expect(faultsOf(loose as Table)).toEqual([]);
-    expect(faultsOf(strict as Table)).toEqual(['projects.team is not nullable']);
+    const strict = defineTable<TeamProject>()({ ...definition, entity: TeamProject });
+    expect(findViolations(loose as Table)).toEqual([]);
+    expect(findViolations(strict as Table)).toEqual(['projects.team is not nullable']);
   });
 
   it('detect a missing original column', () => {
-    class Nothing {}
-    expect(faultsOf({ ...(projects as Table), entity: Nothing })).toContain('projects.apiKeyHint is missing');
+    class EmptyEntity {}
+    expect(findViolations({ ...(projects as Table), entity: EmptyEntity })).toContain('projects.apiKeyHint is missing');
   });
 });

@@ -46,11 +46,11 @@ function* listColumns(entity: EntityClass<object>): Generator<string> {
  */
 export function shapeRow<Row extends object>(table: Table, row: Row): Row {
   const { first, later, empty } = shapeOf(table);
-  const members = row as Readonly<Record<string, unknown>>;
+  const values = row as Readonly<Record<string, unknown>>;
   const result: Record<string, unknown> = { ...empty };
-  for (const column of first) result[column] = members[column];
+  for (const column of first) result[column] = values[column];
   for (const column of later) {
-    const value = members[column];
+    const value = values[column];
     if (value !== null && value !== undefined) result[column] = value;
   }
   return result as Row;

@@ -1,8 +1,8 @@
 /** A row's index in the store. It stays the same until the row is deleted. */
-export type Place = number;
+export type Slot = number;
 
 /** The current row of an iteration. The object is reused for the next row, so copy anything that you need to keep. */
-export interface PassedRow<Row> {
+export interface VisitedRow<Row> {
   readonly row: Row;
   /** A value that a reader derived from the row and cached. It is cleared when the row changes. */
   memo: string | undefined;
@@ -15,53 +15,53 @@ export interface PassedRow<Row> {
 export class RowStore<Row> {
   readonly #rows: (Row | undefined)[] = [];
   readonly #memos: (string | undefined)[] = [];
-  readonly #free: Place[] = [];
+  readonly #free: Slot[] = [];
 
-  add(row: Row): Place {
-    const place = this.#free.pop() ?? this.#rows.length;
-    this.replace(place, row);
-    return place;
+  add(row: Row): Slot {
+    const slot = this.#free.pop() ?? this.#rows.length;
+    this.replace(slot, row);
+    return slot;
   }
 
-  at(place: Place): Row {
-    const row = this.#rows[place];
-    if (row === undefined) throw new Error(`no row in slot ${place}`);
+  at(slot: Slot): Row {
+    const row = this.#rows[slot];
+    if (row === undefined) throw new Error(`no row in slot ${slot}`);
     return row;
   }
 
-  replace(place: Place, row: Row): void {
-    this.#rows[place] = row;
-    this.#memos[place] = undefined;
+  replace(slot: Slot, row: Row): void {
+    this.#rows[slot] = row;
+    this.#memos[slot] = undefined;
   }
 
-  remove(place: Place): void {
-    this.#rows[place] = this.#memos[place] = undefined;
-    this.#free.push(place);
+  remove(slot: Slot): void {
+    this.#rows[slot] = this.#memos[slot] = undefined;
+    this.#free.push(slot);
   }
 
-  memoAt(place: Place): string | undefined {
-    return this.#memos[place];
+  memoAt(slot: Slot): string | undefined {
+    return this.#memos[slot];
   }
 
-  keepMemo(place: Place, memo: string | undefined): void {
-    this.#memos[place] = memo;
+  setMemo(slot: Slot, memo: string | undefined): void {
+    this.#memos[slot] = memo;
   }
 }
 
-export class RowCursor<Row> implements PassedRow<Row> {
-  place: Place = 0;
+export class RowCursor<Row> implements VisitedRow<Row> {
+  slot: Slot = 0;
 
   constructor(private readonly rows: RowStore<Row>) {}
 
   get row(): Row {
-    return this.rows.at(this.place);
+    return this.rows.at(this.slot);
   }
 
   get memo(): string | undefined {
-    return this.rows.memoAt(this.place);
+    return this.rows.memoAt(this.slot);
   }
 
   set memo(memo: string | undefined) {
-    this.rows.keepMemo(this.place, memo);
+    this.rows.setMemo(this.slot, memo);
   }
 }

@@ -2,7 +2,7 @@ import { newestClusterVersion, release } from '../../common/release';
 import { HiddenRows } from './hidden-rows';
 import { RowHash } from './row-hash';
 import { shapeRow } from './row-shape';
-import { ShownRows } from './shown-rows';
+import { VisibleRows } from './visible-rows';
 import type { KeyRange } from './table';
 import { Table } from './table';
 import type { ReferenceDefinition, TableDefinition, VersionedRow } from './table-definition';
@@ -25,7 +25,7 @@ export class State implements StateView {
   #clusterVersion = 1;
   readonly #tables = new Map<string, Table>();
   readonly #views = new Map<string, TableView<object>>();
-  readonly #wholeViews = new Map<string, TableView<object>>();
+  readonly #unfilteredViews = new Map<string, TableView<object>>();
 
   constructor(
     readonly definitions: readonly TableDefinition<object, string>[],
@@ -38,9 +38,9 @@ export class State implements StateView {
     }
     const hidden = new HiddenRows(this.#tables, references);
     for (const [name, table] of this.#tables) {
-      const whole = viewOf(table);
-      this.#wholeViews.set(name, whole);
-      this.#views.set(name, new ShownRows(whole, name, hidden));
+      const unfiltered = viewOf(table);
+      this.#unfilteredViews.set(name, unfiltered);
+      this.#views.set(name, new VisibleRows(unfiltered, name, hidden));
     }
   }
 
@@ -65,7 +65,7 @@ export class State implements StateView {
   withDeleted<Row extends VersionedRow, Indexes extends string>(
     table: TableDefinition<Row, Indexes>,
   ): TableView<Row, Indexes> {
-    return requireView(this.#wholeViews, table);
+    return requireView(this.#unfilteredViews, table);
   }
 
   table(name: string): Table {

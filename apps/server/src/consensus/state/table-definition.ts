@@ -30,18 +30,18 @@ export interface TableDefinition<Row extends object = object, Indexes extends st
 /** The columns in which most tables record when and by whom a row was created and last updated. */
 export const stamps = ['modIndex', 'createdAt', 'createdBy', 'updatedAt', 'updatedBy'] as const;
 
-type Required<Row> = { [Name in keyof Row]-?: object extends Pick<Row, Name> ? never : Name }[keyof Row];
+type RequiredKeys<Row> = { [Name in keyof Row]-?: object extends Pick<Row, Name> ? never : Name }[keyof Row];
 
 /** Resolves to `Row`, or to an error type that names the added columns that are not optional. */
-type GrownRow<Row, First extends string> = [Exclude<Required<Row>, First>] extends [never]
+type CheckedRow<Row, First extends string> = [Exclude<RequiredKeys<Row>, First>] extends [never]
   ? Row
-  : { readonly 'a column that was added later must be optional': Exclude<Required<Row>, First> };
+  : { readonly 'a column that was added later must be optional': Exclude<RequiredKeys<Row>, First> };
 
 /** Defines a current table. Rows with equal index values are ordered by primary key. */
 export function defineTable<Row extends VersionedRow>() {
   return <const First extends string, const Indexes extends string = never>(definition: {
     name: string;
-    entity: EntityClass<Row> & EntityClass<GrownRow<Row, First>>;
+    entity: EntityClass<Row> & EntityClass<CheckedRow<Row, First>>;
     /**
      * The columns that the table had when it was first released, in row order. **Never change this list after a
      * release**: state hashes and stored command results are built from it, and builds with different sets of columns
@@ -89,7 +89,7 @@ export interface ReferenceDefinition<
    * The referencing rows are not restored with their parent: `deleteDependents` deletes them when the parent is
    * soft-deleted.
    */
-  readonly endsAtOnce?: true;
+  readonly deletesImmediately?: true;
 }
 
 /** PostgreSQL rejects an index entry larger than a third of a page. Two values of this size fit in one entry. */
@@ -134,7 +134,7 @@ export function weightOf(row: object): number {
 export const prefixOf = (key: string): string => key + separator;
 
 /** Returns the next string in UTF-16 order. */
-export const nextText = (text: string): string => text + '\u0000';
+export const nextString = (text: string): string => text + '\u0000';
 
 /**
  * Returns the first string, in UTF-16 order, after all strings with this prefix. One always exists for a prefix from

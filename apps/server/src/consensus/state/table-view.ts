@@ -1,4 +1,4 @@
-import type { PassedRow } from './row-store';
+import type { VisitedRow } from './row-store';
 
 export interface ListOptions {
   /** Returns only rows whose next key part starts with this string. */
@@ -19,7 +19,7 @@ export interface TableView<Row extends object, Indexes extends string = string> 
   /** Returns the rows whose index columns have these values, in key order. */
   list(index: Indexes, values: readonly string[], options?: ListOptions): Iterable<Row>;
   /** Like `list`, for readers that cache a value derived from each row. */
-  walk(index: Indexes, values: readonly string[], options?: ListOptions): Iterable<PassedRow<Row>>;
+  walk(index: Indexes, values: readonly string[], options?: ListOptions): Iterable<VisitedRow<Row>>;
   /**
    * Returns the rows that changed after this log index. Their order differs between nodes, so `apply` must not depend
    * on it.

@@ -8,21 +8,21 @@ export class TableWalk<Row extends object> {
   #after: string | undefined;
 
   constructor(
-    private readonly rowsAtOnce: number,
+    private readonly rowsPerStep: number,
     private readonly keyOf: (row: Row) => string,
   ) {}
 
   /** False when the next step starts a new pass. */
-  get isUnderWay(): boolean {
+  get isInProgress(): boolean {
     return this.#after !== undefined;
   }
 
   /** Returns the next rows. `shouldStop` is called after each row and can end the step early. */
-  next(table: Pick<TableView<Row>, 'all'>, isEnough: (row: Row) => boolean = () => false): readonly Row[] {
+  next(table: Pick<TableView<Row>, 'all'>, shouldStop: (row: Row) => boolean = () => false): readonly Row[] {
     const rows: Row[] = [];
     for (const row of table.all({ after: this.#after })) {
       rows.push(row);
-      if (!isEnough(row) && rows.length < this.rowsAtOnce) continue;
+      if (!shouldStop(row) && rows.length < this.rowsPerStep) continue;
       this.#after = this.keyOf(row);
       return rows;
     }

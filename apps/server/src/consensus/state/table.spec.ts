@@ -19,7 +19,14 @@ const books = defineTable<Book>()({
   indexes: { byShelf: ['shelf'], byOwner: ['owner'] },
 });
 const aTable = () => new Table<Book>(books as TableDefinition<Book, string>);
-const aBook = (over: Partial<Book>): Book => ({ shelf: 'a', title: 't', owner: 'o', isbn: null, modIndex: 1, ...over });
+const aBook = (overrides: Partial<Book>): Book => ({
+  shelf: 'a',
+  title: 't',
+  owner: 'o',
+  isbn: null,
+  modIndex: 1,
+  ...overrides,
+});
 
 const short = fc.string({ unit: fc.constantFrom('a', 'b', '\uffff', '\u0001'), minLength: 1, maxLength: 2 });
 const change = fc.oneof(
@@ -45,15 +52,15 @@ describe('Table', () => {
         }
       }
       const range = { prefix: prefix ?? '', ...(after && { after: encodeKey(after) }) };
-      const wanted = (column: 'shelf' | 'owner') =>
+      const expected = (column: 'shelf' | 'owner') =>
         [...rows]
           .filter(([key, row]) => row[column] === value && key.startsWith(range.prefix))
           .filter(([key]) => range.after === undefined || key > range.after)
           .sort(([a], [b]) => (a < b ? -1 : 1))
           .map(([, row]) => row);
       for (const [index, column] of [['byShelf', 'shelf'] as const, ['byOwner', 'owner'] as const]) {
-        expect([...table.byIndex(index, value, range)]).toEqual(wanted(column));
-        expect(Array.from(table.walk(index, value, range), ({ row }) => row)).toEqual(wanted(column));
+        expect([...table.byIndex(index, value, range)]).toEqual(expected(column));
+        expect(Array.from(table.walk(index, value, range), ({ row }) => row)).toEqual(expected(column));
       }
       expect([...table.rows()]).toEqual([...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row));
     });
@@ -63,11 +70,11 @@ describe('Table', () => {
   it("keeps a row's memo until the row is replaced or removed", () => {
     const table = aTable();
     const memos = () => [...table.byIndex('byShelf', 'a')].map(({ title }) => [title, memoOf(title)]);
-    const memoOf = (title: string, made?: string): string | undefined => {
-      for (const passed of table.walk('byOwner', 'o')) {
-        if (passed.row.title !== title) continue;
-        if (made !== undefined) passed.memo = made;
-        return passed.memo;
+    const memoOf = (title: string, memo?: string): string | undefined => {
+      for (const visited of table.walk('byOwner', 'o')) {
+        if (visited.row.title !== title) continue;
+        if (memo !== undefined) visited.memo = memo;
+        return visited.memo;
       }
       throw new Error(`no row ${title}`);
     };
@@ -94,8 +101,8 @@ describe('Table', () => {
     const table = aTable();
     table.set(aBook({ title: 'first', isbn: '1' }));
     const second = aBook({ title: 'second', isbn: '1' });
-    expect(table.takenUnique(second)).toBe('isbn');
-    expect(table.takenUnique(aBook({ title: 'first', isbn: '1', modIndex: 2 }))).toBeUndefined();
+    expect(table.findUniqueConflict(second)).toBe('isbn');
+    expect(table.findUniqueConflict(aBook({ title: 'first', isbn: '1', modIndex: 2 }))).toBeUndefined();
     table.set(second);
     table.set(aBook({ title: 'first', isbn: null }));
     expect(table.byUnique('isbn', '1')).toBe(second);

@@ -1,21 +1,21 @@
 import BTree from 'sorted-btree';
-import type { PassedRow, Place } from './row-store';
+import type { VisitedRow, Slot } from './row-store';
 import { RowCursor, RowStore } from './row-store';
 import type { TableDefinition, VersionedRow } from './table-definition';
-import { endOfPrefix, hasNull, isTooLongToIndex, keyOf, nextText, prefixOf } from './table-definition';
+import { endOfPrefix, hasNull, isTooLongToIndex, keyOf, nextString, prefixOf } from './table-definition';
 
 /** Compares strings in UTF-16 order, which is the same on every node. */
-const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+const compareStrings = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 interface UniqueIndex {
   readonly name: string;
   readonly columns: readonly string[];
-  readonly slots: Map<string, Place>;
+  readonly slots: Map<string, Slot>;
 }
 
 interface Index {
   readonly columns: readonly string[];
-  readonly slots: BTree<string, Place>;
+  readonly slots: BTree<string, Slot>;
 }
 
 /** A range of encoded primary keys that start with `prefix` and come after `after`. */
@@ -31,8 +31,8 @@ export interface KeyRange {
  */
 export class Table<Row extends VersionedRow = VersionedRow> {
   readonly #store = new RowStore<Row>();
-  readonly #byKey = new Map<string, Place>();
-  readonly #keys = new BTree<string, Place>(undefined, byText);
+  readonly #byKey = new Map<string, Slot>();
+  readonly #keys = new BTree<string, Slot>(undefined, compareStrings);
   /** The `modIndex` of the row in each slot, or 0 for an empty slot. */
   readonly #changedAt: number[] = [];
   readonly #unique: readonly UniqueIndex[];
@@ -46,7 +46,7 @@ export class Table<Row extends VersionedRow = VersionedRow> {
     this.#indexes = new Map(
       Object.entries(definition.indexes).map(([name, columns]) => [
         name,
-        { columns, slots: new BTree(undefined, byText) },
+        { columns, slots: new BTree(undefined, compareStrings) },
       ]),
     );
   }
@@ -67,7 +67,7 @@ export class Table<Row extends VersionedRow = VersionedRow> {
 
   /** Yields all rows in key order, starting after the key `after`. */
   *rows(after?: string): Generator<Row> {
-    for (const [key, place] of this.#keys.entries(after, [])) if (key !== after) yield this.#store.at(place);
+    for (const [key, slot] of this.#keys.entries(after, [])) if (key !== after) yield this.#store.at(slot);
   }
 
   /** Yields the rows whose index columns equal `value` and whose primary key is in the range, in key order. */
@@ -76,16 +76,16 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   }
 
   /** Like `byIndex`, for readers that rarely need the row itself. Does not compare keys while iterating. */
-  *walk(name: string, value: string, range: KeyRange = {}): Generator<PassedRow<Row>> {
+  *walk(name: string, value: string, range: KeyRange = {}): Generator<VisitedRow<Row>> {
     const { slots } = this.#index(name);
     const { low, high } = boundsOf(value, range);
     if (low >= high) return;
     const end = slots.getPairOrNextHigher(high)?.[1];
-    const passing = new RowCursor(this.#store);
-    for (const [, place] of slots.entries(low, [])) {
-      if (place === end) return;
-      passing.place = place;
-      yield passing;
+    const cursor = new RowCursor(this.#store);
+    for (const [, slot] of slots.entries(low, [])) {
+      if (slot === end) return;
+      cursor.slot = slot;
+      yield cursor;
     }
   }
 
@@ -94,22 +94,22 @@ export class Table<Row extends VersionedRow = VersionedRow> {
    * number comparison, so 100,000 rows take a fraction of a millisecond.
    */
   *changedAfter(index: number): Generator<Row> {
-    for (let place = 0; place < this.#changedAt.length; place++)
-      if ((this.#changedAt[place] ?? 0) > index) yield this.#store.at(place);
+    for (let slot = 0; slot < this.#changedAt.length; slot++)
+      if ((this.#changedAt[slot] ?? 0) > index) yield this.#store.at(slot);
   }
 
   /** Returns the name of a unique index in which another row already has this row's values. */
-  takenUnique(row: Row): string | undefined {
-    const held = this.#byKey.get(this.keyOf(row));
+  findUniqueConflict(row: Row): string | undefined {
+    const existingSlot = this.#byKey.get(this.keyOf(row));
     return this.#unique.find(({ columns, slots }) => {
       if (hasNull(row, columns)) return false;
       const other = slots.get(keyOf(row, columns));
-      return other !== undefined && other !== held;
+      return other !== undefined && other !== existingSlot;
     })?.name;
   }
 
   /** Returns the name of an indexed column whose value is too long for a PostgreSQL index. */
-  unindexable(row: Row): string | undefined {
+  findOversizedColumn(row: Row): string | undefined {
     return this.#indexed.find((column) => {
       const value: unknown = row[column];
       return typeof value === 'string' && isTooLongToIndex(value);
@@ -118,33 +118,33 @@ export class Table<Row extends VersionedRow = VersionedRow> {
 
   set(row: Row): Row | undefined {
     const key = this.keyOf(row);
-    const held = this.#byKey.get(key);
-    const before = this.#at(held);
-    const place = held ?? this.#add(key, row);
-    if (held !== undefined) this.#store.replace(held, row);
-    this.#changedAt[place] = row.modIndex;
+    const existingSlot = this.#byKey.get(key);
+    const before = this.#at(existingSlot);
+    const slot = existingSlot ?? this.#add(key, row);
+    if (existingSlot !== undefined) this.#store.replace(existingSlot, row);
+    this.#changedAt[slot] = row.modIndex;
     for (const index of this.#unique) {
       if (before !== undefined && equalIn(index.columns, before, row)) continue;
-      if (before !== undefined) leaveUnique(index, before, place);
-      if (!hasNull(row, index.columns)) index.slots.set(keyOf(row, index.columns), place);
+      if (before !== undefined) removeFromUnique(index, before, slot);
+      if (!hasNull(row, index.columns)) index.slots.set(keyOf(row, index.columns), slot);
     }
     for (const { columns, slots } of this.#indexes.values()) {
       if (before !== undefined && equalIn(columns, before, row)) continue;
       if (before !== undefined) slots.delete(prefixOf(keyOf(before, columns)) + key);
-      slots.set(prefixOf(keyOf(row, columns)) + key, place);
+      slots.set(prefixOf(keyOf(row, columns)) + key, slot);
     }
     return before;
   }
 
   remove(key: string): Row | undefined {
-    const place = this.#byKey.get(key);
-    if (place === undefined) return undefined;
-    const row = this.#store.at(place);
-    this.#store.remove(place);
-    this.#changedAt[place] = 0;
+    const slot = this.#byKey.get(key);
+    if (slot === undefined) return undefined;
+    const row = this.#store.at(slot);
+    this.#store.remove(slot);
+    this.#changedAt[slot] = 0;
     this.#byKey.delete(key);
     this.#keys.delete(key);
-    for (const index of this.#unique) leaveUnique(index, row, place);
+    for (const index of this.#unique) removeFromUnique(index, row, slot);
     for (const { columns, slots } of this.#indexes.values()) slots.delete(prefixOf(keyOf(row, columns)) + key);
     return row;
   }
@@ -153,15 +153,15 @@ export class Table<Row extends VersionedRow = VersionedRow> {
     return keyOf(row, this.definition.key);
   }
 
-  #add(key: string, row: Row): Place {
-    const place = this.#store.add(row);
-    this.#byKey.set(key, place);
-    this.#keys.set(key, place);
-    return place;
+  #add(key: string, row: Row): Slot {
+    const slot = this.#store.add(row);
+    this.#byKey.set(key, slot);
+    this.#keys.set(key, slot);
+    return slot;
   }
 
-  #at(place: Place | undefined): Row | undefined {
-    return place === undefined ? undefined : this.#store.at(place);
+  #at(slot: Slot | undefined): Row | undefined {
+    return slot === undefined ? undefined : this.#store.at(slot);
   }
 
   #index(name: string): Index {
@@ -172,9 +172,9 @@ export class Table<Row extends VersionedRow = VersionedRow> {
 }
 
 /** Checks the slot first, because another row may have taken the value within the same command. */
-function leaveUnique({ columns, slots }: UniqueIndex, row: object, place: Place): void {
+function removeFromUnique({ columns, slots }: UniqueIndex, row: object, slot: Slot): void {
   const value = keyOf(row, columns);
-  if (slots.get(value) === place) slots.delete(value);
+  if (slots.get(value) === slot) slots.delete(value);
 }
 
 function equalIn(columns: readonly string[], a: object, b: object): boolean {
@@ -185,6 +185,6 @@ function equalIn(columns: readonly string[], a: object, b: object): boolean {
 /** Returns the index range from `low` (inclusive) to `high` (exclusive). */
 function boundsOf(value: string, { prefix = '', after }: KeyRange): { low: string; high: string } {
   const start = prefixOf(value);
-  const low = after === undefined || after < prefix ? start + prefix : nextText(start + after);
+  const low = after === undefined || after < prefix ? start + prefix : nextString(start + after);
   return { low, high: endOfPrefix(start + prefix) };
 }

@@ -1,7 +1,7 @@
 import { reject } from '../../common/problems/rejected';
 import type { DomainEvent } from '../domain-event';
 import { shapeRow } from './row-shape';
-import type { PassedRow } from './row-store';
+import type { VisitedRow } from './row-store';
 import type { State, StateView } from './state';
 import type { Table } from './table';
 import type { TableDefinition, VersionedRow } from './table-definition';
@@ -34,9 +34,9 @@ export interface WritableState extends StateView {
    * Deletes one batch (a few milliseconds' worth) of the rows that would cascade from this row, including hidden ones.
    * Returns true if more may remain.
    */
-  deleteSomeOf<Row extends VersionedRow>(table: TableDefinition<Row, string>, ...key: readonly string[]): boolean;
+  deleteChildBatch<Row extends VersionedRow>(table: TableDefinition<Row, string>, ...key: readonly string[]): boolean;
   /** Deletes the rows, including hidden ones, that reference this row and must not outlive even its soft deletion. */
-  endWith<Row extends VersionedRow>(table: TableDefinition<Row, string>, ...key: readonly string[]): void;
+  deleteDependents<Row extends VersionedRow>(table: TableDefinition<Row, string>, ...key: readonly string[]): void;
   append<Row extends object>(history: TableDefinition<Row, never>, row: Row): void;
   emit(event: DomainEvent): void;
   /** Raises the cluster version. Never lowers it. */
@@ -47,14 +47,14 @@ export interface WritableState extends StateView {
  * The batch size for `deleteChildBatch`, in characters (see `weightOf`). It affects what commands do, so it can change
  * only with new command versions.
  */
-const deletedTogether = 400_000;
+const maxDeleteBatchWeight = 400_000;
 
 /**
  * A table as a command sees and changes it. This is a class because V8 creates a hidden class for each object literal
  * with a getter, which retains everything the object references (here, every row of the command) until the next major
  * garbage collection.
  */
-class ChangingTable<Row extends object, Indexes extends string> implements WritableTable<Row, Indexes> {
+class TransactionTable<Row extends object, Indexes extends string> implements WritableTable<Row, Indexes> {
   constructor(
     private readonly view: TableView<Row, Indexes>,
     readonly put: (row: Row) => Row,
@@ -82,7 +82,7 @@ class ChangingTable<Row extends object, Indexes extends string> implements Writa
     return [...this.view.list(index, values, options)];
   }
 
-  walk(index: Indexes, values: readonly string[], options?: ListOptions): Iterable<PassedRow<Row>> {
+  walk(index: Indexes, values: readonly string[], options?: ListOptions): Iterable<VisitedRow<Row>> {
     return this.view.walk(index, values, options);
   }
 
@@ -141,7 +141,10 @@ export class Transaction implements WritableState {
     return this.state.withDeleted(definition);
   }
 
-  deleteSomeOf<Row extends VersionedRow>({ name }: TableDefinition<Row, string>, ...key: readonly string[]): boolean {
+  deleteChildBatch<Row extends VersionedRow>(
+    { name }: TableDefinition<Row, string>,
+    ...key: readonly string[]
+  ): boolean {
     let weight = 0;
     // Sort by table name, because the order of features may differ between builds.
     const cascades = this.state.references
@@ -149,21 +152,21 @@ export class Transaction implements WritableState {
       .sort((a, b) => (a.from.name < b.from.name ? -1 : 1));
     for (const { from, index } of cascades) {
       const children = this.state.table(from.name);
-      const some: string[] = [];
+      const keys: string[] = [];
       for (const child of children.byIndex(index, encodeKey(key))) {
-        if (weight >= deletedTogether) break;
+        if (weight >= maxDeleteBatchWeight) break;
         weight += weightOf(child);
-        some.push(children.keyOf(child));
+        keys.push(children.keyOf(child));
       }
-      for (const child of some) this.#delete(children, child);
-      if (weight >= deletedTogether) return true;
+      for (const child of keys) this.#delete(children, child);
+      if (weight >= maxDeleteBatchWeight) return true;
     }
     return false;
   }
 
-  endWith<Row extends VersionedRow>({ name }: TableDefinition<Row, string>, ...key: readonly string[]): void {
-    for (const { from, index, to, endsAtOnce } of this.state.references) {
-      if (to.name !== name || !endsAtOnce) continue;
+  deleteDependents<Row extends VersionedRow>({ name }: TableDefinition<Row, string>, ...key: readonly string[]): void {
+    for (const { from, index, to, deletesImmediately } of this.state.references) {
+      if (to.name !== name || !deletesImmediately) continue;
       const children = this.state.table(from.name);
       for (const child of [...children.byIndex(index, encodeKey(key))]) this.#delete(children, children.keyOf(child));
     }
@@ -173,7 +176,7 @@ export class Transaction implements WritableState {
     definition: TableDefinition<Row, Indexes>,
   ): WritableTable<Row, Indexes> {
     const table = this.state.table(definition.name) as unknown as Table<Row>;
-    return new ChangingTable(
+    return new TransactionTable(
       this.state.of(definition),
       (row) => this.#put(table, row),
       (key) => this.#delete(table as unknown as Table, key),
@@ -209,14 +212,14 @@ export class Transaction implements WritableState {
     this.#events.length = 0;
   }
 
-  #put<Row extends VersionedRow>(table: Table<Row>, given: Row): Row {
-    const row = shapeRow(table.definition, given);
+  #put<Row extends VersionedRow>(table: Table<Row>, input: Row): Row {
+    const row = shapeRow(table.definition, input);
     // The dry run catches this too, unless it rejected the command for a reason that no longer holds when the command
     // is applied.
-    const tooLong = table.unindexable(row);
+    const tooLong = table.findOversizedColumn(row);
     if (tooLong) reject('validation-failed', `The value of ${tooLong} is longer than ${maxIndexedBytes} bytes.`);
-    const taken = table.takenUnique(row);
-    if (taken) throw new Error(`the unique index ${taken} of ${table.definition.name} already holds this value`);
+    const conflict = table.findUniqueConflict(row);
+    if (conflict) throw new Error(`the unique index ${conflict} of ${table.definition.name} already holds this value`);
     for (const reference of this.state.references) {
       if (reference.from.name !== table.definition.name) continue;
       const columns = reference.from.indexes[reference.index] ?? [];

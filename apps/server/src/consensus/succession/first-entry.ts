@@ -12,7 +12,7 @@ export function firstEntry(
 ): LogEntry {
   const { type, version } = succeedCluster;
   const id = `succeed ${payload.clusterId}`;
-  const about = { id, requestId: id, fingerprint: id, birthIndex: last.index, actor: null, trace: null };
+  const metadata = { id, requestId: id, fingerprint: id, birthIndex: last.index, actor: null, trace: null };
   const position = { index: last.index + 1, term: last.term };
-  return commandEntry(position, last.lastAtMs, encodeEnvelope({ ...about, type, version, payload }));
+  return commandEntry(position, last.lastAtMs, encodeEnvelope({ ...metadata, type, version, payload }));
 }

@@ -21,7 +21,7 @@ export class EmbeddedPostgresError extends Error {
   }
 }
 
-export const wayOut = 'or set DATABASE_URL to use an external PostgreSQL';
+export const externalDatabaseHint = 'or set DATABASE_URL to use an external PostgreSQL';
 
 const writeFailures: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
@@ -34,21 +34,21 @@ const writeFailures: Readonly<Record<string, string>> = {
 
 /** Checks the shape rather than the class, because file system errors may come from another realm. */
 export function errorCode(error: unknown): string {
-  return textOf(error, 'code');
+  return stringProperty(error, 'code');
 }
 
 /** Returns a failed command's stderr, or else the error message. */
 export function messageOf(error: unknown): string {
-  return textOf(error, 'stderr').trim() || String(error);
+  return stringProperty(error, 'stderr').trim() || String(error);
 }
 
-function textOf(error: unknown, property: string): string {
+function stringProperty(error: unknown, property: string): string {
   const value: unknown = typeof error === 'object' && error !== null ? Reflect.get(error, property) : undefined;
   return typeof value === 'string' ? value : '';
 }
 
 /** Runs work that writes to `directory`, and turns file system errors into advice for the operator. */
-export async function whileWriting<T>(directory: string, work: () => Promise<T>): Promise<T> {
+export async function explainWriteErrors<T>(directory: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
@@ -58,7 +58,7 @@ export async function whileWriting<T>(directory: string, work: () => Promise<T>)
     const remedy = code === 'ENOSPC' || code === 'EDQUOT' ? 'Free up space' : 'Make it writable';
     throw new EmbeddedPostgresError(
       'not-writable',
-      `The embedded PostgreSQL cannot write to ${directory}: ${reason}. ${remedy}, choose another data directory, ${wayOut}.`,
+      `The embedded PostgreSQL cannot write to ${directory}: ${reason}. ${remedy}, choose another data directory, ${externalDatabaseHint}.`,
       error,
     );
   }

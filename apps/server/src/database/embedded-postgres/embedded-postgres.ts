@@ -1,7 +1,7 @@
 import { DirectoryInUse, lockDirectory } from '@config-guardian/raft-node';
 import { chmod, mkdir, realpath, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { EmbeddedPostgresError, whileWriting } from './embedded-postgres.error';
+import { EmbeddedPostgresError, explainWriteErrors } from './embedded-postgres.error';
 import { installedBinaries, removeOlderCopies } from './postgres-binaries';
 import { ensureCluster, superuser } from './postgres-cluster';
 import type { PostmasterExit } from './postmaster';
@@ -13,7 +13,7 @@ import type { EmbeddedPostgresLog } from './server-log';
 import { serverSettings } from './server-settings';
 import { socketDirectory, socketPort } from './socket-directory';
 import { SupervisedServer } from './supervised-server';
-import { putReplacedBack, removeReplaced, upgradeCluster } from './upgrade-cluster';
+import { restoreReplaced, removeReplaced, upgradeCluster } from './upgrade-cluster';
 import type { CopyDatabase } from './upgrade-cluster';
 
 export interface EmbeddedPostgresOptions {
@@ -56,10 +56,10 @@ export const databaseName = superuser;
 /** Starts PostgreSQL on `dataDirectory`, whatever state it was left in. Throws `EmbeddedPostgresError`. */
 export async function startEmbeddedPostgres(options: EmbeddedPostgresOptions): Promise<EmbeddedPostgres> {
   const installed = options.binariesDirectory ?? installedBinaries();
-  const directory = await whileWriting(options.dataDirectory, () => ensureDirectory(options.dataDirectory));
-  const unlock = await whileWriting(directory, () => lockDatabase(directory));
+  const directory = await explainWriteErrors(options.dataDirectory, () => ensureDirectory(options.dataDirectory));
+  const unlock = await explainWriteErrors(directory, () => lockDatabase(directory));
   try {
-    return await whileWriting(directory, () => startLocked(directory, installed, options, unlock));
+    return await explainWriteErrors(directory, () => startLocked(directory, installed, options, unlock));
   } catch (error) {
     unlock();
     throw error;
@@ -86,7 +86,7 @@ async function startLocked(
   unlock: () => void,
 ): Promise<EmbeddedPostgres> {
   const cluster = join(directory, 'cluster');
-  await putReplacedBack(directory, cluster);
+  await restoreReplaced(directory, cluster);
   const server = await findRunnableServer(directory, cluster, installed);
   const socket = await socketDirectory(directory, server.account);
   const clusterOptions = { sync: settings?.fsync !== 'off', signal };
@@ -102,8 +102,8 @@ async function startLocked(
     unlock();
   };
   const connectionOptions = { host: socket, port: socketPort, user: superuser, database: databaseName };
-  const giveUp = (): void => void supervised.stop();
-  signal?.addEventListener('abort', giveUp);
+  const onAbort = (): void => void supervised.stop();
+  signal?.addEventListener('abort', onAbort);
   try {
     await supervised.start();
     await ensureDatabase(connectionOptions);
@@ -117,7 +117,7 @@ async function startLocked(
     serverLog.close();
     throw error;
   } finally {
-    signal?.removeEventListener('abort', giveUp);
+    signal?.removeEventListener('abort', onAbort);
   }
   log(
     'info',
@@ -137,9 +137,9 @@ async function startLocked(
 
 /** Returns the real path, so that it can be compared with a running server's working directory. */
 async function ensureDirectory(path: string): Promise<string> {
-  const root = process.geteuid?.() === 0;
-  const made = await mkdir(path, { recursive: true, mode: 0o700 });
+  const isRoot = process.geteuid?.() === 0;
+  const created = await mkdir(path, { recursive: true, mode: 0o700 });
   // If the node runs as root, the server runs as another user, who needs to traverse the directory but not list it.
-  if (made !== undefined) await chmod(path, root ? 0o711 : 0o700);
+  if (created !== undefined) await chmod(path, isRoot ? 0o711 : 0o700);
   return realpath(path);
 }

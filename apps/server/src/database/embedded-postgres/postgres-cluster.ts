@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
-import { fullDisk } from '@config-guardian/raft-node';
+import { diskFullMessage } from '@config-guardian/raft-node';
 import { mkdir, open, readFile, readdir, rename, rm, rmdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { EmbeddedPostgresError, errorCode, messageOf, wayOut } from './embedded-postgres.error';
-import { commandOf, handOver, ownDirectory, serverEnvironment, switchTo } from './server-account';
+import { EmbeddedPostgresError, errorCode, messageOf, externalDatabaseHint } from './embedded-postgres.error';
+import { commandOf, chownRecursively, claimDirectory, serverEnvironment, spawnIdentity } from './server-account';
 import type { RunnableServer } from './server-account';
 
 export const majorVersion = '18';
@@ -17,7 +17,7 @@ export interface ClusterOptions {
   readonly signal?: AbortSignal;
 }
 
-const draftPrefix = 'initialising-';
+const stagingPrefix = 'initialising-';
 
 /**
  * Creates the cluster if there is none. initdb runs in a staging directory that is renamed once it is complete and
@@ -29,19 +29,20 @@ export async function ensureCluster(
   server: RunnableServer,
   options: ClusterOptions,
 ): Promise<void> {
-  await removeDrafts(directory);
-  if (await isCluster(cluster)) return handOver(cluster, server.account);
-  const draft = join(directory, `${draftPrefix}${process.pid}-${Date.now()}`);
-  await mkdir(draft, { mode: 0o700 });
-  await ownDirectory(draft, server.account);
-  await initialise(draft, server, options);
-  await rename(draft, cluster);
+  await removeStagingDirectories(directory);
+  if (await isCluster(cluster)) return chownRecursively(cluster, server.account);
+  const staging = join(directory, `${stagingPrefix}${process.pid}-${Date.now()}`);
+  await mkdir(staging, { mode: 0o700 });
+  await claimDirectory(staging, server.account);
+  await runInitdb(staging, server, options);
+  await rename(staging, cluster);
   if (options.sync) await syncDirectory(directory);
 }
 
-async function removeDrafts(directory: string): Promise<void> {
+async function removeStagingDirectories(directory: string): Promise<void> {
   for (const name of await readdir(directory)) {
-    if (name.startsWith(draftPrefix)) await rm(join(directory, name), { recursive: true, force: true, maxRetries: 5 });
+    if (name.startsWith(stagingPrefix))
+      await rm(join(directory, name), { recursive: true, force: true, maxRetries: 5 });
   }
 }
 
@@ -62,27 +63,27 @@ async function isCluster(cluster: string): Promise<boolean> {
     throw new EmbeddedPostgresError(
       'wrong-cluster',
       `${cluster} was created by PostgreSQL ${version}, but this node uses PostgreSQL ${majorVersion}. Move it ` +
-        `elsewhere (the node will catch up from its log and its peers), ${wayOut}.`,
+        `elsewhere (the node will catch up from its log and its peers), ${externalDatabaseHint}.`,
     );
   }
   await rmdir(cluster).catch((error: unknown) => {
     if (errorCode(error) === 'ENOENT') return;
     throw new EmbeddedPostgresError(
       'wrong-cluster',
-      `${cluster} contains something other than a PostgreSQL cluster. Move it elsewhere, ${wayOut}.`,
+      `${cluster} contains something other than a PostgreSQL cluster. Move it elsewhere, ${externalDatabaseHint}.`,
       error,
     );
   });
   return false;
 }
 
-export async function initialise(
-  draft: string,
+export async function runInitdb(
+  staging: string,
   { account, binaries }: RunnableServer,
   { sync, signal }: ClusterOptions,
 ): Promise<void> {
   const [command, args] = commandOf(account, binaries.initdb, [
-    `--pgdata=${draft}`,
+    `--pgdata=${staging}`,
     `--username=${superuser}`,
     '--encoding=UTF8',
     '--locale=C',
@@ -92,14 +93,14 @@ export async function initialise(
     ...(sync ? [] : ['--no-sync']),
   ]);
   try {
-    await promisify(execFile)(command, args, { ...switchTo(account), cwd: '/', env: serverEnvironment(), signal });
+    await promisify(execFile)(command, args, { ...spawnIdentity(account), cwd: '/', env: serverEnvironment(), signal });
   } catch (error) {
-    await rm(draft, { recursive: true, force: true });
+    await rm(staging, { recursive: true, force: true });
     if (messageOf(error).includes('No space left on device'))
-      throw new EmbeddedPostgresError('not-writable', fullDisk(dirname(draft)), error);
+      throw new EmbeddedPostgresError('not-writable', diskFullMessage(dirname(staging)), error);
     throw new EmbeddedPostgresError(
       'init-failed',
-      `initdb failed to create the cluster in ${draft}: ${messageOf(error)}`,
+      `initdb failed to create the cluster in ${staging}: ${messageOf(error)}`,
       error,
     );
   }

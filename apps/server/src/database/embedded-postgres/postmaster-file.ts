@@ -28,36 +28,36 @@ export async function readPostmasterFile(cluster: string): Promise<PostmasterFil
   }
 }
 
-const quitAfter = 60_000;
-const killAfter = 70_000;
-const giveUpAfter = 80_000;
+const quitAfterMs = 60_000;
+const killAfterMs = 70_000;
+const giveUpAfterMs = 80_000;
 
 /**
  * Stops any server left behind by a dead node. The caller holds the directory lock, so no process on this cluster
  * belongs to a running node: it is either a server that is shutting down, or backends whose postmaster was killed.
  */
-export async function seeOffPredecessor(
+export async function stopOrphanedServer(
   cluster: string,
   report: (message: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const began = performance.now();
-  const asked = new Set<string>();
+  const startedAt = performance.now();
+  const sentSignals = new Set<string>();
   for (let first = true; ; first = false) {
     const file = await readPostmasterFile(cluster);
     const remaining = postgresProcessesOf(cluster, file?.processId);
     if (remaining.length === 0) break;
     if (first) report(`waiting for the previous PostgreSQL to exit (process ${remaining.join(', ')})`);
-    const waited = performance.now() - began;
-    if (waited > giveUpAfter) {
+    const waitedMs = performance.now() - startedAt;
+    if (waitedMs > giveUpAfterMs) {
       throw new EmbeddedPostgresError(
         'in-use',
         `PostgreSQL is still running on ${cluster} (process ${remaining.join(', ')}) and will not exit. Stop it manually.`,
       );
     }
-    for (const step of nextSignals(remaining, file?.processId, waited)) {
-      if (asked.has(step.key)) continue;
-      asked.add(step.key);
+    for (const step of nextSignals(remaining, file?.processId, waitedMs)) {
+      if (sentSignals.has(step.key)) continue;
+      sentSignals.add(step.key);
       sendSignal(step.processId, step.signal);
     }
     await wait(20, undefined, { signal });
@@ -72,11 +72,16 @@ interface SignalStep {
   readonly signal: NodeJS.Signals;
 }
 
-function nextSignals(remaining: readonly number[], postmaster: number | undefined, waited: number): SignalStep[] {
-  const led = postmaster !== undefined && remaining.includes(postmaster);
-  const signal: NodeJS.Signals = waited > killAfter ? 'SIGKILL' : waited > quitAfter || !led ? 'SIGQUIT' : 'SIGINT';
+function nextSignals(remaining: readonly number[], postmaster: number | undefined, waitedMs: number): SignalStep[] {
+  const hasPostmaster = postmaster !== undefined && remaining.includes(postmaster);
+  const signal: NodeJS.Signals =
+    waitedMs > killAfterMs ? 'SIGKILL' : waitedMs > quitAfterMs || !hasPostmaster ? 'SIGQUIT' : 'SIGINT';
   // A postmaster stops its own backends. Without one, signal each backend.
-  return (led ? [postmaster] : remaining).map((processId) => ({ key: `${processId} ${signal}`, processId, signal }));
+  return (hasPostmaster ? [postmaster] : remaining).map((processId) => ({
+    key: `${processId} ${signal}`,
+    processId,
+    signal,
+  }));
 }
 
 function sendSignal(processId: number, signal: NodeJS.Signals): void {

@@ -4,7 +4,7 @@ import { closeSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { EmbeddedPostgresError } from './embedded-postgres.error';
 import { postmasterFilePath, readPostmasterFile } from './postmaster-file';
-import { commandOf, serverEnvironment, switchTo } from './server-account';
+import { commandOf, serverEnvironment, spawnIdentity } from './server-account';
 import type { RunnableServer } from './server-account';
 import type { ServerLog } from './server-log';
 
@@ -37,8 +37,8 @@ exec 3<&0 </dev/null
 exec "$@" 3<&-
 `;
 
-const gentleStop = 60_000;
-const immediateStop = 10_000;
+const fastShutdownTimeoutMs = 60_000;
+const immediateShutdownTimeoutMs = 10_000;
 
 /** One run of the server process, from spawn to exit. */
 export class Postmaster {
@@ -76,7 +76,7 @@ export class Postmaster {
     const output = log.open();
     try {
       const child = spawn(command, args, {
-        ...switchTo(server.account),
+        ...spawnIdentity(server.account),
         cwd: '/',
         env: serverEnvironment(),
         // Use a separate session, so that Ctrl-C reaches only the node, which stops the server once it no longer needs
@@ -129,22 +129,22 @@ export class Postmaster {
    */
   async stop(): Promise<void> {
     this.child.ref();
-    for (const [signal, patience] of [
-      ['SIGINT', gentleStop],
-      ['SIGQUIT', immediateStop],
+    for (const [signal, timeoutMs] of [
+      ['SIGINT', fastShutdownTimeoutMs],
+      ['SIGQUIT', immediateShutdownTimeoutMs],
     ] as const) {
       if (!this.isRunning) return;
       this.child.kill(signal);
-      if (await this.endsWithin(patience)) return;
+      if (await this.exitsWithin(timeoutMs)) return;
     }
     this.child.kill('SIGKILL');
     await this.exited;
   }
 
-  private async endsWithin(milliseconds: number): Promise<boolean> {
+  private async exitsWithin(milliseconds: number): Promise<boolean> {
     const timer = new AbortController();
-    const late = wait(milliseconds, false, { signal: timer.signal }).catch(() => false);
-    const ended = await Promise.race([this.exited.then(() => true), late]);
+    const timedOut = wait(milliseconds, false, { signal: timer.signal }).catch(() => false);
+    const ended = await Promise.race([this.exited.then(() => true), timedOut]);
     timer.abort();
     return ended;
   }

@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 
 /** A process as the operating system reports it. `startTime` distinguishes processes that reuse the same PID. */
 export interface RunningProcess {
-  readonly birth: string;
+  readonly startTime: string;
   /** Exited but not yet reaped by its parent, so signals to it still succeed. */
   readonly zombie: boolean;
 }
@@ -24,12 +24,12 @@ function fromProc(processId: number): RunningProcess | undefined {
   // The command name is in parentheses and may itself contain parentheses and spaces.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const state = fields[0] ?? '';
-  return { birth: `${bootId()}/${fields[19]}`, zombie: state === 'Z' || state === 'X' };
+  return { startTime: `${bootId()}/${fields[19]}`, zombie: state === 'Z' || state === 'X' };
 }
 
 function fromPs(processId: number): RunningProcess | undefined {
   const line = execFileSync('ps', ['-o', 'state=,lstart=', '-p', String(processId)], { encoding: 'utf8' }).trim();
-  return line === '' ? undefined : { birth: line.slice(line.indexOf(' ')).trim(), zombie: line.startsWith('Z') };
+  return line === '' ? undefined : { startTime: line.slice(line.indexOf(' ')).trim(), zombie: line.startsWith('Z') };
 }
 
 function bootId(): string {
@@ -49,10 +49,10 @@ export function postgresProcessesOf(cluster: string, postmaster: number | undefi
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
-    .filter((processId) => worksIn(processId, cluster) && runningProcess(processId)?.zombie === false);
+    .filter((processId) => isPostgresIn(processId, cluster) && runningProcess(processId)?.zombie === false);
 }
 
-function worksIn(processId: number, cluster: string): boolean {
+function isPostgresIn(processId: number, cluster: string): boolean {
   try {
     return (
       readlinkSync(`/proc/${processId}/cwd`) === cluster &&

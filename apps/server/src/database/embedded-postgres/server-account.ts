@@ -3,8 +3,8 @@ import { chmod, lchown, lstat, readdir, stat } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { EmbeddedPostgresError, errorCode, messageOf, wayOut } from './embedded-postgres.error';
-import { binariesIn, isOfPackage, linkLibraries, privateCopy } from './postgres-binaries';
+import { EmbeddedPostgresError, errorCode, messageOf, externalDatabaseHint } from './embedded-postgres.error';
+import { binariesIn, isNpmPackage, linkLibraries, privateCopy } from './postgres-binaries';
 import type { PostgresBinaries } from './postgres-binaries';
 
 /**
@@ -24,7 +24,7 @@ export interface RunnableServer {
   readonly binaries: PostgresBinaries;
 }
 
-const own: ServerAccount = { name: 'this user', prefix: [] };
+const currentUser: ServerAccount = { name: 'this user', prefix: [] };
 
 /**
  * Root to the host but `nobody` inside a user namespace: it can read root's files, yet PostgreSQL does not see it as
@@ -41,17 +41,17 @@ export async function findRunnableServer(
   cluster: string,
   installed: string,
 ): Promise<RunnableServer> {
-  const accounts = await candidates(cluster);
-  const refusals: string[] = [];
+  const accounts = await candidateAccounts(cluster);
+  const failures: string[] = [];
   const tryAll = async (binaries: PostgresBinaries): Promise<RunnableServer | undefined> => {
     for (const account of accounts) {
-      const refusal = await refusalOf(account, directory, binaries);
-      if (refusal === undefined) return { account, binaries };
-      refusals.push(`as ${account.name}: ${refusal}`);
+      const failure = await tryRunning(account, directory, binaries);
+      if (failure === undefined) return { account, binaries };
+      failures.push(`as ${account.name}: ${failure}`);
     }
     return undefined;
   };
-  const packaged = isOfPackage(installed);
+  const packaged = isNpmPackage(installed);
   const isLinked = !packaged || (await linkLibraries(installed));
   const runnable =
     (isLinked ? await tryAll(binariesIn(installed)) : undefined) ??
@@ -59,13 +59,13 @@ export async function findRunnableServer(
   if (runnable !== undefined) return runnable;
   throw new EmbeddedPostgresError(
     'cannot-execute',
-    `The embedded PostgreSQL cannot be run here (${refusals.join('; ')}). Run the node as a non-root user, ` +
-      `choose a data directory that such a user can access, ${wayOut}.`,
+    `The embedded PostgreSQL cannot be run here (${failures.join('; ')}). Run the node as a non-root user, ` +
+      `choose a data directory that such a user can access, ${externalDatabaseHint}.`,
   );
 }
 
-async function candidates(cluster: string): Promise<ServerAccount[]> {
-  if (process.geteuid?.() !== 0) return hasAccountEntry() ? [own] : [inNamespace, own];
+async function candidateAccounts(cluster: string): Promise<ServerAccount[]> {
+  if (process.geteuid?.() !== 0) return hasAccountEntry() ? [currentUser] : [inNamespace, currentUser];
   const owner = await ownerOf(cluster);
   if (owner === undefined) return [nobody(), inNamespace];
   // An existing cluster keeps its owner, so that starting once as root does not lock that user out.
@@ -100,7 +100,7 @@ function nobody(): ServerAccount {
   }
 }
 
-async function refusalOf(
+async function tryRunning(
   account: ServerAccount,
   directory: string,
   binaries: PostgresBinaries,
@@ -108,7 +108,7 @@ async function refusalOf(
   const script = 'cd "$1" && "$2" --version && exec "$3" --version';
   const [command, args] = commandOf(account, 'sh', ['-c', script, 'sh', directory, binaries.postgres, binaries.initdb]);
   try {
-    await promisify(execFile)(command, args, { ...switchTo(account), cwd: '/', env: serverEnvironment() });
+    await promisify(execFile)(command, args, { ...spawnIdentity(account), cwd: '/', env: serverEnvironment() });
     return undefined;
   } catch (error) {
     return messageOf(error);
@@ -120,7 +120,7 @@ export function commandOf(account: ServerAccount, command: string, args: readonl
   return [first ?? command, rest];
 }
 
-export function switchTo(account: ServerAccount): { uid?: number; gid?: number } {
+export function spawnIdentity(account: ServerAccount): { uid?: number; gid?: number } {
   return account.uid === undefined ? {} : { uid: account.uid, gid: account.gid };
 }
 
@@ -134,18 +134,18 @@ export function serverEnvironment(): NodeJS.ProcessEnv {
  * Changes the owner of a directory tree. The root is changed last, so a root with the right owner implies a finished
  * tree.
  */
-export async function handOver(path: string, account: ServerAccount): Promise<void> {
+export async function chownRecursively(path: string, account: ServerAccount): Promise<void> {
   const uid = account.uid ?? process.geteuid?.();
   const gid = account.gid ?? process.getegid?.();
   if (uid === undefined || gid === undefined || process.geteuid?.() !== 0) return;
-  const found = await lstat(path);
-  if (found.uid === uid) return;
-  if (found.isDirectory()) for (const name of await readdir(path)) await handOver(join(path, name), account);
+  const stats = await lstat(path);
+  if (stats.uid === uid) return;
+  if (stats.isDirectory()) for (const name of await readdir(path)) await chownRecursively(join(path, name), account);
   await lchown(path, uid, gid);
 }
 
 /** Transfers an existing directory to the server's account and makes it private. */
-export async function ownDirectory(path: string, account: ServerAccount): Promise<void> {
-  await handOver(path, account);
+export async function claimDirectory(path: string, account: ServerAccount): Promise<void> {
+  await chownRecursively(path, account);
   await chmod(path, 0o700);
 }

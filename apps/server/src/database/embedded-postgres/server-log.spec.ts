@@ -16,7 +16,7 @@ describe('ServerLog', () => {
     const descriptor = log.open();
     for (let written = 1; written <= 40; written++) {
       writeSync(descriptor, megabyte);
-      log.cutWhenLong();
+      log.rotateIfLarge();
     }
     const before = log.size();
     writeSync(descriptor, 'the last line\n');

@@ -5,7 +5,7 @@ import { errorCode } from './embedded-postgres.error';
 export type EmbeddedPostgresLog = (level: 'info' | 'warn' | 'error', message: string) => void;
 
 const maxBytes = 8 * 1024 * 1024;
-const checkInterval = 30_000;
+const checkIntervalMs = 30_000;
 
 /**
  * The PostgreSQL server's log. It is a file, because a pipe would break when the node dies and lose the final messages.
@@ -21,11 +21,11 @@ export class ServerLog {
     if (sizeOf(path) > maxBytes) renameSync(path, `${path}.1`);
     this.timer = setInterval(() => {
       try {
-        this.cutWhenLong();
+        this.rotateIfLarge();
       } catch (error) {
         report(`failed to rotate the embedded PostgreSQL log: ${String(error)}`);
       }
-    }, checkInterval).unref();
+    }, checkIntervalMs).unref();
   }
 
   /** Opens the file for the server's stdout and stderr. The caller closes the descriptor after spawning the server. */
@@ -46,7 +46,7 @@ export class ServerLog {
   }
 
   /** Copies and truncates. The server writes in append mode, so it continues at the start of the emptied file. */
-  cutWhenLong(): void {
+  rotateIfLarge(): void {
     if (sizeOf(this.path) <= maxBytes) return;
     copyFileSync(this.path, `${this.path}.1`);
     truncateSync(this.path);

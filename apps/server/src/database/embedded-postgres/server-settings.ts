@@ -1,7 +1,7 @@
 /** Other settings keep PostgreSQL's defaults, so fsync, full_page_writes and synchronous_commit are on. */
 export function serverSettings(
   socket: string,
-  replaced: Readonly<Record<string, string>> = {},
+  overrides: Readonly<Record<string, string>> = {},
 ): Readonly<Record<string, string>> {
   return {
     listen_addresses: '',
@@ -15,6 +15,6 @@ export function serverSettings(
     log_error_verbosity: 'terse',
     log_min_error_statement: 'panic',
     log_checkpoints: 'off',
-    ...replaced,
+    ...overrides,
   };
 }

@@ -3,16 +3,16 @@ import { lstat, mkdir, mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorCode } from './embedded-postgres.error';
-import { ownDirectory } from './server-account';
+import { claimDirectory } from './server-account';
 import type { ServerAccount } from './server-account';
 
 export const socketPort = 5432; // Used only in the socket's file name.
 
 /** sockaddr_un holds 108 bytes on Linux and 104 on macOS, including the terminating NUL. */
-const longestSocketPath = process.platform === 'darwin' ? 103 : 107;
+const maxSocketPathBytes = process.platform === 'darwin' ? 103 : 107;
 
 function fits(directory: string): boolean {
-  return Buffer.byteLength(join(directory, `.s.PGSQL.${socketPort}`)) <= longestSocketPath;
+  return Buffer.byteLength(join(directory, `.s.PGSQL.${socketPort}`)) <= maxSocketPathBytes;
 }
 
 /**
@@ -20,9 +20,9 @@ function fits(directory: string): boolean {
  * long.
  */
 export async function socketDirectory(directory: string, account: ServerAccount): Promise<string> {
-  const beside = join(directory, 'socket');
-  const path = fits(beside) ? await makeDirectory(beside) : await shortDirectory(directory, account);
-  await ownDirectory(path, account);
+  const preferred = join(directory, 'socket');
+  const path = fits(preferred) ? await makeDirectory(preferred) : await shortDirectory(directory, account);
+  await claimDirectory(path, account);
   return path;
 }
 
@@ -41,7 +41,7 @@ async function shortDirectory(directory: string, account: ServerAccount): Promis
     if (errorCode(error) !== 'EEXIST') throw error;
   }
   // The name is predictable and /tmp is world-writable, so never use a directory owned by another user.
-  const found = await lstat(path);
-  const trusted = [process.geteuid?.(), account.uid].includes(found.uid);
-  return found.isDirectory() && trusted ? path : mkdtemp(`${path}-`);
+  const stats = await lstat(path);
+  const trusted = [process.geteuid?.(), account.uid].includes(stats.uid);
+  return stats.isDirectory() && trusted ? path : mkdtemp(`${path}-`);
 }

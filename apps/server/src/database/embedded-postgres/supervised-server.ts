@@ -1,16 +1,16 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { EmbeddedPostgresError, wayOut } from './embedded-postgres.error';
+import { EmbeddedPostgresError, externalDatabaseHint } from './embedded-postgres.error';
 import { Postmaster } from './postmaster';
 import type { PostmasterExit } from './postmaster';
-import { seeOffPredecessor } from './postmaster-file';
+import { stopOrphanedServer } from './postmaster-file';
 import type { RunnableServer } from './server-account';
 import type { EmbeddedPostgresLog, ServerLog } from './server-log';
 
 /** Generous, because WAL replay after a crash can take a long time. */
-const readyTimeout = 300_000;
-const firstDelay = 100;
-const longestDelay = 10_000;
-const settledAfter = 5_000;
+const readyTimeoutMs = 300_000;
+const initialBackoffMs = 100;
+const maxBackoffMs = 10_000;
+const stableAfterMs = 5_000;
 const checkIntervalMs = 1_000;
 /** A node that received the same signal stops within 10 s, and keeps writing to the server until then. */
 const checksUntilStuck = 12;
@@ -56,17 +56,17 @@ export class SupervisedServer {
 
   private async supervise(first: Postmaster): Promise<void> {
     let postmaster: Postmaster | undefined = first;
-    let delay = firstDelay;
+    let delay = initialBackoffMs;
     while (!this.stopping.signal.aborted) {
       if (postmaster !== undefined) {
-        const began = performance.now();
+        const startedAt = performance.now();
         const exit = await this.watch(postmaster);
         if (this.stopping.signal.aborted) return;
-        if (performance.now() - began > settledAfter) delay = firstDelay;
+        if (performance.now() - startedAt > stableAfterMs) delay = initialBackoffMs;
         this.reportExit(exit);
       }
       if (!(await this.pause(delay))) return;
-      delay = Math.min(delay * 2, longestDelay);
+      delay = Math.min(delay * 2, maxBackoffMs);
       postmaster = await this.relaunch();
     }
   }
@@ -109,20 +109,20 @@ export class SupervisedServer {
   private async launch(): Promise<Postmaster> {
     const { signal } = this.stopping;
     for (let attempt = 1; ; attempt++) {
-      await seeOffPredecessor(this.cluster, (message) => this.log('info', message), signal);
-      const logged = this.serverLog.size();
+      await stopOrphanedServer(this.cluster, (message) => this.log('info', message), signal);
+      const logOffset = this.serverLog.size();
       const postmaster = Postmaster.spawn(this.server, this.cluster, this.settings, this.serverLog);
       this.current = postmaster;
       if (await this.becomesReady(postmaster)) return postmaster;
-      const told = await this.serverLog.since(logged);
-      if (!stillInUse.test(told) || attempt === inUseRetries) throw startFailure(await postmaster.exited, told);
+      const output = await this.serverLog.since(logOffset);
+      if (!stillInUse.test(output) || attempt === inUseRetries) throw startFailure(await postmaster.exited, output);
       await wait(250, undefined, { signal });
     }
   }
 
   private async becomesReady(postmaster: Postmaster): Promise<boolean> {
     try {
-      return await postmaster.ready(readyTimeout, this.stopping.signal);
+      return await postmaster.ready(readyTimeoutMs, this.stopping.signal);
     } catch (error) {
       await postmaster.stop();
       throw error;
@@ -130,14 +130,14 @@ export class SupervisedServer {
   }
 }
 
-function startFailure(exit: PostmasterExit, told: string): EmbeddedPostgresError {
-  const how = exit.signal ?? `status ${exit.code}`;
-  const said = told.split('\n').slice(-20).join('\n');
-  const remedy = /No space left on device/.test(said)
+function startFailure(exit: PostmasterExit, output: string): EmbeddedPostgresError {
+  const exitReason = exit.signal ?? `status ${exit.code}`;
+  const lastLines = output.split('\n').slice(-20).join('\n');
+  const remedy = /No space left on device/.test(lastLines)
     ? 'There is no space left on the device that holds DATA_DIR. Free up space and restart this node'
     : 'Fix the cause';
   return new EmbeddedPostgresError(
     'start-failed',
-    `The embedded PostgreSQL exited during startup (${how}). ${remedy}, ${wayOut}. Its output was:\n${said}`,
+    `The embedded PostgreSQL exited during startup (${exitReason}). ${remedy}, ${externalDatabaseHint}. Its output was:\n${lastLines}`,
   );
 }

@@ -1,16 +1,16 @@
 import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { EmbeddedPostgresError, errorCode, wayOut } from './embedded-postgres.error';
+import { EmbeddedPostgresError, errorCode, externalDatabaseHint } from './embedded-postgres.error';
 import { ServerLog } from './server-log';
 import type { EmbeddedPostgresLog } from './server-log';
 import type { ServerAccount } from './server-account';
-import { findRunnableServer, ownDirectory } from './server-account';
+import { findRunnableServer, claimDirectory } from './server-account';
 import { binariesOfMajor } from './postgres-binaries';
-import { clusterVersion, initialise, majorVersion, superuser, syncDirectory } from './postgres-cluster';
+import { clusterVersion, runInitdb, majorVersion, superuser, syncDirectory } from './postgres-cluster';
 import type { ClusterOptions } from './postgres-cluster';
 import type { ConnectionOptions } from './postgres-database';
 import { ensureDatabase } from './postgres-database';
-import { seeOffPredecessor } from './postmaster-file';
+import { stopOrphanedServer } from './postmaster-file';
 import type { RunnableServer } from './server-account';
 import { serverSettings } from './server-settings';
 import { socketPort } from './socket-directory';
@@ -26,7 +26,7 @@ export interface UpgradeOptions extends ClusterOptions {
   readonly socket: string;
 }
 
-const draftPrefix = 'upgrading-';
+const stagingPrefix = 'upgrading-';
 const replacedPrefix = 'replaced-';
 
 /**
@@ -41,27 +41,27 @@ export async function upgradeCluster(
   server: RunnableServer,
   options: UpgradeOptions,
 ): Promise<void> {
-  await removeDrafts(directory, options.log, options.signal);
+  await removeStagingDirectories(directory, options.log, options.signal);
   const version = await clusterVersion(cluster);
   if (version === undefined || Number(version) >= Number(majorVersion)) return;
   const older = await olderServer(directory, cluster, version, server.account);
-  const draft = join(directory, `${draftPrefix}${process.pid}-${Date.now()}`);
+  const staging = join(directory, `${stagingPrefix}${process.pid}-${Date.now()}`);
   options.log('info', `upgrading the database from PostgreSQL ${version} to ${majorVersion}; this may take a while`);
   try {
-    await mkdir(draft, { mode: 0o700 });
-    await ownDirectory(draft, server.account);
-    await initialise(draft, server, options);
+    await mkdir(staging, { mode: 0o700 });
+    await claimDirectory(staging, server.account);
+    await runInitdb(staging, server, options);
     const serverLog = new ServerLog(join(directory, 'postgres.log'), (message) => options.log('warn', message));
-    await copyCluster({ server: older, cluster }, { server, cluster: draft }, serverLog, options).finally(() =>
+    await copyCluster({ server: older, cluster }, { server, cluster: staging }, serverLog, options).finally(() =>
       serverLog.close(),
     );
   } catch (error) {
-    await rm(draft, { recursive: true, force: true, maxRetries: 5 });
+    await rm(staging, { recursive: true, force: true, maxRetries: 5 });
     options.signal?.throwIfAborted();
     throw explainFailedUpgrade(cluster, version, error);
   }
   await rename(cluster, join(directory, `${replacedPrefix}${version}`));
-  await rename(draft, cluster);
+  await rename(staging, cluster);
   if (options.sync) await syncDirectory(directory);
   options.log('info', `upgraded the database to PostgreSQL ${majorVersion}`);
 }
@@ -71,26 +71,30 @@ export async function removeReplaced(directory: string): Promise<void> {
   for (const name of await readdir(directory)) {
     if (!name.startsWith(replacedPrefix)) continue;
     // Rename it first, so that a later start cannot mistake a half-removed directory for a cluster.
-    const rubbish = join(directory, `${draftPrefix}from-${name}`);
-    await rename(join(directory, name), rubbish);
-    await rm(rubbish, { recursive: true, force: true, maxRetries: 5 });
+    const trash = join(directory, `${stagingPrefix}from-${name}`);
+    await rename(join(directory, name), trash);
+    await rm(trash, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 
 /** Restores the old cluster if a start was killed between the two renames. */
-export async function putReplacedBack(directory: string, cluster: string): Promise<void> {
+export async function restoreReplaced(directory: string, cluster: string): Promise<void> {
   const replaced = (await readdir(directory)).find((name) => name.startsWith(replacedPrefix));
   if (replaced !== undefined && (await clusterVersion(cluster)) === undefined)
     await rename(join(directory, replaced), cluster);
 }
 
 /** A server from an interrupted upgrade may still be running on its incomplete copy. */
-async function removeDrafts(directory: string, log: EmbeddedPostgresLog, signal?: AbortSignal): Promise<void> {
+async function removeStagingDirectories(
+  directory: string,
+  log: EmbeddedPostgresLog,
+  signal?: AbortSignal,
+): Promise<void> {
   for (const name of await readdir(directory)) {
-    if (!name.startsWith(draftPrefix)) continue;
-    const draft = join(directory, name);
-    await seeOffPredecessor(draft, (message) => log('info', message), signal ?? new AbortController().signal);
-    await rm(draft, { recursive: true, force: true, maxRetries: 5 });
+    if (!name.startsWith(stagingPrefix)) continue;
+    const staging = join(directory, name);
+    await stopOrphanedServer(staging, (message) => log('info', message), signal ?? new AbortController().signal);
+    await rm(staging, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 
@@ -106,27 +110,27 @@ async function olderServer(
   throw new EmbeddedPostgresError(
     'cannot-execute',
     `PostgreSQL ${version} would run as ${older.account.name}, but PostgreSQL ${majorVersion} as ${account.name}. ` +
-      `Run the node as a non-root user, ${wayOut}.`,
+      `Run the node as a non-root user, ${externalDatabaseHint}.`,
   );
 }
 
-interface ClusterOfServer {
+interface ServerAndCluster {
   readonly server: RunnableServer;
   readonly cluster: string;
 }
 
 async function copyCluster(
-  older: ClusterOfServer,
-  newer: ClusterOfServer,
+  older: ServerAndCluster,
+  newer: ServerAndCluster,
   serverLog: ServerLog,
   { copyDatabase, socket, log, signal }: UpgradeOptions,
 ): Promise<void> {
-  const supervise = ({ server, cluster }: ClusterOfServer, port: number): SupervisedServer =>
+  const supervise = ({ server, cluster }: ServerAndCluster, port: number): SupervisedServer =>
     new SupervisedServer(server, cluster, { ...serverSettings(socket), port: String(port) }, serverLog, log);
   const [from, to] = [supervise(older, socketPort + 1), supervise(newer, socketPort)];
   const stop = async (): Promise<void> => void (await Promise.all([from.stop(), to.stop()]));
-  const giveUp = (): void => void stop();
-  signal?.addEventListener('abort', giveUp);
+  const onAbort = (): void => void stop();
+  signal?.addEventListener('abort', onAbort);
   try {
     await from.start();
     await to.start();
@@ -134,14 +138,14 @@ async function copyCluster(
     await ensureDatabase({ ...database, port: socketPort });
     await copyDatabase({ ...database, port: socketPort + 1 }, { ...database, port: socketPort });
   } finally {
-    signal?.removeEventListener('abort', giveUp);
+    signal?.removeEventListener('abort', onAbort);
     // A clean shutdown flushes everything to disk.
     await stop();
   }
 }
 
 function explainFailedUpgrade(cluster: string, version: string, error: unknown): EmbeddedPostgresError {
-  const isFull = errorCode(error) === diskFull || /No space left on device|free disk space/.test(String(error));
+  const isFull = errorCode(error) === diskFullCode || /No space left on device|free disk space/.test(String(error));
   const remedy = isFull
     ? 'The upgrade needs as much free space as the database currently uses. Free up space'
     : 'Fix the cause';
@@ -153,4 +157,4 @@ function explainFailedUpgrade(cluster: string, version: string, error: unknown):
   );
 }
 
-const diskFull = '53100';
+const diskFullCode = '53100';

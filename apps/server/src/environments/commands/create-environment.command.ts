@@ -4,8 +4,8 @@ import { stampCreation } from '../../consensus/stamp';
 import {
   environmentOf,
   environmentsOf,
-  mostEnvironments,
-  nameInRow,
+  maxEnvironments,
+  toStoredEnvironmentName,
   requireFreeEnvironmentName,
 } from '../../projects/environment.rules';
 import { projectCreated } from '../../projects/project.events';
@@ -30,16 +30,16 @@ export const createEnvironment = defineCommand<CreateEnvironment, ProjectRow>({
   version: 1,
   since: 2,
   requires: projectRole('admin'),
-  isForPrograms: true,
+  allowsApiTokens: true,
   apply(state, { projectId: parentId, environmentId: id, name, description, apiKeyHash, apiKeyHint }, context) {
     if (environmentOf(state, parentId)) reject('nested-environment');
-    const held = [...environmentsOf(state, parentId)].length;
-    if (held >= mostEnvironments)
-      reject('too-many-environments', `A project has at most ${mostEnvironments} environments.`);
+    const count = [...environmentsOf(state, parentId)].length;
+    if (count >= maxEnvironments)
+      reject('too-many-environments', `A project has at most ${maxEnvironments} environments.`);
     requireFreeEnvironmentName(state, parentId, name);
     const stamp = stampCreation(context);
     const { index: modIndex, at: createdAt } = context;
-    const row = { id, name: nameInRow(parentId, name), description, apiKeyHint, ...stamp };
+    const row = { id, name: toStoredEnvironmentName(parentId, name), description, apiKeyHint, ...stamp };
     const project = state.of(projects).put(row);
     state.of(environments).put({ projectId: id, parentId, name, modIndex });
     const key = { hash: apiKeyHash, projectId: id, hint: apiKeyHint, expiresAt: null };

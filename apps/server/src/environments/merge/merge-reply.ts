@@ -1,4 +1,4 @@
-import { mapInSlices } from '../../common/slices';
+import { mapInSlices } from '../../common/time-slicer';
 import type { MergedTexts, OverrideText } from './merge-texts';
 
 /**

@@ -6,7 +6,7 @@ export interface MergeRequest {
   readonly base: string | null;
   /** If undefined, nothing is merged and only the overrides of `own` relative to `base` are listed. */
   readonly parent?: string | null;
-  readonly own: string | null;
+  readonly current: string | null;
   /**
    * The size limit of each override list, excluding values. Defaults to 64 KiB, for callers that do not return the
    * lists.
@@ -33,21 +33,21 @@ export interface MergedTexts {
 }
 
 /** The size of the field names and punctuation of one override. */
-const frameBytes = 50;
+const overheadBytes = 50;
 
-export function mergeTexts({ base, parent, own, maxBytes = 64 * 1024 }: MergeRequest): MergedTexts {
+export function mergeTexts({ base, parent, current, maxBytes = 64 * 1024 }: MergeRequest): MergedTexts {
   const limited = (overrides: readonly Override[], parentValue: string | null): readonly OverrideText[] =>
-    textsWithin(overrides, maxBytes) ?? [
+    serializeIfFits(overrides, maxBytes) ?? [
       {
         pointer: '',
-        ...(own !== null && { value: own }),
+        ...(current !== null && { value: current }),
         ...(parentValue !== null && { parentValue }),
         combines: overrides.length,
       },
     ];
   if (parent === undefined)
-    return { content: own, kept: limited(overridesIn(parse(base), parse(own)), base), ended: [] };
-  const { content, kept, ended } = mergeDocuments(parse(base), parse(parent), parse(own));
+    return { content: current, kept: limited(overridesIn(parse(base), parse(current)), base), ended: [] };
+  const { content, kept, ended } = mergeDocuments(parse(base), parse(parent), parse(current));
   return {
     content: content === undefined ? null : jsonText(content),
     kept: limited(kept, parent),
@@ -60,10 +60,10 @@ export function mergeTexts({ base, parent, own, maxBytes = 64 * 1024 }: MergeReq
  * thousands of times larger than the contents. Values are not counted, because together they are no larger than the
  * contents.
  */
-function textsWithin(overrides: readonly Override[], maxBytes: number): readonly OverrideText[] | undefined {
+function serializeIfFits(overrides: readonly Override[], maxBytes: number): readonly OverrideText[] | undefined {
   let bytes = 0;
   for (const { pointer } of overrides) {
-    bytes += frameBytes + Buffer.byteLength(JSON.stringify(pointer));
+    bytes += overheadBytes + Buffer.byteLength(JSON.stringify(pointer));
     if (bytes > maxBytes) return undefined;
   }
   return overrides.map(toText);
@@ -85,7 +85,7 @@ export interface OverrideView {
   readonly combines?: number;
 }
 
-export const viewOf = ({ pointer, value, parentValue, combines }: OverrideText): OverrideView => ({
+export const toOverrideView = ({ pointer, value, parentValue, combines }: OverrideText): OverrideView => ({
   pointer,
   ...(value !== undefined && { value: new JsonText(value) }),
   ...(parentValue !== undefined && { parentValue: new JsonText(parentValue) }),

@@ -1,6 +1,6 @@
-import { answerRequests } from '../../common/threads/thread-messages';
+import { handleJobs } from '../../common/threads/thread-messages';
 import { encodeReply } from './merge-reply';
 import type { MergeRequest } from './merge-texts';
 import { mergeTexts } from './merge-texts';
 
-answerRequests((request: MergeRequest) => encodeReply(mergeTexts(request)));
+handleJobs((request: MergeRequest) => encodeReply(mergeTexts(request)));

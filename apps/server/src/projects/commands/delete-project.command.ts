@@ -3,18 +3,18 @@ import { listNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../consensus/command';
 import { defineCommand } from '../../consensus/command';
-import { hide, nameWhileDeleted } from '../../consensus/deletions/deletion.rules';
+import { softDelete, nameWhileDeleted } from '../../consensus/deletions/deletion.rules';
 import type { WritableState } from '../../consensus/state/transaction';
 import { systemAdminOfProject } from '../../roles/roles.permissions';
-import { environmentOf, environmentsOf, placeOf } from '../environment.rules';
+import { environmentOf, environmentsOf, parseProjectName } from '../environment.rules';
 import type { EnvironmentEntity } from '../environment.entity';
 import type { ProjectEntity } from '../project.entity';
 import { projectDeleted } from '../project.events';
 import { requireProject } from '../project.rules';
 import { environments, projects } from '../projects.table';
 import { requireUnprotected } from '../protection.rules';
-import type { DeleteProject } from './delete-project-at-once.command';
-import { deleteProjectAtOnce } from './delete-project-at-once.command';
+import type { DeleteProject } from './hard-delete-project.command';
+import { hardDeleteProject } from './hard-delete-project.command';
 
 export interface ProjectDeletion {
   /** Set for an environment, whose audit record belongs to the base project. */
@@ -42,23 +42,23 @@ export const deleteProject = defineCommand<DeleteWholeProject, Result>({
   type: 'project.delete',
   version: 2,
   since: 3,
-  before: { command: deleteProjectAtOnce, payload: ({ projectId, ifMatch }) => ({ projectId, ifMatch }) },
+  before: { command: hardDeleteProject, payload: ({ projectId, ifMatch }) => ({ projectId, ifMatch }) },
   requires: systemAdminOfProject,
-  isForPrograms: true,
+  allowsApiTokens: true,
   apply(state, { projectId, ifMatch, refusesEnvironments }, context) {
     const project = requireProject(state, projectId);
     checkIfMatch(project, ifMatch);
     const environment = environmentOf(state, projectId);
-    const taken = [...environmentsOf(state, projectId)];
-    if (refusesEnvironments && taken.length > 0) rejectEnvironments(taken);
-    requireUnprotected(state, [projectId, ...taken.map((each) => each.projectId)]);
-    for (const { projectId: id } of taken) hideProject(state, requireProject(state, id), projectId, context);
-    const freed = { name: nameWhileDeleted(projectId), modIndex: context.index };
-    if (environment) state.of(environments).put({ ...environment, ...freed });
-    state.of(projects).put({ ...project, ...freed });
-    hideProject(state, project, null, context);
-    const { name, parentId } = placeOf(project);
-    return { parentId, name, environments: taken.map((one) => one.name) };
+    const children = [...environmentsOf(state, projectId)];
+    if (refusesEnvironments && children.length > 0) rejectHasEnvironments(children);
+    requireUnprotected(state, [projectId, ...children.map((child) => child.projectId)]);
+    for (const { projectId: id } of children) softDeleteProject(state, requireProject(state, id), projectId, context);
+    const releasedName = { name: nameWhileDeleted(projectId), modIndex: context.index };
+    if (environment) state.of(environments).put({ ...environment, ...releasedName });
+    state.of(projects).put({ ...project, ...releasedName });
+    softDeleteProject(state, project, null, context);
+    const { name, parentId } = parseProjectName(project);
+    return { parentId, name, environments: children.map((child) => child.name) };
   },
   audit: ({ projectId }, result) => ({
     subject: { type: 'project', id: projectId, projectId: result?.parentId ?? projectId },
@@ -66,24 +66,24 @@ export const deleteProject = defineCommand<DeleteWholeProject, Result>({
   }),
 });
 
-function rejectEnvironments(taken: readonly EnvironmentEntity[]): never {
-  const names = listNames(taken.map(({ name }) => name));
+function rejectHasEnvironments(children: readonly EnvironmentEntity[]): never {
+  const names = listNames(children.map(({ name }) => name));
   return reject('project-has-environments', `Its environments: ${names}. \`include=environments\` deletes them too.`);
 }
 
-function hideProject(
+function softDeleteProject(
   state: WritableState,
   { id, name }: ProjectEntity,
   withId: string | null,
   context: ApplyContext,
 ): void {
-  hide(state, projects, { id, name, withId }, context);
+  softDelete(state, projects, { id, name, withId }, context);
   state.emit(projectDeleted({ projectId: id }));
 }
 
-function summaryOf({ parentId, name, environments: taken }: ProjectDeletion): string {
+function summaryOf({ parentId, name, environments: children }: ProjectDeletion): string {
   if (parentId !== null) return `delete environment ${name}`;
-  return taken.length === 0
+  return children.length === 0
     ? `delete project ${name}`
-    : `delete project ${name} with its environments ${listNames(taken)}`;
+    : `delete project ${name} with its environments ${listNames(children)}`;
 }

@@ -16,12 +16,12 @@ export const expireApiKeys = defineCommand<ExpireApiKeys, { readonly expired: nu
   requires: theSystem,
   apply(state, { projectId }, { at }) {
     const keys = state.of(apiKeys);
-    const over = [...keys.list('byProject', [projectId])].filter(
+    const expiredKeys = [...keys.list('byProject', [projectId])].filter(
       ({ expiresAt }) => expiresAt !== null && expiresAt <= at,
     );
-    for (const { hash } of over) keys.delete(hash);
-    if (over.length > 0) state.emit(apiKeysExpired({ projectId, expired: over.length }));
-    return { expired: over.length };
+    for (const { hash } of expiredKeys) keys.delete(hash);
+    if (expiredKeys.length > 0) state.emit(apiKeysExpired({ projectId, expired: expiredKeys.length }));
+    return { expired: expiredKeys.length };
   },
   audit: ({ projectId }, result) => ({
     subject: { type: 'project', id: projectId, projectId },

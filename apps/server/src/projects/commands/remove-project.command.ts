@@ -1,9 +1,9 @@
 import { reject } from '../../common/problems/rejected';
 import { defineCommand, theSystem } from '../../consensus/command';
-import { removeForGood, requireOver } from '../../consensus/deletions/deletion.rules';
-import { placeOf } from '../environment.rules';
+import { purgeRow, requireRestoreWindowPassed } from '../../consensus/deletions/deletion.rules';
+import { parseProjectName } from '../environment.rules';
 import { environments, projects } from '../projects.table';
-import type { DeletedProjectOnly } from './remove-part-of-project.command';
+import type { PurgeProjectPayload } from './purge-project-rows.command';
 
 interface Removal {
   readonly name: string;
@@ -11,17 +11,20 @@ interface Removal {
 }
 
 /** Deletes the project itself after `purgeProjectRows` has finished. Its environments must be removed first. */
-export const removeProject = defineCommand<DeletedProjectOnly, Removal>({
+export const removeProject = defineCommand<PurgeProjectPayload, Removal>({
   type: 'project.remove',
   version: 1,
   since: 3,
   requires: theSystem,
   apply(state, { projectId }, { at }) {
-    const { name: nameInRow } = requireOver(state, projects, projectId, { at, missing: 'project-not-found' });
+    const { name: storedName } = requireRestoreWindowPassed(state, projects, projectId, {
+      at,
+      missing: 'project-not-found',
+    });
     const isParent = [...state.withDeleted(environments).list('byParent', [projectId])].length > 0;
     if (isParent) reject('project-has-environments');
-    removeForGood(state, projects, projectId);
-    const { name, parentId } = placeOf({ name: nameInRow });
+    purgeRow(state, projects, projectId);
+    const { name, parentId } = parseProjectName({ name: storedName });
     return { name, parentId };
   },
   audit: ({ projectId }, result) => ({

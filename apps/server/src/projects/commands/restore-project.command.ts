@@ -5,8 +5,14 @@ import { deletions } from '../../consensus/deletions/deletions.table';
 import { stampChange } from '../../consensus/stamp';
 import type { WritableState } from '../../consensus/state/transaction';
 import { projectRestorer } from '../../roles/roles.permissions';
-import { asItWas, deletedWith } from '../deleted-project.rules';
-import { environmentsOf, mostEnvironments, nameInRow, placeOf, requireFreeEnvironmentName } from '../environment.rules';
+import { toDeletedProject, environmentsDeletedWith } from '../deleted-project.rules';
+import {
+  environmentsOf,
+  maxEnvironments,
+  toStoredEnvironmentName,
+  parseProjectName,
+  requireFreeEnvironmentName,
+} from '../environment.rules';
 import { projectRestored } from '../project.events';
 import type { ProjectRow } from '../project.rules';
 import { apiKeys, environments, projects } from '../projects.table';
@@ -23,42 +29,49 @@ export const restoreProject = defineCommand<RestoreProject, ProjectRow>({
   version: 1,
   since: 3,
   requires: projectRestorer,
-  isForPrograms: true,
-  apply(state, { projectId, name: given }, context) {
+  allowsApiTokens: true,
+  apply(state, { projectId, name: requestedName }, context) {
     const { at, index: modIndex } = context;
     const found = requireRestorable(state, projects, projectId, { at, missing: 'project-not-found' });
-    const { project, parentId, name: held } = asItWas(found);
-    const name = given ?? held;
-    if (parentId !== null) makeRoomInParent(state, parentId, name);
+    const { project, parentId, name: previousName } = toDeletedProject(found);
+    const name = requestedName ?? previousName;
+    if (parentId !== null) requireRestorableEnvironment(state, parentId, name);
     else if (state.of(projects).find('name', name))
       reject('name-taken', 'Another project has this name: give "name" to bring it back under another one.');
-    const returning = [projectId, ...Array.from(deletedWith(state, projectId), (one) => one.projectId)];
-    for (const id of returning) state.of(deletions).delete(id);
-    const row = { ...project, name: parentId === null ? name : nameInRow(parentId, name), ...stampChange(context) };
+    const restoredIds = [
+      projectId,
+      ...Array.from(environmentsDeletedWith(state, projectId), (environment) => environment.projectId),
+    ];
+    for (const id of restoredIds) state.of(deletions).delete(id);
+    const row = {
+      ...project,
+      name: parentId === null ? name : toStoredEnvironmentName(parentId, name),
+      ...stampChange(context),
+    };
     if (parentId !== null) state.of(environments).put({ projectId, parentId, name, modIndex });
     state.of(projects).put(row);
-    for (const id of returning) {
-      endOverdueKeys(state, id, at);
+    for (const id of restoredIds) {
+      deleteExpiredKeys(state, id, at);
       state.emit(projectRestored({ projectId: id }));
     }
     return row;
   },
   audit: ({ projectId }, result) => ({
-    subject: { type: 'project', id: projectId, projectId: (result && placeOf(result).parentId) ?? projectId },
-    summary: result ? `bring ${placeOf(result).name} back` : 'bring a deleted project back',
+    subject: { type: 'project', id: projectId, projectId: (result && parseProjectName(result).parentId) ?? projectId },
+    summary: result ? `bring ${parseProjectName(result).name} back` : 'bring a deleted project back',
   }),
 });
 
-function makeRoomInParent(state: WritableState, parentId: string, name: string): void {
+function requireRestorableEnvironment(state: WritableState, parentId: string, name: string): void {
   if (!state.of(projects).get(parentId))
     reject('project-not-found', 'Its project is deleted too: bring that back first.');
   requireFreeEnvironmentName(state, parentId, name);
-  if ([...environmentsOf(state, parentId)].length >= mostEnvironments)
-    reject('too-many-environments', `A project has at most ${mostEnvironments} environments.`);
+  if ([...environmentsOf(state, parentId)].length >= maxEnvironments)
+    reject('too-many-environments', `A project has at most ${maxEnvironments} environments.`);
 }
 
 /** API keys whose grace period ended while the project was deleted must not become valid again. */
-function endOverdueKeys(state: WritableState, projectId: string, at: string): void {
+function deleteExpiredKeys(state: WritableState, projectId: string, at: string): void {
   const keys = state.of(apiKeys);
   for (const { hash, expiresAt } of keys.list('byProject', [projectId]))
     if (expiresAt !== null && expiresAt <= at) keys.delete(hash);

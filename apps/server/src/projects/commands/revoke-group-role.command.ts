@@ -17,9 +17,12 @@ export const revokeGroupRole = defineCommand<RevokeGroupRole, null>({
   requires: projectRole('admin'),
   apply(state, { projectId, group }) {
     if (!state.of(groupRoles).get(projectId, group)) reject('role-not-found');
-    const places = Array.from(state.withDeleted(environments).list('byParent', [projectId]), (each) => each.projectId);
-    for (const place of [projectId, ...places])
-      if (state.withDeleted(groupRoles).get(place, group)) state.of(groupRoles).delete(place, group);
+    const environmentIds = Array.from(
+      state.withDeleted(environments).list('byParent', [projectId]),
+      (environment) => environment.projectId,
+    );
+    for (const id of [projectId, ...environmentIds])
+      if (state.withDeleted(groupRoles).get(id, group)) state.of(groupRoles).delete(id, group);
     return null;
   },
   audit: ({ projectId, group }) => ({

@@ -4,8 +4,8 @@ import type { ApplyContext } from '../../consensus/command';
 import { defineCommand } from '../../consensus/command';
 import { stampChange } from '../../consensus/stamp';
 import type { WritableState } from '../../consensus/state/transaction';
-import { projectItself } from '../../roles/roles.permissions';
-import { environmentOf, nameInRow, requireFreeEnvironmentName } from '../environment.rules';
+import { targetProjectAdmin } from '../../roles/roles.permissions';
+import { environmentOf, toStoredEnvironmentName, requireFreeEnvironmentName } from '../environment.rules';
 import { projectUpdated } from '../project.events';
 import type { ProjectRow } from '../project.rules';
 import { requireFreeProjectName, requireProject } from '../project.rules';
@@ -22,14 +22,14 @@ export interface UpdateProject {
 export const updateProject = defineCommand<UpdateProject, ProjectRow>({
   type: 'project.update',
   version: 1,
-  requires: projectItself,
-  isForPrograms: true,
+  requires: targetProjectAdmin,
+  allowsApiTokens: true,
   apply(state, { projectId, name, description, ifMatch }, context) {
     const project = requireProject(state, projectId);
     checkIfMatch(project, ifMatch);
     const updated = state.of(projects).put({
       ...project,
-      ...(name !== undefined && { name: takeName(state, projectId, name, context) }),
+      ...(name !== undefined && { name: claimName(state, projectId, name, context) }),
       ...(description !== undefined && { description }),
       ...stampChange(context),
     });
@@ -43,7 +43,7 @@ export const updateProject = defineCommand<UpdateProject, ProjectRow>({
 });
 
 /** Checks that the name is available and returns the value to store in the project row. */
-function takeName(state: WritableState, projectId: string, name: string, { index }: ApplyContext): string {
+function claimName(state: WritableState, projectId: string, name: string, { index }: ApplyContext): string {
   const environment = environmentOf(state, projectId);
   if (!environment) {
     requireFreeProjectName(state, name, projectId);
@@ -52,5 +52,5 @@ function takeName(state: WritableState, projectId: string, name: string, { index
   const { parentId } = environment;
   requireFreeEnvironmentName(state, parentId, name, projectId);
   state.of(environments).put({ ...environment, name, modIndex: index });
-  return nameInRow(parentId, name);
+  return toStoredEnvironmentName(parentId, name);
 }

@@ -14,31 +14,31 @@ export interface AcceptedCodings {
 const onlyPlain: AcceptedCodings = { preferred: [], takesPlain: true };
 
 /** Clients send the same few header values over and over. */
-const known = new LRUCache<string, AcceptedCodings>({ max: 200 });
-const longestKept = 200;
+const cache = new LRUCache<string, AcceptedCodings>({ max: 200 });
+const maxCachedHeaderLength = 200;
 
 export function acceptedCodings(header: string | undefined): AcceptedCodings {
   // A client that omits the header may be unable to decompress. curl and many libraries decompress only if they asked
   // for it.
   if (header === undefined) return onlyPlain;
-  const kept = known.get(header);
-  if (kept) return kept;
+  const cached = cache.get(header);
+  if (cached) return cached;
   const accepted = parse(header);
-  if (header.length <= longestKept) known.set(header, accepted);
+  if (header.length <= maxCachedHeaderLength) cache.set(header, accepted);
   return accepted;
 }
 
-const element = /^([\w!#$%&'*+.^`|~-]+)(?:[\t ]*;[\t ]*q=(0(?:\.\d{0,3})?|1(?:\.0{0,3})?))?$/i;
+const elementPattern = /^([\w!#$%&'*+.^`|~-]+)(?:[\t ]*;[\t ]*q=(0(?:\.\d{0,3})?|1(?:\.0{0,3})?))?$/i;
 
 function parse(header: string): AcceptedCodings {
   const weights = new Map<string, number>();
   for (const part of header.split(',')) {
-    const [, name, weight = '1'] = element.exec(part.trim()) ?? [];
+    const [, name, weight = '1'] = elementPattern.exec(part.trim()) ?? [];
     if (name !== undefined) weights.set(name.toLowerCase().replace(/^x-(?=gzip$)/, ''), Number(weight));
   }
-  const any = weights.get('*');
-  const plain = weights.get('identity') ?? any;
-  const weightOf = (coding: Coding): number => weights.get(coding) ?? any ?? 0;
+  const wildcard = weights.get('*');
+  const plain = weights.get('identity') ?? wildcard;
+  const weightOf = (coding: Coding): number => weights.get(coding) ?? wildcard ?? 0;
   const preferred = codings.filter((coding) => weightOf(coding) > 0 && weightOf(coding) >= (plain ?? 0));
   return { preferred: preferred.sort((a, b) => weightOf(b) - weightOf(a)), takesPlain: plain !== 0 };
 }

@@ -1,4 +1,4 @@
-import { inOwnMemory } from '../../common/own-memory';
+import { toUnpooled } from '../../common/unpooled-buffer';
 import type { Coding } from './accepted-codings';
 import { codings } from './accepted-codings';
 import type { Compressor } from './compressor';
@@ -7,24 +7,24 @@ import type { Compressor } from './compressor';
  * A compressed body is used only if it is below this fraction of the original size. Otherwise decompressing is not
  * worth it.
  */
-const worthwhile = 0.9;
+const maxCompressionRatio = 0.9;
 
 /** Caches the compressed forms of a body. Each requested coding is compressed once. */
 export class CompressedBodies {
-  readonly #made = new Map<Coding, Buffer>();
-  readonly #underWay = new Map<Coding, Promise<Buffer>>();
+  readonly #bodies = new Map<Coding, Buffer>();
+  readonly #inProgress = new Map<Coding, Promise<Buffer>>();
 
   constructor(
     private readonly body: Buffer,
     private readonly compressor: Pick<Compressor, 'compress' | 'isBusy'>,
     /** Called when a compressed body is added to the cache. */
-    private readonly onMade: () => void,
+    private readonly onAdded: () => void,
   ) {}
 
   /** The total size of the compressed bodies. */
   get bytes(): number {
     let sum = 0;
-    for (const coding of codings) sum += this.#made.get(coding)?.length ?? 0;
+    for (const coding of codings) sum += this.#bodies.get(coding)?.length ?? 0;
     return sum;
   }
 
@@ -35,34 +35,34 @@ export class CompressedBodies {
   ready(preferred: readonly Coding[]): Coding | undefined {
     const [best] = preferred;
     if (best === undefined) return undefined;
-    if (!this.#made.has(best) && !this.#underWay.has(best) && !this.compressor.isBusy)
-      void this.make(best).catch(() => undefined);
+    if (!this.#bodies.has(best) && !this.#inProgress.has(best) && !this.compressor.isBusy)
+      void this.compress(best).catch(() => undefined);
     return preferred.find((coding) => {
-      const made = this.#made.get(coding);
-      return made !== undefined && made.length < this.body.length * worthwhile;
+      const compressed = this.#bodies.get(coding);
+      return compressed !== undefined && compressed.length < this.body.length * maxCompressionRatio;
     });
   }
 
   get(coding: Coding): Buffer | undefined {
-    return this.#made.get(coding);
+    return this.#bodies.get(coding);
   }
 
   /**
    * Compresses the body and waits for the result, whatever its size. Clients that reject uncompressed responses need
    * this.
    */
-  async make(coding: Coding): Promise<Buffer> {
-    const made = this.#made.get(coding) ?? this.#underWay.get(coding);
-    if (made) return made;
-    const making = this.compressor.compress(this.body, coding);
-    this.#underWay.set(coding, making);
+  async compress(coding: Coding): Promise<Buffer> {
+    const compressed = this.#bodies.get(coding) ?? this.#inProgress.get(coding);
+    if (compressed) return compressed;
+    const compressing = this.compressor.compress(this.body, coding);
+    this.#inProgress.set(coding, compressing);
     try {
-      const body = inOwnMemory(await making);
-      this.#made.set(coding, body);
-      this.onMade();
+      const body = toUnpooled(await compressing);
+      this.#bodies.set(coding, body);
+      this.onAdded();
       return body;
     } finally {
-      this.#underWay.delete(coding);
+      this.#inProgress.delete(coding);
     }
   }
 }

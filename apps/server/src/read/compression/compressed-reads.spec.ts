@@ -28,29 +28,29 @@ describe('read API compression', () => {
   const get = (path: string) => request(app.getHttpServer()).get(`/v1/read${path}`);
 
   function changeLarge(): void {
-    const at = { projectId: 'shop', key: 'large', schemaId: 's1', namesSchema: false, ...noPrecondition };
+    const target = { projectId: 'shop', key: 'large', schemaId: 's1', namesSchema: false, ...noPrecondition };
     const closure = [{ schemaId: 's1', version: 1 }];
-    events.publish(machine.append(updateConfig, { ...at, content: '1', closure }, root).events);
+    events.publish(machine.append(updateConfig, { ...target, content: '1', closure }, root).events);
   }
 
   const large = JSON.stringify('ü'.repeat(2_000));
-  const coded = (path: string, codings: string) => get(path).set('Accept-Encoding', codings);
-  const ready = (path: string, coding: string) =>
+  const getWithEncoding = (path: string, codings: string) => get(path).set('Accept-Encoding', codings);
+  const waitForEncoding = (path: string, coding: string) =>
     eventually(`the response is compressed with ${coding}`, async () => {
-      const answer = await coded(path, coding).expect(200);
-      return answer.headers['content-encoding'] === coding && answer;
+      const response = await getWithEncoding(path, coding).expect(200);
+      return response.headers['content-encoding'] === coding && response;
     });
 
   it.each([
     ['a config', () => `/${apiKey}/large`],
     ['a bare content', () => `/${apiKey}/large?raw=true`],
     ['a whole project', () => `/${apiKey}`],
-  ])('serves %s with a distinct ETag per coding, and returns 304 for any of them', async (_what, path) => {
+  ])('serves %s with a distinct ETag per coding, and returns 304 for any of them', async (_label, path) => {
     addConfig(machine, 'shop', 'large', 's1', large);
-    const plain = await coded(path(), 'identity').expect(200);
+    const plain = await getWithEncoding(path(), 'identity').expect(200);
     const etags = [plain.headers['etag']];
     for (const coding of ['gzip', 'br']) {
-      const { text, headers } = await ready(path(), coding);
+      const { text, headers } = await waitForEncoding(path(), coding);
       expect(text).toBe(plain.text);
       expect(Number(headers['content-length'])).toBeLessThan(Number(plain.headers['content-length']));
       expect(headers).toMatchObject({ vary: 'X-API-Key, Accept-Encoding', 'cache-control': 'private, no-cache' });
@@ -61,27 +61,27 @@ describe('read API compression', () => {
     }
     expect(etags).toEqual(['', '-gzip', '-br'].map((suffix) => plain.headers['etag']?.replace(/"$/, `${suffix}"`)));
     for (const etag of etags) {
-      const known = await coded(path(), 'gzip').set('If-None-Match', `"0", ${etag}`).expect(304);
-      expect(known.headers).toMatchObject({ etag, vary: 'X-API-Key, Accept-Encoding' });
-      expect(known.headers['content-encoding']).toBeUndefined();
+      const notModified = await getWithEncoding(path(), 'gzip').set('If-None-Match', `"0", ${etag}`).expect(304);
+      expect(notModified.headers).toMatchObject({ etag, vary: 'X-API-Key, Accept-Encoding' });
+      expect(notModified.headers['content-encoding']).toBeUndefined();
     }
     changeLarge();
-    for (const etag of etags) await coded(path(), 'gzip').set('If-None-Match', String(etag)).expect(200);
+    for (const etag of etags) await getWithEncoding(path(), 'gzip').set('If-None-Match', String(etag)).expect(200);
   });
 
   it('compresses even a small body on the first request if the client rejects identity', async () => {
-    const { headers, text } = await coded(`/${apiKey}/app`, 'gzip, identity;q=0').expect(200);
+    const { headers, text } = await getWithEncoding(`/${apiKey}/app`, 'gzip, identity;q=0').expect(200);
     expect(headers).toMatchObject({ 'content-encoding': 'gzip', etag: expect.stringMatching(/-gzip"$/) });
-    expect(text).toBe((await coded(`/${apiKey}/app`, 'gzip').expect(200)).text);
+    expect(text).toBe((await getWithEncoding(`/${apiKey}/app`, 'gzip').expect(200)).text);
   });
 
   it.each(['gzip', 'br'])('streams a large project with %s compression', async (coding) => {
-    const piece = JSON.stringify('x'.repeat(1024 ** 2));
-    for (let place = 0; place < 9; place++) addConfig(machine, 'shop', `large-${place}`, 's1', piece);
-    const { body, headers } = await coded(`/${apiKey}`, coding).expect(200);
+    const content = JSON.stringify('x'.repeat(1024 ** 2));
+    for (let n = 0; n < 9; n++) addConfig(machine, 'shop', `large-${n}`, 's1', content);
+    const { body, headers } = await getWithEncoding(`/${apiKey}`, coding).expect(200);
     expect(headers).toMatchObject({ 'content-encoding': coding, etag: expect.stringMatching(`-${coding}"$`) });
-    expect(JSON.stringify(body.items[9].content)).toBe(piece);
-    await coded(`/${apiKey}`, coding)
+    expect(JSON.stringify(body.items[9].content)).toBe(content);
+    await getWithEncoding(`/${apiKey}`, coding)
       .set('If-None-Match', headers['etag'] ?? '')
       .expect(304);
   });

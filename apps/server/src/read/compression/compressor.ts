@@ -6,19 +6,19 @@ import type { Coding } from './accepted-codings';
 const brotli = (quality: number) => ({ params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
 
 /** Higher levels take much longer and barely reduce the size. */
-const thorough = { br: brotli(5), gzip: { level: 6 } } as const;
-const hasty = { br: brotli(1), gzip: { level: 1 } } as const;
+const cachedOptions = { br: brotli(5), gzip: { level: 6 } } as const;
+const streamingOptions = { br: brotli(1), gzip: { level: 1 } } as const;
 
-const [gzipped, brotlied] = [promisify(gzip), promisify(brotliCompress)];
+const [gzipAsync, brotliAsync] = [promisify(gzip), promisify(brotliCompress)];
 
-const inOne: Readonly<Record<Coding, (body: Buffer) => Promise<Buffer>>> = {
-  br: (body) => brotlied(body, thorough.br),
-  gzip: (body) => gzipped(body, thorough.gzip),
+const compressors: Readonly<Record<Coding, (body: Buffer) => Promise<Buffer>>> = {
+  br: (body) => brotliAsync(body, cachedOptions.br),
+  gzip: (body) => gzipAsync(body, cachedOptions.gzip),
 };
 
 /** Creates a fast compression stream for bodies that are not cached, and so are compressed again for each client. */
-export const compressing = (coding: Coding): Transform =>
-  coding === 'br' ? createBrotliCompress(hasty.br) : createGzip(hasty.gzip);
+export const createCompressionStream = (coding: Coding): Transform =>
+  coding === 'br' ? createBrotliCompress(streamingOptions.br) : createGzip(streamingOptions.gzip);
 
 /**
  * Compresses in the thread pool, one body at a time. The Raft log's fsync shares those few threads, and compression
@@ -34,8 +34,8 @@ export class Compressor {
 
   compress(body: Buffer, coding: Coding): Promise<Buffer> {
     this.#waiting++;
-    const made = this.#last.then(() => inOne[coding](body)).finally(() => this.#waiting--);
-    this.#last = made.catch(() => undefined);
-    return made;
+    const result = this.#last.then(() => compressors[coding](body)).finally(() => this.#waiting--);
+    this.#last = result.catch(() => undefined);
+    return result;
   }
 }

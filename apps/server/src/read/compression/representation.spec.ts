@@ -4,18 +4,19 @@ import { eventually } from '../../../../../test/support/eventually';
 import { acceptedCodings } from './accepted-codings';
 import { CompressedBodies } from './compressed-bodies';
 import { Compressor } from './compressor';
-import { compressedFrom, representationInTime, representationNow } from './representation';
+import { minCompressedBytes, awaitRepresentation, readyRepresentation } from './representation';
 
-let grown: number;
+let addedCount: number;
 
-function anAnswer(body: Buffer, compressor = new Compressor()) {
-  return { etag: '"7"', body, compressed: new CompressedBodies(body, compressor, () => grown++) };
+function aResponse(body: Buffer, compressor = new Compressor()) {
+  return { etag: '"7"', body, compressed: new CompressedBodies(body, compressor, () => addedCount++) };
 }
 
-const large = Buffer.from('x'.repeat(compressedFrom));
-const now = (answer: ReturnType<typeof anAnswer>, header: string) => representationNow(answer, acceptedCodings(header));
+const large = Buffer.from('x'.repeat(minCompressedBytes));
+const select = (response: ReturnType<typeof aResponse>, header: string) =>
+  readyRepresentation(response, acceptedCodings(header));
 
-beforeEach(() => (grown = 0));
+beforeEach(() => (addedCount = 0));
 
 describe('choosing a representation', () => {
   it.each([
@@ -23,65 +24,65 @@ describe('choosing a representation', () => {
     ['gzip', 'gzip', gunzipSync],
   ] as const)(
     'for %s, sends the uncompressed body until %s is ready, and compresses only once',
-    async (header, coding, unpack) => {
+    async (header, coding, decompress) => {
       const compressor = new Compressor();
       const compress = jest.spyOn(compressor, 'compress');
-      const answer = anAnswer(large, compressor);
-      expect(now(answer, header)).toEqual({ etag: '"7"', coding: null, body: large });
-      expect(now(answer, header)?.coding).toBeNull();
-      await eventually(() => now(answer, header)?.coding === coding);
-      const { etag, body } = now(answer, header) ?? {};
+      const response = aResponse(large, compressor);
+      expect(select(response, header)).toEqual({ etag: '"7"', coding: null, body: large });
+      expect(select(response, header)?.coding).toBeNull();
+      await eventually(() => select(response, header)?.coding === coding);
+      const { etag, body } = select(response, header) ?? {};
       expect(etag).toBe(`"7-${coding}"`);
-      expect(unpack(body ?? '')).toEqual(large);
-      expect(now(answer, header)?.body).toBe(body);
+      expect(decompress(body ?? '')).toEqual(large);
+      expect(select(response, header)?.body).toBe(body);
       expect(compress).toHaveBeenCalledTimes(1);
-      expect([grown, answer.compressed.bytes]).toEqual([1, body?.length]);
+      expect([addedCount, response.compressed.bytes]).toEqual([1, body?.length]);
     },
   );
 
   it('falls back to another accepted coding while the best one is not ready', async () => {
-    const answer = anAnswer(large);
-    await answer.compressed.make('gzip');
-    expect(now(answer, 'br, gzip')?.coding).toBe('gzip');
-    await eventually(() => now(answer, 'br, gzip')?.coding === 'br');
+    const response = aResponse(large);
+    await response.compressed.compress('gzip');
+    expect(select(response, 'br, gzip')?.coding).toBe('gzip');
+    await eventually(() => select(response, 'br, gzip')?.coding === 'br');
   });
 
   it('does not compress small bodies, or for clients that do not ask', () => {
-    const small = anAnswer(large.subarray(1));
+    const small = aResponse(large.subarray(1));
     for (const header of ['br, gzip', 'deflate', '']) {
-      expect(now(small, header)?.coding).toBeNull();
+      expect(select(small, header)?.coding).toBeNull();
       expect(small.compressed.bytes).toBe(0);
     }
-    expect(representationNow(anAnswer(large), acceptedCodings(undefined))?.coding).toBeNull();
+    expect(readyRepresentation(aResponse(large), acceptedCodings(undefined))?.coding).toBeNull();
   });
 
   it('sends an incompressible body uncompressed, and tries only once', async () => {
     const compressor = new Compressor();
     const compress = jest.spyOn(compressor, 'compress');
-    const noise = anAnswer(randomBytes(2_000), compressor);
-    expect(now(noise, 'gzip')?.coding).toBeNull();
+    const noise = aResponse(randomBytes(2_000), compressor);
+    expect(select(noise, 'gzip')?.coding).toBeNull();
     await eventually(() => noise.compressed.get('gzip') !== undefined);
-    expect(now(noise, 'gzip')?.coding).toBeNull();
+    expect(select(noise, 'gzip')?.coding).toBeNull();
     expect(compress).toHaveBeenCalledTimes(1);
   });
 
   it.each([large, large.subarray(1), randomBytes(10)])(
     'waits for compression if the client rejects identity (%#)',
     async (body) => {
-      const answer = anAnswer(body);
+      const response = aResponse(body);
       const accepted = acceptedCodings('gzip, identity;q=0');
-      expect(representationNow(answer, accepted)).toBeUndefined();
-      const sent = await representationInTime(answer, accepted);
+      expect(readyRepresentation(response, accepted)).toBeUndefined();
+      const sent = await awaitRepresentation(response, accepted);
       expect(sent).toMatchObject({ etag: '"7-gzip"', coding: 'gzip' });
       expect(gunzipSync(sent.body)).toEqual(body);
-      expect(representationNow(answer, accepted)).toEqual(sent);
+      expect(readyRepresentation(response, accepted)).toEqual(sent);
     },
   );
 
   it.each(['*;q=0', 'identity;q=0', 'zstd, *;q=0'])(
     'sends the uncompressed body if the client accepts nothing: %s',
     (header) => {
-      expect(now(anAnswer(large), header)).toEqual({ etag: '"7"', coding: null, body: large });
+      expect(select(aResponse(large), header)).toEqual({ etag: '"7"', coding: null, body: large });
     },
   );
 });
@@ -89,15 +90,15 @@ describe('choosing a representation', () => {
 describe('Compressor', () => {
   it('compresses one body at a time, and other requests do not wait for it', async () => {
     const compressor = new Compressor();
-    const [one, other] = [anAnswer(large, compressor), anAnswer(large, compressor)];
-    now(one, 'gzip');
+    const [first, second] = [aResponse(large, compressor), aResponse(large, compressor)];
+    select(first, 'gzip');
     expect(compressor.isBusy).toBe(true);
-    now(other, 'gzip');
+    select(second, 'gzip');
     await eventually(() => !compressor.isBusy);
-    expect(one.compressed.bytes).toBeGreaterThan(0);
-    expect(other.compressed.bytes).toBe(0);
-    now(other, 'gzip');
-    await eventually(() => other.compressed.bytes > 0);
+    expect(first.compressed.bytes).toBeGreaterThan(0);
+    expect(second.compressed.bytes).toBe(0);
+    select(second, 'gzip');
+    await eventually(() => second.compressed.bytes > 0);
   });
 
   it('continues after a failure', async () => {

@@ -1,5 +1,5 @@
-import { etagIn } from '../../common/http/etag';
-import type { PreparedAnswer } from '../prepared-answers';
+import { etagWithCoding } from '../../common/http/etag';
+import type { CachedResponse } from '../response-cache';
 import type { AcceptedCodings, Coding } from './accepted-codings';
 
 /** The representation sent to one client. */
@@ -13,10 +13,10 @@ export interface SentRepresentation {
  * Smaller bodies are sent uncompressed. With about 0.9 kB of headers, such a response fits in two Ethernet packets.
  * Compression would save one at best, and every client would have to decompress.
  */
-export const compressedFrom = 1024;
+export const minCompressedBytes = 1024;
 
-const represent = ({ etag, body }: PreparedAnswer, coding: Coding | null, bytes = body): SentRepresentation => ({
-  etag: etagIn(etag, coding),
+const toRepresentation = ({ etag, body }: CachedResponse, coding: Coding | null, bytes = body): SentRepresentation => ({
+  etag: etagWithCoding(etag, coding),
   coding,
   body: bytes,
 });
@@ -25,25 +25,30 @@ const represent = ({ etag, body }: PreparedAnswer, coding: Coding | null, bytes 
  * Returns the representation that can be sent immediately, which is the uncompressed body until a better one is ready.
  * Returns undefined if the client rejects identity and no accepted coding is ready.
  */
-export function representationNow(
-  answer: PreparedAnswer,
+export function readyRepresentation(
+  response: CachedResponse,
   { preferred, takesPlain }: AcceptedCodings,
 ): SentRepresentation | undefined {
-  if (takesPlain && (preferred.length === 0 || answer.body.length < compressedFrom)) return represent(answer, null);
+  if (takesPlain && (preferred.length === 0 || response.body.length < minCompressedBytes))
+    return toRepresentation(response, null);
   const [best] = preferred;
   // A client that accepts nothing gets the uncompressed body: the server may disregard the header (RFC 9110, section
   // 12.4.1).
-  if (best === undefined) return represent(answer, null);
-  const coding = takesPlain ? answer.compressed.ready(preferred) : preferred.find((one) => answer.compressed.get(one));
-  if (coding !== undefined) return represent(answer, coding, answer.compressed.get(coding));
-  return takesPlain ? represent(answer, null) : undefined;
+  if (best === undefined) return toRepresentation(response, null);
+  const coding = takesPlain
+    ? response.compressed.ready(preferred)
+    : preferred.find((candidate) => response.compressed.get(candidate));
+  if (coding !== undefined) return toRepresentation(response, coding, response.compressed.get(coding));
+  return takesPlain ? toRepresentation(response, null) : undefined;
 }
 
 /** Like `readyRepresentation`, but waits for an accepted coding. */
-export async function representationInTime(
-  answer: PreparedAnswer,
+export async function awaitRepresentation(
+  response: CachedResponse,
   { preferred }: AcceptedCodings,
 ): Promise<SentRepresentation> {
   const [best] = preferred;
-  return best === undefined ? represent(answer, null) : represent(answer, best, await answer.compressed.make(best));
+  return best === undefined
+    ? toRepresentation(response, null)
+    : toRepresentation(response, best, await response.compressed.compress(best));
 }

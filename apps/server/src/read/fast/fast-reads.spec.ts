@@ -6,7 +6,7 @@ import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sendRaw } from '../../../../../test/support/raw-http';
 import { OpenRequests } from '../../common/http/open-requests';
-import { parseEnvironment } from '../../common/settings/env';
+import { parseSettings } from '../../common/settings/settings';
 import type { CompressedBodies } from '../compression/compressed-bodies';
 import { FastReads } from './fast-reads';
 import { fastReadSettings } from './plain-requests';
@@ -21,11 +21,11 @@ function fastReads(body: Buffer): FastReads {
     catchUp: () => Promise.resolve(),
     ageMs: 0,
     index: 7,
-    ownFrom: 1,
+    firstOwnIndex: 1,
     confirm: () => Promise.resolve(),
     projectOf: () => 'shop',
     projectOfHash: () => 'shop',
-    projectAtHand: () => undefined,
+    cachedProject: () => undefined,
     config: () => ({ key: 'app', version: 1, modIndex: 7, content: '{}' }),
   };
   const compressed = { ready: () => undefined } as unknown as CompressedBodies;
@@ -35,7 +35,7 @@ function fastReads(body: Buffer): FastReads {
     { config: () => ({ etag: '"7"', body, compressed }) },
     recorder,
     { countNow: () => [] },
-    fastReadSettings(parseEnvironment({})),
+    fastReadSettings(parseSettings({})),
   );
 }
 
@@ -46,17 +46,17 @@ describe('a client that does not read its response', () => {
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
     const request = `GET /v1/read/${apiKey}/app HTTP/1.1\r\nHost: x\r\n\r\n`;
-    const silent = connect(port, '127.0.0.1');
+    const stalled = connect(port, '127.0.0.1');
     try {
       const closed = new Promise((resolve) => {
         server.once('connection', (socket) => socket.once('close', () => resolve('closed')));
       });
-      silent.pause().write(request);
-      const answer = await fetch(`http://127.0.0.1:${port}/v1/read/${apiKey}/app`);
-      expect((await answer.arrayBuffer()).byteLength).toBe(body.length);
+      stalled.pause().write(request);
+      const response = await fetch(`http://127.0.0.1:${port}/v1/read/${apiKey}/app`);
+      expect((await response.arrayBuffer()).byteLength).toBe(body.length);
       expect(await Promise.race([closed, sleep(20_000, undefined, { ref: false })])).toBe('closed');
     } finally {
-      silent.destroy();
+      stalled.destroy();
       server.closeAllConnections();
       server.close();
     }
@@ -66,13 +66,13 @@ describe('a client that does not read its response', () => {
 describe('completion of a fast read', () => {
   it('is reported as soon as the kernel has accepted the whole response', async () => {
     const server = createServer();
-    const requests = OpenRequests.of(server).leaveToHandlers();
+    const requests = OpenRequests.of(server).delegateToHandlers();
     const ends: boolean[] = [];
     requests.onEnded((_response, { isComplete }) => ends.push(isComplete));
     server.on(
       'request',
       fastReads(Buffer.from('{}')).before(
-        requests.awaiting(() => undefined),
+        requests.track(() => undefined),
         2_000,
         requests,
       ),
@@ -91,13 +91,13 @@ describe('completion of a fast read', () => {
 
   it('needs no listener if the response is written synchronously', async () => {
     const server = createServer();
-    const requests = OpenRequests.of(server).leaveToHandlers();
+    const requests = OpenRequests.of(server).delegateToHandlers();
     const listenedTo: (string | symbol)[] = [];
     // Prepended, so that listeners added by OpenRequests are recorded too.
     server.prependListener('request', (_request, response) =>
       response.on('newListener', (event: string | symbol) => listenedTo.push(event)),
     );
-    const route = requests.awaiting(() => undefined);
+    const route = requests.track(() => undefined);
     server.on('request', fastReads(Buffer.from('{}')).before(route, 2_000, requests));
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const { port } = server.address() as AddressInfo;

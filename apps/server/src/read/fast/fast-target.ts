@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { ReadLevel } from '../../common/http/request-context';
 import { isApiKey } from '../../projects/api-key';
-import type { Representation } from '../prepared-answers';
+import type { Representation } from '../response-cache';
 import { findTarget } from '../read-target.rules';
 
 /** A read in one of the common forms that the fast path handles. */
@@ -18,8 +18,8 @@ export interface FastTarget {
 }
 
 /** Matches only path segments that need no decoding. An invalid key is simply not found. */
-const form = /^\/v1\/read(?:\/([\w.-]+))?(?:\/([\w.-]+))?(?:\?(.*))?$/;
-const withMinIndex = /^(?:(.+)&)?minIndex=(\d{1,16})(?:&(.+))?$/;
+const urlPattern = /^\/v1\/read(?:\/([\w.-]+))?(?:\/([\w.-]+))?(?:\?(.*))?$/;
+const minIndexPattern = /^(?:(.+)&)?minIndex=(\d{1,16})(?:&(.+))?$/;
 const routes = {
   twoParts: { path: '/v1/read/:apiKey/:key' },
   onePart: { path: '/v1/read/:apiKeyOrKey' },
@@ -44,23 +44,23 @@ const queries: ReadonlyMap<string | undefined, ReadOptions> = new Map([
 /** Returns undefined for any other request, valid or not. The routes handle those. */
 export function fastTarget({ method, url = '', headers }: IncomingMessage): FastTarget | undefined {
   if (method !== 'GET' && method !== 'HEAD') return undefined;
-  const [whole, first, second, query] = form.exec(url) ?? [];
-  const options = whole === undefined ? undefined : parseQuery(query);
-  const place = options && placeOf(headers['x-api-key'], first, second);
-  if (!options || !place || (place.key === null && options.representation === 'raw')) return undefined;
-  return { ...place, ...options };
+  const [match, first, second, query] = urlPattern.exec(url) ?? [];
+  const options = match === undefined ? undefined : parseQuery(query);
+  const path = options && parsePath(headers['x-api-key'], first, second);
+  if (!options || !path || (path.key === null && options.representation === 'raw')) return undefined;
+  return { ...path, ...options };
 }
 
 function parseQuery(query: string | undefined): (ReadOptions & Pick<FastTarget, 'minIndex'>) | undefined {
-  const known = queries.get(query);
-  if (known) return { ...known, minIndex: 0 };
-  const [, before, minIndex, after] = withMinIndex.exec(query ?? '') ?? [];
+  const options = queries.get(query);
+  if (options) return { ...options, minIndex: 0 };
+  const [, before, minIndex, after] = minIndexPattern.exec(query ?? '') ?? [];
   if (minIndex === undefined || !Number.isSafeInteger(Number(minIndex))) return undefined;
   const rest = queries.get(before === undefined ? after : after === undefined ? before : `${before}&${after}`);
   return rest && { ...rest, minIndex: Number(minIndex) };
 }
 
-function placeOf(
+function parsePath(
   header: string | readonly string[] | undefined,
   first: string | undefined,
   second: string | undefined,

@@ -1,19 +1,19 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { PinoLogger } from 'nestjs-pino';
-import { ENVIRONMENT } from '../../common/settings/env';
-import type { Environment } from '../../common/settings/env';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
 import { accessLine, writeAccessLine } from '../../common/http/middleware/access-log.middleware';
 import { requestIdOf } from '../../common/http/request-id';
-import { hangUpOnSlowReader } from '../../common/http/middleware/slow-readers.middleware';
+import { closeOnSlowReader } from '../../common/http/middleware/slow-readers.middleware';
 import { Rejected } from '../../common/problems/rejected';
 import { streamHeaders, WatchStreams } from '../watch/watch-streams';
-import { watchingKey } from '../watch/watchers';
-import { keyList } from '../read.dto';
+import { apiKeyCredential } from '../watch/watchers';
+import { keyListPattern } from '../read.dto';
 import { ReadLimit } from '../read-limit';
 import { findWatchTarget } from '../read-target.rules';
-import { SharedConfirmation, patienceMs } from './shared-confirmation';
-import type { AnsweredRead } from './fast-reads';
+import { SharedConfirmation, confirmationTimeoutMs } from './shared-confirmation';
+import type { ServedRead } from './fast-reads';
 import { NodeReadSource } from './node-read-source';
 import { fastReadSettings, PlainRequests } from './plain-requests';
 
@@ -32,7 +32,7 @@ interface FastWatch {
 
 const constantHeaders = Object.entries(streamHeaders);
 /** Matches only URLs that need no decoding. */
-const form = /^\/v1\/watch(?:\/([\w-]+))?(?:\?keys=([\w.,-]+))?$/;
+const urlPattern = /^\/v1\/watch(?:\/([\w-]+))?(?:\?keys=([\w.,-]+))?$/;
 const [byPath, byHeader] = [{ path: '/v1/watch/:apiKey' }, { path: '/v1/watch' }];
 
 /**
@@ -41,45 +41,45 @@ const [byPath, byHeader] = [{ path: '/v1/watch/:apiKey' }, { path: '/v1/watch' }
  */
 @Injectable()
 export class FastWatches {
-  readonly #round = new SharedConfirmation<FastWatch>({
+  readonly #confirming = new SharedConfirmation<FastWatch>({
     confirm: () => this.source.confirm(),
     onConfirmed: (watch) => this.#open(watch),
     onFailed: ({ request, response }) => this.#route(request, response),
-    patienceMs,
+    timeoutMs: confirmationTimeoutMs,
   });
   readonly #plain: PlainRequests;
   #route: Handler = () => undefined;
-  #unreadAnswerMs = 0;
+  #slowReaderTimeoutMs = 0;
 
   constructor(
     private readonly source: NodeReadSource,
     private readonly streams: WatchStreams,
     private readonly logger: PinoLogger,
     private readonly limit: ReadLimit,
-    @Inject(ENVIRONMENT) environment: Environment,
+    @Inject(SETTINGS) settings: Settings,
   ) {
-    this.#plain = new PlainRequests(fastReadSettings(environment));
+    this.#plain = new PlainRequests(fastReadSettings(settings));
   }
 
   /** Wraps the handler for all other requests. */
-  before(route: Handler, unreadAnswerMs: number): Handler {
+  before(route: Handler, slowReaderTimeoutMs: number): Handler {
     this.#route = route;
-    this.#unreadAnswerMs = unreadAnswerMs;
+    this.#slowReaderTimeoutMs = slowReaderTimeoutMs;
     return (request, response) => {
-      const watch = this.#watchOf(request, response);
-      if (watch) this.#round.add(watch);
+      const watch = this.#parseWatch(request, response);
+      if (watch) this.#confirming.add(watch);
       else route(request, response);
     };
   }
 
-  #watchOf(request: IncomingMessage, response: ServerResponse): FastWatch | undefined {
+  #parseWatch(request: IncomingMessage, response: ServerResponse): FastWatch | undefined {
     if (request.method !== 'GET') return undefined;
-    const [whole, inPath, keys] = form.exec(request.url ?? '') ?? [];
-    if (whole === undefined || (keys !== undefined && !keyList.test(keys))) return undefined;
-    const target = findWatchTarget(request.headers['x-api-key'], inPath);
+    const [match, pathApiKey, keys] = urlPattern.exec(request.url ?? '') ?? [];
+    if (match === undefined || (keys !== undefined && !keyListPattern.test(keys))) return undefined;
+    const target = findWatchTarget(request.headers['x-api-key'], pathApiKey);
     if (typeof target === 'string') return undefined;
     if (!this.#plain.has(request) || !this.source.isServing) return undefined;
-    const route = inPath === undefined ? byHeader : byPath;
+    const route = pathApiKey === undefined ? byHeader : byPath;
     return { request, response, apiKey: target.apiKey, keys, route, startedAt: performance.now() };
   }
 
@@ -88,8 +88,8 @@ export class FastWatches {
     const { request, response, apiKey, keys } = watch;
     if (response.destroyed) return;
     const projectId = this.source.isServing ? this.source.projectOf(apiKey) : undefined;
-    const counted = projectId === undefined ? undefined : this.limit.countNow(apiKey);
-    if (projectId === undefined || counted === undefined) return this.#route(request, response);
+    const limitHeaders = projectId === undefined ? undefined : this.limit.countNow(apiKey);
+    if (projectId === undefined || limitHeaders === undefined) return this.#route(request, response);
     const requestId = requestIdOf(request);
     const headers: (readonly [string, string])[] = [
       ...this.#plain.headersFor(request),
@@ -97,20 +97,20 @@ export class FastWatches {
       ['Vary', this.#plain.vary],
       ['X-Request-Id', requestId],
       ['X-Config-Index', String(this.source.index)],
-      ...counted,
+      ...limitHeaders,
     ];
     try {
-      this.streams.open(response, { credential: watchingKey(projectId, apiKey), keys }, headers.flat());
+      this.streams.open(response, { credential: apiKeyCredential(projectId, apiKey), keys }, headers.flat());
     } catch (error) {
       if (error instanceof Rejected) return this.#route(request, response);
       throw error;
     }
     (request as Routed).route = watch.route;
-    hangUpOnSlowReader(response, this.#unreadAnswerMs);
+    closeOnSlowReader(response, this.#slowReaderTimeoutMs);
     this.#logEnd(request, response, { requestId, projectId, startedAt: watch.startedAt });
   }
 
-  #logEnd({ method, url, headers }: IncomingMessage, response: ServerResponse, watch: AnsweredRead): void {
+  #logEnd({ method, url, headers }: IncomingMessage, response: ServerResponse, watch: ServedRead): void {
     response.once('close', () => {
       const { statusCode } = response;
       writeAccessLine(this.logger.logger, accessLine({ ...watch, method, url, statusCode, headers }), response);

@@ -4,8 +4,8 @@ import { configs } from '../../configs/configs.table';
 import { ConsensusNode } from '../../consensus/consensus-node';
 import { observedRound } from '../../consensus/observed-barrier';
 import { ApiKeys } from '../../projects/api-keys';
-import { SecretValues } from '../../secrets/secret-values';
-import type { PreparedAnswer, ServedConfig } from '../prepared-answers';
+import { SecretValues } from '../../secrets/core/secret-values';
+import type { CachedResponse, ServedConfig } from '../response-cache';
 import { ReadService } from '../read.service';
 import type { ReadSource } from './read-source';
 
@@ -40,8 +40,8 @@ export class NodeReadSource implements ReadSource {
     return this.node.applied.value;
   }
 
-  get ownFrom(): number {
-    return this.node.givenIndexes.ownFrom;
+  get firstOwnIndex(): number {
+    return this.node.issuedIndexes.firstOwnIndex;
   }
 
   confirm(): Promise<unknown> {
@@ -62,10 +62,10 @@ export class NodeReadSource implements ReadSource {
 
   config(projectId: string, key: string): ServedConfig | undefined {
     const config = this.node.machine.state.of(configs).get(projectId, key);
-    return config?.secrets ? this.secrets.tryFill(config) : config;
+    return config?.secrets ? this.secrets.tryResolve(config) : config;
   }
 
-  projectAtHand(projectId: string, ifNoneMatch: string | undefined): PreparedAnswer | undefined {
-    return this.reads.projectAtHand(projectId, ifNoneMatch);
+  cachedProject(projectId: string, ifNoneMatch: string | undefined): CachedResponse | undefined {
+    return this.reads.cachedProject(projectId, ifNoneMatch);
   }
 }

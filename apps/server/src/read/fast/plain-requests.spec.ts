@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { parseEnvironment } from '../../common/settings/env';
+import { parseSettings } from '../../common/settings/settings';
 import { fastReadSettings, PlainRequests } from './plain-requests';
 
 const proxied = (proto: string | undefined, remoteAddress = '127.0.0.1') =>
@@ -11,11 +11,12 @@ const proxied = (proto: string | undefined, remoteAddress = '127.0.0.1') =>
   }) as unknown as IncomingMessage;
 
 const plain = (variables: Readonly<Record<string, string>>) =>
-  new PlainRequests(fastReadSettings(parseEnvironment(variables)));
+  new PlainRequests(fastReadSettings(parseSettings(variables)));
 
 describe('a proxied request', () => {
-  const names = (of: PlainRequests, request: IncomingMessage) => of.headersFor(request).map(([name]) => name);
-  const secured = 'Strict-Transport-Security';
+  const headerNames = (requests: PlainRequests, request: IncomingMessage) =>
+    requests.headersFor(request).map(([name]) => name);
+  const hsts = 'Strict-Transport-Security';
 
   it.each([
     ['https', 'true', true],
@@ -29,7 +30,7 @@ describe('a proxied request', () => {
   ])('with X-Forwarded-Proto %s and TRUST_PROXY=%s counts as HTTPS: %s', (proto, trustProxy, isSecure) => {
     const requests = plain({ TRUST_PROXY: trustProxy });
     expect(requests.isSecure(proxied(proto))).toBe(isSecure);
-    expect(names(requests, proxied(proto)).includes(secured)).toBe(isSecure);
+    expect(headerNames(requests, proxied(proto)).includes(hsts)).toBe(isSecure);
     expect(requests.has(proxied(proto))).toBe(true);
   });
 

@@ -1,12 +1,12 @@
 import type { IncomingMessage } from 'node:http';
-import type { Environment } from '../../common/settings/env';
-import { crossOriginHeaders, variesByOrigin } from '../../common/http/cross-origin';
-import { namesOneHost } from '../../common/http/host-header';
+import type { Settings } from '../../common/settings/settings';
+import { corsHeadersByOrigin, variesByOrigin } from '../../common/http/cors';
+import { hasValidHost } from '../../common/http/host-header';
 import { secureRequests } from '../../common/http/trusted-proxy';
 import { headersOverTls, plainHeaders } from '../../common/http/middleware/security-headers.middleware';
 
 /** The settings that determine which requests can be served before Express. */
-export type FastReadSettings = Pick<Environment, 'trustProxy' | 'corsOrigins' | 'requireHttps'> & {
+export type FastReadSettings = Pick<Settings, 'trustProxy' | 'corsOrigins' | 'requireHttps'> & {
   /** Whether this process terminates TLS. */
   readonly isTls: boolean;
 };
@@ -16,7 +16,7 @@ export const fastReadSettings = ({
   corsOrigins,
   requireHttps,
   tlsCert,
-}: Pick<Environment, 'trustProxy' | 'corsOrigins' | 'requireHttps' | 'tlsCert'>): FastReadSettings => ({
+}: Pick<Settings, 'trustProxy' | 'corsOrigins' | 'requireHttps' | 'tlsCert'>): FastReadSettings => ({
   trustProxy,
   corsOrigins,
   requireHttps,
@@ -39,7 +39,7 @@ export class PlainRequests {
     this.isSecure = secureRequests(trustProxy, isTls);
     this.vary = variesByOrigin(corsOrigins) ? 'Origin, X-API-Key' : 'X-API-Key';
     this.#headers = new Map(
-      [...crossOriginHeaders(corsOrigins)].map(([origin, headers]) => [
+      [...corsHeadersByOrigin(corsOrigins)].map(([origin, headers]) => [
         origin,
         { secure: [...headersOverTls, ...headers], plain: [...plainHeaders, ...headers] },
       ]),
@@ -49,7 +49,7 @@ export class PlainRequests {
   has(request: IncomingMessage): boolean {
     const { headers } = request;
     if (headers['transfer-encoding'] !== undefined || headers['content-length'] !== undefined) return false;
-    return namesOneHost(request) && (!this.settings.requireHttps || this.isSecure(request));
+    return hasValidHost(request) && (!this.settings.requireHttps || this.isSecure(request));
   }
 
   /** Returns the constant response headers for the request. Requests of the same kind share one array. */

@@ -1,4 +1,4 @@
-import type { PreparedAnswer, ServedConfig } from '../prepared-answers';
+import type { CachedResponse, ServedConfig } from '../response-cache';
 
 /** The data source for fast reads: the node's own state, or its replica in a worker. */
 export interface ReadSource {
@@ -11,7 +11,7 @@ export interface ReadSource {
   /** The log index of the data. */
   readonly index: number;
   /** The first log index of this cluster. Only the route can tell which lower indexes are part of the state. */
-  readonly ownFrom: number;
+  readonly firstOwnIndex: number;
   /**
    * Resolves when the source reflects every write acknowledged before the call. Callers served by the same round share
    * one promise.
@@ -35,5 +35,5 @@ export interface ReadSource {
    * Returns the response with all configs of a project if it is cached, or if the client's ETag matches and no body is
    * needed.
    */
-  projectAtHand(projectId: string, ifNoneMatch: string | undefined): PreparedAnswer | undefined;
+  cachedProject(projectId: string, ifNoneMatch: string | undefined): CachedResponse | undefined;
 }

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { PinoLogger } from 'nestjs-pino';
 import { accessLine } from '../../common/http/middleware/access-log.middleware';
 import { tracing } from '../../common/tracing';
-import type { AnsweredRead, ReadRecorder } from './fast-reads';
+import type { ServedRead, ReadRecorder } from './fast-reads';
 
 /**
  * Logging a read would cost more than serving it, so only one in this many is logged. The log line includes the sample
@@ -18,7 +18,7 @@ export class SampledReads implements ReadRecorder {
 
   constructor(private readonly logger: PinoLogger) {}
 
-  onAnswer({ method, url, headers }: IncomingMessage, response: ServerResponse, read: AnsweredRead): void {
+  onAnswer({ method, url, headers }: IncomingMessage, response: ServerResponse, read: ServedRead): void {
     if (this.#count++ % sampledOneOf !== 0) return;
     const { statusCode } = response;
     const trace = tracing()?.of(response);

@@ -1,33 +1,33 @@
 import { SharedConfirmation } from './shared-confirmation';
 
-const patienceMs = 100;
+const timeoutMs = 100;
 
-interface Settling {
+interface Deferred {
   readonly promise: Promise<void>;
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;
 }
 
-function settling(): Settling {
+function deferred(): Deferred {
   let [resolve, reject]: [() => void, (error: Error) => void] = [() => undefined, () => undefined];
-  const promise = new Promise<void>((yes, no) => ([resolve, reject] = [yes, no]));
+  const promise = new Promise<void>((onResolve, onReject) => ([resolve, reject] = [onResolve, onReject]));
   return { promise, resolve, reject };
 }
 
 describe('SharedConfirmation', () => {
-  let round: Settling;
-  let told: string[];
-  let together: SharedConfirmation<string>;
+  let round: Deferred;
+  let events: string[];
+  let confirmation: SharedConfirmation<string>;
 
   beforeEach(() => {
     jest.useFakeTimers();
-    round = settling();
-    told = [];
-    together = new SharedConfirmation<string>({
+    round = deferred();
+    events = [];
+    confirmation = new SharedConfirmation<string>({
       confirm: () => round.promise,
-      onConfirmed: (waiting) => told.push(`${waiting} confirmed`),
-      onFailed: (waiting) => told.push(`${waiting} failed`),
-      patienceMs,
+      onConfirmed: (waiter) => events.push(`${waiter} confirmed`),
+      onFailed: (waiter) => events.push(`${waiter} failed`),
+      timeoutMs,
     });
   });
   afterEach(() => {
@@ -38,46 +38,46 @@ describe('SharedConfirmation', () => {
   it('notifies each waiter when its own round completes', async () => {
     // Connections left by earlier suites may set timers too, so check only the timers of the rounds.
     const [set, cleared] = [jest.spyOn(globalThis, 'setTimeout'), jest.spyOn(globalThis, 'clearTimeout')];
-    together.add('a');
-    together.add('b');
+    confirmation.add('a');
+    confirmation.add('b');
     const first = round;
-    round = settling();
-    together.add('c');
+    round = deferred();
+    confirmation.add('c');
     first.resolve();
     await jest.advanceTimersByTimeAsync(0);
-    expect(told).toEqual(['a confirmed', 'b confirmed']);
-    together.add('d');
+    expect(events).toEqual(['a confirmed', 'b confirmed']);
+    confirmation.add('d');
     round.resolve();
     await jest.advanceTimersByTimeAsync(0);
-    expect(told.slice(2)).toEqual(['c confirmed', 'd confirmed']);
-    const timers = set.mock.results.filter((_, call) => set.mock.calls[call]?.[1] === patienceMs);
+    expect(events.slice(2)).toEqual(['c confirmed', 'd confirmed']);
+    const timers = set.mock.results.filter((_, call) => set.mock.calls[call]?.[1] === timeoutMs);
     expect(timers).toHaveLength(2);
     for (const { value } of timers) expect(cleared).toHaveBeenCalledWith(value);
   });
 
   it('reports a failed round', async () => {
-    together.add('a');
+    confirmation.add('a');
     round.reject(new Error('no leader'));
     await jest.advanceTimersByTimeAsync(0);
-    expect(told).toEqual(['a failed']);
+    expect(events).toEqual(['a failed']);
   });
 
   it('fails after the timeout, and notifies each waiter only once', async () => {
-    together.add('a');
+    confirmation.add('a');
     await jest.advanceTimersByTimeAsync(99);
-    expect(told).toEqual([]);
+    expect(events).toEqual([]);
     await jest.advanceTimersByTimeAsync(1);
     round.resolve();
     await jest.advanceTimersByTimeAsync(0);
-    expect(told).toEqual(['a failed']);
+    expect(events).toEqual(['a failed']);
   });
 
   it('restarts the timeout for a waiter that joins a round after it timed out', async () => {
-    together.add('a');
+    confirmation.add('a');
     await jest.advanceTimersByTimeAsync(100);
-    together.add('b');
+    confirmation.add('b');
     round.resolve();
     await jest.advanceTimersByTimeAsync(0);
-    expect(told).toEqual(['a failed', 'b confirmed']);
+    expect(events).toEqual(['a failed', 'b confirmed']);
   });
 });

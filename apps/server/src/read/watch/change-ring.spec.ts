@@ -39,7 +39,7 @@ describe('ChangeRing', () => {
   it.each([
     ['changes', { changes: 3, bytes: 1e9 }],
     ['bytes', { changes: 1e9, bytes: 1_000 }],
-  ])('evicts the oldest changes when there are too many %s, and raises the floor', (_what, bounds) => {
+  ])('evicts the oldest changes when there are too many %s, and raises the floor', (_label, bounds) => {
     const ring = new ChangeRing(bounds);
     for (let index = 1; index <= 5; index += 1) ring.add(index, `p${index % 2}`, aChange('a'));
     expect([ring.floorOf('p1'), ring.floorOf('p0'), ring.floorOf('p2')]).toEqual([1, 2, 0]);
@@ -93,13 +93,13 @@ describe('ChangeRing', () => {
         }
         for (const project of ['p0', 'p1', 'p2', 'p3'])
           for (const from of [ring.floorOf(project), ring.floorOf(project) + 3, index]) {
-            const told = all(ring, project, from).flatMap(({ index: at, changes }) =>
+            const returned = all(ring, project, from).flatMap(({ index: at, changes }) =>
               changes.map(({ version }) => [at, project, version]),
             );
-            expect(told).toEqual(added.filter(([at, of]) => of === project && at > from));
+            expect(returned).toEqual(added.filter(([at, projectId]) => projectId === project && at > from));
           }
-        const kept = added.filter(([at, of]) => at > ring.floorOf(of));
-        expect(kept.length).toBeLessThanOrEqual(bound);
+        const retained = added.filter(([at, projectId]) => at > ring.floorOf(projectId));
+        expect(retained.length).toBeLessThanOrEqual(bound);
       }),
     );
   });

@@ -1,31 +1,31 @@
 import type { ConfigEntity } from '../../configs/config.entity';
-import type { ChangesOfIndex, ConfigChange } from '../../configs/config.events';
+import type { LogEntryChanges, ConfigChange } from '../../configs/config.events';
 import { onConfigChanges } from '../../configs/config.events';
 import type { DomainEvents } from '../../consensus/domain-events';
 import { projectDeleted, projectRestored } from '../../projects/project.events';
 import { Fifo } from './fifo';
 
 /** A config change as buffered for watch streams. */
-export interface ToldChange extends Omit<ConfigChange, 'referring'> {
+export interface BufferedChange extends Omit<ConfigChange, 'referring'> {
   /**
    * The content with secrets resolved, if it has references. Null if this node cannot decrypt one, or the log entry is
    * too large.
    */
-  readonly filled?: string | null;
+  readonly resolved?: string | null;
 }
 
 /** All changes made by one log entry in one project. */
-export interface ToldChanges extends ChangesOfIndex {
-  readonly changes: readonly ToldChange[];
+export interface BufferedChanges extends LogEntryChanges {
+  readonly changes: readonly BufferedChange[];
 }
 
-interface Kept extends ToldChanges {
+interface RingEntry extends BufferedChanges {
   readonly projectId: string;
-  readonly changes: ToldChange[];
+  readonly changes: BufferedChange[];
 }
 
 /** Returns a config's content with its secret references resolved. */
-type Fill = (config: ConfigEntity) => string | null;
+type ResolveSecrets = (config: ConfigEntity) => string | null;
 
 export interface RingBounds {
   readonly changes: number;
@@ -38,19 +38,19 @@ const defaultBounds: RingBounds = { changes: 65_536, bytes: 128 * 1024 ** 2 };
  * Limit per log entry. Rotating a secret changes up to a thousand configs, each of which can expand to a megabyte.
  * Beyond the limit, streams get a `resync`, which is sent in chunks.
  */
-const maxFilledCharacters = 8 * 1024 ** 2;
+const maxResolvedCharacters = 8 * 1024 ** 2;
 const changeOverhead = 300;
 /** A character may take two bytes. */
-const sizeOf = ({ key, content, filled }: ToldChange): number =>
-  2 * (key.length + (content?.length ?? 0) + (filled?.length ?? 0)) + changeOverhead;
+const sizeOf = ({ key, content, resolved }: BufferedChange): number =>
+  2 * (key.length + (content?.length ?? 0) + (resolved?.length ?? 0)) + changeOverhead;
 
 /**
  * A ring buffer of recent config changes, indexed by project and log index. Each project has a floor: changes at or
  * below it are unavailable, because they were evicted or were part of a loaded snapshot.
  */
 export class ChangeRing {
-  readonly #projects = new Map<string, Fifo<Kept>>();
-  readonly #all = new Fifo<Kept>();
+  readonly #projects = new Map<string, Fifo<RingEntry>>();
+  readonly #all = new Fifo<RingEntry>();
   /** The index at which the state was last loaded from a snapshot. */
   #loadedAt = 0;
   /** The index of each project's latest evicted change. A restored project starts at the index of its restore. */
@@ -60,14 +60,14 @@ export class ChangeRing {
 
   constructor(private readonly bounds: RingBounds = defaultBounds) {}
 
-  static from(events: DomainEvents, bounds?: RingBounds, fill: Fill = () => null): ChangeRing {
+  static from(events: DomainEvents, bounds?: RingBounds, resolveSecrets: ResolveSecrets = () => null): ChangeRing {
     const ring = new ChangeRing(bounds);
     onConfigChanges(events, (projectId, { index, changes }) => {
       let characters = 0;
       for (const { referring, ...change } of changes) {
-        const filled = referring && characters <= maxFilledCharacters ? fill(referring) : null;
-        characters += filled?.length ?? 0;
-        ring.add(index, projectId, referring ? { ...change, filled } : change);
+        const resolved = referring && characters <= maxResolvedCharacters ? resolveSecrets(referring) : null;
+        characters += resolved?.length ?? 0;
+        ring.add(index, projectId, referring ? { ...change, resolved } : change);
       }
     });
     events.on(projectDeleted, ({ payload: { projectId } }) => ring.#forget(projectId));
@@ -82,15 +82,15 @@ export class ChangeRing {
   }
 
   /** Changes must be added in log order, and those with the same index and project must be consecutive. */
-  add(index: number, projectId: string, change: ToldChange): void {
-    const ofProject = this.#projects.get(projectId) ?? new Fifo<Kept>();
-    const last = ofProject.at(ofProject.length - 1);
+  add(index: number, projectId: string, change: BufferedChange): void {
+    const queue = this.#projects.get(projectId) ?? new Fifo<RingEntry>();
+    const last = queue.at(queue.length - 1);
     if (last?.index === index) last.changes.push(change);
     else {
-      const kept = { index, projectId, changes: [change] };
-      ofProject.push(kept);
-      this.#projects.set(projectId, ofProject);
-      this.#all.push(kept);
+      const entry = { index, projectId, changes: [change] };
+      queue.push(entry);
+      this.#projects.set(projectId, queue);
+      this.#all.push(entry);
     }
     this.#changes += 1;
     this.#bytes += sizeOf(change);
@@ -98,18 +98,18 @@ export class ChangeRing {
   }
 
   /** Returns the project's next group of changes after the index, if any. */
-  after(projectId: string, index: number): ToldChanges | undefined {
-    const ofProject = this.#projects.get(projectId);
-    if (!ofProject) return undefined;
-    let [low, high] = [0, ofProject.length];
+  after(projectId: string, index: number): BufferedChanges | undefined {
+    const queue = this.#projects.get(projectId);
+    if (!queue) return undefined;
+    let [low, high] = [0, queue.length];
     // Fast path: there is usually nothing new, because a stream checks again after each event.
-    if ((ofProject.at(high - 1)?.index ?? 0) <= index) return undefined;
+    if ((queue.at(high - 1)?.index ?? 0) <= index) return undefined;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((ofProject.at(middle)?.index ?? 0) <= index) low = middle + 1;
+      if ((queue.at(middle)?.index ?? 0) <= index) low = middle + 1;
       else high = middle;
     }
-    return ofProject.at(low);
+    return queue.at(low);
   }
 
   /** Clears the ring, because the state was loaded at this index without the changes leading up to it. */
@@ -135,10 +135,10 @@ export class ChangeRing {
       this.#changes -= 1;
       this.#bytes -= sizeOf(change);
     }
-    const ofProject = this.#projects.get(oldest.projectId);
-    if (!ofProject) return;
+    const queue = this.#projects.get(oldest.projectId);
+    if (!queue) return;
     this.#droppedAt.set(oldest.projectId, oldest.index);
-    ofProject.shift();
-    if (ofProject.length === 0) this.#projects.delete(oldest.projectId);
+    queue.shift();
+    if (queue.length === 0) this.#projects.delete(oldest.projectId);
   }
 }

@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache';
-import { textInOwnMemory } from '../../common/own-memory';
-import { plainText } from '../project-text';
-import type { ToldChange, ToldChanges } from './change-ring';
+import { unpooledFromString } from '../../common/unpooled-buffer';
+import { toConfigJson } from '../project-json';
+import type { BufferedChange, BufferedChanges } from './change-ring';
 
 /** Streams need a change at about the same time, so a frame only has to stay cached until the slower ones catch up. */
 const cacheBytes = 8 * 1024 ** 2;
@@ -13,24 +13,27 @@ export type WatchedKeys = ReadonlySet<string> | null;
 /** The consumer of a stream. Services get secrets resolved; users get the references. */
 export type Audience = 'services' | 'users';
 
-const changeText = ({ key, version, content }: ToldChange): string =>
+const toChangeJson = ({ key, version, content }: BufferedChange): string =>
   content === null
     ? `{"key":${JSON.stringify(key)},"version":${version},"deleted":true}`
-    : plainText({ key, version, content });
+    : toConfigJson({ key, version, content });
 
 /** The data fits on one line, because canonical JSON has no line breaks. */
-function encode(index: number, changes: readonly ToldChange[]): Buffer {
+function encode(index: number, changes: readonly BufferedChange[]): Buffer {
   const [first, ...others] = changes;
-  const isOne = first !== undefined && others.length === 0;
-  const data = isOne ? changeText(first) : `[${changes.map(changeText).join(',')}]`;
-  return textInOwnMemory(`id: ${index}\nevent: ${isOne ? 'change' : 'changes'}\ndata: ${data}\n\n`);
+  const isSingle = first !== undefined && others.length === 0;
+  const data = isSingle ? toChangeJson(first) : `[${changes.map(toChangeJson).join(',')}]`;
+  return unpooledFromString(`id: ${index}\nevent: ${isSingle ? 'change' : 'changes'}\ndata: ${data}\n\n`);
 }
 
-const withValues = (change: ToldChange): ToldChange => ({ ...change, content: change.filled ?? change.content });
+const withResolvedSecrets = (change: BufferedChange): BufferedChange => ({
+  ...change,
+  content: change.resolved ?? change.content,
+});
 
 /** Encodes server-sent events, once for all watchers of the same audience. */
 export class EventFrames {
-  readonly #whole = new LRUCache<ToldChanges, Buffer>({
+  readonly #cache = new LRUCache<BufferedChanges, Buffer>({
     maxSize: cacheBytes,
     sizeCalculation: ({ length }) => length + entryOverhead,
   });
@@ -41,21 +44,21 @@ export class EventFrames {
    * Returns undefined if the event contains none of the watched keys. Returns null if this node could not resolve a
    * secret in it, in which case the stream must resync.
    */
-  of(event: ToldChanges, keys: WatchedKeys): Buffer | null | undefined {
+  of(event: BufferedChanges, keys: WatchedKeys): Buffer | null | undefined {
     const { index, changes } = event;
-    const wanted = keys === null ? changes : changes.filter(({ key }) => keys.has(key));
-    if (wanted.length === 0) return undefined;
-    if (this.audience === 'services' && wanted.some(({ filled }) => filled === null)) return null;
-    if (wanted.length < changes.length) return encode(index, this.#shown(wanted));
-    const kept = this.#whole.get(event);
-    if (kept) return kept;
-    const frame = encode(index, this.#shown(changes));
-    this.#whole.set(event, frame);
+    const watched = keys === null ? changes : changes.filter(({ key }) => keys.has(key));
+    if (watched.length === 0) return undefined;
+    if (this.audience === 'services' && watched.some(({ resolved }) => resolved === null)) return null;
+    if (watched.length < changes.length) return encode(index, this.#forAudience(watched));
+    const cached = this.#cache.get(event);
+    if (cached) return cached;
+    const frame = encode(index, this.#forAudience(changes));
+    this.#cache.set(event, frame);
     return frame;
   }
 
-  #shown(changes: readonly ToldChange[]): readonly ToldChange[] {
-    return this.audience === 'users' ? changes : changes.map(withValues);
+  #forAudience(changes: readonly BufferedChange[]): readonly BufferedChange[] {
+    return this.audience === 'users' ? changes : changes.map(withResolvedSecrets);
   }
 }
 

@@ -8,8 +8,8 @@ export class Fifo<Item> {
   }
 
   /** Position 0 is the oldest item. */
-  at(place: number): Item | undefined {
-    return this.#items[this.#start + place];
+  at(position: number): Item | undefined {
+    return this.#items[this.#start + position];
   }
 
   push(item: Item): void {

@@ -2,7 +2,7 @@ import { Controller, Get, Param, Query, Req, Res } from '@nestjs/common';
 import { ApiBearerAuth, ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { ContextRequest } from '../../common/http/request-context';
-import { ForPrograms, Requires } from '../../consensus/access.decorators';
+import { AllowApiTokens, Requires } from '../../consensus/access.decorators';
 import { projectRole } from '../../roles/roles.permissions';
 import { MemberWatches } from './member-watches';
 import { MemberWatchRoute } from './watch.docs';
@@ -10,7 +10,7 @@ import { WatchQuery } from './watch.dto';
 
 @ApiTags('Projects')
 @ApiBearerAuth()
-@ForPrograms()
+@AllowApiTokens()
 @Controller('v1/projects/:projectId/watch')
 export class MemberWatchController {
   constructor(private readonly watches: MemberWatches) {}

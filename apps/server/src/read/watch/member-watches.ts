@@ -20,15 +20,15 @@ export class MemberWatches {
 
   async open(projectId: string, { keys }: WatchQuery, request: ContextRequest, response: Response): Promise<void> {
     const credential = await this.authentication.verify(request);
-    const refusal = () => this.#refusal(credential, projectId);
+    const refusal = () => this.#checkAccess(credential, projectId);
     // The guard has just admitted the user, but their role may have changed since.
-    const why = refusal();
-    if (why) throw why;
+    const rejection = refusal();
+    if (rejection) throw rejection;
     response.setHeader('X-Config-Index', this.consensus.appliedIndex);
     this.streams.open(response, { credential: { projectId, refusal }, keys }, streamHeaders);
   }
 
-  #refusal(credential: Credential, projectId: string): Rejected | undefined {
+  #checkAccess(credential: Credential, projectId: string): Rejected | undefined {
     if ('expiresAt' in credential && Date.now() >= credential.expiresAt * 1000) return new Rejected('token-expired');
     try {
       requireMember(this.consensus.state, this.authentication.requireCaller(credential), projectId);

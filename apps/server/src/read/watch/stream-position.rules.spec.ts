@@ -3,29 +3,29 @@ import { appliedOf, positionOf, scopeOf } from './stream-position.rules';
 const keys = (...names: string[]) => new Set(names);
 
 describe('positionOf', () => {
-  const whole = scopeOf('staging', null);
-  const some = scopeOf('staging', keys('a', 'b'));
+  const projectScope = scopeOf('staging', null);
+  const keysScope = scopeOf('staging', keys('a', 'b'));
 
   it.each<[string, string | string[] | undefined, number | undefined]>([
     ['is undefined without an ID', undefined, undefined],
     ['is undefined for an empty ID', '', undefined],
     ['is the ID', '42', 42],
-    ['is the ID if the scope matches', `42-${some}`, 42],
-    ['is the ID if the client watched the whole project', `42-${whole}`, 42],
+    ['is the ID if the scope matches', `42-${keysScope}`, 42],
+    ['is the ID if the client watched the whole project', `42-${projectScope}`, 42],
     ['is -1 if the client watched another project', `42-${scopeOf('production', null)}`, -1],
     ['is -1 if the client watched fewer configs', `42-${scopeOf('staging', keys('a'))}`, -1],
     ['is -1 for 0', '0', -1],
-    ['is -1 for 0 with a matching scope', `0-${some}`, -1],
+    ['is -1 for 0 with a matching scope', `0-${keysScope}`, -1],
     ['is -1 for an empty scope', '42-', -1],
-    ['is -1 for a truncated scope', `42-${some.slice(0, -1)}`, -1],
+    ['is -1 for a truncated scope', `42-${keysScope.slice(0, -1)}`, -1],
     ['is -1 for an index that is not a safe integer', '9999999999999999', -1],
     ['is -1 for a non-numeric ID', 'latest', -1],
     ['is -1 for two IDs', ['42', '43'], -1],
-  ])('%s', (_what, lastEventId, position) => expect(positionOf(lastEventId, some)).toBe(position));
+  ])('%s', (_label, lastEventId, position) => expect(positionOf(lastEventId, keysScope)).toBe(position));
 
   it('does not depend on the order of the keys', () => {
-    expect(scopeOf('staging', keys('b', 'a'))).toBe(some);
-    expect(positionOf(`42-${some}`, whole)).toBe(-1);
+    expect(scopeOf('staging', keys('b', 'a'))).toBe(keysScope);
+    expect(positionOf(`42-${keysScope}`, projectScope)).toBe(-1);
   });
 });
 

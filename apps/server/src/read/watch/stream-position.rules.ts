@@ -1,15 +1,15 @@
 import { indexPattern } from '../../common/http/read-query';
-import { markOf, projectMark } from '../../projects/project-mark';
+import { shortHash, projectFingerprint } from '../../projects/project-fingerprint';
 import type { WatchedKeys } from './event-frames';
 
 /** Identifies what a stream watches: a hash of the project, plus a hash of the keys if it watches only some configs. */
 export function scopeOf(projectId: string, keys: WatchedKeys): string {
-  const project = projectMark(projectId);
-  return keys === null ? project : `${project}-${markOf([...keys].sort().join())}`;
+  const project = projectFingerprint(projectId);
+  return keys === null ? project : `${project}-${shortHash([...keys].sort().join())}`;
 }
 
 /** A project's scope covers any selection of its configs. */
-const covers = (known: string, wanted: string): boolean => wanted === known || wanted.startsWith(`${known}-`);
+const covers = (known: string, requested: string): boolean => requested === known || requested.startsWith(`${known}-`);
 
 /**
  * Returns the log index up to which the client has applied all changes, from X-Config-Applied. Without the header, the
@@ -27,6 +27,6 @@ export const appliedOf = (header: string | readonly string[] | undefined, known:
 export function positionOf(lastEventId: string | readonly string[] | undefined, scope: string): number | undefined {
   if (lastEventId === undefined || lastEventId === '') return undefined;
   const [id = '', ...known] = String(lastEventId).split(/-(.*)/s, 2);
-  const index = indexPattern.test(id) && known.every((one) => covers(one, scope)) ? Number(id) : 0;
+  const index = indexPattern.test(id) && known.every((clientScope) => covers(clientScope, scope)) ? Number(id) : 0;
   return index === 0 || !Number.isSafeInteger(index) ? -1 : index;
 }

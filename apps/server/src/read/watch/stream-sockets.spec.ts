@@ -7,29 +7,29 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { StreamSockets } from './stream-sockets';
 
 /** A socket whose client has disconnected. It ends as soon as it is polled while not paused. */
-class GoneSocket extends EventEmitter {
-  isHeard = true;
+class DisconnectedSocket extends EventEmitter {
+  isFlowing = true;
   hasEnded = false;
 
   pause(): void {
-    this.isHeard = false;
+    this.isFlowing = false;
   }
 
   resume(): void {
-    this.isHeard = true;
+    this.isFlowing = true;
   }
 
-  tell(): boolean {
-    if (!this.isHeard || this.hasEnded) return false;
+  poll(): boolean {
+    if (!this.isFlowing || this.hasEnded) return false;
     this.hasEnded = true;
     return this.emit('end');
   }
 }
 
-function opened(count: number): readonly GoneSocket[] {
+function openSockets(count: number): readonly DisconnectedSocket[] {
   const streams = new StreamSockets();
   return Array.from({ length: count }, () => {
-    const socket = new GoneSocket();
+    const socket = new DisconnectedSocket();
     streams.add(socket as unknown as Socket);
     return socket;
   });
@@ -37,33 +37,33 @@ function opened(count: number): readonly GoneSocket[] {
 
 describe('a mass disconnect of streams', () => {
   it('ends a limited number of streams per event loop turn until all have ended', async () => {
-    const sockets = opened(1_000);
-    const endsOfTurns: number[] = [];
+    const sockets = openSockets(1_000);
+    const endsPerTurn: number[] = [];
     for (let turns = 0; turns < 100 && sockets.some(({ hasEnded }) => !hasEnded); turns++) {
-      endsOfTurns.push(sockets.filter((socket) => socket.tell()).length);
+      endsPerTurn.push(sockets.filter((socket) => socket.poll()).length);
       await turn();
     }
-    expect(endsOfTurns.reduce((sum, ends) => sum + ends, 0)).toBe(1_000);
-    expect(Math.max(...endsOfTurns)).toBeLessThanOrEqual(100);
+    expect(endsPerTurn.reduce((sum, ends) => sum + ends, 0)).toBe(1_000);
+    expect(Math.max(...endsPerTurn)).toBeLessThanOrEqual(100);
   });
 
   it('keeps the limit if a second wave follows the first', async () => {
-    const sockets = opened(1_000);
-    const endsOfTurns: number[] = [];
+    const sockets = openSockets(1_000);
+    const endsPerTurn: number[] = [];
     for (let turns = 0; turns < 100 && sockets.some(({ hasEnded }) => !hasEnded); turns++) {
-      const gone = turns < 10 ? sockets.slice(0, 60) : sockets;
-      endsOfTurns.push(gone.filter((socket) => socket.tell()).length);
+      const disconnected = turns < 10 ? sockets.slice(0, 60) : sockets;
+      endsPerTurn.push(disconnected.filter((socket) => socket.poll()).length);
       await turn();
     }
-    expect(endsOfTurns.reduce((sum, ends) => sum + ends, 0)).toBe(1_000);
-    expect(Math.max(...endsOfTurns)).toBeLessThanOrEqual(100);
+    expect(endsPerTurn.reduce((sum, ends) => sum + ends, 0)).toBe(1_000);
+    expect(Math.max(...endsPerTurn)).toBeLessThanOrEqual(100);
   });
 
   it('resumes the remaining sockets afterwards', async () => {
-    const sockets = opened(400);
-    for (const socket of sockets.slice(0, 60)) socket.tell();
+    const sockets = openSockets(400);
+    for (const socket of sockets.slice(0, 60)) socket.poll();
     for (let turns = 0; turns < 20; turns++) await turn();
-    expect(sockets.filter(({ isHeard, hasEnded }) => !isHeard && !hasEnded)).toEqual([]);
+    expect(sockets.filter(({ isFlowing, hasEnded }) => !isFlowing && !hasEnded)).toEqual([]);
   });
 
   it('does not affect the remaining streams on a real server', async () => {
@@ -83,13 +83,13 @@ describe('a mass disconnect of streams', () => {
       await once(client, 'data');
       clients.push(client);
     }
-    const stay = clients.splice(0, 100);
+    const remaining = clients.splice(0, 100);
     for (const client of clients) client.destroy();
-    while (open.size > stay.length) await turn();
-    const told = stay.map((client) => once(client, 'data'));
+    while (open.size > remaining.length) await turn();
+    const received = remaining.map((client) => once(client, 'data'));
     for (const response of open) response.write('second');
-    expect(String((await Promise.all(told)).flat()[99])).toContain('second');
-    for (const client of stay) client.destroy();
+    expect(String((await Promise.all(received)).flat()[99])).toContain('second');
+    for (const client of remaining) client.destroy();
     while (open.size > 0) await turn();
     server.close();
   });

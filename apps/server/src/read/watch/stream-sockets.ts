@@ -2,11 +2,11 @@ import type { Socket } from 'node:net';
 import { DenseSet } from '../../common/dense-set';
 
 /** Maximum disconnects handled per turn of the event loop. Each costs about 0.1 ms. */
-const mostEnds = 50;
+const maxEndsPerTurn = 50;
 
-interface Heard {
+interface TrackedSocket {
   readonly socket: Socket;
-  isHeard: boolean;
+  isFlowing: boolean;
 }
 
 /**
@@ -15,19 +15,19 @@ interface Heard {
  * sockets are paused, and a few are resumed in each following turn.
  */
 export class StreamSockets {
-  readonly #open = new DenseSet<Heard>();
+  readonly #open = new DenseSet<TrackedSocket>();
   #ends = 0;
-  #unheard: Heard[] = [];
-  #isTurnAhead = false;
+  #paused: TrackedSocket[] = [];
+  #isTurnScheduled = false;
 
   add(socket: Socket): void {
-    const place = this.#open.add({ socket, isHeard: true });
+    const slot = this.#open.add({ socket, isFlowing: true });
     let hasEnded = false;
     // Listen for `end` too, because `close` fires only after the event loop has processed all other sockets.
     const end = (): void => {
       if (hasEnded) return;
       hasEnded = true;
-      this.#open.remove(place);
+      this.#open.remove(slot);
       this.#onEnd();
     };
     socket.once('end', end).once('error', end).once('close', end);
@@ -35,29 +35,29 @@ export class StreamSockets {
 
   #onEnd(): void {
     this.#ends += 1;
-    this.#awaitTurn();
-    if (this.#ends % mostEnds !== 0) return;
-    for (const one of this.#open.all()) {
-      if (!one.isHeard) continue;
-      one.isHeard = false;
-      one.socket.pause();
-      this.#unheard.push(one);
+    this.#scheduleTurn();
+    if (this.#ends % maxEndsPerTurn !== 0) return;
+    for (const tracked of this.#open.all()) {
+      if (!tracked.isFlowing) continue;
+      tracked.isFlowing = false;
+      tracked.socket.pause();
+      this.#paused.push(tracked);
     }
   }
 
-  #awaitTurn(): void {
-    if (this.#isTurnAhead) return;
-    this.#isTurnAhead = true;
+  #scheduleTurn(): void {
+    if (this.#isTurnScheduled) return;
+    this.#isTurnScheduled = true;
     setImmediate(() => this.#nextTurn());
   }
 
   #nextTurn(): void {
-    this.#isTurnAhead = false;
+    this.#isTurnScheduled = false;
     this.#ends = 0;
-    for (const one of this.#unheard.splice(-mostEnds)) {
-      one.isHeard = true;
-      one.socket.resume();
+    for (const tracked of this.#paused.splice(-maxEndsPerTurn)) {
+      tracked.isFlowing = true;
+      tracked.socket.resume();
     }
-    if (this.#unheard.length > 0) this.#awaitTurn();
+    if (this.#paused.length > 0) this.#scheduleTurn();
   }
 }

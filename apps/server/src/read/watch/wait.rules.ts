@@ -9,10 +9,10 @@ export interface Wait {
 
 const defaultWaitMs = 30_000;
 /** Proxies rarely keep an idle connection open for longer. */
-export const longestWaitMs = 300_000;
+export const maxWaitMs = 300_000;
 
 /** Parses the long polling parameters. Returns undefined for a read that does not wait. */
-export function waitOf(query: { readonly waitIndex?: string; readonly wait?: string }): Wait | undefined {
+export function parseWait(query: { readonly waitIndex?: string; readonly wait?: string }): Wait | undefined {
   const { waitIndex, wait } = query;
   if (waitIndex === undefined) {
     if (wait !== undefined)
@@ -20,7 +20,7 @@ export function waitOf(query: { readonly waitIndex?: string; readonly wait?: str
     return undefined;
   }
   const waitMs = wait === undefined ? defaultWaitMs : (parseDuration(wait) ?? Number.NaN);
-  if (!(waitMs <= longestWaitMs))
+  if (!(waitMs <= maxWaitMs))
     reject('validation-failed', {
       errors: [{ parameter: 'wait', message: 'must be a duration of at most 5m, such as 30s' }],
     });

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Response } from 'express';
-import { configAge, readConsistencyOf } from '../../common/http/read-query';
+import { formatConfigAge, parseReadConsistency } from '../../common/http/read-query';
 import type { ContextRequest } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
 import { ConsensusService } from '../../consensus/consensus.service';
@@ -9,7 +9,7 @@ import { ReadAdmission } from '../read-admission';
 import { findWatchTarget, requireTarget } from '../read-target.rules';
 import { streamHeaders, WatchStreams } from './watch-streams';
 import type { WatchQuery } from './watch.dto';
-import { watchingKey } from './watchers';
+import { apiKeyCredential } from './watchers';
 
 /** Admits a watch request like a read, then streams the changes after the client's position, or from now on. */
 @Injectable()
@@ -22,8 +22,8 @@ export class WatchEndpoint {
   ) {}
 
   /** `pathApiKey` is the path segment after `/v1/watch`. */
-  async open(request: ContextRequest, response: Response, { keys }: WatchQuery, inPath?: string): Promise<void> {
-    const { apiKey } = requireTarget(findWatchTarget(request.headers['x-api-key'], inPath));
+  async open(request: ContextRequest, response: Response, { keys }: WatchQuery, pathApiKey?: string): Promise<void> {
+    const { apiKey } = requireTarget(findWatchTarget(request.headers['x-api-key'], pathApiKey));
     await this.admission.admit(request, apiKey);
     if (response.headersSent) return;
     this.#openNow(request, response, apiKey, keys);
@@ -33,8 +33,8 @@ export class WatchEndpoint {
   #openNow(request: ContextRequest, response: Response, apiKey: string, keys: string | undefined): void {
     const projectId = this.apiKeys.projectOf(apiKey) ?? reject('invalid-api-key');
     response.vary('X-API-Key').setHeader('X-Config-Index', this.consensus.appliedIndex);
-    if (readConsistencyOf(request).level === 'local')
-      response.setHeader('X-Config-Age', configAge(this.consensus.stateAgeMs));
-    this.streams.open(response, { credential: watchingKey(projectId, apiKey), keys }, streamHeaders);
+    if (parseReadConsistency(request).level === 'local')
+      response.setHeader('X-Config-Age', formatConfigAge(this.consensus.stateAgeMs));
+    this.streams.open(response, { credential: apiKeyCredential(projectId, apiKey), keys }, streamHeaders);
   }
 }

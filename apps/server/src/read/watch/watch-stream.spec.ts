@@ -29,7 +29,7 @@ class Client extends EventEmitter {
     this.destroyed = true;
   }
 
-  takes(room: number): void {
+  drain(room: number): void {
     this.room = room;
     this.emit('drain');
   }
@@ -40,7 +40,11 @@ const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(res
 
 function aStream({ position = 0, keys = null as WatchedKeys } = {}) {
   const world = {
-    ...{ ring: new ChangeRing(), applied: 0, confirm: () => Promise.resolve(), mayTell: true, cutOffs: 0 },
+    ring: new ChangeRing(),
+    applied: 0,
+    confirm: () => Promise.resolve(),
+    isAuthorized: true,
+    cutOffs: 0,
     project: (): readonly string[] => ['{"index":1,"items":[', ']}'],
   };
   const client = new Client();
@@ -55,7 +59,7 @@ function aStream({ position = 0, keys = null as WatchedKeys } = {}) {
         return index > world.applied;
       },
       project: () => world.project(),
-      mayTell: () => world.mayTell,
+      isAuthorized: () => world.isAuthorized,
       onCutOff: () => (world.cutOffs += 1),
     },
     client as unknown as ServerResponse,
@@ -89,29 +93,29 @@ describe('WatchStream', () => {
 
   it('resyncs instead of sending a change with an unresolved secret, and ends if the encryption key is missing', () => {
     const { stream, world, client, change, ids } = aStream();
-    world.ring.add(1, 'p', { key: 'k', version: 1, content: '{"$secret":"db"}', filled: null });
+    world.ring.add(1, 'p', { key: 'k', version: 1, content: '{"$secret":"db"}', resolved: null });
     change(2);
     stream.begin();
     expect(client.sent.join('')).toContain('id: 2\nevent: resync\ndata: {"index":1,"items":[]}');
     change(3);
     stream.wake();
     expect(ids()).toEqual([2, 3]);
-    world.ring.add(4, 'p', { key: 'k', version: 4, content: '{"$secret":"db"}', filled: null });
+    world.ring.add(4, 'p', { key: 'k', version: 4, content: '{"$secret":"db"}', resolved: null });
     world.project = () => reject('secrets-key-missing');
     stream.wake();
     expect([ids(), client.writableEnded]).toEqual([[2, 3], true]);
   });
 
   it('shares one encoded frame between streams', () => {
-    const [one, other] = [aStream(), aStream({ keys: new Set(['k']) })];
-    const { change } = one;
+    const [first, second] = [aStream(), aStream({ keys: new Set(['k']) })];
+    const { change } = first;
     change(1);
-    const event = one.world.ring.after('p', 0);
-    jest.spyOn(other.world.ring, 'after').mockImplementation((_p, index) => (index < 1 ? event : undefined));
-    one.stream.begin();
-    other.stream.begin();
-    expect(one.client.chunks[1]).toBeInstanceOf(Buffer);
-    expect(one.client.chunks[1]).toBe(other.client.chunks[1]);
+    const event = first.world.ring.after('p', 0);
+    jest.spyOn(second.world.ring, 'after').mockImplementation((_p, index) => (index < 1 ? event : undefined));
+    first.stream.begin();
+    second.stream.begin();
+    expect(first.client.chunks[1]).toBeInstanceOf(Buffer);
+    expect(first.client.chunks[1]).toBe(second.client.chunks[1]);
   });
 
   it('pauses on backpressure and resumes on drain', () => {
@@ -124,9 +128,9 @@ describe('WatchStream', () => {
     change(10);
     stream.wake();
     expect(ids()).toEqual([1, 2]);
-    client.takes(4);
+    client.drain(4);
     expect(ids()).toEqual([1, 2, 3, 4, 5, 6]);
-    client.takes(100);
+    client.drain(100);
     expect(ids()).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
   });
 
@@ -183,7 +187,7 @@ describe('WatchStream', () => {
   it('ends the stream if the API key was rotated during the position check', async () => {
     const { stream, client, ids, world } = aStream({ position: 5 });
     stream.begin();
-    world.mayTell = false;
+    world.isAuthorized = false;
     await turn();
     expect([ids(), client.writableEnded]).toEqual([[], true]);
   });
@@ -195,9 +199,9 @@ describe('WatchStream', () => {
     stream.begin();
     world.ring.restart(50);
     world.applied = 60;
-    client.takes(2);
+    client.drain(2);
     change(61);
-    client.takes(100);
+    client.drain(100);
     stream.wake();
     expect(ids()).toEqual([1, 60, 61]);
     expect(client.sent.join('')).toContain('event: resync\ndata: {"index":1,"items":[]}\n\nid: 61\n');
@@ -229,8 +233,8 @@ describe('WatchStream', () => {
     client.room = 1;
     stream.begin();
     change(1);
-    world.mayTell = false;
-    client.takes(10);
+    world.isAuthorized = false;
+    client.drain(10);
     expect([client.writableEnded, ids()]).toEqual([true, []]);
   });
 

@@ -1,6 +1,6 @@
 import { Rejected } from '../../common/problems/rejected';
 import type { ServerResponse } from 'node:http';
-import type { ChangeRing, ToldChanges } from './change-ring';
+import type { ChangeRing, BufferedChanges } from './change-ring';
 import type { EventFrames, WatchedKeys } from './event-frames';
 import { greeting, heartbeat, resyncFrames } from './event-frames';
 import type { WatchCredential, Watcher } from './watchers';
@@ -17,12 +17,12 @@ export interface StreamSource {
   /** Returns all watched configs in chunks. Rejects if the encryption key for one of their secrets is missing. */
   readonly project: (projectId: string, keys: WatchedKeys) => Iterable<Buffer | string>;
   /** Whether the credential still allows reading. */
-  readonly mayTell: (credential: WatchCredential) => boolean;
+  readonly isAuthorized: (credential: WatchCredential) => boolean;
   readonly onCutOff: () => void;
 }
 
 /** Maximum backlog for a slow client. Beyond it the stream is closed, and the client catches up when it reconnects. */
-const mostUnsentBytes = 8 * 1024 ** 2;
+const maxUnsentBytes = 8 * 1024 ** 2;
 const retryMs = 1_000;
 
 /**
@@ -32,11 +32,11 @@ const retryMs = 1_000;
 export class WatchStream implements Watcher {
   readonly kind = 'stream';
   #isBlocked = false;
-  #isAsking = false;
+  #isCheckingPosition = false;
   /** The remaining chunks of a resync in progress. */
   #resync: Iterator<Buffer | string> | undefined;
   /** While the client is blocked: the index up to which the backlog has been measured, and its size. */
-  #counted = 0;
+  #backlogIndex = 0;
   #unsentBytes = 0;
 
   /** The index of the latest event sent to the client. */
@@ -78,7 +78,7 @@ export class WatchStream implements Watcher {
   }
 
   wake(): void {
-    if (this.#isOver) return;
+    if (this.#isClosed) return;
     if (this.#isBlocked) return this.#countUnsent();
     try {
       for (let frame = this.#next(); frame !== undefined; frame = this.#next()) {
@@ -93,9 +93,9 @@ export class WatchStream implements Watcher {
   }
 
   beat(): void {
-    this.#doubtPosition();
+    this.#checkPosition();
     this.wake();
-    if (!this.#isBlocked && !this.#isOver) this.#write(heartbeat(this.position, this.source.stateAgeMs()));
+    if (!this.#isBlocked && !this.#isClosed) this.#write(heartbeat(this.position, this.source.stateAgeMs()));
   }
 
   end(): void {
@@ -104,17 +104,17 @@ export class WatchStream implements Watcher {
     else this.response.end();
   }
 
-  get #isOver(): boolean {
+  get #isClosed(): boolean {
     return this.response.destroyed || this.response.writableEnded;
   }
 
   #next(): Buffer | string | undefined {
-    const piece = this.#resync?.next();
-    if (piece && piece.done !== true) return piece.value;
+    const chunk = this.#resync?.next();
+    if (chunk && chunk.done !== true) return chunk.value;
     this.#resync = undefined;
     const { ring } = this.source;
     if (this.position < ring.floorOf(this.credential.projectId) || this.position < 0) return this.#beginResync();
-    for (let event = this.#event(this.position); event; event = this.#event(this.position)) {
+    for (let event = this.#eventAfter(this.position); event; event = this.#eventAfter(this.position)) {
       this.position = event.index;
       const frame = this.source.frames.of(event, this.keys);
       if (frame === null) return this.#beginResync();
@@ -129,21 +129,21 @@ export class WatchStream implements Watcher {
   /**
    * Handles a client that is ahead of this node: either the node is lagging, or the client comes from another cluster.
    */
-  #doubtPosition(): void {
-    if (this.#isAsking || this.position <= this.source.appliedIndex()) return;
-    this.#isAsking = true;
+  #checkPosition(): void {
+    if (this.#isCheckingPosition || this.position <= this.source.appliedIndex()) return;
+    this.#isCheckingPosition = true;
     this.source.isAheadOfAll(this.position).then(
       (isForeign) => {
-        this.#isAsking = false;
+        this.#isCheckingPosition = false;
         if (isForeign) this.position = -1;
         this.#resume();
       },
       // The next heartbeat retries.
-      () => (this.#isAsking = false),
+      () => (this.#isCheckingPosition = false),
     );
   }
 
-  #event(after: number): ToldChanges | undefined {
+  #eventAfter(after: number): BufferedChanges | undefined {
     return this.source.ring.after(this.credential.projectId, after);
   }
 
@@ -160,7 +160,7 @@ export class WatchStream implements Watcher {
     const out = this.response.socket ?? this.response;
     if (out.write(frame)) return;
     this.#isBlocked = true;
-    this.#counted = this.position;
+    this.#backlogIndex = this.position;
     this.#unsentBytes = 0;
     out.once('drain', () => {
       this.#isBlocked = false;
@@ -169,17 +169,17 @@ export class WatchStream implements Watcher {
   }
 
   #resume(): void {
-    if (this.source.mayTell(this.credential)) this.wake();
+    if (this.source.isAuthorized(this.credential)) this.wake();
     else this.end();
   }
 
   #countUnsent(): void {
-    for (let event = this.#event(this.#counted); event; event = this.#event(this.#counted)) {
-      this.#counted = event.index;
+    for (let event = this.#eventAfter(this.#backlogIndex); event; event = this.#eventAfter(this.#backlogIndex)) {
+      this.#backlogIndex = event.index;
       for (const { key, content } of event.changes)
         if (this.keys === null || this.keys.has(key)) this.#unsentBytes += key.length + (content?.length ?? 0);
     }
-    if (this.#unsentBytes <= mostUnsentBytes) return;
+    if (this.#unsentBytes <= maxUnsentBytes) return;
     this.source.onCutOff();
     this.response.destroy();
   }

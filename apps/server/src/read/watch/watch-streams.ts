@@ -35,7 +35,7 @@ export type StreamListener = (
 ) => (() => void) | undefined;
 
 /** Parsed key lists are cached, because most clients of a service watch the same keys. */
-const keptKeyLists = 1_000;
+const maxCachedKeyLists = 1_000;
 
 /** Opens streams for admitted requests. */
 @Injectable()
@@ -43,7 +43,7 @@ export class WatchStreams {
   readonly #sources: Readonly<Record<Audience, StreamSource>>;
   readonly #listeners: StreamListener[] = [];
   readonly #sockets = new StreamSockets();
-  readonly #keyLists = new LRUCache<string, Exclude<WatchedKeys, null>>({ max: keptKeyLists });
+  readonly #keyLists = new LRUCache<string, Exclude<WatchedKeys, null>>({ max: maxCachedKeyLists });
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -56,13 +56,13 @@ export class WatchStreams {
       appliedIndex: () => consensus.appliedIndex,
       stateAgeMs: () => consensus.stateAgeMs,
       isAheadOfAll: (index: number) => consensus.isAheadOfAll(index),
-      mayTell: (credential: WatchCredential) => watchers.refusal(credential) === undefined,
+      isAuthorized: (credential: WatchCredential) => watchers.refusal(credential) === undefined,
       onCutOff: () => watchers.cutOff(),
     };
     const sourceFor = (audience: Audience): StreamSource => ({
       ...common,
       frames: new EventFrames(audience),
-      project: (projectId, keys) => reads.projectPieces(projectId, keys, audience),
+      project: (projectId, keys) => reads.projectChunks(projectId, keys, audience),
     });
     this.#sources = { services: sourceFor('services'), users: sourceFor('users') };
   }
@@ -78,10 +78,10 @@ export class WatchStreams {
   open(response: ServerResponse, { credential, keys }: StreamRequest, headers: OutgoingHttpHeaders | string[]): void {
     const watched = this.#keysOf(keys);
     const scope = scopeOf(credential.projectId, watched);
-    const { 'last-event-id': lastEventId, 'x-config-applied': said } = response.req.headers;
+    const { 'last-event-id': lastEventId, 'x-config-applied': appliedHeader } = response.req.headers;
     const after = positionOf(lastEventId, scope);
     const position = after ?? this.consensus.appliedIndex;
-    const applied = after === undefined ? undefined : appliedOf(said, after);
+    const applied = after === undefined ? undefined : appliedOf(appliedHeader, after);
     const audience = 'apiKeyHash' in credential ? 'services' : 'users';
     if (audience === 'services') this.reads.requireSecrets(credential.projectId, watched);
     const stream = new WatchStream(this.#sources[audience], response, credential, watched, position, applied);
@@ -96,8 +96,8 @@ export class WatchStreams {
     response.once('close', remove);
     if (response.socket) this.#sockets.add(response.socket);
     for (const listener of this.#listeners) {
-      const over = listener(stream, response.req, credential);
-      if (over) response.once('close', over);
+      const onClose = listener(stream, response.req, credential);
+      if (onClose) response.once('close', onClose);
     }
     // Flushing the head on its own flattens it into one string. Otherwise V8 keeps a rope of about a hundred fragments
     // for the life of the stream.
@@ -107,8 +107,8 @@ export class WatchStreams {
 
   #keysOf(keys: string | undefined): WatchedKeys {
     if (keys === undefined) return null;
-    const kept = this.#keyLists.get(keys);
-    if (kept) return kept;
+    const cached = this.#keyLists.get(keys);
+    if (cached) return cached;
     const list = new Set(keys.split(','));
     this.#keyLists.set(keys, list);
     return list;

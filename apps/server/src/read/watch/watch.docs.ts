@@ -18,11 +18,15 @@ const description = [
 const example = ['id: 42', 'event: change', 'data: {"key":"app.settings","version":3,"content":{"port":8080}}', '', ''];
 
 /** Documents one watch route. */
-export function WatchRoute(of: { readonly operationId: string; readonly summary: string; readonly inPath: boolean }) {
-  const { operationId, summary, inPath } = of;
+export function WatchRoute(options: {
+  readonly operationId: string;
+  readonly summary: string;
+  readonly inPath: boolean;
+}) {
+  const { operationId, summary, inPath } = options;
   return applyDecorators(
     ApiOperation({ operationId, summary, description, security: inPath ? [] : [{ apiKey: [] }] }),
-    AnswersWithEvents('invalid-api-key'),
+    EventStreamResponse('invalid-api-key'),
   );
 }
 
@@ -37,10 +41,10 @@ export const MemberWatchRoute = () =>
         `members.\n\n${description}\n\nThe stream also ends when the access token expires. Reconnect with a new ` +
         'one.',
     }),
-    AnswersWithEvents('unauthenticated', 'token-expired', 'project-not-found'),
+    EventStreamResponse('unauthenticated', 'token-expired', 'project-not-found'),
   );
 
-function AnswersWithEvents(...codes: readonly ProblemCode[]) {
+function EventStreamResponse(...codes: readonly ProblemCode[]) {
   return applyDecorators(
     ApiHeader({
       name: 'Last-Event-ID',

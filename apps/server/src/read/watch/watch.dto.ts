@@ -1,7 +1,7 @@
 import { ApiPropertyOptional } from '@nestjs/swagger';
 import { IsOptional, Matches } from 'class-validator';
 import { ReadQuery } from '../../common/http/read-query';
-import { keyList } from '../read.dto';
+import { keyListPattern } from '../read.dto';
 
 export class WatchQuery extends ReadQuery {
   @ApiPropertyOptional({
@@ -11,6 +11,6 @@ export class WatchQuery extends ReadQuery {
       'before its config exists. Defaults to all configs.',
   })
   @IsOptional()
-  @Matches(keyList, { message: 'keys must be a comma-separated list of at most 200 config keys' })
+  @Matches(keyListPattern, { message: 'keys must be a comma-separated list of at most 200 config keys' })
   readonly keys?: string;
 }

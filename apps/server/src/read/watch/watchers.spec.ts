@@ -10,7 +10,7 @@ async function turns(count = 5): Promise<void> {
   for (let n = 0; n < count; n += 1) await new Promise((resolve) => setImmediate(resolve));
 }
 
-function theWatchers() {
+function setUp() {
   const events = new DomainEvents();
   const readiness = new Readiness();
   readiness.open();
@@ -24,18 +24,18 @@ function aWatcher(projectId = 'p') {
   return { ...watcher, wake: jest.fn(), beat: jest.fn(), end: jest.fn() } satisfies Watcher;
 }
 
-const changed = (events: DomainEvents, projectId: string): void =>
+const publishChange = (events: DomainEvents, projectId: string): void =>
   events.publish([
     { type: 'config.updated', payload: { config: { projectId } }, index: 1, term: 1, at: '', actorId: null },
   ]);
 
 describe('Watchers', () => {
   it('wakes the watchers of a changed project, once for all changes in a turn', async () => {
-    const { watchers, events } = theWatchers();
+    const { watchers, events } = setUp();
     const [own, others] = [aWatcher(), aWatcher('other')];
     watchers.add(own);
     watchers.add(others);
-    for (let n = 0; n < 3; n += 1) changed(events, 'p');
+    for (let n = 0; n < 3; n += 1) publishChange(events, 'p');
     // The writer and the other nodes are notified first.
     await turns(3);
     expect(own.wake).not.toHaveBeenCalled();
@@ -45,10 +45,10 @@ describe('Watchers', () => {
   });
 
   it('wakes many watchers over several turns, so that other work can run', async () => {
-    const { watchers, events } = theWatchers();
+    const { watchers, events } = setUp();
     const many = Array.from({ length: 1_000 }, () => aWatcher());
     for (const watcher of many) watchers.add(watcher);
-    changed(events, 'p');
+    publishChange(events, 'p');
     await turns();
     const woken = (): number => many.filter(({ wake }) => wake.mock.calls.length > 0).length;
     expect(woken()).toBeGreaterThan(0);
@@ -59,25 +59,25 @@ describe('Watchers', () => {
   });
 
   it('ends watchers when their API key is revoked or the node is not ready', async () => {
-    const { watchers, events, readiness, keys } = theWatchers();
-    const [one, other] = [aWatcher(), aWatcher()];
-    watchers.add(one);
+    const { watchers, events, readiness, keys } = setUp();
+    const [first, second] = [aWatcher(), aWatcher()];
+    watchers.add(first);
     keys.delete('hash');
     events.publish([{ ...projectDeleted({ projectId: 'p' }), index: 1, term: 1, at: '', actorId: null }]);
     await turns();
-    expect(one.end).toHaveBeenCalledWith(expect.objectContaining({ code: 'invalid-api-key' }));
+    expect(first.end).toHaveBeenCalledWith(expect.objectContaining({ code: 'invalid-api-key' }));
     keys.set('hash', { projectId: 'p' });
-    watchers.add(other);
+    watchers.add(second);
     readiness.close('it is damaged');
-    changed(events, 'p');
+    publishChange(events, 'p');
     await turns();
-    expect(other.end).toHaveBeenCalledWith(expect.objectContaining({ code: 'not-ready' }));
-    expect([one.wake.mock.calls.length, other.wake.mock.calls.length]).toEqual([0, 0]);
+    expect(second.end).toHaveBeenCalledWith(expect.objectContaining({ code: 'not-ready' }));
+    expect([first.wake.mock.calls.length, second.wake.mock.calls.length]).toEqual([0, 0]);
     watchers.stop();
   });
 
   it('rejects watchers beyond the limit, and accepts them again when one leaves', () => {
-    const { watchers } = theWatchers();
+    const { watchers } = setUp();
     const removals = Array.from({ length: 9_000 }, () => watchers.add(aWatcher()));
     // One project cannot use up the node's whole limit.
     expect(() => watchers.add(aWatcher())).toThrow(expect.objectContaining({ code: 'overloaded' }));
@@ -92,7 +92,7 @@ describe('Watchers', () => {
   });
 
   it('rejects new watchers while the node is stopping', () => {
-    const { watchers } = theWatchers();
+    const { watchers } = setUp();
     const watcher = aWatcher();
     watchers.add(watcher);
     watchers.stop();

@@ -10,21 +10,21 @@ import { apiKeyRegenerated, apiKeysExpired, projectDeleted } from '../../project
 import { apiKeys } from '../../projects/projects.table';
 
 /** A service, identified by the hash of its API key. */
-interface WatchingKey {
+interface ApiKeyCredential {
   readonly projectId: string;
   readonly apiKeyHash: string;
 }
 
 /** A user, whose token and role are checked again before each event. */
-interface WatchingPerson {
+interface UserCredential {
   readonly projectId: string;
   readonly refusal: () => Rejected | undefined;
 }
 
 /** The credential of a watcher. */
-export type WatchCredential = WatchingKey | WatchingPerson;
+export type WatchCredential = ApiKeyCredential | UserCredential;
 
-export const watchingKey = (projectId: string, apiKey: string): WatchCredential => ({
+export const apiKeyCredential = (projectId: string, apiKey: string): WatchCredential => ({
   projectId,
   apiKeyHash: hashApiKey(apiKey),
 });
@@ -40,32 +40,32 @@ export interface Watcher {
   /** Sends a heartbeat. */
   beat(): void;
   /** Ends the watcher on this node. */
-  end(why: Rejected): void;
+  end(cause: Rejected): void;
 }
 
-const most = 10_000;
+const maxWatchers = 10_000;
 /** Lower than the total limit, so that one project cannot crowd out the others. */
-const mostOfProject = 9_000;
+const maxWatchersPerProject = 9_000;
 /**
  * Event loop turns to wait before waking watchers, so that the writer gets its response and the other nodes learn of
  * the commit first.
  */
-const turnsFirst = 4;
+const wakeDelayTurns = 4;
 /** Watchers woken per turn, so that other requests can run in between. */
 const wokenPerTurn = 50;
 const tickMs = 1_000;
-const beatEveryTicks = 10;
+const ticksPerHeartbeat = 10;
 
 /** All watchers on this node. A change in a project wakes that project's watchers. */
 @Injectable()
 export class Watchers implements OnModuleDestroy {
   readonly counts: Record<WatcherKind, number> = { stream: 0, poll: 0 };
   #cutOffs = 0;
-  readonly #ofProject = new Map<string, Set<Watcher>>();
+  readonly #byProject = new Map<string, Set<Watcher>>();
   /** Watchers are spread across ticks, so that their heartbeats are not all sent at once. */
-  readonly #beats = Array.from({ length: beatEveryTicks }, () => new Set<Watcher>());
-  readonly #awake = new Set<Watcher>();
-  #isTurnAhead = false;
+  readonly #heartbeatSlots = Array.from({ length: ticksPerHeartbeat }, () => new Set<Watcher>());
+  readonly #toWake = new Set<Watcher>();
+  #isTurnScheduled = false;
   #tick: NodeJS.Timeout | undefined;
   #round = 0;
   #isStopped = false;
@@ -75,12 +75,12 @@ export class Watchers implements OnModuleDestroy {
     private readonly readiness: Readiness,
     events: DomainEvents,
   ) {
-    const wake = (projectId: string): void => this.#wake(this.#ofProject.get(projectId));
+    const wake = (projectId: string): void => this.#wake(this.#byProject.get(projectId));
     onConfigChanges(events, wake);
     events.on(apiKeyRegenerated, ({ payload }) => wake(payload.project.id));
     events.on(apiKeysExpired, ({ payload }) => wake(payload.projectId));
     events.on(projectDeleted, ({ payload }) => wake(payload.projectId));
-    events.onReplaced(() => this.#ofProject.forEach((watchers) => this.#wake(watchers)));
+    events.onReplaced(() => this.#byProject.forEach((watchers) => this.#wake(watchers)));
   }
 
   /** The number of streams that were closed because their clients stopped reading. */
@@ -97,22 +97,22 @@ export class Watchers implements OnModuleDestroy {
    * `not-ready` if the node is stopping.
    */
   add(watcher: Watcher): () => void {
-    if (this.#isStopped) throw isStopping();
+    if (this.#isStopped) throw stoppingRejection();
     const { kind, credential } = watcher;
-    const ofProject = this.#ofProject.get(credential.projectId) ?? new Set();
-    if (this.counts.stream + this.counts.poll >= most)
-      refuseMore(`This node has reached its limit of ${most} watchers`);
-    if (ofProject.size >= mostOfProject)
-      refuseMore(`This project has reached its limit of ${mostOfProject} watchers on this node`);
-    this.#ofProject.set(credential.projectId, ofProject.add(watcher));
-    const beats = this.#beats[this.counts[kind]++ % beatEveryTicks];
-    beats?.add(watcher);
+    const projectWatchers = this.#byProject.get(credential.projectId) ?? new Set();
+    if (this.counts.stream + this.counts.poll >= maxWatchers)
+      rejectOverloaded(`This node has reached its limit of ${maxWatchers} watchers`);
+    if (projectWatchers.size >= maxWatchersPerProject)
+      rejectOverloaded(`This project has reached its limit of ${maxWatchersPerProject} watchers on this node`);
+    this.#byProject.set(credential.projectId, projectWatchers.add(watcher));
+    const slot = this.#heartbeatSlots[this.counts[kind]++ % ticksPerHeartbeat];
+    slot?.add(watcher);
     this.#tick ??= setInterval(() => this.#onTick(), tickMs).unref();
     return () => {
-      if (!ofProject.delete(watcher)) return;
-      if (ofProject.size === 0) this.#ofProject.delete(credential.projectId);
-      beats?.delete(watcher);
-      this.#awake.delete(watcher);
+      if (!projectWatchers.delete(watcher)) return;
+      if (projectWatchers.size === 0) this.#byProject.delete(credential.projectId);
+      slot?.delete(watcher);
+      this.#toWake.delete(watcher);
       this.counts[kind] -= 1;
     };
   }
@@ -122,15 +122,15 @@ export class Watchers implements OnModuleDestroy {
     if (this.readiness.reason !== null)
       return new Rejected('not-ready', { detail: this.readiness.reason, retryAfterSeconds: 1 });
     if ('refusal' in credential) return credential.refusal();
-    const isGood = this.consensus.state.of(apiKeys).get(credential.apiKeyHash)?.projectId === credential.projectId;
-    return isGood ? undefined : new Rejected('invalid-api-key');
+    const isValid = this.consensus.state.of(apiKeys).get(credential.apiKeyHash)?.projectId === credential.projectId;
+    return isValid ? undefined : new Rejected('invalid-api-key');
   }
 
   /** Ends all watchers, which then reconnect elsewhere, and rejects new ones. */
   stop(): void {
     this.#isStopped = true;
     clearInterval(this.#tick);
-    this.#endAll(isStopping());
+    this.#endAll(stoppingRejection());
   }
 
   onModuleDestroy(): void {
@@ -138,28 +138,28 @@ export class Watchers implements OnModuleDestroy {
   }
 
   #wake(watchers: Iterable<Watcher> = []): void {
-    for (const watcher of watchers) this.#awake.add(watcher);
-    this.#scheduleTurn(turnsFirst);
+    for (const watcher of watchers) this.#toWake.add(watcher);
+    this.#scheduleTurn(wakeDelayTurns);
   }
 
   /** Runs in a later turn, not inside `apply`, so that the state and the ring are at the same index. */
   #scheduleTurn(after: number): void {
-    if (this.#isTurnAhead || this.#awake.size === 0) return;
-    this.#isTurnAhead = true;
+    if (this.#isTurnScheduled || this.#toWake.size === 0) return;
+    this.#isTurnScheduled = true;
     setImmediate(() => {
-      this.#isTurnAhead = false;
+      this.#isTurnScheduled = false;
       if (after > 0) this.#scheduleTurn(after - 1);
-      else this.#turn();
+      else this.#wakeBatch();
     });
   }
 
-  #turn(): void {
+  #wakeBatch(): void {
     let woken = 0;
-    for (const watcher of this.#awake) {
+    for (const watcher of this.#toWake) {
       if (woken++ === wokenPerTurn) break;
-      this.#awake.delete(watcher);
-      const why = this.refusal(watcher.credential);
-      if (why) watcher.end(why);
+      this.#toWake.delete(watcher);
+      const cause = this.refusal(watcher.credential);
+      if (cause) watcher.end(cause);
       else watcher.wake();
     }
     this.#scheduleTurn(0);
@@ -168,20 +168,20 @@ export class Watchers implements OnModuleDestroy {
   #onTick(): void {
     const { reason } = this.readiness;
     if (reason !== null) return this.#endAll(new Rejected('not-ready', { detail: reason, retryAfterSeconds: 1 }));
-    for (const watcher of this.#beats[this.#round++ % beatEveryTicks] ?? []) {
-      const why = this.refusal(watcher.credential);
-      if (why) watcher.end(why);
+    for (const watcher of this.#heartbeatSlots[this.#round++ % ticksPerHeartbeat] ?? []) {
+      const cause = this.refusal(watcher.credential);
+      if (cause) watcher.end(cause);
       else watcher.beat();
     }
   }
 
-  #endAll(why: Rejected): void {
-    for (const watchers of [...this.#ofProject.values()]) for (const watcher of [...watchers]) watcher.end(why);
+  #endAll(cause: Rejected): void {
+    for (const watchers of [...this.#byProject.values()]) for (const watcher of [...watchers]) watcher.end(cause);
   }
 }
 
-const refuseMore = (why: string): never =>
-  reject('overloaded', { detail: `${why}. Try another node.`, retryAfterSeconds: 5 });
+const rejectOverloaded = (cause: string): never =>
+  reject('overloaded', { detail: `${cause}. Try another node.`, retryAfterSeconds: 5 });
 
-const isStopping = (): Rejected =>
+const stoppingRejection = (): Rejected =>
   new Rejected('not-ready', { detail: 'The node is shutting down.', retryAfterSeconds: 1 });

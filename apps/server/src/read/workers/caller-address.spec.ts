@@ -16,9 +16,9 @@ it("ignores the caller header on a client's own connection, and closes it after 
   try {
     const request = `GET / HTTP/1.1\r\nHost: x\r\n${callerHeader('10.0.0.1').join(': ')}\r\n\r\n`;
     const { port } = server.address() as AddressInfo;
-    const answer = await sendRaw(`http://127.0.0.1:${port}`, request);
-    expect([answer.status, answer.body]).toEqual([200, 'answered']);
-    expect(answer.head).toMatch(/^Connection: close$/m);
+    const response = await sendRaw(`http://127.0.0.1:${port}`, request);
+    expect([response.status, response.body]).toEqual([200, 'answered']);
+    expect(response.head).toMatch(/^Connection: close$/m);
     expect(seen).toEqual([{ remoteAddress: '127.0.0.1' }]);
   } finally {
     server.closeAllConnections();

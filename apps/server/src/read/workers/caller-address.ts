@@ -1,14 +1,14 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 
-const name = 'config-guardian-caller';
+const headerName = 'config-guardian-caller';
 
-export const isCallerHeader = (header: string): boolean => header.toLowerCase() === name;
+export const isCallerHeader = (header: string): boolean => header.toLowerCase() === headerName;
 
 /**
  * Must be the first header of the request. Node drops headers beyond a maximum count, so a client could push out a
  * later one. If a client sends this header itself, it is removed.
  */
-export const callerHeader = (address: string): readonly string[] => [name, address];
+export const callerHeader = (address: string): readonly string[] => [headerName, address];
 
 /**
  * Restores the client's address on requests forwarded by a read worker, for rate limits, logs and the audit log.
@@ -17,7 +17,7 @@ export const callerHeader = (address: string): readonly string[] => [name, addre
  */
 export function readForwardedAddresses(server: Server, isTls: boolean): void {
   server.prependListener('request', (request: IncomingMessage, response: ServerResponse) => {
-    if (isFromWorker(request)) takeCaller(request, isTls);
+    if (isFromWorker(request)) applyCallerHeader(request, isTls);
     // This is a client connection that a worker handed back. Close it after this request, so that the next one reaches
     // a worker again.
     else response.shouldKeepAlive = false;
@@ -27,12 +27,12 @@ export function readForwardedAddresses(server: Server, isTls: boolean): void {
 /** Workers connect over a Unix socket, which has no local address. */
 const isFromWorker = ({ socket }: IncomingMessage): boolean => socket.localAddress === undefined;
 
-function takeCaller({ headers, rawHeaders, socket }: IncomingMessage, isTls: boolean): void {
-  const address = headers[name];
+function applyCallerHeader({ headers, rawHeaders, socket }: IncomingMessage, isTls: boolean): void {
+  const address = headers[headerName];
   if (address === undefined) return;
-  Reflect.deleteProperty(headers, name);
-  const place = rawHeaders.findIndex((header, at) => at % 2 === 0 && isCallerHeader(header));
-  rawHeaders.splice(place, 2);
+  Reflect.deleteProperty(headers, headerName);
+  const position = rawHeaders.findIndex((header, i) => i % 2 === 0 && isCallerHeader(header));
+  rawHeaders.splice(position, 2);
   Object.defineProperty(socket, 'remoteAddress', { value: String(address), configurable: true });
   // Express detects HTTPS by this property. The worker terminated TLS and forwards the request in plaintext.
   if (isTls) Object.defineProperty(socket, 'encrypted', { value: true, configurable: true });

@@ -4,39 +4,40 @@ import net, { connect } from 'node:net';
 import { eventually } from '../../../../../test/support/eventually';
 import { ConnectionBalancer } from './connection-balancer';
 
-class Waiting {
+class MockBackend {
   isListening = true;
-  readonly taken: Socket[] = [];
+  readonly accepted: Socket[] = [];
   isSlow = false;
 
-  get isTaking(): boolean {
-    return this.isSlow && this.taken.length > 0;
+  get hasPendingHandoff(): boolean {
+    return this.isSlow && this.accepted.length > 0;
   }
 
   accept(connection: Socket): void {
-    this.taken.push(connection);
+    this.accepted.push(connection);
   }
 }
 
 describe('ConnectionBalancer', () => {
-  const backends = [new Waiting(), new Waiting(), new Waiting()] as const;
+  const backends = [new MockBackend(), new MockBackend(), new MockBackend()] as const;
   const created = jest.spyOn(net, 'createServer');
   const balancer = new ConnectionBalancer(backends);
   const server = created.mock.results[0]?.value as Server;
-  const told: string[] = [];
-  const log = { warn: (text: string) => void told.push(text) };
+  const warnings: string[] = [];
+  const log = { warn: (text: string) => void warnings.push(text) };
   const clients: Socket[] = [];
   let port: number;
   beforeAll(async () => (port = await balancer.listen(0, '127.0.0.1', log)));
   afterEach(() => {
-    for (const socket of [...clients.splice(0), ...backends.flatMap(({ taken }) => taken.splice(0))]) socket.destroy();
+    for (const socket of [...clients.splice(0), ...backends.flatMap(({ accepted }) => accepted.splice(0))])
+      socket.destroy();
     for (const backend of backends) [backend.isListening, backend.isSlow] = [true, false];
   });
   afterAll(() => balancer.close());
 
-  const counts = (): readonly number[] => backends.map(({ taken }) => taken.length);
+  const counts = (): readonly number[] => backends.map(({ accepted }) => accepted.length);
 
-  async function come(count: number): Promise<readonly number[]> {
+  async function openConnections(count: number): Promise<readonly number[]> {
     const before = counts().reduce((sum, value) => sum + value, 0);
     for (let n = 0; n < count; n++) clients.push(connect(port, '127.0.0.1').on('error', () => undefined));
     const all = () => counts().reduce((sum, value) => sum + value, 0) - before;
@@ -44,30 +45,30 @@ describe('ConnectionBalancer', () => {
     return counts();
   }
 
-  it('assigns connections round-robin', async () => expect(await come(9)).toEqual([3, 3, 3]));
+  it('assigns connections round-robin', async () => expect(await openConnections(9)).toEqual([3, 3, 3]));
 
   it('survives accept errors and throttles the warning', async () => {
     for (let n = 0; n < 3; n++) server.emit('error', Object.assign(new Error('accept ENOBUFS'), { syscall: 'accept' }));
-    expect(told).toEqual(['failed to accept a connection: accept ENOBUFS']);
-    expect(await come(3)).toEqual([1, 1, 1]);
+    expect(warnings).toEqual(['failed to accept a connection: accept ENOBUFS']);
+    expect(await openConnections(3)).toEqual([1, 1, 1]);
   });
 
   it('skips a backend that is not listening', async () => {
     backends[1].isListening = false;
-    expect([...(await come(8))].sort()).toEqual([0, 4, 4]);
-    expect(backends[1].taken).toEqual([]);
+    expect([...(await openConnections(8))].sort()).toEqual([0, 4, 4]);
+    expect(backends[1].accepted).toEqual([]);
   });
 
   it('skips a backend that has not confirmed its last connection', async () => {
     backends[0].isSlow = true;
-    const [first, ...others] = await come(12);
+    const [first, ...others] = await openConnections(12);
     expect(first).toBe(1);
     expect(others.reduce((sum, value) => sum + value, 0)).toBe(11);
   });
 
   it('queues connections while all backends are busy, and assigns them when one is free', async () => {
     for (const backend of backends) backend.isSlow = true;
-    expect(await come(3)).toEqual([1, 1, 1]);
+    expect(await openConnections(3)).toEqual([1, 1, 1]);
     const [late] = [connect(port, '127.0.0.1').on('error', () => undefined)];
     clients.push(late);
     await once(late, 'connect');
@@ -83,7 +84,7 @@ describe('ConnectionBalancer', () => {
     clients.push(client);
     client.write('GET / HTTP/1.1');
     await eventually('the connection is assigned', () => counts().some((count) => count > 0));
-    const [socket] = backends.flatMap(({ taken }) => taken);
+    const [socket] = backends.flatMap(({ accepted }) => accepted);
     const [bytes] = (await once((socket as Socket).resume(), 'data')) as [Buffer];
     expect(String(bytes)).toBe('GET / HTTP/1.1');
   });

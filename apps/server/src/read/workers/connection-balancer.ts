@@ -1,18 +1,18 @@
 import { once } from 'node:events';
 import type { AddressInfo, Socket } from 'node:net';
 import { createServer } from 'node:net';
-import { outliveLostConnections } from '../../common/http/server-limits';
+import { tolerateAcceptErrors } from '../../common/http/server-limits';
 
 /** A process that accepts connections and serves their requests. */
 export interface Backend {
   readonly isListening: boolean;
   /** A connection was handed over, but the worker has not confirmed it yet. */
-  readonly isTaking: boolean;
+  readonly hasPendingHandoff: boolean;
   accept(connection: Socket): void;
 }
 
 /** Matches Node's default listen backlog. */
-const mostWaiting = 511;
+const maxBacklog = 511;
 
 /**
  * Listens on the port and hands each connection, unread, to the backends in round-robin order. A backend gets one
@@ -21,18 +21,18 @@ const mostWaiting = 511;
  */
 export class ConnectionBalancer {
   readonly #server = createServer({ pauseOnConnect: true, noDelay: true }, (connection) => {
-    if (this.#waiting.length >= mostWaiting) connection.destroy();
+    if (this.#waiting.length >= maxBacklog) connection.destroy();
     else this.#waiting.push(connection);
     this.assign();
   });
   readonly #waiting: Socket[] = [];
-  #turn = 0;
+  #lastPosition = 0;
 
   constructor(private readonly backends: readonly Backend[]) {}
 
   /** Resolves with the bound port, or rejects if it cannot be bound. */
-  async listen(port: number, host: string, log: Parameters<typeof outliveLostConnections>[1]): Promise<number> {
-    outliveLostConnections(this.#server, log);
+  async listen(port: number, host: string, log: Parameters<typeof tolerateAcceptErrors>[1]): Promise<number> {
+    tolerateAcceptErrors(this.#server, log);
     await once(this.#server.listen(port, host), 'listening');
     return (this.#server.address() as AddressInfo).port;
   }
@@ -45,28 +45,28 @@ export class ConnectionBalancer {
       if (!backend || !connection) break;
       backend.accept(connection);
     }
-    if (!this.backends.some(({ isListening }) => isListening)) this.#hangUp();
+    if (!this.backends.some(({ isListening }) => isListening)) this.#closeWaiting();
   }
 
   /** Stops accepting connections. */
   close(): void {
     if (this.#server.listening) this.#server.close();
-    this.#hangUp();
+    this.#closeWaiting();
   }
 
   #next(): Backend | undefined {
     const { backends } = this;
     for (let n = 1; n <= backends.length; n++) {
-      const place = (this.#turn + n) % backends.length;
-      const backend = backends[place];
-      if (!backend?.isListening || backend.isTaking) continue;
-      this.#turn = place;
+      const position = (this.#lastPosition + n) % backends.length;
+      const backend = backends[position];
+      if (!backend?.isListening || backend.hasPendingHandoff) continue;
+      this.#lastPosition = position;
       return backend;
     }
     return undefined;
   }
 
-  #hangUp(): void {
+  #closeWaiting(): void {
     for (const connection of this.#waiting.splice(0)) connection.destroy();
   }
 }

@@ -5,17 +5,21 @@ describe('FrameReader', () => {
   it('delivers every message once, complete and in order, however the bytes are split', () => {
     const message = fc.record({ type: fc.string(), text: fc.string({ unit: 'binary' }), list: fc.array(fc.nat()) });
     fc.assert(
-      fc.property(fc.array(message), fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 }), (messages, cuts) => {
-        const bytes = Buffer.concat(messages.map(frame));
-        const received: unknown[] = [];
-        const reader = new FrameReader((one) => received.push(one));
-        for (let at = 0, n = 0; at < bytes.length; n++) {
-          const length = cuts[n % cuts.length] ?? 1;
-          reader.push(bytes.subarray(at, at + length));
-          at += length;
-        }
-        expect(received).toEqual(messages);
-      }),
+      fc.property(
+        fc.array(message),
+        fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 }),
+        (messages, chunkSizes) => {
+          const bytes = Buffer.concat(messages.map(frame));
+          const received: unknown[] = [];
+          const reader = new FrameReader((decoded) => received.push(decoded));
+          for (let offset = 0, n = 0; offset < bytes.length; n++) {
+            const length = chunkSizes[n % chunkSizes.length] ?? 1;
+            reader.push(bytes.subarray(offset, offset + length));
+            offset += length;
+          }
+          expect(received).toEqual(messages);
+        },
+      ),
     );
   });
 });

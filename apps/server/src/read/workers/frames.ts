@@ -1,13 +1,13 @@
 import { deserialize, serialize } from 'node:v8';
 
-const headBytes = 4;
+const prefixBytes = 4;
 
 /** Encodes a message for the channel between the node and a read worker: a length prefix, then the body. */
 export function frame(message: unknown): Buffer {
   const body = serialize(message);
-  const bytes = Buffer.allocUnsafe(headBytes + body.length);
+  const bytes = Buffer.allocUnsafe(prefixBytes + body.length);
   bytes.writeUInt32BE(body.length);
-  body.copy(bytes, headBytes);
+  body.copy(bytes, prefixBytes);
   return bytes;
 }
 
@@ -15,7 +15,7 @@ export function frame(message: unknown): Buffer {
 export class FrameReader {
   #chunks: Buffer[] = [];
   #bytes = 0;
-  #wanted = headBytes;
+  #neededBytes = prefixBytes;
 
   constructor(private readonly onMessage: (message: unknown) => void) {}
 
@@ -23,11 +23,15 @@ export class FrameReader {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;
     // Do not concatenate until the frame is complete, so that a long message is copied only once.
-    if (this.#bytes < this.#wanted) return;
+    if (this.#bytes < this.#neededBytes) return;
     let rest = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
-    for (this.#wanted = wantedOf(rest); rest.length >= this.#wanted; this.#wanted = wantedOf(rest)) {
-      const body = rest.subarray(headBytes, this.#wanted);
-      rest = rest.subarray(this.#wanted);
+    for (
+      this.#neededBytes = neededBytesOf(rest);
+      rest.length >= this.#neededBytes;
+      this.#neededBytes = neededBytesOf(rest)
+    ) {
+      const body = rest.subarray(prefixBytes, this.#neededBytes);
+      rest = rest.subarray(this.#neededBytes);
       this.onMessage(deserialize(body));
     }
     this.#chunks = [rest];
@@ -35,4 +39,5 @@ export class FrameReader {
   }
 }
 
-const wantedOf = (bytes: Buffer): number => (bytes.length < headBytes ? headBytes : headBytes + bytes.readUInt32BE());
+const neededBytesOf = (bytes: Buffer): number =>
+  bytes.length < prefixBytes ? prefixBytes : prefixBytes + bytes.readUInt32BE();

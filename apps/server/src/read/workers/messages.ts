@@ -1,8 +1,8 @@
 import type { ReadLevel } from '../../common/http/request-context';
-import type { ConnectionBounds } from '../../common/http/bounded-connections';
+import type { ConnectionLimits } from '../../common/http/connection-limits';
 import type { KeyPair } from '../../common/tls/key-pair';
 import type { FastReadSettings } from '../fast/plain-requests';
-import type { ServedConfig } from '../prepared-answers';
+import type { ServedConfig } from '../response-cache';
 import type { ReadCounts } from './read-counts';
 
 /** The current version of a config, or null if it was deleted. */
@@ -33,7 +33,7 @@ export interface WorkerSettings extends FastReadSettings {
   readonly tracesReads: boolean;
   /** The socket on which the node serves the requests that a worker forwards. */
   readonly nodePath: string;
-  readonly bounds: ConnectionBounds;
+  readonly bounds: ConnectionLimits;
   /** How long a connection may be idle. */
   readonly keepAliveMs: number;
   /** The TLS certificate and key, or null for plain HTTP. */
@@ -54,8 +54,8 @@ export type FromNode =
       readonly type: 'changes';
       /** The log index of the state from which these rows were read. */
       readonly index: number;
-      /** See `ReadSource.ownFrom`. */
-      readonly ownFrom: number;
+      /** See `ReadSource.firstOwnIndex`. */
+      readonly firstOwnIndex: number;
       readonly configs: readonly ConfigState[];
       readonly apiKeys: readonly ApiKeyState[];
     }

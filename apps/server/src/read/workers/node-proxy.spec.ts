@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { sendRaw } from '../../../../../test/support/raw-http';
-import { parseEnvironment } from '../../common/settings/env';
+import { parseSettings } from '../../common/settings/settings';
 import { fastReadSettings } from '../fast/plain-requests';
 import { readForwardedAddresses } from './caller-address';
 import { NodeProxy } from './node-proxy';
@@ -17,19 +17,19 @@ import { NodeProxy } from './node-proxy';
 const directory = mkdtempSync(join(tmpdir(), 'node-proxy-'));
 const servers: Server[] = [];
 const knownOrigin = 'https://console.example.com';
-const settings = fastReadSettings(parseEnvironment({ CORS_ORIGINS: knownOrigin }));
+const settings = fastReadSettings(parseSettings({ CORS_ORIGINS: knownOrigin }));
 let url: string;
 /** The mock node's request handler, set by each test. */
-let answer: RequestListener;
+let nodeHandler: RequestListener;
 
 beforeAll(async () => {
   const path = join(directory, 'node');
-  const node = createServer((asked, response) => answer(asked, response));
-  node.on('checkContinue', (asked: IncomingMessage, response: ServerResponse) => answer(asked, response));
+  const node = createServer((req, response) => nodeHandler(req, response));
+  node.on('checkContinue', (req: IncomingMessage, response: ServerResponse) => nodeHandler(req, response));
   readForwardedAddresses(node, false);
   servers.push(node);
   await once(node.listen(path), 'listening');
-  url = await aFront('node', 60_000);
+  url = await startProxy('node', 60_000);
 });
 afterAll(() => {
   for (const server of servers) {
@@ -40,12 +40,12 @@ afterAll(() => {
 });
 
 /** Starts a proxy for the node socket with this name, and returns its URL. */
-async function aFront(name: string, unreadAnswerMs: number): Promise<string> {
-  const { forward } = new NodeProxy(join(directory, name), unreadAnswerMs, settings);
-  const front = createServer(forward).on('checkContinue', forward);
-  servers.push(front);
-  await once(front.listen(0, '127.0.0.1'), 'listening');
-  return `http://127.0.0.1:${(front.address() as AddressInfo).port}`;
+async function startProxy(name: string, slowReaderTimeoutMs: number): Promise<string> {
+  const { forward } = new NodeProxy(join(directory, name), slowReaderTimeoutMs, settings);
+  const proxy = createServer(forward).on('checkContinue', forward);
+  servers.push(proxy);
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  return `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
 }
 
 const head = (...lines: string[]): string => [...lines, '', ''].join('\r\n');
@@ -54,7 +54,7 @@ describe('NodeProxy', () => {
   it('forwards headers in their original case and order, except hop-by-hop headers', async () => {
     let seen: string[] = [];
     let address: string | undefined;
-    answer = ({ rawHeaders, socket, headers }, response) => {
+    nodeHandler = ({ rawHeaders, socket, headers }, response) => {
       seen = rawHeaders;
       address = socket.remoteAddress;
       expect(headers).not.toHaveProperty('config-guardian-caller');
@@ -72,7 +72,7 @@ describe('NodeProxy', () => {
       ]);
       response.end();
     };
-    const told = await sendRaw(
+    const reply = await sendRaw(
       url,
       head(
         'GET / HTTP/1.1',
@@ -88,33 +88,33 @@ describe('NodeProxy', () => {
     );
     expect(seen).toEqual(['HOST', 'x', 'x-Mixed', '1', 'X-Mixed', '2', 'X-Bytes', 'Ã¼', 'Connection', 'keep-alive']);
     expect(address).toBe('127.0.0.1');
-    expect(told.head).toMatch(
+    expect(reply.head).toMatch(
       /^HTTP\/1\.1 200 Fine\r\nX-One: a\r\nx-TWO: b\r\nX-One: c\r\nContent-Length: 0\r\nDate: [^\r]+\r\nConnection: close$/,
     );
   });
 
   it("reports the client's address regardless of how many headers it sends", async () => {
     const seen: (string | undefined)[] = [];
-    answer = ({ socket }, response) => {
+    nodeHandler = ({ socket }, response) => {
       seen.push(socket.remoteAddress);
       response.end();
     };
     const many = Array.from({ length: 2_500 }, () => 'a: b');
-    const told = await sendRaw(url, head('GET / HTTP/1.1', 'Host: x', 'Connection: close', ...many));
+    const reply = await sendRaw(url, head('GET / HTTP/1.1', 'Host: x', 'Connection: close', ...many));
     const other = request(url, { localAddress: '127.0.0.9', agent: false }).end();
     await once(other, 'response');
     // Node 20 drops excess headers. Later releases reject the request.
-    expect(seen).toEqual(told.status === 431 ? ['127.0.0.9'] : ['127.0.0.1', '127.0.0.9']);
+    expect(seen).toEqual(reply.status === 431 ? ['127.0.0.9'] : ['127.0.0.1', '127.0.0.9']);
   });
 
   it.each([
     ['with a length', false],
     ['in chunks', true],
-  ])('streams large bodies in both directions, %s', async (_how, isChunked) => {
+  ])('streams large bodies in both directions, %s', async (_label, isChunked) => {
     const sent = Buffer.alloc(5 * 1024 ** 2, 'abcdefg');
-    answer = (asked, response) => {
+    nodeHandler = (req, response) => {
       if (!isChunked) response.setHeader('Content-Length', sent.length);
-      asked.pipe(response);
+      req.pipe(response);
     };
     const outgoing = request(url, { method: 'POST', agent: false });
     if (!isChunked) outgoing.setHeader('Content-Length', sent.length);
@@ -126,7 +126,7 @@ describe('NodeProxy', () => {
 
   it.each(['GET', 'DELETE', 'POST'])('keeps the framing of a chunked %s body', async (method) => {
     const bodies: string[] = [];
-    answer = (asked, response) => void text(asked).then((body) => response.end(String(bodies.push(body))));
+    nodeHandler = (req, response) => void text(req).then((body) => response.end(String(bodies.push(body))));
     await sendRaw(
       url,
       head(`${method} / HTTP/1.1`, 'Host: x', 'Transfer-Encoding: chunked') + '3\r\nabc\r\n0\r\n\r\n',
@@ -136,7 +136,7 @@ describe('NodeProxy', () => {
   });
 
   it('responds to pipelined requests in order', async () => {
-    answer = ({ url: asked }, response) => void setTimeout(() => response.end(asked), asked === '/1' ? 100 : 0);
+    nodeHandler = ({ url: req }, response) => void setTimeout(() => response.end(req), req === '/1' ? 100 : 0);
     const { head: first, body } = await sendRaw(
       url,
       [1, 2, 3].map((n) => head(`GET /${n} HTTP/1.1`, 'Host: x', ...(n === 3 ? ['Connection: close'] : []))).join(''),
@@ -145,20 +145,20 @@ describe('NodeProxy', () => {
   });
 
   it('sends no body for HEAD or 304', async () => {
-    answer = ({ method }, response) =>
+    nodeHandler = ({ method }, response) =>
       response.writeHead(method === 'HEAD' ? 200 : 304, { ETag: '"1"', 'Content-Length': 7 }).end();
     for (const method of ['HEAD', 'GET']) {
-      const { head: told, body } = await sendRaw(url, head(`${method} / HTTP/1.1`, 'Host: x', 'Connection: close'));
-      expect([/Content-Length: 7/.test(told), body]).toEqual([true, '']);
+      const { head: reply, body } = await sendRaw(url, head(`${method} / HTTP/1.1`, 'Host: x', 'Connection: close'));
+      expect([/Content-Length: 7/.test(reply), body]).toEqual([true, '']);
     }
   });
 
   it('sends 100 Continue only when the node does', async () => {
-    answer = (asked, response) => {
-      if (asked.headers.expect === undefined || asked.url === '/no')
+    nodeHandler = (req, response) => {
+      if (req.headers.expect === undefined || req.url === '/no')
         return void response.writeHead(401, { Connection: 'close' }).end();
       response.writeContinue();
-      void text(asked).then((body) => response.end(`got ${body}`));
+      void text(req).then((body) => response.end(`got ${body}`));
     };
     const post = (path: string) =>
       head(`POST ${path} HTTP/1.1`, 'Host: x', 'Expect: 100-continue', 'Content-Length: 2', 'Connection: close');
@@ -167,13 +167,13 @@ describe('NodeProxy', () => {
     expect(first.toString()).toBe('HTTP/1.1 100 Continue\r\n\r\n');
     socket.write('hi');
     expect((await buffer(socket)).toString()).toContain('got hi');
-    const { status, head: told } = await sendRaw(url, post('/no'));
-    expect([status, told.includes('100 Continue')]).toEqual([401, false]);
+    const { status, head: reply } = await sendRaw(url, post('/no'));
+    expect([status, reply.includes('100 Continue')]).toEqual([401, false]);
   });
 
   it('does not use chunked encoding for a request without a body', async () => {
     let seen: IncomingMessage['headers'] = {};
-    answer = ({ headers }, response) => {
+    nodeHandler = ({ headers }, response) => {
       seen = headers;
       response.end();
     };
@@ -183,33 +183,33 @@ describe('NodeProxy', () => {
   });
 
   it('flushes the headers of a stream immediately, and closes it when the client disconnects', async () => {
-    const gone = new Promise<void>((resolve) => {
-      answer = (_asked, response) => {
+    const closed = new Promise<void>((resolve) => {
+      nodeHandler = (_req, response) => {
         response.once('close', resolve).flushHeaders();
       };
     });
-    const caller = request(url, { agent: false }).on('error', () => undefined);
-    caller.end();
-    await once(caller, 'response');
-    caller.destroy();
-    await gone;
+    const client = request(url, { agent: false }).on('error', () => undefined);
+    client.end();
+    await once(client, 'response');
+    client.destroy();
+    await closed;
   });
 
   it('aborts an upload when the client disconnects', async () => {
-    const caller = request(url, { method: 'PUT', agent: false, headers: { 'Content-Length': 100 } }).on(
+    const client = request(url, { method: 'PUT', agent: false, headers: { 'Content-Length': 100 } }).on(
       'error',
       () => undefined,
     );
     const aborted = new Promise<boolean>((resolve) => {
-      answer = (asked) => void asked.once('data', () => caller.destroy()).once('close', () => resolve(!asked.complete));
+      nodeHandler = (req) => void req.once('data', () => client.destroy()).once('close', () => resolve(!req.complete));
     });
-    caller.write('a');
+    client.write('a');
     expect(await aborted).toBe(true);
   });
 
   it('closes the connection if the node fails mid-response, and returns 503 if it fails earlier', async () => {
-    answer = ({ url: asked, socket }, response) => {
-      if (asked === '/half') response.writeHead(200, { 'Content-Length': 100 }).write('half');
+    nodeHandler = ({ url: req, socket }, response) => {
+      if (req === '/half') response.writeHead(200, { 'Content-Length': 100 }).write('half');
       setTimeout(() => socket.destroy(), 50);
     };
     const half = await sendRaw(url, head('GET /half HTTP/1.1', 'Host: x'));
@@ -219,68 +219,68 @@ describe('NodeProxy', () => {
   });
 
   it('returns outcome-unknown for a write that the node may have received', async () => {
-    const heard: unknown[] = [];
-    answer = (asked) => {
-      heard.push(asked.method);
-      asked.resume().once('end', () => asked.socket.destroy());
+    const received: unknown[] = [];
+    nodeHandler = (req) => {
+      received.push(req.method);
+      req.resume().once('end', () => req.socket.destroy());
     };
     for (const method of ['PUT', 'POST', 'DELETE', 'PATCH']) {
       const { status, body } = await sendRaw(url, `${head(`${method} /x HTTP/1.1`, 'Host: x', 'Content-Length: 2')}{}`);
       expect([status, (JSON.parse(body) as { code: string }).code]).toEqual([504, 'outcome-unknown']);
     }
-    expect(heard).toEqual(['PUT', 'POST', 'DELETE', 'PATCH']);
+    expect(received).toEqual(['PUT', 'POST', 'DELETE', 'PATCH']);
   });
 
   it('closes an EventSource connection if the node is down, because an error status would stop it from reconnecting', async () => {
-    const nowhere = await aFront('nobody', 60_000);
+    const deadUrl = await startProxy('nobody', 60_000);
     const headers = { accept: 'text/event-stream', 'cache-control': 'no-cache' };
-    await expect(fetch(`${nowhere}/v1/watch/x`, { headers })).rejects.toThrow('fetch failed');
-    expect((await fetch(`${nowhere}/v1/watch/x`)).status).toBe(503);
+    await expect(fetch(`${deadUrl}/v1/watch/x`, { headers })).rejects.toThrow('fetch failed');
+    expect((await fetch(`${deadUrl}/v1/watch/x`)).status).toBe(503);
   });
 
   it('returns not-ready for a write if the node is down', async () => {
-    const nowhere = await aFront('nowhere', 60_000);
-    const { status, body } = await sendRaw(nowhere, `${head('PUT /x HTTP/1.1', 'Host: x', 'Content-Length: 2')}{}`);
+    const deadUrl = await startProxy('nowhere', 60_000);
+    const { status, body } = await sendRaw(deadUrl, `${head('PUT /x HTTP/1.1', 'Host: x', 'Content-Length: 2')}{}`);
     expect([status, (JSON.parse(body) as { code: string }).code]).toEqual([503, 'not-ready']);
   });
 
   it('exposes the error and Retry-After to an allowed origin', async () => {
-    const nowhere = await aFront('closed', 60_000);
-    const refusalFor = async (origin: string) => {
-      const { status, headers } = await fetch(`${nowhere}/v1/projects`, { headers: { origin } });
+    const deadUrl = await startProxy('closed', 60_000);
+    const errorFor = async (origin: string) => {
+      const { status, headers } = await fetch(`${deadUrl}/v1/projects`, { headers: { origin } });
       const names = ['access-control-allow-origin', 'access-control-expose-headers', 'retry-after'];
       return [status, ...names.map((name) => headers.get(name))];
     };
-    expect(await refusalFor(knownOrigin)).toEqual([503, knownOrigin, expect.stringContaining('Retry-After'), '1']);
-    expect((await refusalFor('https://other.example.com'))[1]).toBeNull();
+    expect(await errorFor(knownOrigin)).toEqual([503, knownOrigin, expect.stringContaining('Retry-After'), '1']);
+    expect((await errorFor('https://other.example.com'))[1]).toBeNull();
   });
 
   it('accepts a CORS preflight if the node is down, so that the page can read the error', async () => {
-    const nowhere = await aFront('away', 60_000);
-    const preflightAnswer = async (headers: Readonly<Record<string, string>>) => {
-      const { status, headers: told } = await fetch(`${nowhere}/v1/read`, { method: 'OPTIONS', headers });
-      return [status, ...['allow-origin', 'max-age'].map((name) => told.get(`access-control-${name}`))];
+    const deadUrl = await startProxy('away', 60_000);
+    const sendPreflight = async (headers: Readonly<Record<string, string>>) => {
+      const { status, headers: reply } = await fetch(`${deadUrl}/v1/read`, { method: 'OPTIONS', headers });
+      return [status, ...['allow-origin', 'max-age'].map((name) => reply.get(`access-control-${name}`))];
     };
     const preflight = { 'access-control-request-method': 'GET' };
-    expect(await preflightAnswer({ origin: knownOrigin, ...preflight })).toEqual([204, knownOrigin, '600']);
-    expect(await preflightAnswer({ origin: 'https://other.example.com', ...preflight })).toEqual([204, null, '600']);
-    expect(await preflightAnswer({ origin: knownOrigin })).toEqual([503, knownOrigin, null]);
+    expect(await sendPreflight({ origin: knownOrigin, ...preflight })).toEqual([204, knownOrigin, '600']);
+    expect(await sendPreflight({ origin: 'https://other.example.com', ...preflight })).toEqual([204, null, '600']);
+    expect(await sendPreflight({ origin: knownOrigin })).toEqual([503, knownOrigin, null]);
   });
 
   it("applies the client's backpressure to the node", async () => {
     let written = 0;
-    let hungUp: Promise<unknown> | undefined;
-    answer = (_asked, response) => {
-      hungUp = once(response, 'close');
-      const more = (): void => {
+    let disconnected: Promise<unknown> | undefined;
+    nodeHandler = (_req, response) => {
+      disconnected = once(response, 'close');
+      const writeMore = (): void => {
         do written += 64 * 1024;
         while (response.write(Buffer.alloc(64 * 1024)));
-        response.once('drain', more);
+        response.once('drain', writeMore);
       };
-      more();
+      writeMore();
     };
-    const impatient = await aFront('node', 2_000);
-    const socket = connect(Number(new URL(impatient).port), '127.0.0.1', () =>
+    const shortTimeoutUrl = await startProxy('node', 2_000);
+    const socket = connect(Number(new URL(shortTimeoutUrl).port), '127.0.0.1', () =>
       socket.write(head('GET / HTTP/1.1', 'Host: x')),
     );
     socket.pause();
@@ -292,7 +292,7 @@ describe('NodeProxy', () => {
     // The proxy also disconnects a client that reads nothing at all.
     socket.resume();
     socket.pause();
-    expect(await Promise.race([hungUp, wait(20_000, 'open', { ref: false })])).not.toBe('open');
+    expect(await Promise.race([disconnected, wait(20_000, 'open', { ref: false })])).not.toBe('open');
     await once(socket.resume(), 'close');
   });
 });

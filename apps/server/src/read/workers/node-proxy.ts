@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Agent, request as httpRequest } from 'node:http';
-import { isPreflight, preflightHeaders } from '../../common/http/cross-origin';
+import { isPreflight, preflightHeaders } from '../../common/http/cors';
 import { isEventSource } from '../../common/http/event-source';
 import { problemDocument } from '../../common/http/problem-details.filter';
-import { hangUpOnSlowReader } from '../../common/http/middleware/slow-readers.middleware';
+import { closeOnSlowReader } from '../../common/http/middleware/slow-readers.middleware';
 import { Rejected } from '../../common/problems/rejected';
 import type { FastReadSettings } from '../fast/plain-requests';
 import { PlainRequests } from '../fast/plain-requests';
@@ -14,10 +14,10 @@ import { callerHeader, isCallerHeader } from './caller-address';
  * Hop-by-hop headers, which are not forwarded (RFC 9110, section 7.6.1). `Transfer-Encoding` is excluded, because
  * request bodies are forwarded as received.
  */
-const ofConnection = ['connection', 'keep-alive', 'proxy-connection', 'te', 'upgrade'];
+const hopByHopHeaders = ['connection', 'keep-alive', 'proxy-connection', 'te', 'upgrade'];
 /** Forwarded even if `Connection` lists them. Dropping them could change the message's framing or target host. */
 const neverDropped: ReadonlySet<string> = new Set(['content-length', 'transfer-encoding', 'host']);
-const withBody: ReadonlySet<string> = new Set(['POST', 'PUT', 'PATCH']);
+const methodsWithBody: ReadonlySet<string> = new Set(['POST', 'PUT', 'PATCH']);
 
 /** Streams requests to the node and its responses back. If either side closes, so does the other. */
 export class NodeProxy {
@@ -26,7 +26,7 @@ export class NodeProxy {
 
   constructor(
     private readonly nodePath: string,
-    private readonly unreadAnswerMs: number,
+    private readonly slowReaderTimeoutMs: number,
     private readonly settings: FastReadSettings,
   ) {
     this.#plain = new PlainRequests(settings);
@@ -34,31 +34,31 @@ export class NodeProxy {
 
   readonly forward = (request: IncomingMessage, response: ServerResponse): void => {
     if (response.destroyed) return;
-    const asked = httpRequest({
+    const upstream = httpRequest({
       agent: this.#agent,
       socketPath: this.nodePath,
       method: request.method,
       path: request.url,
       headers: headersToNode(request),
     });
-    hangUpOnSlowReader(response, this.unreadAnswerMs);
+    closeOnSlowReader(response, this.slowReaderTimeoutMs);
     // The client holds back its body until the node sends 100 Continue.
-    asked.on('continue', () => response.writeContinue());
-    asked.once('response', (answer) => forwardAnswer(answer, response));
-    asked.on('error', (error: NodeJS.ErrnoException) => {
-      asked.destroy();
+    upstream.on('continue', () => response.writeContinue());
+    upstream.once('response', (upstreamResponse) => forwardResponse(upstreamResponse, response));
+    upstream.on('error', (error: NodeJS.ErrnoException) => {
+      upstream.destroy();
       // The node responded before the request was complete, and has stopped reading it.
       if (response.headersSent) return void (request.complete || request.socket.destroy());
-      if (!response.destroyed) this.#answerAlone(error, request, response);
+      if (!response.destroyed) this.#respondWithoutNode(error, request, response);
     });
     response.once('close', () => {
-      if (!response.writableFinished) asked.destroy();
+      if (!response.writableFinished) upstream.destroy();
     });
-    if (hasBody(request)) request.pipe(asked);
-    else asked.end();
+    if (hasBody(request)) request.pipe(upstream);
+    else upstream.end();
   };
 
-  #answerAlone(error: NodeJS.ErrnoException, request: IncomingMessage, response: ServerResponse): void {
+  #respondWithoutNode(error: NodeJS.ErrnoException, request: IncomingMessage, response: ServerResponse): void {
     // An EventSource gives up on any status other than 200, but reconnects after a broken connection.
     if (isEventSource(request)) return void response.destroy();
     const headers = this.#plain.headersFor(request).flat();
@@ -66,7 +66,7 @@ export class NodeProxy {
     // If the preflight failed, the browser would not send the request, and the page could not read the error.
     if (corsOrigins !== null && isPreflight(request))
       return void response.writeHead(204, [...headers, ...preflightHeaders(corsOrigins, request).flat()]).end();
-    answerFailure(error, request, response, headers);
+    sendFailure(error, request, response, headers);
   }
 }
 
@@ -74,56 +74,56 @@ const hasBody = ({ headers }: IncomingMessage): boolean =>
   headers['transfer-encoding'] !== undefined || headers['content-length'] !== undefined;
 
 /** Returns the end-to-end headers, in their original order and case. */
-function endToEnd({ headers, rawHeaders }: IncomingMessage, alsoDropped: readonly string[] = []): string[] {
-  const named = (headers.connection ?? '').split(',').map((token) => token.trim().toLowerCase());
-  const dropped = new Set([...ofConnection, ...alsoDropped, ...named.filter((token) => !neverDropped.has(token))]);
-  const kept: string[] = [];
-  for (let at = 0; at + 1 < rawHeaders.length; at += 2) {
-    const [header = '', value = ''] = rawHeaders.slice(at, at + 2);
-    if (!dropped.has(header.toLowerCase())) kept.push(header, value);
+function endToEndHeaders({ headers, rawHeaders }: IncomingMessage, alsoDropped: readonly string[] = []): string[] {
+  const listed = (headers.connection ?? '').split(',').map((token) => token.trim().toLowerCase());
+  const dropped = new Set([...hopByHopHeaders, ...alsoDropped, ...listed.filter((token) => !neverDropped.has(token))]);
+  const forwarded: string[] = [];
+  for (let i = 0; i + 1 < rawHeaders.length; i += 2) {
+    const [header = '', value = ''] = rawHeaders.slice(i, i + 2);
+    if (!dropped.has(header.toLowerCase())) forwarded.push(header, value);
   }
-  return kept;
+  return forwarded;
 }
 
 function headersToNode(request: IncomingMessage): string[] {
   const { headers, method = '', socket } = request;
-  const kept = endToEnd(request);
+  const forwarded = endToEndHeaders(request);
   const passed = [...callerHeader(socket.remoteAddress ?? '')];
-  for (let at = 0; at + 1 < kept.length; at += 2) {
-    const [header = '', value = ''] = kept.slice(at, at + 2);
+  for (let i = 0; i + 1 < forwarded.length; i += 2) {
+    const [header = '', value = ''] = forwarded.slice(i, i + 2);
     if (!isCallerHeader(header)) passed.push(header, value);
   }
   // HTTP/1.0 does not require a Host header, but the request to the node does.
   if (headers.host === undefined && request.httpVersion === '1.0') passed.push('Host', '');
   // Without a length, Node would use chunked encoding.
-  if (withBody.has(method) && !hasBody(request)) passed.push('Content-Length', '0');
+  if (methodsWithBody.has(method) && !hasBody(request)) passed.push('Content-Length', '0');
   return passed;
 }
 
-function forwardAnswer(answer: IncomingMessage, response: ServerResponse): void {
+function forwardResponse(upstreamResponse: IncomingMessage, response: ServerResponse): void {
   // Node reframes the body.
-  const headers = endToEnd(answer, ['transfer-encoding']);
+  const headers = endToEndHeaders(upstreamResponse, ['transfer-encoding']);
   // The node closes the connection if it does not read the rest of the request. The client must stop sending too.
-  if (/\bclose\b/i.test(answer.headers.connection ?? '')) headers.push('Connection', 'close');
-  response.writeHead(answer.statusCode ?? 502, answer.statusMessage, headers);
+  if (/\bclose\b/i.test(upstreamResponse.headers.connection ?? '')) headers.push('Connection', 'close');
+  response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.statusMessage, headers);
   // The first event of a stream may come much later than its headers.
-  if (answer.headers['content-length'] === undefined) response.flushHeaders();
-  answer.once('error', () => response.destroy());
-  answer.pipe(response);
+  if (upstreamResponse.headers['content-length'] === undefined) response.flushHeaders();
+  upstreamResponse.once('error', () => response.destroy());
+  upstreamResponse.pipe(response);
 }
 
 /** These errors mean that the node was not listening, so it did not receive the request. */
-const unheard: ReadonlySet<string | undefined> = new Set(['ECONNREFUSED', 'ENOENT']);
-const changesNothing: ReadonlySet<string | undefined> = new Set(['GET', 'HEAD', 'OPTIONS']);
+const notListeningCodes: ReadonlySet<string | undefined> = new Set(['ECONNREFUSED', 'ENOENT']);
+const safeMethods: ReadonlySet<string | undefined> = new Set(['GET', 'HEAD', 'OPTIONS']);
 
 /** If the node may have received a write, the outcome is unknown. A 503 would wrongly imply that it was not applied. */
 function rejectionOf({ code }: NodeJS.ErrnoException, { method }: IncomingMessage): Rejected {
-  return unheard.has(code) || changesNothing.has(method)
+  return notListeningCodes.has(code) || safeMethods.has(method)
     ? new Rejected('not-ready', { detail: 'The node is not responding. Try again.', retryAfterSeconds: 1 })
     : new Rejected('outcome-unknown', { detail: 'The node stopped while handling the request.', retryAfterSeconds: 1 });
 }
 
-function answerFailure(
+function sendFailure(
   error: NodeJS.ErrnoException,
   request: IncomingMessage,
   response: ServerResponse,

@@ -3,8 +3,8 @@ import type { ConfigEntity } from '../../configs/config.entity';
 import type { Applied } from '../../consensus/state-machine';
 import type { ApiKeyEntity } from '../../projects/api-key.entity';
 import { apiKeys } from '../../projects/projects.table';
-import type { SecretValues } from '../../secrets/secret-values';
-import type { ServedConfig } from '../prepared-answers';
+import type { SecretValues } from '../../secrets/core/secret-values';
+import type { ServedConfig } from '../response-cache';
 import type { ApiKeyState, ConfigState } from './messages';
 
 /**
@@ -17,10 +17,10 @@ const maxGrowth = 16 * 1024;
  * Returns the fields that reads need, with secrets resolved. Returns null if they cannot be resolved, so that workers
  * forward reads of this config to the node.
  */
-export function toServedConfig(config: ConfigEntity, secrets: Pick<SecretValues, 'tryFill'>): ServedConfig | null {
-  const filled = secrets.tryFill(config, maxGrowth);
-  if (!filled) return null;
-  const { key, version, content, modIndex } = filled;
+export function toServedConfig(config: ConfigEntity, secrets: Pick<SecretValues, 'tryResolve'>): ServedConfig | null {
+  const resolved = secrets.tryResolve(config, maxGrowth);
+  if (!resolved) return null;
+  const { key, version, content, modIndex } = resolved;
   return { key, version, content, modIndex };
 }
 
@@ -34,7 +34,7 @@ export class PendingChanges {
   #configs = new Map<string, ConfigState>();
   #apiKeys = new Map<string, ApiKeyState>();
 
-  constructor(private readonly secrets: Pick<SecretValues, 'tryFill'>) {}
+  constructor(private readonly secrets: Pick<SecretValues, 'tryResolve'>) {}
 
   add({ changes }: Pick<Applied, 'changes'>): void {
     for (const { table, key, before, after } of changes) {
@@ -47,7 +47,7 @@ export class PendingChanges {
   }
 
   /** Marks an API key as invalid even though its row still exists. */
-  endKey(hash: string): void {
+  invalidateKey(hash: string): void {
     this.#apiKeys.set(hash, [hash, null]);
   }
 
@@ -57,9 +57,9 @@ export class PendingChanges {
   }
 
   drain(): ServedRows {
-    const taken = { configs: [...this.#configs.values()], apiKeys: [...this.#apiKeys.values()] };
+    const rows = { configs: [...this.#configs.values()], apiKeys: [...this.#apiKeys.values()] };
     this.clear();
-    return taken;
+    return rows;
   }
 
   clear(): void {

@@ -1,5 +1,5 @@
 /** Upper bounds of the request duration histogram buckets, in seconds. */
-export const durationBounds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10] as const;
+export const durationBuckets = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10] as const;
 
 export interface ReadLabels {
   readonly method: string;
@@ -21,13 +21,13 @@ export class WorkerCounts {
   #counted = new Map<string, CountedReads>();
 
   add({ method, route, status }: ReadLabels, seconds: number): void {
-    const bound = durationBounds.findIndex((bound) => seconds <= bound);
-    const place = `${method} ${route} ${status} ${bound}`;
-    const counted = this.#counted.get(place);
+    const bound = durationBuckets.findIndex((bound) => seconds <= bound);
+    const key = `${method} ${route} ${status} ${bound}`;
+    const counted = this.#counted.get(key);
     if (counted) {
       counted.count += 1;
       counted.seconds += seconds;
-    } else this.#counted.set(place, { method, route, status, count: 1, seconds });
+    } else this.#counted.set(key, { method, route, status, count: 1, seconds });
   }
 
   drain(): ReadCounts {

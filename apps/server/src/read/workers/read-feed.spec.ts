@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { setImmediate as turn } from 'node:timers/promises';
 import { addConfig, addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/config-machine';
-import { FedWorkers, keys, minted } from '../../../../../test/support/fed-workers';
+import { FedWorkers, keys, testApiKeys } from '../../../../../test/support/fed-workers';
 import type { MachineWithLog } from '../../../../../test/support/state-machine';
 import { createConfig } from '../../configs/commands/create-config.command';
 import { deleteConfig } from '../../configs/commands/delete-config.command';
@@ -11,7 +11,7 @@ import { hashApiKey } from '../../projects/api-key';
 import { deleteProject } from '../../projects/commands/delete-project.command';
 import { regenerateApiKey } from '../../projects/commands/regenerate-api-key.command';
 import { restoreProject } from '../../projects/commands/restore-project.command';
-import type { SecretValues } from '../../secrets/secret-values';
+import type { SecretValues } from '../../secrets/core/secret-values';
 import type { Replica } from './replica';
 
 /** Long enough that each config is sent in its own batch during a full sync. */
@@ -20,16 +20,20 @@ const filler = 'x'.repeat(130_000);
 /** Applies one of several kinds of write. Some of them are rejected, as in production. */
 function write(machine: MachineWithLog, kind: number, n: number): Applied {
   const key = keys[n % keys.length] ?? 'a';
-  const at = { projectId: 'p1', key };
+  const target = { projectId: 'p1', key };
   const content = { content: `"${filler}${n}"`, schemaId: 's', closure: [{ schemaId: 's', version: 1 }] };
-  const apiKeyHash = hashApiKey(minted[n % minted.length] ?? '');
+  const apiKeyHash = hashApiKey(testApiKeys[n % testApiKeys.length] ?? '');
   switch (kind) {
     case 0:
-      return machine.append(createConfig, { ...at, ...content } as never, root);
+      return machine.append(createConfig, { ...target, ...content } as never, root);
     case 1:
-      return machine.append(updateConfig, { ...at, ...content, ...noPrecondition, namesSchema: false } as never, root);
+      return machine.append(
+        updateConfig,
+        { ...target, ...content, ...noPrecondition, namesSchema: false } as never,
+        root,
+      );
     case 2:
-      return machine.append(deleteConfig, { ...at, ...noPrecondition }, root);
+      return machine.append(deleteConfig, { ...target, ...noPrecondition }, root);
     case 3:
       return machine.append(
         regenerateApiKey,
@@ -68,7 +72,7 @@ async function play(steps: readonly Step[]): Promise<void> {
   addConfig(machine, 'p1', 'a', 's');
   const workers = new FedWorkers(machine);
   workers.join();
-  const answers: Promise<void>[] = [];
+  const confirmations: Promise<void>[] = [];
   const apply = (batch: Batch): void =>
     workers.apply(
       batch.map(
@@ -77,15 +81,15 @@ async function play(steps: readonly Step[]): Promise<void> {
             write(machine, kind, n),
       ),
     );
-  const ask = (replica: Replica, batch: Batch): void => {
-    const asked = { replica, least: workers.applied };
-    workers.questions.add(asked);
+  const confirm = (replica: Replica, batch: Batch): void => {
+    const pending = { replica, minIndex: workers.applied };
+    workers.questions.add(pending);
     workers.beforeConfirmed.push(() => apply(batch));
     const confirmed = replica.confirm().then(() => {
       workers.check(replica);
-      if (replica.isServing) expect(replica.index).toBeGreaterThanOrEqual(asked.least);
+      if (replica.isServing) expect(replica.index).toBeGreaterThanOrEqual(pending.minIndex);
     });
-    answers.push(confirmed);
+    confirmations.push(confirmed);
     confirmed.catch(() => undefined);
   };
   for (const step of steps) {
@@ -97,13 +101,13 @@ async function play(steps: readonly Step[]): Promise<void> {
               write(machine, kind, n),
         ),
       );
-    else if (step.do === 'ask') ask(workers.replicas[step.worker % workers.replicas.length] as Replica, step.batch);
+    else if (step.do === 'ask') confirm(workers.replicas[step.worker % workers.replicas.length] as Replica, step.batch);
     else if (step.do === 'join') workers.join();
     else if (step.do === 'replace') workers.replace();
     else await turn();
     for (const replica of workers.replicas) workers.check(replica);
   }
-  await Promise.all(answers);
+  await Promise.all(confirmations);
   // Confirmations in the same turn are batched, so some changes are still waiting for one.
   for (const change of workers.beforeConfirmed.splice(0)) change();
   for (let n = 0; n < 500 && workers.replicas.some(({ isServing }) => !isServing); n++) await turn();
@@ -124,7 +128,7 @@ async function catchUp(batches: readonly Batch[]): Promise<void> {
   workers.join();
   workers.join();
   for (let n = 0; n < 100 && workers.replicas.some(({ isServing }) => !isServing); n++) await turn();
-  let shown = 0;
+  let servedIndex = 0;
   for (const [n, batch] of batches.entries()) {
     workers.apply(
       batch.map(
@@ -136,8 +140,8 @@ async function catchUp(batches: readonly Batch[]): Promise<void> {
     const replica = workers.replicas[n % 2] as Replica;
     expect(replica.isBehind).toBe(true);
     await replica.catchUp();
-    expect(replica.index).toBeGreaterThanOrEqual(Math.max(shown, workers.applied));
-    shown = replica.index;
+    expect(replica.index).toBeGreaterThanOrEqual(Math.max(servedIndex, workers.applied));
+    servedIndex = replica.index;
     workers.check(replica);
   }
   workers.close();
@@ -192,8 +196,8 @@ it('keeps the batches of a full sync small even if secrets expand the configs', 
   const machine = aConfigMachine();
   addSchema(machine, 's');
   for (const key of keys) addConfig(machine, 'p1', key, 's');
-  const tryFill = (row: object) => ({ ...row, content: `"${filler}${filler}"` });
-  const workers = new FedWorkers(machine, { tryFill } as unknown as SecretValues);
+  const tryResolve = (row: object) => ({ ...row, content: `"${filler}${filler}"` });
+  const workers = new FedWorkers(machine, { tryResolve } as unknown as SecretValues);
   workers.join();
   while (!workers.replicas[0]?.isServing) await turn();
   expect(workers.replicas[0].config('p1', 'd')?.content).toContain(filler);

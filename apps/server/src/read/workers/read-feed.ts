@@ -14,7 +14,7 @@ import { TableWalk } from '../../consensus/state/table-walk';
 import type { ApiKeyEntity } from '../../projects/api-key.entity';
 import { projectDeleted, projectRestored } from '../../projects/project.events';
 import { apiKeys } from '../../projects/projects.table';
-import { SecretValues } from '../../secrets/secret-values';
+import { SecretValues } from '../../secrets/core/secret-values';
 import { frame } from './frames';
 import type { ConfigState, Freshness, FromNode } from './messages';
 import { monotonicMs } from './messages';
@@ -23,9 +23,9 @@ import { PendingChanges, toServedConfig } from './pending-changes';
 import type { WorkerChannel } from './worker-channel';
 
 /** A new worker receives the state in batches of at most about this many characters or rows. */
-const pieceCharacters = 128 * 1024;
-const pieceRows = 1_000;
-const freshEveryMs = 50;
+const batchCharacters = 128 * 1024;
+const batchRows = 1_000;
+const freshnessIntervalMs = 50;
 
 /**
  * Sends changes and confirmations to the read workers. A confirmation is sent after all changes applied before it. A
@@ -37,9 +37,9 @@ export class ReadFeed implements OnModuleDestroy {
   readonly #channels = new Set<WorkerChannel>();
   readonly #pending: PendingChanges;
   #sentIndex = 0;
-  #isTurnAhead = false;
-  #isRefillWanted = false;
-  #ticks: NodeJS.Timeout | undefined;
+  #isSendScheduled = false;
+  #needsFullSync = false;
+  #timer: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly node: ConsensusNode,
@@ -51,19 +51,19 @@ export class ReadFeed implements OnModuleDestroy {
     node.onApplied((applied) => {
       if (this.#channels.size === 0) return;
       this.#pending.add(applied);
-      this.#followDeletions(applied.events);
-      this.#sendSoon();
+      this.#handleProjectEvents(applied.events);
+      this.#scheduleSend();
     });
-    events.onReplaced(() => this.#fillAll());
+    events.onReplaced(() => this.#syncAll());
     readiness.onChange(() => this.#sendFreshness());
   }
 
   add(channel: WorkerChannel): void {
     this.#sendChanges();
     this.#channels.add(channel);
-    this.#ticks ??= setInterval(() => this.#sendFreshness(), freshEveryMs).unref();
+    this.#timer ??= setInterval(() => this.#sendFreshness(), freshnessIntervalMs).unref();
     // A node that is still starting emits a `replaced` event once its state is loaded.
-    if (this.node.isStarted) void this.#fill(channel);
+    if (this.node.isStarted) void this.#sync(channel);
   }
 
   remove(channel: WorkerChannel): void {
@@ -73,7 +73,7 @@ export class ReadFeed implements OnModuleDestroy {
   }
 
   onModuleDestroy(): void {
-    clearInterval(this.#ticks);
+    clearInterval(this.#timer);
     this.#channels.clear();
   }
 
@@ -94,31 +94,34 @@ export class ReadFeed implements OnModuleDestroy {
   }
 
   get #freshness(): Freshness {
-    const isKnown = this.node.isStarted && this.node.barrier.wasConfirmed;
+    const isConfirmed = this.node.isStarted && this.node.barrier.wasConfirmed;
     // Read the clock first, so that any delay between the two readings overstates the age instead of understating it.
     const now = monotonicMs();
-    return { isServing: this.readiness.reason === null, confirmedAt: isKnown ? now - this.node.barrier.ageMs : null };
+    return {
+      isServing: this.readiness.reason === null,
+      confirmedAt: isConfirmed ? now - this.node.barrier.ageMs : null,
+    };
   }
 
   /**
    * A deleted project keeps its rows for a while, so its API keys are invalidated to make workers forward its reads.
    * Restoring it needs rows that newer workers never received, so all workers are synced again.
    */
-  #followDeletions(events: Applied['events']): void {
+  #handleProjectEvents(events: Applied['events']): void {
     for (const { type, payload } of events) {
       if (type !== projectDeleted.type) continue;
       const { projectId } = payload as ReturnType<typeof projectDeleted>['payload'];
       for (const { hash } of this.node.machine.state.withDeleted(apiKeys).list('byProject', [projectId]))
-        this.#pending.endKey(hash);
+        this.#pending.invalidateKey(hash);
     }
-    this.#isRefillWanted ||= events.some(({ type }) => type === projectRestored.type);
+    this.#needsFullSync ||= events.some(({ type }) => type === projectRestored.type);
   }
 
-  #sendSoon(): void {
-    if (this.#isTurnAhead) return;
-    this.#isTurnAhead = true;
+  #scheduleSend(): void {
+    if (this.#isSendScheduled) return;
+    this.#isSendScheduled = true;
     setImmediate(() => {
-      this.#isTurnAhead = false;
+      this.#isSendScheduled = false;
       this.#sendChanges();
     });
   }
@@ -127,8 +130,13 @@ export class ReadFeed implements OnModuleDestroy {
     const index = this.node.applied.value;
     if (this.#channels.size === 0 || index === this.#sentIndex) return;
     this.#sentIndex = index;
-    if (this.#isRefillWanted) return this.#fillAll();
-    this.#send({ type: 'changes', index, ownFrom: this.node.givenIndexes.ownFrom, ...this.#pending.drain() });
+    if (this.#needsFullSync) return this.#syncAll();
+    this.#send({
+      type: 'changes',
+      index,
+      firstOwnIndex: this.node.issuedIndexes.firstOwnIndex,
+      ...this.#pending.drain(),
+    });
   }
 
   #sendFreshness(): void {
@@ -142,24 +150,24 @@ export class ReadFeed implements OnModuleDestroy {
     for (const channel of this.#channels) channel.sendFrame(bytes);
   }
 
-  #fillAll(): void {
-    this.#isRefillWanted = false;
+  #syncAll(): void {
+    this.#needsFullSync = false;
     this.#pending.clear();
-    for (const channel of this.#channels) void this.#fill(channel);
+    for (const channel of this.#channels) void this.#sync(channel);
   }
 
-  async #fill(channel: WorkerChannel): Promise<void> {
-    const isWanted = channel.beginFill();
-    for (const rows of piecesOf(() => this.node.machine.state, this.secrets)) {
-      const { applied, givenIndexes } = this.node;
-      const position = { index: applied.value, ownFrom: givenIndexes.ownFrom };
+  async #sync(channel: WorkerChannel): Promise<void> {
+    const isCurrent = channel.beginSync();
+    for (const rows of batchesOf(() => this.node.machine.state, this.secrets)) {
+      const { applied, issuedIndexes } = this.node;
+      const position = { index: applied.value, firstOwnIndex: issuedIndexes.firstOwnIndex };
       channel.send({ type: 'changes', ...position, configs: [], apiKeys: [], ...rows });
       await channel.waitForDrain();
-      if (!isWanted()) return;
+      if (!isCurrent()) return;
     }
     this.#sendChanges();
     // Sending these changes may have started another sync.
-    if (!isWanted()) return;
+    if (!isCurrent()) return;
     channel.send({ type: 'fresh', ...this.#freshness });
     channel.send({ type: 'filled' });
   }
@@ -169,13 +177,13 @@ export class ReadFeed implements OnModuleDestroy {
  * Yields the rows that reads need, in batches. Each batch reflects the state at that moment, so it must be sent before
  * the next entry is applied.
  */
-function* piecesOf(state: () => StateView, secrets: SecretValues): Generator<Partial<ServedRows>> {
-  const keyWalk = new TableWalk<ApiKeyEntity>(pieceRows, ({ hash }) => hash);
+function* batchesOf(state: () => StateView, secrets: SecretValues): Generator<Partial<ServedRows>> {
+  const keyWalk = new TableWalk<ApiKeyEntity>(batchRows, ({ hash }) => hash);
   do {
     const rows = keyWalk.next(state().of(apiKeys));
     yield { apiKeys: rows.map(({ hash, projectId }) => [hash, projectId]) };
-  } while (keyWalk.isUnderWay);
-  const configWalk = new TableWalk<ConfigEntity>(pieceRows, ({ projectId, key }) => encodeKey([projectId, key]));
+  } while (keyWalk.isInProgress);
+  const configWalk = new TableWalk<ConfigEntity>(batchRows, ({ projectId, key }) => encodeKey([projectId, key]));
   do {
     const served: ConfigState[] = [];
     let characters = 0;
@@ -183,8 +191,8 @@ function* piecesOf(state: () => StateView, secrets: SecretValues): Generator<Par
       const config = toServedConfig(row, secrets);
       served.push([row.projectId, row.key, config]);
       // Count the resolved content, which may be much longer than the references.
-      return (characters += config?.content.length ?? 0) >= pieceCharacters;
+      return (characters += config?.content.length ?? 0) >= batchCharacters;
     });
     yield { configs: served };
-  } while (configWalk.isUnderWay);
+  } while (configWalk.isInProgress);
 }

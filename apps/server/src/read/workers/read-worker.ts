@@ -11,26 +11,26 @@ import { createServer as createHttpsServer } from 'node:https';
 import { Socket } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 import { accessLine } from '../../common/http/middleware/access-log.middleware';
-import { boundConnections } from '../../common/http/bounded-connections';
-import { hangUpWithoutTls, httpsOptions, showCertificate } from '../../common/http/https-server';
+import { enforceConnectionLimits } from '../../common/http/connection-limits';
+import { closeOnTlsError, httpsOptions, setCertificate } from '../../common/http/https-server';
 import { OpenRequests } from '../../common/http/open-requests';
-import { limitWaiting, unreadAnswerMs } from '../../common/http/server-limits';
-import { answerWhatIsNotHttp, closeBehindEndlessBody, problemToldEvent } from '../../common/http/unreadable-requests';
-import type { AnsweredRead, ReadRecorder } from '../fast/fast-reads';
+import { setServerTimeouts, slowReaderTimeoutMs } from '../../common/http/server-limits';
+import { handleProtocolErrors, closeAfterAmbiguousBody, problemSentEvent } from '../../common/http/unreadable-requests';
+import type { ServedRead, ReadRecorder } from '../fast/fast-reads';
 import { FastReads } from '../fast/fast-reads';
 import { sampledOneOf } from '../fast/sampled-reads';
-import { PreparedAnswers } from '../prepared-answers';
+import { ResponseCache } from '../response-cache';
 import { frame, FrameReader } from './frames';
-import type { HandedOver } from './handed-connection';
+import type { HandoffMessage } from './connection-handoff';
 import type { FromNode, FromWorker, WorkerSettings } from './messages';
 import { NodeProxy } from './node-proxy';
 import { WorkerCounts } from './read-counts';
 import { Replica } from './replica';
-import { giveBack, isReturnable } from './returned-connection';
+import { returnToNode, isReturnable } from './returned-connection';
 import { channelFd } from './worker-process';
 
-const countsEveryMs = 500;
-const lastAnswersMs = 200;
+const countsIntervalMs = 500;
+const drainTimeoutMs = 200;
 
 const channel = new Socket({ fd: channelFd, readable: true, writable: true });
 const sendToNode = (message: FromWorker): boolean => channel.write(frame(message));
@@ -46,7 +46,7 @@ let requests: OpenRequests | undefined;
 class RecordedReads implements ReadRecorder {
   #count = 0;
 
-  onAnswer(request: IncomingMessage, { statusCode }: ServerResponse, read: AnsweredRead): void {
+  onAnswer(request: IncomingMessage, { statusCode }: ServerResponse, read: ServedRead): void {
     const { method = '', url, route } = request as IncomingMessage & { readonly route?: { readonly path: string } };
     const seconds = (performance.now() - read.startedAt) / 1000;
     counts.add({ method, route: route?.path ?? 'none', status: String(statusCode) }, seconds);
@@ -71,24 +71,24 @@ function serve({
   ...settings
 }: WorkerSettings): void {
   server = keyPair === null ? createServer() : createHttpsServer(httpsOptions(keyPair));
-  const open = (requests = OpenRequests.of(server).leaveToHandlers());
-  boundConnections(server, bounds);
-  if (keyPair !== null) hangUpWithoutTls(server);
-  const proxy = new NodeProxy(nodePath, unreadAnswerMs, settings);
-  const reads = new FastReads(replica, new PreparedAnswers(), new RecordedReads(), noLimit, settings);
+  const open = (requests = OpenRequests.of(server).delegateToHandlers());
+  enforceConnectionLimits(server, bounds);
+  if (keyPair !== null) closeOnTlsError(server);
+  const proxy = new NodeProxy(nodePath, slowReaderTimeoutMs, settings);
+  const reads = new FastReads(replica, new ResponseCache(), new RecordedReads(), noLimit, settings);
   // A TLS connection cannot be handed back to the node, because its session state lives in this process.
-  const forward = open.awaiting((request, response) =>
+  const forward = open.track((request, response) =>
     keyPair === null && isReturnable(request, response)
-      ? giveBack(request, response, proxy.forward)
+      ? returnToNode(request, response, proxy.forward)
       : proxy.forward(request, response),
   );
-  answerWhatIsNotHttp(server, log as Parameters<typeof answerWhatIsNotHttp>[1]);
-  server.on(problemToldEvent, (code: string) => void sendToNode({ type: 'problem', code }));
-  server.prependListener('request', closeBehindEndlessBody);
-  limitWaiting(server, keepAliveMs);
-  const answer = limitsReads ? forward : reads.before(forward, unreadAnswerMs, open);
+  handleProtocolErrors(server, log as Parameters<typeof handleProtocolErrors>[1]);
+  server.on(problemSentEvent, (code: string) => void sendToNode({ type: 'problem', code }));
+  server.prependListener('request', closeAfterAmbiguousBody);
+  setServerTimeouts(server, keepAliveMs);
+  const handle = limitsReads ? forward : reads.before(forward, slowReaderTimeoutMs, open);
   server.on('request', (request: IncomingMessage, response: ServerResponse) =>
-    tracesReads && isSampled(request) ? forward(request, response) : answer(request, response),
+    tracesReads && isSampled(request) ? forward(request, response) : handle(request, response),
   );
   for (const expectation of ['checkContinue', 'checkExpectation'] as const)
     server.on(expectation, (request, response) => forwardToNode(open, proxy, request, response));
@@ -97,7 +97,7 @@ function serve({
 }
 
 /** Confirms the connection before reading from it, so that the node can close its own handle. */
-process.on('message', ({ connection }: HandedOver, socket: Socket | undefined) => {
+process.on('message', ({ connection }: HandoffMessage, socket: Socket | undefined) => {
   sendToNode({ type: 'taken', connection });
   // There is no socket if the client disconnected during the handoff.
   if (!server || !socket) return void socket?.destroy();
@@ -124,21 +124,21 @@ async function stop(): Promise<void> {
 
 async function close(server: Server, requests: OpenRequests): Promise<void> {
   server.close();
-  requests.hangUpAfterEach();
+  requests.disableKeepAlive();
   server.closeIdleConnections();
   await requests.waitUntilEmpty();
   // The server does not count connections that the node handed over.
-  for (let waited = 0; connections > 0 && waited < lastAnswersMs; waited += 5) await wait(5);
+  for (let waited = 0; connections > 0 && waited < drainTimeoutMs; waited += 5) await wait(5);
 }
 
 const reader = new FrameReader((received) => {
   const message = received as FromNode;
   replica.receive(message);
   if (message.type === 'settings') serve(message.settings);
-  else if (message.type === 'key-pair' && server) showCertificate(server, message.keyPair);
+  else if (message.type === 'key-pair' && server) setCertificate(server, message.keyPair);
   else if (message.type === 'stop') void stop();
 });
 channel.on('data', (chunk: Buffer) => reader.push(chunk));
 // The node has exited, or has dropped this worker.
 for (const event of ['end', 'error', 'close'] as const) channel.on(event, () => process.exit(0));
-setInterval(() => sendToNode({ type: 'counts', counts: counts.drain() }), countsEveryMs);
+setInterval(() => sendToNode({ type: 'counts', counts: counts.drain() }), countsIntervalMs);

@@ -7,10 +7,10 @@ import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ENVIRONMENT } from '../../common/settings/env';
-import type { Environment } from '../../common/settings/env';
-import { limitConnections, boundsOf } from '../../common/http/bounded-connections';
-import { problemToldEvent } from '../../common/http/unreadable-requests';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { limitConnections, connectionLimitsOf } from '../../common/http/connection-limits';
+import { problemSentEvent } from '../../common/http/unreadable-requests';
 import { Certificates } from '../../common/tls/certificates';
 import { fastReadSettings } from '../fast/plain-requests';
 import { readForwardedAddresses } from './caller-address';
@@ -19,12 +19,12 @@ import type { FromNode, FromWorker } from './messages';
 import { tracesTarget } from '../../common/settings/otlp-target';
 import type { ReadCounts } from './read-counts';
 import { ReadFeed } from './read-feed';
-import { takeBack } from './returned-connection';
+import { adoptConnection } from './returned-connection';
 import type { WorkerEnd } from './supervised-worker';
 import { SupervisedWorker } from './supervised-worker';
 import type { WorkerChannel } from './worker-channel';
 
-const leastUnsentBytes = 64 * 1024 ** 2;
+const minBacklogBytes = 64 * 1024 ** 2;
 
 /**
  * The pool of processes that share the port and serve reads. They start and stop with the node, and are restarted if
@@ -35,33 +35,33 @@ export class ReadWorkers implements OnModuleDestroy {
   readonly #workers: SupervisedWorker[] = [];
   readonly #onCounts: ((counts: ReadCounts) => void)[] = [];
   #restarts = 0;
-  #answered = 0;
+  #served = 0;
   #directory: string | undefined;
   readonly #balancer = new ConnectionBalancer(this.#workers);
   /** Applies the node's connection limits to a connection that a worker has handed back. */
   readonly #limit: (connection: Socket) => void;
-  #onEnded: (() => void) | undefined;
+  #onAllExited: (() => void) | undefined;
 
   constructor(
     private readonly feed: ReadFeed,
     private readonly logger: PinoLogger,
     private readonly certificates: Certificates,
-    @Inject(ENVIRONMENT) private readonly environment: Environment,
+    @Inject(SETTINGS) private readonly settings: Settings,
   ) {
-    this.#limit = limitConnections(boundsOf(environment));
+    this.#limit = limitConnections(connectionLimitsOf(settings));
     certificates.api?.onChange((keyPair) => {
-      for (const worker of this.#workers) worker.show(keyPair);
+      for (const worker of this.#workers) worker.setKeyPair(keyPair);
     });
   }
 
   /** The number of workers that accept connections. */
-  get living(): number {
+  get listeningCount(): number {
     return this.#workers.filter(({ isListening }) => isListening).length;
   }
 
   /** The number of reads that workers served without forwarding. */
-  get answered(): number {
-    return this.#answered;
+  get servedCount(): number {
+    return this.#served;
   }
 
   get restarts(): number {
@@ -85,9 +85,9 @@ export class ReadWorkers implements OnModuleDestroy {
     server.keepAliveTimeout = 0;
     await once(server.listen(nodePath), 'listening');
     // Start them one at a time, because the machine is already busy starting the node.
-    for (let n = 0; n < this.environment.readWorkers; n++) await this.#startOne(server, this.#directory, n);
+    for (let n = 0; n < this.settings.readWorkers; n++) await this.#startWorker(server, this.#directory, n);
     try {
-      return await this.#balancer.listen(this.environment.port, this.environment.host, this.logger);
+      return await this.#balancer.listen(this.settings.port, this.settings.host, this.logger);
     } catch (error) {
       await this.stop();
       throw error;
@@ -99,8 +99,8 @@ export class ReadWorkers implements OnModuleDestroy {
     this.#balancer.close();
     for (const worker of this.#workers) worker.stop();
     return new Promise((resolve) => {
-      this.#onEnded = resolve;
-      this.#tellEnded();
+      this.#onAllExited = resolve;
+      this.#notifyIfAllExited();
     });
   }
 
@@ -117,33 +117,33 @@ export class ReadWorkers implements OnModuleDestroy {
     this.kill();
   }
 
-  #startOne(server: Server, directory: string, place: number): Promise<void> {
-    const { readWorkers, maxContentBytes, rateLimitRead, rateLimitAddress } = this.environment;
+  #startWorker(server: Server, directory: string, slot: number): Promise<void> {
+    const { readWorkers, maxContentBytes, rateLimitRead, rateLimitAddress } = this.settings;
     let processes = 0;
     return new Promise((resolve) => {
       const settings = (): FromNode => ({
         type: 'settings',
         settings: {
-          ...fastReadSettings(this.environment),
+          ...fastReadSettings(this.settings),
           nodePath: join(directory, 'node'),
           // Unique per process, because the previous one may have left its socket file behind.
-          ownPath: join(directory, `worker-${place}-${++processes}`),
+          ownPath: join(directory, `worker-${slot}-${++processes}`),
           limitsReads: rateLimitRead !== null || rateLimitAddress !== null,
-          tracesReads: tracesTarget(this.environment) !== null,
-          bounds: boundsOf(this.environment, readWorkers),
-          keepAliveMs: this.environment.keepAliveMs,
+          tracesReads: tracesTarget(this.settings) !== null,
+          bounds: connectionLimitsOf(this.settings, readWorkers),
+          keepAliveMs: this.settings.keepAliveMs,
           keyPair: this.certificates.api?.current ?? null,
         },
       });
       const worker = new SupervisedWorker({
         settings,
         // Leaves room for several configs of the maximum size.
-        mostUnsentBytes: Math.max(leastUnsentBytes, 4 * maxContentBytes),
+        maxUnsentBytes: Math.max(minBacklogBytes, 4 * maxContentBytes),
         onStart: (channel) => this.feed.add(channel),
         onMessage: (channel, message) => this.#onMessage(channel, message, server),
         onReturn: (connection, returned) => {
           this.#limit(connection);
-          if (!connection.destroyed) takeBack(server, connection, returned);
+          if (!connection.destroyed) adoptConnection(server, connection, returned);
         },
         onFree: () => {
           resolve();
@@ -166,7 +166,7 @@ export class ReadWorkers implements OnModuleDestroy {
       case 'log':
         return this.logger.logger.info(message.line, message.message);
       case 'problem':
-        return void server.emit(problemToldEvent, message.code);
+        return void server.emit(problemSentEvent, message.code);
       case 'listening':
       case 'taken':
         return;
@@ -174,7 +174,7 @@ export class ReadWorkers implements OnModuleDestroy {
   }
 
   #count(counts: ReadCounts): void {
-    for (const { count } of counts) this.#answered += count;
+    for (const { count } of counts) this.#served += count;
     for (const listener of this.#onCounts) listener(counts);
   }
 
@@ -185,10 +185,10 @@ export class ReadWorkers implements OnModuleDestroy {
       this.#restarts += 1;
       this.logger.warn({ processId, code, signal, reason, restartInMs }, 'read worker exited, restarting it');
     }
-    this.#tellEnded();
+    this.#notifyIfAllExited();
   }
 
-  #tellEnded(): void {
-    if (this.#workers.every(({ isAlive }) => !isAlive)) this.#onEnded?.();
+  #notifyIfAllExited(): void {
+    if (this.#workers.every(({ isAlive }) => !isAlive)) this.#onAllExited?.();
   }
 }

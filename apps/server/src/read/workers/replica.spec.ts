@@ -9,19 +9,19 @@ const fresh: FromNode = { type: 'fresh', isServing: true, confirmedAt: 100 };
 const state: FromNode = {
   type: 'changes',
   index: 5,
-  ownFrom: 1,
+  firstOwnIndex: 1,
   configs: [['shop', 'app', config]],
   apiKeys: [[hashApiKey(apiKey), 'shop']],
 };
 
-function filled(now = 100): { replica: Replica; asked: number[] } {
-  const asked: number[] = [];
+function syncedReplica(now = 100): { replica: Replica; asked: number[] } {
+  const requests: number[] = [];
   const replica = new Replica(
-    (question) => asked.push(question),
+    (question) => requests.push(question),
     () => now,
   );
   for (const message of [{ type: 'begin' }, state, fresh, { type: 'filled' }] as const) replica.receive(message);
-  return { replica, asked };
+  return { replica, asked: requests };
 }
 
 describe('Replica', () => {
@@ -39,22 +39,28 @@ describe('Replica', () => {
   });
 
   it('keeps configs and API keys until they are deleted', () => {
-    const { replica } = filled();
+    const { replica } = syncedReplica();
     expect([replica.config('shop', 'app'), replica.projectOf(apiKey), replica.index]).toEqual([config, 'shop', 5]);
-    replica.receive({ type: 'changes', index: 6, ownFrom: 1, configs: [['shop', 'app', null]], apiKeys: [] });
+    replica.receive({ type: 'changes', index: 6, firstOwnIndex: 1, configs: [['shop', 'app', null]], apiKeys: [] });
     expect([replica.config('shop', 'app'), replica.projectOf(apiKey), replica.index]).toEqual([undefined, 'shop', 6]);
-    replica.receive({ type: 'changes', index: 7, ownFrom: 1, configs: [], apiKeys: [[hashApiKey(apiKey), null]] });
+    replica.receive({
+      type: 'changes',
+      index: 7,
+      firstOwnIndex: 1,
+      configs: [],
+      apiKeys: [[hashApiKey(apiKey), null]],
+    });
     expect(replica.projectOf(apiKey)).toBeUndefined();
   });
 
   it('stops serving when the node does', () => {
-    const { replica } = filled();
+    const { replica } = syncedReplica();
     replica.receive({ type: 'fresh', isServing: false, confirmedAt: 100 });
     expect(replica.isServing).toBe(false);
   });
 
   it('ages until it receives a newer confirmation', () => {
-    const { replica } = filled(1_100);
+    const { replica } = syncedReplica(1_100);
     expect(replica.ageMs).toBe(1_000);
     replica.receive({ type: 'fresh', isServing: true, confirmedAt: 1_090 });
     expect(replica.ageMs).toBe(10);
@@ -63,18 +69,18 @@ describe('Replica', () => {
   });
 
   it('sends one confirmation request per event loop turn', async () => {
-    const { replica, asked } = filled();
-    const [one, other] = [replica.confirm(), replica.confirm()];
-    expect(one).toBe(other);
-    expect(asked).toEqual([]);
+    const { replica, asked: requests } = syncedReplica();
+    const [first, second] = [replica.confirm(), replica.confirm()];
+    expect(first).toBe(second);
+    expect(requests).toEqual([]);
     await turn();
-    expect(asked).toEqual([1]);
+    expect(requests).toEqual([1]);
     const next = replica.confirm();
-    expect(next).not.toBe(one);
+    expect(next).not.toBe(first);
     await turn();
-    expect(asked).toEqual([1, 2]);
+    expect(requests).toEqual([1, 2]);
     replica.receive({ ...fresh, type: 'confirmed', question: 1 });
-    await one;
+    await first;
     replica.receive({ type: 'unconfirmed', question: 2 });
     await expect(next).rejects.toThrow('could not confirm');
   });
@@ -88,7 +94,7 @@ describe('Replica', () => {
   });
 
   it('fails confirmations if too many are unanswered', async () => {
-    const { replica } = filled();
+    const { replica } = syncedReplica();
     for (let n = 0; n < 1_000; n++) {
       replica.confirm().catch(() => undefined);
       await turn();

@@ -1,38 +1,38 @@
 import { encodeKey } from '../../consensus/state/table-definition';
 import type { ReadLevel } from '../../common/http/request-context';
-import { hashApiKey, isAsLongAsApiKey } from '../../projects/api-key';
+import { hashApiKey, hasApiKeyLength } from '../../projects/api-key';
 import type { ReadSource } from '../fast/read-source';
-import type { ServedConfig } from '../prepared-answers';
+import type { ServedConfig } from '../response-cache';
 import type { Freshness, FromNode } from './messages';
 import { monotonicMs } from './messages';
 
-interface Question {
+interface PendingConfirmation {
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;
 }
 
 /** Maximum outstanding confirmation requests. Beyond that the node is so slow that reads are better forwarded to it. */
-const mostQuestions = 1_000;
+const maxPending = 1_000;
 
 /** A worker's copy of the state that reads need. Only messages from the node change it. */
 export class Replica implements ReadSource {
   readonly #configs = new Map<string, ServedConfig>();
   readonly #projects = new Map<string, string>();
-  readonly #questions = new Map<number, Question>();
-  readonly #asking: Partial<Record<ReadLevel, Promise<void>>> = {};
-  #lastQuestion = 0;
-  #isFilled = false;
+  readonly #pending = new Map<number, PendingConfirmation>();
+  readonly #batch: Partial<Record<ReadLevel, Promise<void>>> = {};
+  #lastRequestId = 0;
+  #isSynced = false;
   #index = 0;
-  #ownFrom = 0;
+  #firstOwnIndex = 0;
   #freshness: Freshness = { isServing: false, confirmedAt: null };
 
   constructor(
-    private readonly ask: (question: number, level: ReadLevel) => void,
+    private readonly sendRequest: (question: number, level: ReadLevel) => void,
     private readonly now: () => number = monotonicMs,
   ) {}
 
   get isServing(): boolean {
-    return this.#isFilled && this.#freshness.isServing;
+    return this.#isSynced && this.#freshness.isServing;
   }
 
   get wasConfirmed(): boolean {
@@ -47,12 +47,12 @@ export class Replica implements ReadSource {
     return this.#index;
   }
 
-  get ownFrom(): number {
-    return this.#ownFrom;
+  get firstOwnIndex(): number {
+    return this.#firstOwnIndex;
   }
 
   projectOf(apiKey: string): string | undefined {
-    return isAsLongAsApiKey(apiKey) ? this.projectOfHash(hashApiKey(apiKey)) : undefined;
+    return hasApiKeyLength(apiKey) ? this.projectOfHash(hashApiKey(apiKey)) : undefined;
   }
 
   projectOfHash(keyHash: string): string | undefined {
@@ -69,7 +69,7 @@ export class Replica implements ReadSource {
   }
 
   /** Never cached here: the node has this response, and forwarding is cheap relative to its size. */
-  projectAtHand(): undefined {
+  cachedProject(): undefined {
     return undefined;
   }
 
@@ -83,37 +83,37 @@ export class Replica implements ReadSource {
 
   /** All reads in one turn of the event loop share a confirmation request, which is sent at the end of the turn. */
   #question(level: ReadLevel): Promise<void> {
-    const asking = this.#asking[level];
-    if (asking) return asking;
-    if (this.#questions.size >= mostQuestions) return Promise.reject(new Error('the node is not responding'));
-    const question = ++this.#lastQuestion;
-    const answered = new Promise<void>((resolve, reject) => this.#questions.set(question, { resolve, reject }));
+    const batched = this.#batch[level];
+    if (batched) return batched;
+    if (this.#pending.size >= maxPending) return Promise.reject(new Error('the node is not responding'));
+    const question = ++this.#lastRequestId;
+    const confirmed = new Promise<void>((resolve, reject) => this.#pending.set(question, { resolve, reject }));
     setImmediate(() => {
-      this.#asking[level] = undefined;
-      this.ask(question, level);
+      this.#batch[level] = undefined;
+      this.sendRequest(question, level);
     });
-    return (this.#asking[level] = answered);
+    return (this.#batch[level] = confirmed);
   }
 
   receive(message: FromNode): void {
     switch (message.type) {
       case 'begin':
-        this.#isFilled = false;
+        this.#isSynced = false;
         this.#configs.clear();
         return this.#projects.clear();
       case 'filled':
-        this.#isFilled = true;
+        this.#isSynced = true;
         return;
       case 'changes':
-        return this.#change(message);
+        return this.#applyChanges(message);
       case 'fresh':
         this.#freshness = message;
         return;
       case 'confirmed':
         this.#freshness = message;
-        return this.#takeQuestion(message.question)?.resolve();
+        return this.#takePending(message.question)?.resolve();
       case 'unconfirmed':
-        return this.#takeQuestion(message.question)?.reject(new Error('the node could not confirm its state'));
+        return this.#takePending(message.question)?.reject(new Error('the node could not confirm its state'));
       case 'settings':
       case 'key-pair':
       case 'stop':
@@ -121,23 +121,23 @@ export class Replica implements ReadSource {
     }
   }
 
-  #change({ index, ownFrom, configs, apiKeys }: FromNode & { readonly type: 'changes' }): void {
+  #applyChanges({ index, firstOwnIndex, configs, apiKeys }: FromNode & { readonly type: 'changes' }): void {
     for (const [projectId, key, config] of configs) {
-      const place = encodeKey([projectId, key]);
-      if (config === null) this.#configs.delete(place);
-      else this.#configs.set(place, config);
+      const rowKey = encodeKey([projectId, key]);
+      if (config === null) this.#configs.delete(rowKey);
+      else this.#configs.set(rowKey, config);
     }
     for (const [hash, projectId] of apiKeys) {
       if (projectId === null) this.#projects.delete(hash);
       else this.#projects.set(hash, projectId);
     }
     this.#index = index;
-    this.#ownFrom = ownFrom;
+    this.#firstOwnIndex = firstOwnIndex;
   }
 
-  #takeQuestion(question: number): Question | undefined {
-    const asked = this.#questions.get(question);
-    this.#questions.delete(question);
-    return asked;
+  #takePending(question: number): PendingConfirmation | undefined {
+    const pending = this.#pending.get(question);
+    this.#pending.delete(question);
+    return pending;
   }
 }

@@ -5,11 +5,11 @@ import { isCallerHeader } from './caller-address';
 /**
  * Sent along with a connection: the request head that the worker has already read, so that the node can parse it again.
  */
-export interface Returned {
+export interface ReturnedRequest {
   readonly head: string;
 }
 
-const stream = /^\/v1\/watch(?:[/?]|$)/;
+const watchPath = /^\/v1\/watch(?:[/?]|$)/;
 
 /**
  * Whether to hand the whole connection back to the node. Otherwise a watch stream would pass through both processes for
@@ -17,24 +17,24 @@ const stream = /^\/v1\/watch(?:[/?]|$)/;
  */
 export const isReturnable = (request: IncomingMessage, response: ServerResponse): boolean =>
   request.method === 'GET' &&
-  stream.test(request.url ?? '') &&
+  watchPath.test(request.url ?? '') &&
   request.httpVersion === '1.1' &&
   request.headers['content-length'] === undefined &&
   request.headers['transfer-encoding'] === undefined &&
   response.socket !== null;
 
 /** Sends the connection to the node, or calls `fallback` if that is not possible. */
-export function giveBack(
+export function returnToNode(
   request: IncomingMessage,
   response: ServerResponse,
-  answerHere: (request: IncomingMessage, response: ServerResponse) => void,
+  fallback: (request: IncomingMessage, response: ServerResponse) => void,
 ): void {
   // Wait until the parser has finished with its input.
   setImmediate(() => {
     const { socket } = request;
     if (socket.destroyed) return;
-    if (!request.complete || !process.send) return answerHere(request, response);
-    const returned: Returned = { head: headOf(request) };
+    if (!request.complete || !process.send) return fallback(request, response);
+    const returned: ReturnedRequest = { head: headOf(request) };
     // Otherwise both processes would track which connections came from this server.
     Object.assign(socket, { server: null });
     process.send(returned, socket, {}, () => {
@@ -48,13 +48,13 @@ export function giveBack(
 
 function headOf({ method, url, rawHeaders }: IncomingMessage): string {
   const lines = [`${method} ${url} HTTP/1.1`];
-  for (let at = 0; at + 1 < rawHeaders.length; at += 2)
-    if (!isCallerHeader(rawHeaders[at] ?? '')) lines.push(`${rawHeaders[at]}: ${rawHeaders[at + 1]}`);
+  for (let i = 0; i + 1 < rawHeaders.length; i += 2)
+    if (!isCallerHeader(rawHeaders[i] ?? '')) lines.push(`${rawHeaders[i]}: ${rawHeaders[i + 1]}`);
   return [...lines, '', ''].join('\r\n');
 }
 
 /** Replays the request to the server as if the client had connected directly. */
-export function takeBack(server: Server, connection: Socket, { head }: Returned): void {
+export function adoptConnection(server: Server, connection: Socket, { head }: ReturnedRequest): void {
   connection.unshift(Buffer.from(head, 'latin1'));
   server.emit('connection', connection);
 }

@@ -5,18 +5,18 @@ import type { WorkerEnd } from './supervised-worker';
 import { RestartDelay, SupervisedWorker } from './supervised-worker';
 
 /** Mimics Node with too many open files: no process and no `exit` event, only an `error` event. */
-function unborn(): never {
+function failToSpawn(): never {
   const worker = new EventEmitter();
   process.nextTick(() => worker.emit('error', new Error('spawn node EMFILE')));
   return worker as never;
 }
 
-function withoutMemory(): never {
+function throwOutOfMemory(): never {
   throw new Error('spawn ENOMEM');
 }
 
 /** A process that runs but never sends a message. */
-function silent(): never {
+function silentProcess(): never {
   const worker = new EventEmitter();
   const channel = new Duplex({ read: () => undefined, write: (_chunk, _encoding, done) => done() });
   const stdio = [null, null, null, null, channel];
@@ -31,7 +31,7 @@ describe('SupervisedWorker', () => {
 
   it('doubles the startup timeout after each worker that never responds', () => {
     jest.useFakeTimers();
-    jest.spyOn(childProcess, 'fork').mockImplementation(silent);
+    jest.spyOn(childProcess, 'fork').mockImplementation(silentProcess);
     const ends: number[] = [];
     const worker = new SupervisedWorker({
       settings: () => ({ type: 'stop' }),
@@ -42,25 +42,25 @@ describe('SupervisedWorker', () => {
     worker.start();
     jest.advanceTimersByTime(1_000_000);
     worker.stop();
-    const lived = ends.slice(1).map((end, n) => Math.floor((end - (ends[n] ?? 0)) / 1_000));
-    expect(lived.slice(0, 5)).toEqual([31, 61, 121, 241, 241]);
+    const uptimes = ends.slice(1).map((end, n) => Math.floor((end - (ends[n] ?? 0)) / 1_000));
+    expect(uptimes.slice(0, 5)).toEqual([31, 61, 121, 241, 241]);
   });
 
   it.each([
-    ['too many open files', 'it could not be started', unborn],
-    ['no memory', 'spawn ENOMEM', withoutMemory],
-  ])('retries the start on a machine with %s', async (_what, reason, fork) => {
+    ['too many open files', 'it could not be started', failToSpawn],
+    ['no memory', 'spawn ENOMEM', throwOutOfMemory],
+  ])('retries the start on a machine with %s', async (_label, reason, fork) => {
     const forks = jest.spyOn(childProcess, 'fork').mockImplementation(fork);
-    const told = new EventEmitter();
+    const events = new EventEmitter();
     const worker = new SupervisedWorker({
       isAnyAlive: () => false,
-      onEnd: (_channel: unknown, end: WorkerEnd) => told.emit('end', end),
+      onEnd: (_channel: unknown, end: WorkerEnd) => events.emit('end', end),
     } as unknown as ConstructorParameters<typeof SupervisedWorker>[0]);
-    const first = once(told, 'end');
+    const first = once(events, 'end');
     worker.start();
     expect(await first).toEqual([expect.objectContaining({ reason, restartInMs: 100 })]);
     expect(worker.isAlive).toBe(false);
-    await once(told, 'end');
+    await once(events, 'end');
     worker.stop();
     expect(forks).toHaveBeenCalledTimes(2);
   });
@@ -69,16 +69,16 @@ describe('SupervisedWorker', () => {
 describe('RestartDelay', () => {
   it('backs off after each early crash, up to a limit, and resets after a long uptime', () => {
     const delay = new RestartDelay();
-    const delays = Array.from({ length: 9 }, () => delay.afterDeath(50, false));
+    const delays = Array.from({ length: 9 }, () => delay.next(50, false));
     expect(delays).toEqual([100, 200, 400, 800, 1_600, 3_200, 6_400, 10_000, 10_000]);
-    expect(delay.afterDeath(60_000, false)).toBe(100);
-    expect(delay.afterDeath(50, false)).toBe(200);
+    expect(delay.next(60_000, false)).toBe(100);
+    expect(delay.next(50, false)).toBe(200);
   });
 
   it('stays short but nonzero if no other worker is alive', () => {
     const delay = new RestartDelay();
-    const delays = Array.from({ length: 9 }, () => delay.afterDeath(50, true));
+    const delays = Array.from({ length: 9 }, () => delay.next(50, true));
     expect(delays).toEqual([100, 200, 250, 250, 250, 250, 250, 250, 250]);
-    expect(delay.afterDeath(50, false)).toBe(10_000);
+    expect(delay.next(50, false)).toBe(10_000);
   });
 });

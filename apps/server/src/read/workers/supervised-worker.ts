@@ -2,23 +2,23 @@ import type { ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
 import type { KeyPair } from '../../common/tls/key-pair';
 import type { Backend } from './connection-balancer';
-import { HandedConnection } from './handed-connection';
+import { ConnectionHandoff } from './connection-handoff';
 import type { FromNode, FromWorker } from './messages';
-import type { Returned } from './returned-connection';
+import type { ReturnedRequest } from './returned-connection';
 import { WorkerChannel } from './worker-channel';
 import { forkWorker } from './worker-process';
 
 /** A worker reports its counts twice a second. If it is silent for this many seconds, it is considered hung. */
-const mostSilentSeconds = 15;
+const silenceTimeoutSeconds = 15;
 /** The timeout doubles up to this limit while new workers fail to report. */
-const longestStartSeconds = 240;
+const maxStartupSeconds = 240;
 
-export interface WorkerParts {
+export interface SupervisorOptions {
   readonly settings: () => FromNode;
-  readonly mostUnsentBytes: number;
+  readonly maxUnsentBytes: number;
   readonly onStart: (channel: WorkerChannel) => void;
   readonly onMessage: (channel: WorkerChannel, message: FromWorker) => void;
-  readonly onReturn: (connection: Socket, returned: Returned) => void;
+  readonly onReturn: (connection: Socket, returned: ReturnedRequest) => void;
   /** Called when the worker can accept a connection. */
   readonly onFree: () => void;
   /** Whether any worker of the node is alive. */
@@ -41,16 +41,16 @@ export interface WorkerEnd {
 export class SupervisedWorker implements Backend {
   readonly #delay = new RestartDelay();
   #worker: ChildProcess | undefined;
-  #handed: HandedConnection | undefined;
+  #handoff: ConnectionHandoff | undefined;
   #channel: WorkerChannel | undefined;
   #isListening = false;
   #isStopping = false;
   #reason: string | undefined;
   #silentSeconds = 0;
-  #mostSilentSeconds = mostSilentSeconds;
+  #timeoutSeconds = silenceTimeoutSeconds;
   #restart: NodeJS.Timeout | undefined;
 
-  constructor(private readonly parts: WorkerParts) {}
+  constructor(private readonly options: SupervisorOptions) {}
 
   get isListening(): boolean {
     return this.#isListening;
@@ -60,12 +60,12 @@ export class SupervisedWorker implements Backend {
     return this.#worker !== undefined;
   }
 
-  get isTaking(): boolean {
-    return this.#handed?.isUnderWay ?? false;
+  get hasPendingHandoff(): boolean {
+    return this.#handoff?.isPending ?? false;
   }
 
   accept(connection: Socket): void {
-    if (this.#handed) this.#handed.send(connection);
+    if (this.#handoff) this.#handoff.send(connection);
     else connection.destroy();
   }
 
@@ -84,33 +84,33 @@ export class SupervisedWorker implements Backend {
   #supervise({ worker, channel: socket }: ReturnType<typeof forkWorker>): void {
     const startedAt = performance.now();
     const channel: WorkerChannel = new WorkerChannel(socket, {
-      mostUnsentBytes: this.parts.mostUnsentBytes,
+      maxUnsentBytes: this.options.maxUnsentBytes,
       onBehind: () => this.kill('its message backlog is too large'),
       onMessage: (message) => {
         this.#silentSeconds = 0;
-        this.#mostSilentSeconds = mostSilentSeconds;
+        this.#timeoutSeconds = silenceTimeoutSeconds;
         this.#onMessage(channel, message);
       },
     });
     [this.#worker, this.#channel, this.#reason] = [worker, channel, undefined];
-    this.#handed = new HandedConnection(worker);
-    channel.send(this.parts.settings());
-    this.parts.onStart(channel);
+    this.#handoff = new ConnectionHandoff(worker);
+    channel.send(this.options.settings());
+    this.options.onStart(channel);
     this.#silentSeconds = 0;
-    const watch = setInterval(() => this.#watch(), 1_000).unref();
-    worker.on('message', (returned: Returned, connection: Socket | undefined) => {
+    const watchdog = setInterval(() => this.#checkLiveness(), 1_000).unref();
+    worker.on('message', (returned: ReturnedRequest, connection: Socket | undefined) => {
       // Undefined if the client has disconnected in the meantime.
-      if (connection) this.parts.onReturn(connection, returned);
+      if (connection) this.options.onReturn(connection, returned);
     });
     worker.once('exit', (code: number | null, signal: string | null) => {
-      clearInterval(watch);
+      clearInterval(watchdog);
       channel.close();
       this.#onEnd(channel, { processId: worker.pid, code, signal }, performance.now() - startedAt);
     });
   }
 
   /** Sets the certificate for new connections. */
-  show(keyPair: KeyPair): void {
+  setKeyPair(keyPair: KeyPair): void {
     this.#channel?.send({ type: 'key-pair', keyPair });
   }
 
@@ -127,47 +127,47 @@ export class SupervisedWorker implements Backend {
   }
 
   #onMessage(channel: WorkerChannel, message: FromWorker): void {
-    if (message.type !== 'taken' && message.type !== 'listening') return this.parts.onMessage(channel, message);
-    if (message.type === 'taken') this.#handed?.onTaken(message.connection);
+    if (message.type !== 'taken' && message.type !== 'listening') return this.options.onMessage(channel, message);
+    if (message.type === 'taken') this.#handoff?.onTaken(message.connection);
     else this.#isListening = true;
-    this.parts.onFree();
+    this.options.onFree();
   }
 
-  #watch(): void {
-    if (++this.#silentSeconds <= this.#mostSilentSeconds) return;
+  #checkLiveness(): void {
+    if (++this.#silentSeconds <= this.#timeoutSeconds) return;
     // On a busy machine, startup may take longer than the timeout, and each replacement would be killed too.
-    this.#mostSilentSeconds = Math.min(longestStartSeconds, 2 * this.#mostSilentSeconds);
+    this.#timeoutSeconds = Math.min(maxStartupSeconds, 2 * this.#timeoutSeconds);
     this.kill('it stopped responding');
   }
 
   #onEnd(
     channel: WorkerChannel | undefined,
     end: Pick<WorkerEnd, 'processId' | 'code' | 'signal'>,
-    livedMs: number,
+    uptimeMs: number,
   ): void {
-    this.#handed?.end();
-    this.#worker = this.#channel = this.#handed = undefined;
+    this.#handoff?.end();
+    this.#worker = this.#channel = this.#handoff = undefined;
     this.#isListening = false;
-    const restartInMs = this.#isStopping ? undefined : this.#delay.afterDeath(livedMs, !this.parts.isAnyAlive());
-    this.parts.onEnd(channel, { ...end, reason: this.#reason, restartInMs });
+    const restartInMs = this.#isStopping ? undefined : this.#delay.next(uptimeMs, !this.options.isAnyAlive());
+    this.options.onEnd(channel, { ...end, reason: this.#reason, restartInMs });
     if (restartInMs !== undefined && !this.#isStopping) this.#restart = setTimeout(() => this.start(), restartInMs);
   }
 }
 
-const shortestMs = 100;
-const longestMs = 10_000;
+const minDelayMs = 100;
+const maxDelayMs = 10_000;
 /** The maximum delay if no other worker is alive, because the port is not being served in the meantime. */
-const longestAsLastMs = 250;
+const maxDelayIfLastMs = 250;
 /** A worker that ran for this long did not crash on startup. */
-const soundAfterMs = 10_000;
+const stableUptimeMs = 10_000;
 
 /** Exponential backoff for restarting a worker that keeps crashing soon after startup. */
 export class RestartDelay {
-  #soonDeaths = 0;
+  #earlyExits = 0;
 
   /** `wasLast` is true if no other worker is alive. */
-  afterDeath(livedMs: number, wasLast: boolean): number {
-    if (livedMs >= soundAfterMs) this.#soonDeaths = 0;
-    return Math.min(wasLast ? longestAsLastMs : longestMs, shortestMs * 2 ** this.#soonDeaths++);
+  next(uptimeMs: number, wasLast: boolean): number {
+    if (uptimeMs >= stableUptimeMs) this.#earlyExits = 0;
+    return Math.min(wasLast ? maxDelayIfLastMs : maxDelayMs, minDelayMs * 2 ** this.#earlyExits++);
   }
 }

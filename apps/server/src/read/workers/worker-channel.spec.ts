@@ -6,11 +6,11 @@ import { WorkerChannel } from './worker-channel';
 describe('WorkerChannel', () => {
   it('reports a worker whose backlog is too large', async () => {
     let isBehind = false;
-    const never = new Duplex({ write: () => undefined, read: () => undefined });
-    const channel = new WorkerChannel(never as unknown as Socket, {
+    const stalledSocket = new Duplex({ write: () => undefined, read: () => undefined });
+    const channel = new WorkerChannel(stalledSocket as unknown as Socket, {
       onMessage: () => undefined,
       onBehind: () => (isBehind = true),
-      mostUnsentBytes: 1_000,
+      maxUnsentBytes: 1_000,
     });
     for (let n = 0; n < 10; n++) channel.sendFrame(Buffer.alloc(90));
     expect(isBehind).toBe(false);

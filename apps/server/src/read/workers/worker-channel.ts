@@ -2,25 +2,25 @@ import type { Socket } from 'node:net';
 import { frame, FrameReader } from './frames';
 import type { FromNode, FromWorker } from './messages';
 
-export interface ChannelParts {
+export interface ChannelOptions {
   readonly onMessage: (message: FromWorker) => void;
   /** Called when the worker's backlog exceeds `maxUnsentBytes`. */
   readonly onBehind: () => void;
-  readonly mostUnsentBytes?: number;
+  readonly maxUnsentBytes?: number;
 }
 
-const defaultMostUnsentBytes = 64 * 1024 ** 2;
+const defaultMaxUnsentBytes = 64 * 1024 ** 2;
 
 /** The node's end of the channel to one worker. Messages arrive in order, or else the worker is restarted. */
 export class WorkerChannel {
   #isCorked = false;
-  #fills = 0;
+  #lastSyncId = 0;
 
   constructor(
     private readonly socket: Socket,
-    private readonly parts: ChannelParts,
+    private readonly options: ChannelOptions,
   ) {
-    const reader = new FrameReader((message) => parts.onMessage(message as FromWorker));
+    const reader = new FrameReader((message) => options.onMessage(message as FromWorker));
     socket.on('data', (chunk: Buffer) => reader.push(chunk));
     // An error means that the worker has exited, which is handled elsewhere.
     socket.on('error', () => undefined);
@@ -44,7 +44,7 @@ export class WorkerChannel {
       });
     }
     this.socket.write(bytes);
-    if (this.socket.writableLength > (this.parts.mostUnsentBytes ?? defaultMostUnsentBytes)) this.parts.onBehind();
+    if (this.socket.writableLength > (this.options.maxUnsentBytes ?? defaultMaxUnsentBytes)) this.options.onBehind();
   }
 
   /**
@@ -61,10 +61,10 @@ export class WorkerChannel {
   /**
    * Starts a full sync, superseding any earlier one. The returned function reports whether this sync is still current.
    */
-  beginFill(): () => boolean {
-    const fill = ++this.#fills;
+  beginSync(): () => boolean {
+    const syncId = ++this.#lastSyncId;
     this.send({ type: 'begin' });
-    return () => fill === this.#fills && !this.socket.destroyed;
+    return () => syncId === this.#lastSyncId && !this.socket.destroyed;
   }
 
   close(): void {

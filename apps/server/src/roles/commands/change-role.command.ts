@@ -22,9 +22,9 @@ export const changeRole = defineCommand<ChangeRole, RoleView>({
   version: 1,
   requires: projectRole('admin'),
   apply(state, { projectId, userId, role: name, ifMatch }, context) {
-    const held = requireRole(state, projectId, userId);
-    checkIfMatch(held, ifMatch);
-    const role = state.of(roles).put({ ...held, role: name, ...stampChange(context) });
+    const current = requireRole(state, projectId, userId);
+    checkIfMatch(current, ifMatch);
+    const role = state.of(roles).put({ ...current, role: name, ...stampChange(context) });
     state.emit(roleChanged({ role }));
     return withEmail(role, requireUser(state, userId));
   },

@@ -7,7 +7,7 @@ import { projectRole } from '../roles.permissions';
 import { groupRoles } from '../roles.table';
 
 /** Limited because every role check in a project scans its group roles. */
-export const mostGroupRoles = 100;
+export const maxGroupRoles = 100;
 
 export interface SetGroupRole {
   readonly projectId: string;
@@ -23,14 +23,16 @@ export const setGroupRole = defineCommand<SetGroupRole, GroupRoleEntity>({
   since: 3,
   requires: projectRole('admin'),
   apply(state, { projectId, group, role, when }, context) {
-    const held = state.of(groupRoles).get(projectId, group);
-    if (when === 'new' && held) reject('role-exists', 'The group has a role here already.');
-    if (when === 'held' && !held) reject('role-not-found');
-    if (!held && [...state.of(groupRoles).list('byProject', [projectId])].length >= mostGroupRoles)
-      reject('validation-failed', `At most ${mostGroupRoles} groups have a role in a project.`);
+    const current = state.of(groupRoles).get(projectId, group);
+    if (when === 'new' && current) reject('role-exists', 'The group has a role here already.');
+    if (when === 'held' && !current) reject('role-not-found');
+    if (!current && [...state.of(groupRoles).list('byProject', [projectId])].length >= maxGroupRoles)
+      reject('validation-failed', `At most ${maxGroupRoles} groups have a role in a project.`);
     return state.of(groupRoles).put({
-      ...(held ?? stampCreation(context)),
-      ...{ projectId, group, role },
+      ...(current ?? stampCreation(context)),
+      projectId,
+      group,
+      role,
       ...stampChange(context),
     });
   },

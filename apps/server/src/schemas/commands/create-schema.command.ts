@@ -1,5 +1,5 @@
 import { defineCommand } from '../../consensus/command';
-import type { MayHaveNote } from '../../consensus/command-note';
+import type { OptionalNote } from '../../consensus/command-note';
 import { stampCreation } from '../../consensus/stamp';
 import { schemaCreated } from '../schema.events';
 import type { SchemaSummary, SchemaVersionRef } from '../schema.rules';
@@ -11,10 +11,10 @@ import {
   summaryOf,
   writeReferences,
 } from '../schema.rules';
-import { schemaMaker } from '../schemas.permissions';
+import { schemaCreator } from '../schemas.permissions';
 import { schemas } from '../schemas.table';
 
-export interface CreateSchema extends MayHaveNote {
+export interface CreateSchema extends OptionalNote {
   readonly schemaId: string;
   readonly name: string;
   readonly description: string | null;
@@ -32,8 +32,8 @@ export interface CreateSchema extends MayHaveNote {
 export const createSchema = defineCommand<CreateSchema, SchemaSummary>({
   type: 'schema.create',
   version: 1,
-  requires: schemaMaker,
-  isForPrograms: true,
+  requires: schemaCreator,
+  allowsApiTokens: true,
   apply(state, payload, context) {
     const { schemaId, name, description, content, draft, schemaUri, references, closure, projectId } = payload;
     requireFreeName(state, name);

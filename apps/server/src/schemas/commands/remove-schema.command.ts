@@ -1,6 +1,6 @@
 import { reject } from '../../common/problems/rejected';
 import { defineCommand, theSystem } from '../../consensus/command';
-import { removeForGood, requireOver } from '../../consensus/deletions/deletion.rules';
+import { purgeRow, requireRestoreWindowPassed } from '../../consensus/deletions/deletion.rules';
 import { schemaReferences, schemas } from '../schemas.table';
 
 /** Purges a deleted schema whose restore window has ended. Its versions stay in the history. */
@@ -10,10 +10,10 @@ export const removeSchema = defineCommand<{ readonly schemaId: string }, { reado
   since: 3,
   requires: theSystem,
   apply(state, { schemaId }, { at }) {
-    const { name } = requireOver(state, schemas, schemaId, { at, missing: 'schema-not-found' });
+    const { name } = requireRestoreWindowPassed(state, schemas, schemaId, { at, missing: 'schema-not-found' });
     const [reference] = state.withDeleted(schemaReferences).list('byReferred', [schemaId]);
     if (reference) reject('schema-in-use', 'A schema that was deleted before still refers to it.');
-    removeForGood(state, schemas, schemaId);
+    purgeRow(state, schemas, schemaId);
     return { name };
   },
   audit: ({ schemaId }, result) => ({

@@ -5,7 +5,7 @@ import { deletions } from '../../consensus/deletions/deletions.table';
 import { stampChange } from '../../consensus/stamp';
 import { schemaRestored } from '../schema.events';
 import type { SchemaSummary, SchemaVersionRef } from '../schema.rules';
-import { requireRoomForReturn, requireUnchanged, summaryOf, writeReferences } from '../schema.rules';
+import { requireRestorableNames, requireUnchanged, summaryOf, writeReferences } from '../schema.rules';
 import { schemaAdmin } from '../schemas.permissions';
 import { schemas } from '../schemas.table';
 
@@ -27,14 +27,14 @@ export const restoreSchema = defineCommand<RestoreSchema, SchemaSummary>({
   version: 1,
   since: 3,
   requires: schemaAdmin,
-  isForPrograms: true,
-  apply(state, { schemaId, name: given, version, schemaUri, references, closure }, context) {
+  allowsApiTokens: true,
+  apply(state, { schemaId, name: requestedName, version, schemaUri, references, closure }, context) {
     const missing = 'schema-not-found';
     const { deletion, row } = requireRestorable(state, schemas, schemaId, { at: context.at, missing });
     // The schema was restored, updated and deleted again after validation.
     if (row.version !== version) reject('schema-changed');
-    const name = given ?? deletion.name;
-    requireRoomForReturn(state, name, schemaUri);
+    const name = requestedName ?? deletion.name;
+    requireRestorableNames(state, name, schemaUri);
     requireUnchanged(state, closure);
     state.of(deletions).delete(schemaId);
     const schema = state.of(schemas).put({ ...row, name, schemaUri, ...stampChange(context) });

@@ -11,9 +11,9 @@ import { formatCheck, formatNames } from './formats';
 import { isMultipleOf } from './exact-numbers';
 import { compilePattern, hasUniqueItems, isWithin, numberKeywords, oneOfKeys } from './keyword-semantics';
 import type { LinkedResource } from './linked-schema';
-import type { Draft, Verdict } from './validation.types';
+import type { Draft, ValidationResult } from './validation.types';
 
-export type Validate = (content: JsonValue, maxErrors: number) => Verdict;
+export type Validate = (content: JsonValue, maxErrors: number) => ValidationResult;
 
 const regExp = Object.assign((pattern: string) => compilePattern(pattern), { code: 'compilePattern' });
 
@@ -30,7 +30,7 @@ const options: Options = {
   code: { regExp, optimize: false },
 };
 
-const makers: Record<Draft, () => Ajv> = {
+const ajvFactories: Record<Draft, () => Ajv> = {
   'draft-04': () => new AjvDraft04(options) as Ajv,
   'draft-06': () => new Ajv(options),
   'draft-07': () => new Ajv(options),
@@ -47,7 +47,7 @@ export const uniqueItemsKeyword: FuncKeywordDefinition = {
   compile: (unique: boolean) => (items: JsonValue[]) => !unique || hasUniqueItems(items),
 };
 
-const ownKeywords: readonly KeywordDefinition[] = [
+const customKeywords: readonly KeywordDefinition[] = [
   ...alternativeKeywords,
   { keyword: 'enum', compile: (keys: string[]) => oneOfKeys(keys) },
   { keyword: 'const', compile: (key: string) => oneOfKeys([key]) },
@@ -66,8 +66,9 @@ const ownKeywords: readonly KeywordDefinition[] = [
  * code. The original copies all lines for each new one, which dominates compile time for schemas with thousands of
  * keywords.
  */
-const namesOfValues: Ajv['scope']['scopeRefs'] = (scope, values = {}) => {
-  const names = Object.values(values).flatMap((ofPrefix) => [...(ofPrefix ?? [])]);
+const fastScopeRefs: Ajv['scope']['scopeRefs'] = (scope, values = {}) => {
+  const names = Object.values(values).flatMap((valueNames) => [...(valueNames ?? [])]);
+  // oxlint-disable-next-line typescript/restrict-template-expressions -- Ajv's code objects stringify to their source text.
   return new _Code(names.map((name) => `const ${name} = ${scope}${name.scopePath};`).join(''));
 };
 
@@ -75,9 +76,9 @@ const namesOfValues: Ajv['scope']['scopeRefs'] = (scope, values = {}) => {
 export function compileWithAjv(resources: readonly LinkedResource[]): Validate {
   const root = resources[0];
   if (!root) throw new Error('there is no schema to compile');
-  const ajv = makers[root.draft]();
-  ajv.scope.scopeRefs = namesOfValues;
-  for (const definition of ownKeywords) ajv.removeKeyword(String(definition.keyword)).addKeyword(definition);
+  const ajv = ajvFactories[root.draft]();
+  ajv.scope.scopeRefs = fastScopeRefs;
+  for (const definition of customKeywords) ajv.removeKeyword(String(definition.keyword)).addKeyword(definition);
   for (const name of formatNames) {
     const validate = formatCheck(name);
     if (validate) ajv.addFormat(name, { type: 'string', validate });

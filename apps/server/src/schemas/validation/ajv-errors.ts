@@ -1,12 +1,12 @@
 import type { ErrorObject } from 'ajv';
-import { isJsonObject, setMember } from '@config-guardian/values';
+import { isJsonObject, setOwnField } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { distinctErrors } from './distinct-errors';
 import { explain } from './explain-error';
 import type { ValidationError } from './validation.types';
 
 /** Ajv reports these keywords in addition to the errors of their subschemas, so they are redundant. */
-const holdersOnly: ReadonlySet<string> = new Set(['if', 'propertyNames']);
+const wrapperKeywords: ReadonlySet<string> = new Set(['if', 'propertyNames']);
 
 /** Requires Ajv's `verbose` option. Both Ajv and `explain` report every missing field, so duplicates are removed. */
 export function explainAjvErrors(errors: readonly ErrorObject[], maxErrors: number): ValidationError[] {
@@ -14,7 +14,7 @@ export function explainAjvErrors(errors: readonly ErrorObject[], maxErrors: numb
 }
 
 function* explainAll(errors: readonly ErrorObject[]): Generator<ValidationError, void> {
-  for (const error of errors) if (!holdersOnly.has(error.keyword)) yield* explainOne(error);
+  for (const error of errors) if (!wrapperKeywords.has(error.keyword)) yield* explainOne(error);
 }
 
 function explainOne(error: ErrorObject): ValidationError[] {
@@ -24,9 +24,9 @@ function explainOne(error: ErrorObject): ValidationError[] {
   return explain({
     pointer: error.instancePath,
     keyword: isFalseSchema && propertyName !== undefined ? 'propertyNames' : error.keyword,
-    schema: isFalseSchema || !isJsonObject(parent) ? undefined : readableKeywords(parent, error),
+    schema: isFalseSchema || !isJsonObject(parent) ? undefined : withFailedKeyword(parent, error),
     value: error.data as JsonValue,
-    ...(propertyName === undefined ? {} : { memberName: propertyName }),
+    ...(propertyName === undefined ? {} : { fieldName: propertyName }),
   });
 }
 
@@ -34,9 +34,9 @@ function explainOne(error: ErrorObject): ValidationError[] {
  * Returns a schema object that contains the failed keyword for `explain`, copying Ajv's parent schema only if it lacks
  * the keyword.
  */
-function readableKeywords(parent: JsonObject, error: ErrorObject): JsonObject {
+function withFailedKeyword(parent: JsonObject, error: ErrorObject): JsonObject {
   if (Object.hasOwn(parent, error.keyword)) return parent;
   const copy: Record<string, JsonValue> = { ...parent };
-  setMember(copy, error.keyword, (error.schema ?? null) as JsonValue);
+  setOwnField(copy, error.keyword, (error.schema ?? null) as JsonValue);
   return copy;
 }

@@ -34,11 +34,11 @@ export const alternativeKeywords: readonly CodeKeywordDefinition[] = [
       const { gen } = cxt;
       const [valid, passing] = [gen.let('valid', false), gen.let('passing', null)];
       cxt.setParams({ passing });
-      tryEach(cxt, _`${valid} || ${passing} === null`, (place) =>
+      tryEach(cxt, _`${valid} || ${passing} === null`, (index) =>
         gen.if(
           valid,
-          () => gen.assign(valid, false).assign(passing, _`[${passing}, ${place}]`),
-          () => gen.assign(valid, true).assign(passing, place),
+          () => gen.assign(valid, false).assign(passing, _`[${passing}, ${index}]`),
+          () => gen.assign(valid, true).assign(passing, index),
         ),
       );
       cxt.result(
@@ -51,12 +51,12 @@ export const alternativeKeywords: readonly CodeKeywordDefinition[] = [
 ];
 
 /** Generates code that tries each alternative in order while `condition` holds, and runs `onMatch` for each match. */
-function tryEach(cxt: KeywordCxt, isOpen: ReturnType<typeof _>, onMatch: (place: number) => void): void {
+function tryEach(cxt: KeywordCxt, condition: ReturnType<typeof _>, onMatch: (index: number) => void): void {
   const { gen, keyword } = cxt;
   const matches = gen.name('_valid');
-  for (const place of (cxt.schema as readonly AnySchema[]).keys())
-    gen.if(isOpen, () => {
-      cxt.subschema({ keyword, schemaProp: place, compositeRule: true }, matches);
-      gen.if(matches, () => onMatch(place));
+  for (const index of (cxt.schema as readonly AnySchema[]).keys())
+    gen.if(condition, () => {
+      cxt.subschema({ keyword, schemaProp: index, compositeRule: true }, matches);
+      gen.if(matches, () => onMatch(index));
     });
 }

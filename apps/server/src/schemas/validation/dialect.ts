@@ -9,7 +9,7 @@ export interface Dialect {
   readonly uri: string;
   readonly idKeyword: 'id' | '$id';
   /** Up to draft-07, keywords next to `$ref` are ignored. */
-  readonly refStandsAlone: boolean;
+  readonly ignoresRefSiblings: boolean;
   readonly definitionsKeyword: 'definitions' | '$defs';
   /** Every keyword that affects validation or contains schemas. Others, such as annotations, are ignored. */
   readonly keywords: ReadonlyMap<string, KeywordShape>;
@@ -64,12 +64,12 @@ const all: readonly Dialect[] = [
 
 function legacy(draft: Draft, uri: string, idKeyword: 'id' | '$id', added: [string, KeywordShape][]): Dialect {
   const keywords = new Map([...common, ...itemsUntil2019, ...added]);
-  return { draft, uri, idKeyword, refStandsAlone: true, definitionsKeyword: 'definitions', keywords };
+  return { draft, uri, idKeyword, ignoresRefSiblings: true, definitionsKeyword: 'definitions', keywords };
 }
 
 function current(draft: Draft, uri: string, items: [string, KeywordShape][]): Dialect {
   const keywords = new Map([...common, ...since06, ...since07, ...since2019, ...items]);
-  return { draft, uri, idKeyword: '$id', refStandsAlone: false, definitionsKeyword: '$defs', keywords };
+  return { draft, uri, idKeyword: '$id', ignoresRefSiblings: false, definitionsKeyword: '$defs', keywords };
 }
 
 export const acceptedSchemaUris: readonly string[] = all.map(({ uri }) => uri);

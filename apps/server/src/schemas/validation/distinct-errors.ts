@@ -6,12 +6,12 @@ import type { ValidationError } from './validation.types';
  */
 export function distinctErrors(errors: Iterable<ValidationError>, maxErrors: number): ValidationError[] {
   const distinct = new Map<string, ValidationError>();
-  let hidden = 0;
+  let truncatedDuplicates = 0;
   for (const error of errors) {
     const key = `${error.pointer}\n${error.keyword}\n${error.message}`;
-    if (distinct.has(key) && error.pointer.endsWith('…')) hidden += 1;
+    if (distinct.has(key) && error.pointer.endsWith('…')) truncatedDuplicates += 1;
     distinct.set(key, error);
-    if (distinct.size + hidden >= maxErrors) break;
+    if (distinct.size + truncatedDuplicates >= maxErrors) break;
   }
   return [...distinct.values()];
 }

@@ -3,13 +3,13 @@ import { SchemaValidator } from './schema-validator';
 
 const draft04 = '"$schema":"http://json-schema.org/draft-04/schema#"';
 /** Forces the use of Hyperjump instead of Ajv. */
-const conformant = '"unevaluatedProperties":false';
+const forceHyperjump = '"unevaluatedProperties":false';
 
 describe('numbers that a double cannot represent', () => {
   const validator = new SchemaValidator();
   afterAll(() => validator.close());
 
-  const judge = async (schema: string, content: string): Promise<string> => {
+  const validate = async (schema: string, content: string): Promise<string> => {
     const bundle = { root: { key: schema, text: schema }, references: [] };
     await validator.inspect(parseStored(schema), new Map());
     const { valid, errors } = await validator.validate(bundle, parseStored(content));
@@ -58,19 +58,19 @@ describe('numbers that a double cannot represent', () => {
   ];
 
   it.each(cases)('{%s} validates %s by its exact value in both engines', async (keywords, content, verdict) => {
-    await expect(judge(`{${keywords}}`, content)).resolves.toBe(verdict);
-    await expect(judge(`{${keywords},${conformant}}`, content)).resolves.toBe(verdict);
+    await expect(validate(`{${keywords}}`, content)).resolves.toBe(verdict);
+    await expect(validate(`{${keywords},${forceHyperjump}}`, content)).resolves.toBe(verdict);
   });
 
   it('supports the exclusive limits of draft-04', async () => {
     const schema = `{${draft04},"maximum":9223372036854775807,"exclusiveMaximum":true}`;
-    await expect(judge(schema, '9223372036854775806')).resolves.toBe('valid');
-    await expect(judge(schema, '9223372036854775807')).resolves.toContain('must be less than 9223372036854775807');
+    await expect(validate(schema, '9223372036854775806')).resolves.toBe('valid');
+    await expect(validate(schema, '9223372036854775807')).resolves.toContain('must be less than 9223372036854775807');
   });
 
   it('reports the exact number alongside other errors', async () => {
     const schema = '{"properties":{"id":{"maximum":9},"name":{"type":"string"}}}';
-    await expect(judge(schema, '{"id":18446744073709551616,"name":1.0}')).resolves.toBe(
+    await expect(validate(schema, '{"id":18446744073709551616,"name":1.0}')).resolves.toBe(
       '/id must be at most 9, is 18446744073709551616; /name must be string, is integer',
     );
   });

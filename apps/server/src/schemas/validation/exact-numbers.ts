@@ -4,13 +4,13 @@ import {
   decimalText,
   isExactNumber,
   isMultiple,
-  isWhole,
+  isIntegerDecimal,
   largestOrdinary,
-  placesOfKept,
+  findRawNumbers,
   replaceNumbers,
   smallestOrdinary,
 } from '@config-guardian/values';
-import type { Decimal, JsonValue, NumberPlace } from '@config-guardian/values';
+import type { Decimal, JsonValue, NumberRange } from '@config-guardian/values';
 
 /**
  * The engines only handle doubles. A number that a double cannot represent exactly, such as 9223372036854775807, is
@@ -21,19 +21,19 @@ import type { Decimal, JsonValue, NumberPlace } from '@config-guardian/values';
 /** A stand-in, or a limit in a linked schema, where inexact numbers are stored as strings. */
 type NumberLike = number | string;
 
-const textsOfStandIns = new Map<number, string>();
+const standInTexts = new Map<number, string>();
 
 /** Called at the start of each job. A thread runs one job at a time, so no other job still needs the stand-ins. */
-export function forgetNumbers(): void {
-  textsOfStandIns.clear();
+export function resetStandIns(): void {
+  standInTexts.clear();
 }
 
 /** Parses canonical JSON for an engine. The stand-ins are valid until the next `resetStandIns`. */
-export function readForEngine(text: string): JsonValue {
-  const inexact: NumberPlace[] = [];
-  for (const place of placesOfKept(text)) {
-    const token = text.slice(place.at, place.end);
-    if (!isExactNumber(token) || isOutOfRange(Number(token))) inexact.push(place);
+export function parseForEngine(text: string): JsonValue {
+  const inexact: NumberRange[] = [];
+  for (const span of findRawNumbers(text)) {
+    const token = text.slice(span.at, span.end);
+    if (!isExactNumber(token) || isOutOfRange(Number(token))) inexact.push(span);
   }
   if (inexact.length === 0) return JSON.parse(text) as JsonValue;
   return JSON.parse(replaceNumbers(text, inexact, (token) => String(standInFor(token)))) as JsonValue;
@@ -41,9 +41,9 @@ export function readForEngine(text: string): JsonValue {
 
 function standInFor(token: string): number {
   const value = decimalOf(token);
-  const first = isWhole(value) ? largestOrdinary : smallestOrdinary / 2;
-  const standIn = first * (1 + (textsOfStandIns.size + 1) * Number.EPSILON) * (value.negative ? -1 : 1);
-  textsOfStandIns.set(standIn, token);
+  const first = isIntegerDecimal(value) ? largestOrdinary : smallestOrdinary / 2;
+  const standIn = first * (1 + (standInTexts.size + 1) * Number.EPSILON) * (value.negative ? -1 : 1);
+  standInTexts.set(standIn, token);
   return standIn;
 }
 
@@ -52,31 +52,31 @@ const isOutOfRange = (value: number): boolean =>
 
 /** Returns the number as it was written. */
 export const numberText = (value: NumberLike): string =>
-  typeof value === 'string' ? value : (textsOfStandIns.get(value) ?? String(value));
+  typeof value === 'string' ? value : (standInTexts.get(value) ?? String(value));
 
 /** Converts a limit to the form used in a linked schema, which outlives the stand-ins. */
-export const limitOf = (value: number): NumberLike => textsOfStandIns.get(value) ?? value;
+export const limitOf = (value: number): NumberLike => standInTexts.get(value) ?? value;
 
 const isOrdinary = (value: NumberLike): value is number => typeof value === 'number' && !isOutOfRange(value);
 
-const exactly = (value: NumberLike): Decimal => decimalOf(numberText(value));
+const toDecimal = (value: NumberLike): Decimal => decimalOf(numberText(value));
 
 /** Equal numbers have equal keys, regardless of notation. */
 export function numberKey(value: number): string {
-  return isOrdinary(value) ? JSON.stringify(value) : decimalText(exactly(value));
+  return isOrdinary(value) ? JSON.stringify(value) : decimalText(toDecimal(value));
 }
 
 /** Returns a comparator that is negative if a value is below the limit and positive if it is above. */
 export function comparatorFor(limit: NumberLike): (value: number) => number {
-  const exactLimit = exactly(limit);
+  const exactLimit = toDecimal(limit);
   return (value) =>
-    isOrdinary(value) && isOrdinary(limit) ? value - limit : compareDecimals(exactly(value), exactLimit);
+    isOrdinary(value) && isOrdinary(limit) ? value - limit : compareDecimals(toDecimal(value), exactLimit);
 }
 
 export function isMultipleOf(divisor: NumberLike): (value: number) => boolean {
-  const exactDivisor = exactly(divisor);
+  const exactDivisor = toDecimal(divisor);
   return (value) =>
     Number.isSafeInteger(value) && Number.isSafeInteger(divisor)
       ? value % (divisor as number) === 0
-      : isMultiple(exactly(value), exactDivisor);
+      : isMultiple(toDecimal(value), exactDivisor);
 }

@@ -1,5 +1,12 @@
 /// <reference lib="es2024.string" />
-import { appendToken, isJsonArray, isJsonObject, longestPart, member, sliceWhole } from '@config-guardian/values';
+import {
+  appendToken,
+  isJsonArray,
+  isJsonObject,
+  maxQuotedLength,
+  getOwnField,
+  sliceWellFormed,
+} from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { shortenError } from '../../common/problems/input-errors';
 import { numberText } from './exact-numbers';
@@ -15,79 +22,88 @@ export interface Failure {
   readonly schema: JsonObject | undefined;
   readonly value: JsonValue;
   /** Set if the field's name failed validation, rather than its value. */
-  readonly memberName?: string;
+  readonly fieldName?: string;
 }
 
-const shownLength = 80;
-const shownValues = 20;
+const maxValueLength = 80;
+const maxListedValues = 20;
 
 /** Converts a failure to readable errors, with a separate error for each missing or unexpected field. */
 export function explain(failure: Failure): ValidationError[] {
   // Truncate first, because every error repeats the pointer.
-  return explainWhole({ ...failure, pointer: failure.pointer.slice(0, longestPart + 1) }).map(shortenError);
+  return explainFailure({ ...failure, pointer: failure.pointer.slice(0, maxQuotedLength + 1) }).map(shortenError);
 }
 
-function explainWhole(failure: Failure): ValidationError[] {
-  const { keyword, schema, value, memberName } = failure;
-  const pointer = memberName === undefined ? failure.pointer : appendToken(failure.pointer, memberName);
-  const limit = schema === undefined ? undefined : member(schema, keyword);
-  const several = schema === undefined ? undefined : explainMembers(failure, schema, limit ?? null);
-  if (several) return several;
+function explainFailure(failure: Failure): ValidationError[] {
+  const { keyword, schema, value, fieldName } = failure;
+  const pointer = fieldName === undefined ? failure.pointer : appendToken(failure.pointer, fieldName);
+  const limit = schema === undefined ? undefined : getOwnField(schema, keyword);
+  const fieldErrors = schema === undefined ? undefined : explainFieldErrors(failure, schema, limit ?? null);
+  if (fieldErrors) return fieldErrors;
   const message = describe(keyword, limit ?? null, schema ?? {}, value);
-  if (memberName !== undefined) return [{ pointer, keyword, message: `the field name ${show(memberName)} ${message}` }];
-  return [{ pointer, keyword, message, ...wantedBy(keyword, limit) }];
+  if (fieldName !== undefined)
+    return [{ pointer, keyword, message: `the field name ${formatValue(fieldName)} ${message}` }];
+  return [{ pointer, keyword, message, ...expectationFields(keyword, limit) }];
 }
 
-const longestWanted = 200;
+const maxPatternLength = 200;
 
 /** Adds the expected types or pattern as data, so that clients can write their own message. */
-function wantedBy(keyword: string, limit: JsonValue | undefined): Pick<ValidationError, 'types' | 'pattern'> {
+function expectationFields(keyword: string, limit: JsonValue | undefined): Pick<ValidationError, 'types' | 'pattern'> {
   if (keyword === 'type') return { types: isJsonArray(limit) ? strings(limit) : [String(limit)] };
-  return keyword === 'pattern' && typeof limit === 'string' && limit.length <= longestWanted ? { pattern: limit } : {};
+  return keyword === 'pattern' && typeof limit === 'string' && limit.length <= maxPatternLength
+    ? { pattern: limit }
+    : {};
 }
 
-function explainMembers(failure: Failure, schema: JsonObject, limit: JsonValue): ValidationError[] | undefined {
+function explainFieldErrors(failure: Failure, schema: JsonObject, limit: JsonValue): ValidationError[] | undefined {
   const { keyword, pointer, value } = failure;
   if (!isJsonObject(value)) return undefined;
-  const missing = (names: JsonValue | undefined, because: string): ValidationError[] =>
+  const missing = (names: JsonValue | undefined, reason: string): ValidationError[] =>
     strings(names)
       .filter((name) => !Object.hasOwn(value, name))
-      .map((name) => ({ pointer, keyword, message: `must have the field ${show(name)}${because}`, missing: name }));
+      .map((name) => ({
+        pointer,
+        keyword,
+        message: `must have the field ${formatValue(name)}${reason}`,
+        missing: name,
+      }));
   if (keyword === 'required') return missing(limit, '');
   // A failed schema dependency is reported by that schema.
   if (keyword === 'additionalProperties' && limit === false) {
-    const accepted = acceptedMembers(schema);
-    return surplusMembers(schema, value).map((name) => ({
+    const allowed = describeAllowedFields(schema);
+    return unexpectedFields(schema, value).map((name) => ({
       pointer: appendToken(pointer, name),
       keyword,
-      message: `is not an allowed field; ${accepted}`,
+      message: `is not an allowed field; ${allowed}`,
     }));
   }
   if ((keyword === 'dependentRequired' || keyword === 'dependencies') && isJsonObject(limit)) {
     return Object.keys(limit)
       .filter((name) => Object.hasOwn(value, name))
-      .flatMap((name) => missing(member(limit, name), `, because it has ${show(name)}`));
+      .flatMap((name) => missing(getOwnField(limit, name), `, because it has ${formatValue(name)}`));
   }
   return undefined;
 }
 
-function surplusMembers(schema: JsonObject, value: JsonObject): string[] {
-  const named = member(schema, 'properties');
-  const patterns = member(schema, 'patternProperties');
+function unexpectedFields(schema: JsonObject, value: JsonObject): string[] {
+  const properties = getOwnField(schema, 'properties');
+  const patterns = getOwnField(schema, 'patternProperties');
   const expressions = isJsonObject(patterns) ? Object.keys(patterns).map(compilePattern) : [];
   return Object.keys(value).filter(
     (name) =>
-      !(isJsonObject(named) && Object.hasOwn(named, name)) && !expressions.some((expression) => expression.test(name)),
+      !(isJsonObject(properties) && Object.hasOwn(properties, name)) &&
+      !expressions.some((expression) => expression.test(name)),
   );
 }
 
-function acceptedMembers(schema: JsonObject): string {
-  const named = member(schema, 'properties');
-  const patterns = member(schema, 'patternProperties');
-  const names = isJsonObject(named) ? Object.keys(named) : [];
+function describeAllowedFields(schema: JsonObject): string {
+  const properties = getOwnField(schema, 'properties');
+  const patterns = getOwnField(schema, 'patternProperties');
+  const names = isJsonObject(properties) ? Object.keys(properties) : [];
   const expressions = isJsonObject(patterns) ? Object.keys(patterns) : [];
   if (names.length === 0 && expressions.length === 0) return 'no fields are allowed';
-  const list = names.length > 0 ? showList(names) : '';
+  const list = names.length > 0 ? formatList(names) : '';
   const matching = expressions.length > 0 ? `${list ? ' and ' : ''}names that match ${expressions.join(' or ')}` : '';
   return `allowed fields: ${list}${matching}`;
 }
@@ -98,38 +114,38 @@ const descriptions: Readonly<Record<string, Describe>> = {
   type: (limit, _schema, value) =>
     `must be ${orList(isJsonArray(limit) ? strings(limit) : [String(limit)])}, is ${typeName(value)}`,
   enum: (limit, _schema, value) =>
-    `must be one of ${strings(limit).slice(0, shownValues).map(shorten).join(', ')}${strings(limit).length > shownValues ? ', ...' : ''}; is ${show(value)}`,
-  const: (limit, _schema, value) => `must be ${shorten(String(limit))}, is ${show(value)}`,
-  multipleOf: (limit, _schema, value) => `must be a multiple of ${showLimit(limit)}, is ${show(value)}`,
+    `must be one of ${strings(limit).slice(0, maxListedValues).map(shorten).join(', ')}${strings(limit).length > maxListedValues ? ', ...' : ''}; is ${formatValue(value)}`,
+  const: (limit, _schema, value) => `must be ${shorten(String(limit))}, is ${formatValue(value)}`,
+  multipleOf: (limit, _schema, value) => `must be a multiple of ${formatLimit(limit)}, is ${formatValue(value)}`,
   minimum: (limit, schema, value) =>
-    `must be ${member(schema, 'exclusiveMinimum') === true ? 'more than' : 'at least'} ${showLimit(limit)}, is ${show(value)}`,
+    `must be ${getOwnField(schema, 'exclusiveMinimum') === true ? 'more than' : 'at least'} ${formatLimit(limit)}, is ${formatValue(value)}`,
   maximum: (limit, schema, value) =>
-    `must be ${member(schema, 'exclusiveMaximum') === true ? 'less than' : 'at most'} ${showLimit(limit)}, is ${show(value)}`,
+    `must be ${getOwnField(schema, 'exclusiveMaximum') === true ? 'less than' : 'at most'} ${formatLimit(limit)}, is ${formatValue(value)}`,
   exclusiveMinimum: (limit, schema, value) =>
-    `must be more than ${showLimit(limit === true ? (member(schema, 'minimum') ?? null) : limit)}, is ${show(value)}`,
+    `must be more than ${formatLimit(limit === true ? (getOwnField(schema, 'minimum') ?? null) : limit)}, is ${formatValue(value)}`,
   exclusiveMaximum: (limit, schema, value) =>
-    `must be less than ${showLimit(limit === true ? (member(schema, 'maximum') ?? null) : limit)}, is ${show(value)}`,
-  minLength: (limit, _schema, value) => `must have at least ${show(limit)} characters, has ${sizeOf(value)}`,
-  maxLength: (limit, _schema, value) => `must have at most ${show(limit)} characters, has ${sizeOf(value)}`,
-  minItems: (limit, _schema, value) => `must have at least ${show(limit)} items, has ${sizeOf(value)}`,
-  maxItems: (limit, _schema, value) => `must have at most ${show(limit)} items, has ${sizeOf(value)}`,
-  minProperties: (limit, _schema, value) => `must have at least ${show(limit)} fields, has ${sizeOf(value)}`,
-  maxProperties: (limit, _schema, value) => `must have at most ${show(limit)} fields, has ${sizeOf(value)}`,
-  pattern: (limit, _schema, value) => `must match the pattern ${String(limit)}, is ${show(value)}`,
-  format: (limit, _schema, value) => `must be a valid ${String(limit)}, is ${show(value)}`,
+    `must be less than ${formatLimit(limit === true ? (getOwnField(schema, 'maximum') ?? null) : limit)}, is ${formatValue(value)}`,
+  minLength: (limit, _schema, value) => `must have at least ${formatValue(limit)} characters, has ${sizeOf(value)}`,
+  maxLength: (limit, _schema, value) => `must have at most ${formatValue(limit)} characters, has ${sizeOf(value)}`,
+  minItems: (limit, _schema, value) => `must have at least ${formatValue(limit)} items, has ${sizeOf(value)}`,
+  maxItems: (limit, _schema, value) => `must have at most ${formatValue(limit)} items, has ${sizeOf(value)}`,
+  minProperties: (limit, _schema, value) => `must have at least ${formatValue(limit)} fields, has ${sizeOf(value)}`,
+  maxProperties: (limit, _schema, value) => `must have at most ${formatValue(limit)} fields, has ${sizeOf(value)}`,
+  pattern: (limit, _schema, value) => `must match the pattern ${String(limit)}, is ${formatValue(value)}`,
+  format: (limit, _schema, value) => `must be a valid ${String(limit)}, is ${formatValue(value)}`,
   uniqueItems: () => 'must not contain duplicate items',
   contains: (_limit, schema) => `must have ${containsRange(schema)} that match the "contains" schema`,
   items: () => 'has more items than are allowed',
   additionalItems: () => 'has more items than are allowed',
   additionalProperties: () => 'has fields that are not allowed',
   unevaluatedItems: () => 'has an item that the schema does not allow',
-  unevaluatedProperties: () => 'has a field that the schema does not allow',
+  unevaluatedProperties: () => 'has a member that no part of the schema accepts',
   propertyNames: () => 'is not allowed as a field name',
   anyOf: (limit) => `must match at least one of ${sizeOf(limit)} alternatives, matches none`,
   oneOf: (limit) => `must match exactly one of ${sizeOf(limit)} alternatives`,
   not: () => 'must not match the "not" schema',
   if: () => 'must match the "then" or "else" schema that applies',
-  required: (limit) => `must have the fields ${showList(strings(limit))}`,
+  required: (limit) => `must have the fields ${formatList(strings(limit))}`,
   'false schema': () => 'is not allowed here',
 };
 
@@ -139,9 +155,11 @@ function describe(keyword: string, limit: JsonValue, schema: JsonObject, value: 
 }
 
 function containsRange(schema: JsonObject): string {
-  const least = member(schema, 'minContains') ?? 1;
-  const most = member(schema, 'maxContains');
-  return most === undefined ? `at least ${show(least)} items` : `from ${show(least)} to ${show(most)} items`;
+  const min = getOwnField(schema, 'minContains') ?? 1;
+  const max = getOwnField(schema, 'maxContains');
+  return max === undefined
+    ? `at least ${formatValue(min)} items`
+    : `from ${formatValue(min)} to ${formatValue(max)} items`;
 }
 
 function typeName(value: JsonValue): string {
@@ -165,21 +183,21 @@ function orList(names: readonly string[]): string {
   return names.length < 2 ? String(names[0]) : `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`;
 }
 
-function showList(names: readonly string[]): string {
-  const shown = names.slice(0, shownValues).map(show).join(', ');
-  return names.length > shownValues ? `${shown}, ...` : shown;
+function formatList(names: readonly string[]): string {
+  const formatted = names.slice(0, maxListedValues).map(formatValue).join(', ');
+  return names.length > maxListedValues ? `${formatted}, ...` : formatted;
 }
 
 /** Formats a value for a message, truncating it if needed. */
-function show(value: JsonValue): string {
+function formatValue(value: JsonValue): string {
   if (typeof value === 'object' && value !== null)
     return isJsonArray(value) ? `an array of ${value.length} items` : 'an object';
   return shorten(typeof value === 'number' ? numberText(value) : JSON.stringify(value));
 }
 
 /** Formats a numeric limit, which is a string if a double cannot represent it. */
-const showLimit = (limit: JsonValue): string => (typeof limit === 'string' ? shorten(limit) : show(limit));
+const formatLimit = (limit: JsonValue): string => (typeof limit === 'string' ? shorten(limit) : formatValue(limit));
 
 function shorten(text: string): string {
-  return text.length > shownLength ? `${sliceWhole(text, 0, shownLength)}...` : text;
+  return text.length > maxValueLength ? `${sliceWellFormed(text, 0, maxValueLength)}...` : text;
 }

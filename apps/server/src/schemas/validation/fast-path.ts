@@ -1,12 +1,12 @@
 import { LRUCache } from 'lru-cache';
-import { JsonText, KeptNumber, longestPart, parseStored } from '@config-guardian/values';
+import { JsonText, RawNumber, maxQuotedLength, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../../common/problems/rejected';
 import type { Validate } from './ajv-engine';
 import { compileWithAjv } from './ajv-engine';
-import { forgetNumbers } from './exact-numbers';
+import { resetStandIns } from './exact-numbers';
 import { linkSchema, MissingSchemas } from './schema-compiler';
-import type { SchemaBundle, Verdict } from './validation.types';
+import type { SchemaBundle, ValidationResult } from './validation.types';
 
 /** Compiling a schema of this size takes some tens of milliseconds, once per version. */
 const maxSchemaCharacters = 8 * 1024;
@@ -14,7 +14,7 @@ const maxContentCharacters = 64 * 1024;
 /** The limit on subschemas times values in the worst case. This much work takes some tens of milliseconds. */
 const maxWork = 500_000;
 
-interface Harmless {
+interface CheapSchema {
   readonly validate: Validate;
   readonly cost: number;
 }
@@ -25,26 +25,31 @@ interface Harmless {
  */
 export class FastPath {
   /** `false` marks a schema that must be run in a worker. */
-  private readonly known = new LRUCache<string, Harmless | false>({ max: 2000 });
+  private readonly cache = new LRUCache<string, CheapSchema | false>({ max: 2000 });
 
   /** Returns the result, or undefined if the validation must run in a worker. */
-  validate(key: string | null, bundle: SchemaBundle, content: JsonValue, maxErrors: number): Verdict | undefined {
+  validate(
+    key: string | null,
+    bundle: SchemaBundle,
+    content: JsonValue,
+    maxErrors: number,
+  ): ValidationResult | undefined {
     if (key === null) return undefined;
-    let schema = this.known.get(key);
+    let schema = this.cache.get(key);
     if (schema === undefined) {
-      schema = compileIfHarmless(bundle);
-      this.known.set(key, schema);
+      schema = compileIfCheap(bundle);
+      this.cache.set(key, schema);
     }
     if (!schema || isLong(content)) return undefined;
     const value = content instanceof JsonText ? parseStored(content.text) : content;
-    return isWithin(value, maxWork / schema.cost) ? schema.validate(value, maxErrors) : undefined;
+    return isSmallEnough(value, maxWork / schema.cost) ? schema.validate(value, maxErrors) : undefined;
   }
 }
 
-function compileIfHarmless({ root, references }: SchemaBundle): Harmless | false {
+function compileIfCheap({ root, references }: SchemaBundle): CheapSchema | false {
   const characters = references.reduce((sum, { text }) => sum + text.length, root.text.length);
   if (characters > maxSchemaCharacters) return false;
-  forgetNumbers();
+  resetStandIns();
   try {
     const linked = linkSchema({ text: root.text, sources: references, isTrusted: true });
     return linked.cost < maxWork && { validate: compileWithAjv(linked.resources), cost: linked.cost };
@@ -62,24 +67,24 @@ const isLong = (content: JsonValue): boolean =>
  * Content with long pointers also goes to a worker: the engine builds the full pointer of every error, which costs the
  * length of a name times the number of values under it.
  */
-function isWithin(content: JsonValue, maxValues: number): boolean {
+function isSmallEnough(content: JsonValue, maxValues: number): boolean {
   let values = 0;
   let characters = 0;
-  const open: JsonValue[] = [content];
+  const stack: JsonValue[] = [content];
   const pointerLengths = [0];
-  for (let value = open.pop(); value !== undefined; value = open.pop()) {
+  for (let value = stack.pop(); value !== undefined; value = stack.pop()) {
     const pointerLength = pointerLengths.pop() ?? 0;
-    if (++values > maxValues || characters > maxContentCharacters || pointerLength > longestPart) return false;
+    if (++values > maxValues || characters > maxContentCharacters || pointerLength > maxQuotedLength) return false;
     if (typeof value === 'string') characters += value.length;
     if (typeof value !== 'object' || value === null) continue;
-    if (value instanceof KeptNumber) return false;
+    if (value instanceof RawNumber) return false;
     const names = Array.isArray(value) ? [] : Object.keys(value);
     const items = Array.isArray(value) ? (value as readonly JsonValue[]) : (Object.values(value) as JsonValue[]);
     if (items.length > maxValues) return false;
     for (const name of names) characters += name.length;
-    for (const [place, item] of items.entries()) {
-      open.push(item);
-      pointerLengths.push(pointerLength + 1 + (names[place]?.length ?? 1));
+    for (const [index, item] of items.entries()) {
+      stack.push(item);
+      pointerLengths.push(pointerLength + 1 + (names[index]?.length ?? 1));
     }
   }
   return characters <= maxContentCharacters;

@@ -37,15 +37,15 @@ const checks: Readonly<Record<string, FormatCheck>> = {
   duration: isDuration,
   email: isEmail,
   'idn-email': (text) => isInternationalDomain(text) && isIdnEmail(text),
-  hostname: (text) => isHostname(text) && (!hasPunycodeMark(text) || isInternationalName(text)),
+  hostname: (text) => isHostname(text) && (!hasPunycodeLabel(text) || isInternationalName(text)),
   [plainHostname]: isHostname,
   'idn-hostname': isInternationalName,
   ipv4: isIPv4,
   ipv6: isIPv6,
-  uri: answering(isUri),
-  'uri-reference': answering(isUriReference),
-  iri: answering(isIri),
-  'iri-reference': answering(isIriReference),
+  uri: nonThrowing(isUri),
+  'uri-reference': nonThrowing(isUriReference),
+  iri: nonThrowing(isIri),
+  'iri-reference': nonThrowing(isIriReference),
   'uri-template': isUriTemplate,
   uuid: isUuid,
   'json-pointer': isJsonPointer,
@@ -54,7 +54,7 @@ const checks: Readonly<Record<string, FormatCheck>> = {
 };
 
 /** Formats that are checked in linear time and are therefore safe on the main thread. */
-const linear: ReadonlySet<string> = new Set([
+const linearFormats: ReadonlySet<string> = new Set([
   'date-time',
   'date',
   'time',
@@ -81,7 +81,7 @@ export function formatIn(draft: Draft, name: string): string | undefined {
 }
 
 export function isLinearFormat(name: string): boolean {
-  return linear.has(name);
+  return linearFormats.has(name);
 }
 
 /** RFC 3339 section 5.6 allows second 60 at 23:59:60 UTC. The library supports that only in `date-time`. */
@@ -94,7 +94,7 @@ function isLeapSecond(text: string): boolean {
 }
 
 /** A label such as xn--... is valid only if it can be decoded. Other labels are plain host names. */
-function hasPunycodeMark(text: string): boolean {
+function hasPunycodeLabel(text: string): boolean {
   return /(?:^|\.)..--/.test(text);
 }
 
@@ -103,7 +103,7 @@ function hasPunycodeMark(text: string): boolean {
  * (in any of its four forms) denotes the DNS root and is rejected.
  */
 function isInternationalName(text: string): boolean {
-  return !/[.\uFF0E\u3002\uFF61]$/.test(text) && answering(isIdnHostname)(text);
+  return !/[.\uFF0E\u3002\uFF61]$/.test(text) && nonThrowing(isIdnHostname)(text);
 }
 
 /** The library would log here too, so it is only given addresses with a valid host. */
@@ -112,7 +112,7 @@ function isInternationalDomain(email: string): boolean {
 }
 
 /** Some parsers throw instead of returning false. */
-function answering(check: FormatCheck): FormatCheck {
+function nonThrowing(check: FormatCheck): FormatCheck {
   return (text) => {
     try {
       return check(text);

@@ -14,7 +14,7 @@ import { distinctErrors } from './distinct-errors';
 import type { Validate } from './ajv-engine';
 import { dialectOf } from './dialect';
 import { explain } from './explain-error';
-import { addOwnKeywords } from './hyperjump-keywords';
+import { addCustomKeywords } from './hyperjump-keywords';
 import type { LinkedResource } from './linked-schema';
 import type { ValidationError } from './validation.types';
 
@@ -22,7 +22,7 @@ import type { ValidationError } from './validation.types';
 for (const scheme of ['http', 'https', 'file']) removeUriSchemePlugin(scheme);
 // The linker has already validated the schema, and its output does not have to satisfy the meta-schema.
 setShouldValidateSchema(false);
-addOwnKeywords();
+addCustomKeywords();
 
 interface OutputUnit {
   readonly keyword: string;
@@ -68,21 +68,21 @@ function explainUnit(
 ): ValidationError[] {
   const [uri = '', fragment = ''] = unit.absoluteKeywordLocation.split('#');
   const location = tokensOf(decodeURIComponent(fragment)) ?? [];
-  const holder = valueAt(schemas.get(uri)?.schema ?? null, location.slice(0, -1));
-  const schema = isJsonObject(holder) ? holder : undefined;
+  const container = valueAt(schemas.get(uri)?.schema ?? null, location.slice(0, -1));
+  const schema = isJsonObject(container) ? container : undefined;
   const keyword = location.at(-1) ?? '';
-  const { tokens, isName } = placeOf(unit.instanceLocation);
+  const { tokens, isName } = parseLocation(unit.instanceLocation);
   const parent = tokens.slice(0, -1);
   const name = tokens.at(-1) ?? '';
-  if (isName) return explain({ pointer: pointerOf(parent), keyword, schema, value: name, memberName: name });
+  if (isName) return explain({ pointer: pointerOf(parent), keyword, schema, value: name, fieldName: name });
   if (!unit.keyword.endsWith('/evaluation/validate'))
-    return explain({ pointer: pointerOf(tokens), keyword, schema, value: at(content, tokens) });
+    return explain({ pointer: pointerOf(tokens), keyword, schema, value: valueOrNull(content, tokens) });
   // The schema `false` failed. The keyword that contains it gives a better message.
   if (restKeywords.has(keyword) || (keyword === 'items' && schema && Object.hasOwn(schema, 'prefixItems')))
-    return explain({ pointer: pointerOf(parent), keyword, schema, value: at(content, parent) });
+    return explain({ pointer: pointerOf(parent), keyword, schema, value: valueOrNull(content, parent) });
   const isUnevaluated = keyword === 'unevaluatedProperties' || keyword === 'unevaluatedItems';
-  const told = isUnevaluated ? { keyword, schema } : { keyword: 'false schema', schema: undefined };
-  return explain({ pointer: pointerOf(tokens), ...told, value: at(content, tokens) });
+  const failedKeyword = isUnevaluated ? { keyword, schema } : { keyword: 'false schema', schema: undefined };
+  return explain({ pointer: pointerOf(tokens), ...failedKeyword, value: valueOrNull(content, tokens) });
 }
 
 /**
@@ -91,12 +91,12 @@ function explainUnit(
  */
 const restKeywords: ReadonlySet<string> = new Set(['additionalProperties', 'additionalItems']);
 
-function at(content: JsonValue, tokens: readonly string[]): JsonValue {
+function valueOrNull(content: JsonValue, tokens: readonly string[]): JsonValue {
   return valueAt(content, tokens) ?? null;
 }
 
 /** A leading asterisk means that the location refers to the field's name rather than its value. */
-function placeOf(location: string): { tokens: string[]; isName: boolean } {
+function parseLocation(location: string): { tokens: string[]; isName: boolean } {
   const pointer = decodeURIComponent(location.slice(location.indexOf('#') + 1));
   const isName = pointer.startsWith('*');
   return { tokens: tokensOf(isName ? pointer.slice(1) : pointer) ?? [], isName };

@@ -37,7 +37,7 @@ function simple(
 }
 
 /** Replaces some of the library's keywords with the implementations in `keyword-semantics.ts`. */
-export function addOwnKeywords(): void {
+export function addCustomKeywords(): void {
   addKeyword(simple('enum', (keys) => oneOfKeys(keys as string[])));
   addKeyword(simple('const', (key) => oneOfKeys([key as string])));
   addKeyword(
@@ -97,7 +97,7 @@ const patternProperties: Keyword<[RegExp, string][], Evaluated> = {
   interpret(patterns, instance, context) {
     if (Instance.typeOf(instance) !== 'object') return true;
     let valid = true;
-    for (const [name, value] of members(instance)) {
+    for (const [name, value] of fields(instance)) {
       for (const [pattern, schemaUri] of patterns) {
         if (!pattern.test(name)) continue;
         if (!Validation.interpret(schemaUri, value, context)) valid = false;
@@ -119,7 +119,7 @@ const additionalProperties: Keyword<[Set<string>, RegExp[], string], Evaluated> 
   interpret([named, patterns, schemaUri], instance, context) {
     if (Instance.typeOf(instance) !== 'object') return true;
     let valid = true;
-    for (const [name, value] of members(instance)) {
+    for (const [name, value] of fields(instance)) {
       if (named.has(name) || patterns.some((pattern) => pattern.test(name))) continue;
       if (!Validation.interpret(schemaUri, value, context)) valid = false;
       context.evaluatedProperties?.add(name);
@@ -130,11 +130,11 @@ const additionalProperties: Keyword<[Set<string>, RegExp[], string], Evaluated> 
 
 function namesUnder(parent: Schema, dialectId: string, keyword: string): string[] {
   const name = getKeywordName(dialectId, id(keyword));
-  const holder = Browser.value(parent) as Record<string, JsonValue>;
-  const value = name === undefined || !Object.hasOwn(holder, name) ? undefined : holder[name];
+  const parentSchema = Browser.value(parent) as Record<string, JsonValue>;
+  const value = name === undefined || !Object.hasOwn(parentSchema, name) ? undefined : parentSchema[name];
   return typeof value === 'object' && value !== null ? Object.keys(value) : [];
 }
 
-function* members(instance: JsonNode): Generator<[string, JsonNode]> {
+function* fields(instance: JsonNode): Generator<[string, JsonNode]> {
   for (const [name, value] of Instance.entries(instance)) yield [Instance.value(name), value];
 }

@@ -16,7 +16,7 @@ function stored(...schemas: { $id: string }[]): Map<string, SchemaSource> {
   );
 }
 
-async function refusal(
+async function rejectionOf(
   promise: Promise<unknown>,
 ): Promise<{ code: string; detail: string | undefined; errors: readonly Partial<ValidationError>[] }> {
   const error = await promise.then(
@@ -30,8 +30,8 @@ async function refusal(
 describe('SchemaValidator.inspect', () => {
   const validator = new SchemaValidator();
   /** For schemas that normally take about a second, and much longer on a busy machine. */
-  const patient = new SchemaValidator({ workers: 1, wallLimitMs: 120_000 });
-  afterAll(() => Promise.all([validator.close(), patient.close()]));
+  const slowValidator = new SchemaValidator({ workers: 1, wallLimitMs: 120_000 });
+  afterAll(() => Promise.all([validator.close(), slowValidator.close()]));
 
   it.each([
     [{}, '2020-12'],
@@ -58,9 +58,11 @@ describe('SchemaValidator.inspect', () => {
 
   it('accepts an arbitrarily long chain of references and validates against its target', async () => {
     const chain = chainOf(25_000, ($ref) => ({ $ref }));
-    expect(await patient.inspect(chain, none)).toMatchObject({ draft: '2020-12' });
-    expect((await patient.validate(bundle(chain), 1)).valid).toBe(true);
-    expect((await patient.validate(bundle(chain), 'one')).errors).toMatchObject([{ pointer: '', keyword: 'type' }]);
+    expect(await slowValidator.inspect(chain, none)).toMatchObject({ draft: '2020-12' });
+    expect((await slowValidator.validate(bundle(chain), 1)).valid).toBe(true);
+    expect((await slowValidator.validate(bundle(chain), 'one')).errors).toMatchObject([
+      { pointer: '', keyword: 'type' },
+    ]);
   });
 
   it('keeps a resource in the dynamic scope when a chain of references only passes through it', async () => {
@@ -75,21 +77,21 @@ describe('SchemaValidator.inspect', () => {
         list: { $id: 'list', items: { $dynamicRef: '#item' }, $defs: { item: { $dynamicAnchor: 'item' } } },
       },
     });
-    expect((await patient.validate(schema, [80])).valid).toBe(true);
-    expect((await patient.validate(schema, ['http'])).errors).toMatchObject([{ pointer: '/0', keyword: 'type' }]);
+    expect((await slowValidator.validate(schema, [80])).valid).toBe(true);
+    expect((await slowValidator.validate(schema, ['http'])).errors).toMatchObject([{ pointer: '/0', keyword: 'type' }]);
   });
 
   it('does not split a surrogate pair when truncating a value in an error message', async () => {
     for (const value of ['😀'.repeat(200), `a${'😀'.repeat(200)}`]) {
-      const { errors } = await patient.validate(bundle({ const: 1 }), value);
+      const { errors } = await slowValidator.validate(bundle({ const: 1 }), value);
       expect(errors[0]?.message).toMatch(/😀\.{3}$/u);
     }
   });
 
   it('limits how many nested schemas can apply to one value', async () => {
     const chain = (length: number) => chainOf(length, ($ref) => ({ minimum: 1, allOf: [{ $ref }] }));
-    expect(await patient.inspect(chain(1_400), none)).toMatchObject({ draft: '2020-12' });
-    const { detail } = await refusal(patient.inspect(chain(1_600), none));
+    expect(await slowValidator.inspect(chain(1_400), none)).toMatchObject({ draft: '2020-12' });
+    const { detail } = await rejectionOf(slowValidator.inspect(chain(1_600), none));
     expect(detail).toContain('applies more than 1500 nested schemas to the same value');
   });
 
@@ -97,14 +99,14 @@ describe('SchemaValidator.inspect', () => {
     const alternatives = Array.from({ length: 1_000 }, (_, n) => ({ enum: [n, n + 0.5, 'all'] }));
     for (const keyword of ['oneOf', 'anyOf']) {
       const schema = { [keyword]: alternatives };
-      await patient.inspect(schema, none);
-      const check = async (value: JsonValue) => (await patient.validate(bundle(schema), value)).valid;
+      await slowValidator.inspect(schema, none);
+      const check = async (value: JsonValue) => (await slowValidator.validate(bundle(schema), value)).valid;
       expect([await check(999), await check('none'), await check('all')]).toEqual([true, false, keyword === 'anyOf']);
     }
   });
 
   it('rejects an unknown $schema and lists the supported ones', async () => {
-    const { code, errors } = await refusal(validator.inspect({ $schema: 'https://example.com/mine' }, none));
+    const { code, errors } = await rejectionOf(validator.inspect({ $schema: 'https://example.com/mine' }, none));
     expect(code).toBe('schema-invalid');
     expect(errors[0]).toMatchObject({ pointer: '/$schema', keyword: '$schema' });
     expect(errors[0]?.message).toContain('http://json-schema.org/draft-07/schema');
@@ -122,14 +124,14 @@ describe('SchemaValidator.inspect', () => {
     [{ $ref: 'other.json' }, '/$ref', '$ref'],
     [{ $defs: { a: { $id: 'https://x.example/a' }, b: { $id: 'https://x.example/a' } } }, '/$defs/b/$id', '$id'],
   ])('rejects %j at %s', async (schema, pointer, keyword) => {
-    const { code, errors } = await refusal(validator.inspect(schema as JsonValue, none));
+    const { code, errors } = await rejectionOf(validator.inspect(schema as JsonValue, none));
     expect(code).toBe('schema-invalid');
     expect(errors).toContainEqual(expect.objectContaining({ pointer, keyword }));
   });
 
   it('rejects a number, a string, an array or null as a schema', async () => {
     for (const schema of [1, 'object', [], null])
-      expect((await refusal(validator.inspect(schema, none))).code).toBe('schema-invalid');
+      expect((await rejectionOf(validator.inspect(schema, none))).code).toBe('schema-invalid');
   });
 
   it('rejects a schema that recurses infinitely on the same value', async () => {
@@ -138,7 +140,7 @@ describe('SchemaValidator.inspect', () => {
       { $defs: { a: { anyOf: [{ $ref: '#/$defs/a' }] } }, $ref: '#/$defs/a' },
       { not: { $ref: '#' } },
     ] as JsonValue[]) {
-      const { code, errors } = await refusal(validator.inspect(schema, none));
+      const { code, errors } = await rejectionOf(validator.inspect(schema, none));
       expect(code).toBe('schema-invalid');
       expect(errors[0]?.message).toContain('infinitely');
     }
@@ -158,18 +160,18 @@ describe('SchemaValidator.inspect', () => {
       { $id: 'https://x.example/s/address', properties: { port: { $ref: 'port' } } } as { $id: string },
       { $id: 'https://x.example/s/unused' },
     );
-    const found = await validator.inspect(
+    const inspection = await validator.inspect(
       { $id: 'https://x.example/s/service', items: { $ref: './address' } },
       schemas,
     );
-    expect(found.references).toEqual(['https://x.example/s/address']);
-    expect(found.closure.map(({ uri }) => uri).sort()).toEqual([
+    expect(inspection.references).toEqual(['https://x.example/s/address']);
+    expect(inspection.closure.map(({ uri }) => uri).sort()).toEqual([
       'https://x.example/s/address',
       'https://x.example/s/port',
     ]);
     const content = [{ port: 'x' }];
     const verdict = await validator.validate(
-      bundle({ $id: 'https://x.example/s/service', items: { $ref: './address' } }, found.closure),
+      bundle({ $id: 'https://x.example/s/service', items: { $ref: './address' } }, inspection.closure),
       content,
     );
     const message = 'must be integer, is string';
@@ -210,7 +212,7 @@ describe('SchemaValidator.inspect', () => {
         items: { $ref: String(index + 1) },
       })),
     );
-    expect((await refusal(validator.inspect({ $ref: 'https://x.example/0' }, chain))).detail).toContain(
+    expect((await rejectionOf(validator.inspect({ $ref: 'https://x.example/0' }, chain))).detail).toContain(
       '50 stored schemas',
     );
   });

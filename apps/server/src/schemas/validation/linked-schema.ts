@@ -1,10 +1,10 @@
-import { isJsonArray, isJsonObject, pointerOf, setMember } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, pointerOf, setOwnField } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { limitOf } from './exact-numbers';
 import { formatIn } from './formats';
 import { equalityKey } from './json-equality';
 import { comparesNumbers } from './keyword-semantics';
-import { endOfReferences } from './schema-order';
+import { resolveAlias } from './schema-traversal';
 import type { KeywordEntry, SchemaNode, SchemaReference, SchemaResource } from './schema-graph';
 import type { Draft } from './validation.types';
 
@@ -65,7 +65,7 @@ export class LinkedSchemaWriter {
     node: SchemaNode,
   ): void {
     if (typeof schema !== 'object') return;
-    if (resource.dialect.refStandsAlone && Object.hasOwn(schema, '$ref')) {
+    if (resource.dialect.ignoresRefSiblings && Object.hasOwn(schema, '$ref')) {
       // In drafts that ignore the siblings of `$ref`, the definitions would be ignored too.
       schema['allOf'] = [{ $ref: schema['$ref'] ?? '' }];
       delete schema['$ref'];
@@ -109,13 +109,14 @@ export class LinkedSchemaWriter {
       if (!reference.target) continue;
       const [keyword, uri] = this.writeReference(reference, reference.target);
       const isAlone = Object.keys(schema).length === 0 && node.references.length === 1;
-      if (!Object.hasOwn(schema, keyword) && (isAlone || !node.resource.dialect.refStandsAlone)) schema[keyword] = uri;
+      if (!Object.hasOwn(schema, keyword) && (isAlone || !node.resource.dialect.ignoresRefSiblings))
+        schema[keyword] = uri;
       else schema['allOf'] = [...itemsOf(schema['allOf']), { [keyword]: uri }];
     }
   }
 
   private writeReference({ keyword, dynamic }: SchemaReference, referred: SchemaNode): [string, string] {
-    const target = dynamic ? referred : endOfReferences(referred);
+    const target = dynamic ? referred : resolveAlias(referred);
     const uri = this.uriOf(target.resource);
     if (dynamic) return keyword === '$recursiveRef' ? [keyword, '#'] : [keyword, `${uri}#${target.dynamicAnchor}`];
     const path = this.pathOf(target);
@@ -135,8 +136,8 @@ export class LinkedSchemaWriter {
     const byName: Record<string, JsonValue> = {};
     // Dependencies that only list names contain no schema.
     if (isJsonObject(value))
-      for (const [name, item] of Object.entries(value)) if (isJsonArray(item)) setMember(byName, name, item);
-    children.forEach(({ name }, index) => setMember(byName, name ?? '', written[index] ?? true));
+      for (const [name, item] of Object.entries(value)) if (isJsonArray(item)) setOwnField(byName, name, item);
+    children.forEach(({ name }, index) => setOwnField(byName, name ?? '', written[index] ?? true));
     return byName;
   }
 
@@ -147,14 +148,14 @@ export class LinkedSchemaWriter {
 
 /** Since 2019-09, `dependencies` is split into two keywords. The old one still works the same. */
 function isSplit({ keyword }: KeywordEntry, node: SchemaNode): boolean {
-  return keyword === 'dependencies' && !node.resource.dialect.refStandsAlone;
+  return keyword === 'dependencies' && !node.resource.dialect.ignoresRefSiblings;
 }
 
 function splitDependencies(value: JsonValue): JsonObject {
   const dependentRequired: Record<string, JsonValue> = {};
   const dependentSchemas: Record<string, JsonValue> = {};
   for (const [name, item] of Object.entries(isJsonObject(value) ? value : {})) {
-    setMember(isJsonArray(item) ? dependentRequired : dependentSchemas, name, item);
+    setOwnField(isJsonArray(item) ? dependentRequired : dependentSchemas, name, item);
   }
   return { dependentRequired, dependentSchemas };
 }

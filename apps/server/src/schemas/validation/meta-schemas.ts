@@ -19,7 +19,7 @@ const options = {
   logger: false,
 } as const;
 
-const makers: Record<Draft, () => Ajv> = {
+const ajvFactories: Record<Draft, () => Ajv> = {
   'draft-04': () => replaceKeywords(new AjvDraft04(options) as Ajv),
   'draft-06': () => replaceKeywords(new Ajv(options)).addMetaSchema(draft06),
   'draft-07': () => replaceKeywords(new Ajv(options)),
@@ -38,7 +38,7 @@ export function metaSchemaErrors(dialect: Dialect, schema: JsonValue): Validatio
 
 /** Returns the text of an official meta-schema or vocabulary, which schemas may reference. */
 export function metaSchemaText(uri: string): string | undefined {
-  for (const draft of Object.keys(makers) as Draft[]) {
+  for (const draft of Object.keys(ajvFactories) as Draft[]) {
     const { schemas } = instanceOf(draft);
     const found = schemas[uri] ?? schemas[`${uri}#`];
     if (found) return JSON.stringify(found.schema);
@@ -47,11 +47,11 @@ export function metaSchemaText(uri: string): string | undefined {
 }
 
 function instanceOf(draft: Draft): Ajv {
-  const known = instances.get(draft);
-  if (known) return known;
-  const made = makers[draft]();
-  instances.set(draft, made);
-  return made;
+  const cached = instances.get(draft);
+  if (cached) return cached;
+  const instance = ajvFactories[draft]();
+  instances.set(draft, instance);
+  return instance;
 }
 
 /** Must run before the first meta-schema is compiled. */

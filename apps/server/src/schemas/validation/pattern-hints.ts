@@ -1,5 +1,5 @@
 /** Escapes from other regex dialects, and their ECMA-262 equivalents. */
-const elsewhere: Readonly<Record<string, string>> = {
+const equivalents: Readonly<Record<string, string>> = {
   A: '^',
   Z: '$',
   z: '$',
@@ -18,15 +18,15 @@ const elsewhere: Readonly<Record<string, string>> = {
  * Explains why a valid pattern would not do what its author intended, or returns undefined. Outside Unicode mode, `\A`
  * matches the letter A, so a pattern copied from Python or Ruby would reject valid input.
  */
-export function misreadEscape(pattern: string): string | undefined {
+export function describeUnsupportedEscape(pattern: string): string | undefined {
   try {
     new RegExp(pattern, 'u');
     return undefined;
   } catch {
     for (const [escape, letter = ''] of pattern.matchAll(/\\(?:([A-Za-z])|.)/gs)) {
       if (letter === '' || /[bBdDwWsSnrtvfcxuk]/.test(letter)) continue;
-      const instead = elsewhere[letter];
-      return `${escape} would match the letter ${letter}${instead === undefined ? '' : `; JSON Schema has ${instead}`}`;
+      const equivalent = equivalents[letter];
+      return `${escape} would match the letter ${letter}${equivalent === undefined ? '' : `; JSON Schema has ${equivalent}`}`;
     }
     return undefined;
   }

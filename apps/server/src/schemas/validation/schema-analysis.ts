@@ -3,7 +3,7 @@ import type { JsonValue } from '@config-guardian/values';
 import { formatCheck, isLinearFormat } from './formats';
 import type { KeywordEntry, SchemaNode, SchemaResource } from './schema-graph';
 import { definitionKeywords, inPlaceKeywords } from './schema-graph';
-import { endOfReferences, fromTheEnds } from './schema-order';
+import { resolveAlias, postOrder } from './schema-traversal';
 
 export type Engine = 'ajv' | 'hyperjump';
 
@@ -25,86 +25,86 @@ export interface SchemaAnalysis {
  * - A field named `__proto__`: Ajv skips it.
  * - A required field with an empty name: Ajv does not report it as missing under `if`, `not` or `anyOf`.
  */
-export function analyse(
+export function analyzeSchema(
   root: SchemaNode,
   resources: readonly SchemaResource[],
   nodes: readonly SchemaNode[],
 ): SchemaAnalysis {
   const engine =
-    nodes.some(isBeyondAjv) || new Set(resources.map(({ dialect }) => dialect.draft)).size > 1 ? 'hyperjump' : 'ajv';
+    nodes.some(needsHyperjump) || new Set(resources.map(({ dialect }) => dialect.draft)).size > 1 ? 'hyperjump' : 'ajv';
   return { engine, cost: engine === 'ajv' ? costOf(root) : Infinity };
 }
 
-function isBeyondAjv(node: SchemaNode): boolean {
+function needsHyperjump(node: SchemaNode): boolean {
   return (
     node.references.some(({ dynamic }) => dynamic) ||
     node.keywords.some(
       ({ keyword, value }) =>
-        keyword === 'unevaluatedItems' || keyword === 'unevaluatedProperties' || namesWhatAjvLoses(keyword, value),
+        keyword === 'unevaluatedItems' || keyword === 'unevaluatedProperties' || usesUnsafeFieldName(keyword, value),
     )
   );
 }
 
-function namesWhatAjvLoses(keyword: string, value: JsonValue): boolean {
+function usesUnsafeFieldName(keyword: string, value: JsonValue): boolean {
   if (keyword === 'enum' || keyword === 'const') return false;
-  if (isJsonArray(value)) return listsLostName(value);
+  if (isJsonArray(value)) return listsUnsafeName(value);
   if (!isJsonObject(value)) return false;
   return (
-    Object.hasOwn(value, '__proto__') || Object.values(value).some((item) => isJsonArray(item) && listsLostName(item))
+    Object.hasOwn(value, '__proto__') || Object.values(value).some((item) => isJsonArray(item) && listsUnsafeName(item))
   );
 }
 
-const listsLostName = (names: readonly JsonValue[]): boolean => names.includes('__proto__') || names.includes('');
+const listsUnsafeName = (names: readonly JsonValue[]): boolean => names.includes('__proto__') || names.includes('');
 
 function costOf(root: SchemaNode): number {
-  const known = new Map<SchemaNode, number>();
+  const costs = new Map<SchemaNode, number>();
   // A node without a cost yet is an ancestor of the current one, so the schema is recursive.
-  const of = (node: SchemaNode): number => known.get(node) ?? Infinity;
-  for (const node of fromTheEnds([root], schemasBelow)) {
+  const costOfNode = (node: SchemaNode): number => costs.get(node) ?? Infinity;
+  for (const node of postOrder([root], subschemasOf)) {
     let cost = 1;
-    for (const entry of node.keywords) cost += costOfKeyword(entry, of);
-    for (const { target } of node.references) cost += target ? of(target) : 0;
-    known.set(node, cost);
+    for (const entry of node.keywords) cost += costOfKeyword(entry, costOfNode);
+    for (const { target } of node.references) cost += target ? costOfNode(target) : 0;
+    costs.set(node, cost);
   }
-  return of(root);
+  return costOfNode(root);
 }
 
-function* schemasBelow({ keywords, references }: SchemaNode): Generator<SchemaNode> {
+function* subschemasOf({ keywords, references }: SchemaNode): Generator<SchemaNode> {
   for (const { keyword, children } of keywords)
     if (!definitionKeywords.has(keyword)) for (const { node } of children) yield node;
   for (const { target } of references) if (target) yield target;
 }
 
-function costOfKeyword({ keyword, value, children }: KeywordEntry, of: (node: SchemaNode) => number): number {
+function costOfKeyword({ keyword, value, children }: KeywordEntry, costOfNode: (node: SchemaNode) => number): number {
   if (definitionKeywords.has(keyword)) return 0;
   if (keyword === 'pattern' || keyword === 'patternProperties') return Infinity;
   if (keyword === 'format')
     return typeof value !== 'string' || isLinearFormat(value) || !formatCheck(value) ? 1 : Infinity;
   let cost = isJsonArray(value) ? value.length : 1;
-  for (const { node } of children) cost += of(node);
+  for (const { node } of children) cost += costOfNode(node);
   return cost;
 }
 
 /** With a few hundred more, the engine can overflow its call stack. */
-const mostInPlace = 1_500;
+const maxInPlaceDepth = 1_500;
 
 /**
  * Finds a schema that applies to the same value infinitely or through too many levels. Returns undefined if there is
  * none.
  */
-export function findEndlessSchema(
+export function findExcessiveRecursion(
   nodes: readonly SchemaNode[],
 ): { readonly node: SchemaNode; readonly message: string } | undefined {
-  const lengths = new Map<SchemaNode, number>();
-  let endless: SchemaNode | undefined;
-  for (const node of fromTheEnds(nodes, schemasInPlace, (again) => (endless ??= again))) {
-    if (endless) return { node: endless, message: 'recurses infinitely on the same value' };
-    let longest = 0;
-    for (const next of schemasInPlace(node)) longest = Math.max(longest, lengths.get(next) ?? 0);
-    const isAlias = endOfReferences(node) !== node;
-    lengths.set(node, isAlias ? longest : longest + 1);
-    if (longest >= mostInPlace)
-      return { node, message: `applies more than ${mostInPlace} nested schemas to the same value` };
+  const depths = new Map<SchemaNode, number>();
+  let cyclic: SchemaNode | undefined;
+  for (const node of postOrder(nodes, schemasInPlace, (revisited) => (cyclic ??= revisited))) {
+    if (cyclic) return { node: cyclic, message: 'recurses infinitely on the same value' };
+    let maxDepth = 0;
+    for (const next of schemasInPlace(node)) maxDepth = Math.max(maxDepth, depths.get(next) ?? 0);
+    const isAlias = resolveAlias(node) !== node;
+    depths.set(node, isAlias ? maxDepth : maxDepth + 1);
+    if (maxDepth >= maxInPlaceDepth)
+      return { node, message: `applies more than ${maxInPlaceDepth} nested schemas to the same value` };
   }
   return undefined;
 }

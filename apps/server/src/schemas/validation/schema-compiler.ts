@@ -3,11 +3,11 @@ import type { RejectionDetail } from '../../common/problems/rejected';
 import { reject } from '../../common/problems/rejected';
 import { listNames } from '../../common/problems/list-names';
 import type { Validate } from './ajv-engine';
-import { readForEngine } from './exact-numbers';
+import { parseForEngine } from './exact-numbers';
 import type { LinkedResource } from './linked-schema';
 import { LinkedSchemaWriter } from './linked-schema';
 import type { SchemaAnalysis } from './schema-analysis';
-import { analyse, findEndlessSchema } from './schema-analysis';
+import { analyzeSchema, findExcessiveRecursion } from './schema-analysis';
 import { SchemaLinker, schemaUriOf } from './schema-linker';
 import type { SchemaWarning } from './schema-warnings';
 import { schemaWarnings } from './schema-warnings';
@@ -43,19 +43,19 @@ export class MissingSchemas extends Error {
 /** Throws `MissingSchemas`, or a `schema-invalid` rejection with pointers into the schema. */
 export function linkSchema({ text, sources, isTrusted }: LinkRequest): LinkedSchema {
   const linker = new SchemaLinker(new Map(sources.map((source) => [source.uri, source])), isTrusted);
-  const document = linker.link(readForEngine(text));
+  const document = linker.link(parseForEngine(text));
   if (linker.missing.size > 0) throw new MissingSchemas([...linker.missing], linker.errors);
-  if (linker.errors.length > 0) refuseSchema(linker.errors);
+  if (linker.errors.length > 0) rejectSchema(linker.errors);
   const root = document.nodes.get('');
   if (!root) throw new Error('the schema has no root');
-  const nodes = linker.documents.flatMap((each) => [...each.nodes.values()]);
-  const endless = findEndlessSchema(nodes);
-  if (endless) {
-    const { node, message } = endless;
-    refuseSchema([{ pointer: node.resource.document === document ? node.pointer : '', keyword: '$ref', message }]);
+  const nodes = linker.documents.flatMap((linked) => [...linked.nodes.values()]);
+  const recursion = findExcessiveRecursion(nodes);
+  if (recursion) {
+    const { node, message } = recursion;
+    rejectSchema([{ pointer: node.resource.document === document ? node.pointer : '', keyword: '$ref', message }]);
   }
   return {
-    ...analyse(root, linker.resources, nodes),
+    ...analyzeSchema(root, linker.resources, nodes),
     draft: root.resource.dialect.draft,
     schemaUri: schemaUriOf(document),
     resources: new LinkedSchemaWriter(linker.resources).write(),
@@ -66,21 +66,21 @@ export function linkSchema({ text, sources, isTrusted }: LinkRequest): LinkedSch
 }
 
 /** Reports an engine's compile error as an invalid schema. */
-export async function compileOrRefuse(compile: () => Validate | Promise<Validate>): Promise<Validate> {
+export async function compileOrReject(compile: () => Validate | Promise<Validate>): Promise<Validate> {
   try {
     return await compile();
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    return refuseSchema([{ pointer: '', keyword: '$schema', message: `cannot be compiled: ${reason}` }]);
+    return rejectSchema([{ pointer: '', keyword: '$schema', message: `cannot be compiled: ${reason}` }]);
   }
 }
 
-export function refuseSchema(errors: readonly ValidationError[]): never {
-  reject('schema-invalid', refusalOf(errors));
+export function rejectSchema(errors: readonly ValidationError[]): never {
+  reject('schema-invalid', toRejectionDetail(errors));
 }
 
-export function refusalOf(errors: readonly ValidationError[]): RejectionDetail {
-  const told = limitErrors(errors);
-  const [first] = told;
-  return { detail: first ? `${first.pointer || 'The schema'}: ${first.message}` : undefined, errors: told };
+export function toRejectionDetail(errors: readonly ValidationError[]): RejectionDetail {
+  const limited = limitErrors(errors);
+  const [first] = limited;
+  return { detail: first ? `${first.pointer || 'The schema'}: ${first.message}` : undefined, errors: limited };
 }

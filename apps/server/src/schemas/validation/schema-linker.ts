@@ -1,6 +1,6 @@
-import { appendToken, isJsonArray, isJsonObject, member, tokensOf } from '@config-guardian/values';
+import { appendToken, isJsonArray, isJsonObject, getOwnField, tokensOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { readForEngine } from './exact-numbers';
+import { parseForEngine } from './exact-numbers';
 import { metaSchemaText } from './meta-schemas';
 import type { SchemaDocument, SchemaNode, SchemaReference, SchemaResource } from './schema-graph';
 import { SchemaReader } from './schema-reader';
@@ -89,7 +89,7 @@ export class SchemaLinker {
     const text = source?.text ?? metaSchemaText(uri);
     if (text === undefined) this.missing.add(uri);
     const document =
-      text === undefined ? undefined : this.reader.readDocument(readForEngine(text), source?.key ?? uri, uri);
+      text === undefined ? undefined : this.reader.readDocument(parseForEngine(text), source?.key ?? uri, uri);
     this.loaded.set(uri, document);
     return document;
   }
@@ -101,7 +101,7 @@ export class SchemaLinker {
     let pointer = resource.root.pointer;
     let value: JsonValue | undefined = resource.root.value;
     for (const token of tokens) {
-      if (isJsonObject(value)) value = member(value, token);
+      if (isJsonObject(value)) value = getOwnField(value, token);
       else if (isJsonArray(value)) value = /^(?:0|[1-9]\d*)$/.test(token) ? value[Number(token)] : undefined;
       else return undefined;
       pointer = appendToken(pointer, token);
@@ -116,7 +116,7 @@ export class SchemaLinker {
    * A dynamic reference acts as a static one if it has only one possible target, or its target has no dynamic anchor.
    */
   private markDynamic(): void {
-    const holders = (name: string): number =>
+    const countAnchors = (name: string): number =>
       this.resources.filter(({ dynamicAnchors }) => dynamicAnchors.has(name)).length;
     const recursive = this.resources.filter(({ isRecursiveAnchor }) => isRecursiveAnchor).length;
     for (const { nodes } of this.documents) {
@@ -126,7 +126,7 @@ export class SchemaLinker {
           if (keyword === '$recursiveRef')
             reference.dynamic = recursive > 1 && target?.resource.isRecursiveAnchor === true;
           const name = keyword === '$dynamicRef' ? target?.dynamicAnchor : undefined;
-          if (name !== undefined && value.endsWith(`#${name}`)) reference.dynamic = holders(name) > 1;
+          if (name !== undefined && value.endsWith(`#${name}`)) reference.dynamic = countAnchors(name) > 1;
         }
       }
     }

@@ -1,15 +1,15 @@
-import { appendToken, isJsonArray, isJsonObject, member, pointerOf } from '@config-guardian/values';
+import { appendToken, isJsonArray, isJsonObject, getOwnField, pointerOf } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import type { Dialect } from './dialect';
 import { acceptedSchemaUris, defaultDialect, dialectByUri } from './dialect';
 import { compilePattern } from './keyword-semantics';
 import { metaSchemaErrors } from './meta-schemas';
-import { misreadEscape } from './pattern-hints';
+import { describeUnsupportedEscape } from './pattern-hints';
 import type { KeywordEntry, SchemaDocument, SchemaNode, SchemaReference, SchemaResource } from './schema-graph';
 import { resolveUri } from './schema-uri';
 import type { ValidationError } from './validation.types';
 
-interface Place {
+interface ReadContext {
   readonly document: SchemaDocument;
   readonly resource: SchemaResource | undefined;
   readonly dialect: Dialect;
@@ -52,11 +52,11 @@ export class SchemaReader {
     const errors = document.name === null && !this.isTrusted ? metaSchemaErrors(dialect, value) : [];
     this.errors.push(...errors.map((error) => ({ ...error, pointer: pointer + error.pointer })));
     if (errors.length > 0) return undefined;
-    const taken = isJsonObject(resource.root.value)
-      ? member(resource.root.value, dialect.definitionsKeyword)
+    const definitions = isJsonObject(resource.root.value)
+      ? getOwnField(resource.root.value, dialect.definitionsKeyword)
       : undefined;
     let name = `hoisted ${resource.hoisted.size}`;
-    while (isJsonObject(taken) && Object.hasOwn(taken, name)) name += "'";
+    while (isJsonObject(definitions) && Object.hasOwn(definitions, name)) name += "'";
     const path = [dialect.definitionsKeyword, name];
     const node = this.walk(value, { document, resource, dialect, pointer, path, baseUri: resource.uri });
     if (node && node.resource === resource) resource.hoisted.set(name, node);
@@ -73,10 +73,15 @@ export class SchemaReader {
     value: JsonValue,
     document: SchemaDocument,
     pointer: string,
-    otherwise: Dialect,
+    fallback: Dialect,
   ): Dialect | undefined {
-    const named = isJsonObject(value) ? member(value, '$schema') : undefined;
-    const dialect = named === undefined ? otherwise : typeof named === 'string' ? dialectByUri(named) : undefined;
+    const metaSchemaUri = isJsonObject(value) ? getOwnField(value, '$schema') : undefined;
+    const dialect =
+      metaSchemaUri === undefined
+        ? fallback
+        : typeof metaSchemaUri === 'string'
+          ? dialectByUri(metaSchemaUri)
+          : undefined;
     if (!dialect) {
       this.report(
         document,
@@ -86,7 +91,7 @@ export class SchemaReader {
       );
       return undefined;
     }
-    if (document.name === null && !this.isTrusted && (named !== undefined || pointer === '')) {
+    if (document.name === null && !this.isTrusted && (metaSchemaUri !== undefined || pointer === '')) {
       const errors = metaSchemaErrors(dialect, value);
       this.errors.push(...errors.map((error) => ({ ...error, pointer: pointer + error.pointer })));
       if (errors.length > 0) return undefined;
@@ -94,61 +99,62 @@ export class SchemaReader {
     return dialect;
   }
 
-  private walk(value: JsonValue, place: Place): SchemaNode | undefined {
+  private walk(value: JsonValue, context: ReadContext): SchemaNode | undefined {
     if (typeof value === 'boolean')
-      return this.addNode(value, this.resourceOf(place, place.baseUri, place.dialect), place);
+      return this.addNode(value, this.resourceOf(context, context.baseUri, context.dialect), context);
     if (!isJsonObject(value)) {
-      this.report(place.document, place.pointer, '$ref', 'must be a schema (an object or a boolean)');
+      this.report(context.document, context.pointer, '$ref', 'must be a schema (an object or a boolean)');
       return undefined;
     }
-    const isRoot = place.resource === undefined;
-    const reference = member(value, '$ref');
-    const standsAlone = place.dialect.refStandsAlone && typeof reference === 'string';
-    const id = standsAlone && !isRoot ? undefined : member(value, place.dialect.idKeyword);
-    const { uri, anchor } = this.identify(typeof id === 'string' ? id : '', place);
-    let dialect = place.dialect;
-    if (!isRoot && uri !== place.resource?.uri) {
-      const switched = this.dialectAt(value, place.document, place.pointer, dialect);
+    const isRoot = context.resource === undefined;
+    const reference = getOwnField(value, '$ref');
+    const ignoresSiblings = context.dialect.ignoresRefSiblings && typeof reference === 'string';
+    const id = ignoresSiblings && !isRoot ? undefined : getOwnField(value, context.dialect.idKeyword);
+    const { uri, anchor } = this.identify(typeof id === 'string' ? id : '', context);
+    let dialect = context.dialect;
+    if (!isRoot && uri !== context.resource?.uri) {
+      const switched = this.dialectAt(value, context.document, context.pointer, dialect);
       if (!switched) return undefined;
       dialect = switched;
     }
-    const resource = this.resourceOf(place, uri, dialect);
-    const moved = resource === place.resource ? place : { ...place, dialect, path: [], baseUri: uri, resource };
-    const node = this.addNode(value, resource, moved);
+    const resource = this.resourceOf(context, uri, dialect);
+    const nodeContext =
+      resource === context.resource ? context : { ...context, dialect, path: [], baseUri: uri, resource };
+    const node = this.addNode(value, resource, nodeContext);
     if (anchor) this.addAnchor(resource, anchor, node);
     this.readAnchors(value, node);
     this.readReferences(value, node);
     for (const [keyword, shape] of dialect.keywords) {
-      if (!Object.hasOwn(value, keyword) || (standsAlone && keyword !== 'definitions')) continue;
+      if (!Object.hasOwn(value, keyword) || (ignoresSiblings && keyword !== 'definitions')) continue;
       node.keywords.push(
-        this.readKeyword(keyword, shape, member(value, keyword) ?? null, node, { ...moved, resource }),
+        this.readKeyword(keyword, shape, getOwnField(value, keyword) ?? null, node, { ...nodeContext, resource }),
       );
     }
     return node;
   }
 
   /** Returns the base URI that an `$id` sets, and the anchor that its fragment defines (up to draft-07). */
-  private identify(id: string, place: Place): { uri: string; anchor: string } {
-    if (id === '') return { uri: place.baseUri, anchor: '' };
+  private identify(id: string, context: ReadContext): { uri: string; anchor: string } {
+    if (id === '') return { uri: context.baseUri, anchor: '' };
     try {
-      const { uri, fragment } = resolveUri(id, place.baseUri);
-      return { uri: id.startsWith('#') ? place.baseUri : uri, anchor: fragment };
+      const { uri, fragment } = resolveUri(id, context.baseUri);
+      return { uri: id.startsWith('#') ? context.baseUri : uri, anchor: fragment };
     } catch {
-      const pointer = appendToken(place.pointer, place.dialect.idKeyword);
+      const pointer = appendToken(context.pointer, context.dialect.idKeyword);
       this.report(
-        place.document,
+        context.document,
         pointer,
-        place.dialect.idKeyword,
+        context.dialect.idKeyword,
         `${JSON.stringify(id)} is not a valid URI reference`,
       );
-      return { uri: place.baseUri, anchor: '' };
+      return { uri: context.baseUri, anchor: '' };
     }
   }
 
-  private resourceOf(place: Place, uri: string, dialect: Dialect): SchemaResource {
-    if (place.resource?.uri === uri) return place.resource;
+  private resourceOf(context: ReadContext, uri: string, dialect: Dialect): SchemaResource {
+    if (context.resource?.uri === uri) return context.resource;
     const resource: SchemaResource = {
-      document: place.document,
+      document: context.document,
       uri,
       dialect,
       root: undefined as unknown as SchemaNode,
@@ -157,25 +163,25 @@ export class SchemaReader {
       isRecursiveAnchor: false,
       hoisted: new Map(),
     };
-    if (place.document.resources.has(uri)) {
+    if (context.document.resources.has(uri)) {
       this.report(
-        place.document,
-        appendToken(place.pointer, dialect.idKeyword),
+        context.document,
+        appendToken(context.pointer, dialect.idKeyword),
         dialect.idKeyword,
         `${uri} is used twice`,
       );
     }
-    place.document.resources.set(uri, resource);
+    context.document.resources.set(uri, resource);
     this.resources.push(resource);
     return resource;
   }
 
-  private addNode(value: JsonObject | boolean, resource: SchemaResource, place: Place): SchemaNode {
-    const dynamicAnchor = isJsonObject(value) ? member(value, '$dynamicAnchor') : undefined;
+  private addNode(value: JsonObject | boolean, resource: SchemaResource, context: ReadContext): SchemaNode {
+    const dynamicAnchor = isJsonObject(value) ? getOwnField(value, '$dynamicAnchor') : undefined;
     const node: SchemaNode = {
       resource,
-      pointer: place.pointer,
-      path: place.path,
+      pointer: context.pointer,
+      path: context.path,
       value,
       keywords: [],
       references: [],
@@ -183,27 +189,27 @@ export class SchemaReader {
         resource.dialect.draft === '2020-12' && typeof dynamicAnchor === 'string' ? dynamicAnchor : undefined,
     };
     resource.root ??= node;
-    place.document.nodes.set(place.pointer, node);
+    context.document.nodes.set(context.pointer, node);
     return node;
   }
 
   private readAnchors(value: JsonObject, node: SchemaNode): void {
     const { resource } = node;
-    if (resource.dialect.refStandsAlone) return;
-    const anchor = member(value, '$anchor');
+    if (resource.dialect.ignoresRefSiblings) return;
+    const anchor = getOwnField(value, '$anchor');
     if (typeof anchor === 'string') this.addAnchor(resource, anchor, node);
     if (node.dynamicAnchor !== undefined) {
       this.addAnchor(resource, node.dynamicAnchor, node);
       resource.dynamicAnchors.add(node.dynamicAnchor);
     }
     if (resource.dialect.draft === '2019-09' && resource.root === node) {
-      resource.isRecursiveAnchor = member(value, '$recursiveAnchor') === true;
+      resource.isRecursiveAnchor = getOwnField(value, '$recursiveAnchor') === true;
     }
   }
 
   private addAnchor(resource: SchemaResource, name: string, node: SchemaNode): void {
-    const known = resource.anchors.get(name);
-    if (known && known !== node) {
+    const existing = resource.anchors.get(name);
+    if (existing && existing !== node) {
       this.report(
         resource.document,
         node.pointer,
@@ -222,7 +228,7 @@ export class SchemaReader {
       ...(draft === '2019-09' ? ['$recursiveRef'] : []),
     ];
     for (const keyword of keywords as SchemaReference['keyword'][]) {
-      const reference = member(value, keyword);
+      const reference = getOwnField(value, keyword);
       if (typeof reference !== 'string') continue;
       const entry: SchemaReference = { from: node, keyword, value: reference, target: undefined, dynamic: false };
       node.references.push(entry);
@@ -235,26 +241,26 @@ export class SchemaReader {
     shape: KeywordEntry['shape'],
     value: JsonValue,
     node: SchemaNode,
-    place: Place,
+    context: ReadContext,
   ): KeywordEntry {
     const children: { name: string | undefined; node: SchemaNode }[] = [];
     const child = (item: JsonValue, tokens: string[], name?: string): void => {
-      const pointer = place.pointer + pointerOf(tokens);
-      const found = this.walk(item, { ...place, pointer, path: [...node.path, ...tokens] });
+      const pointer = context.pointer + pointerOf(tokens);
+      const found = this.walk(item, { ...context, pointer, path: [...node.path, ...tokens] });
       if (found) children.push({ name, node: found });
     };
     const isMap = shape === 'schemas-by-name' || shape === 'dependencies';
     if (isMap && isJsonObject(value)) {
       for (const [name, item] of Object.entries(value)) {
         if (keyword === 'patternProperties')
-          this.checkPattern(name, node, appendToken(`${place.pointer}/${keyword}`, name), keyword);
+          this.checkPattern(name, node, appendToken(`${context.pointer}/${keyword}`, name), keyword);
         if (!isJsonArray(item)) child(item, [keyword, name], name);
       }
     } else if (isJsonArray(value) && shape !== 'value')
       value.forEach((item, index) => child(item, [keyword, String(index)]));
     else if (shape === 'schema' || shape === 'schema-or-schemas') child(value, [keyword]);
     else if (keyword === 'pattern' && typeof value === 'string')
-      this.checkPattern(value, node, `${place.pointer}/pattern`, keyword);
+      this.checkPattern(value, node, `${context.pointer}/pattern`, keyword);
     return { keyword, shape, value, children };
   }
 
@@ -266,7 +272,8 @@ export class SchemaReader {
       this.report(node.resource.document, pointer, keyword, `is not a valid regular expression: ${reason}`);
       return;
     }
-    const misread = node.resource.document.name === null && !this.isTrusted ? misreadEscape(pattern) : undefined;
-    if (misread !== undefined) this.report(node.resource.document, pointer, keyword, misread);
+    const escapeProblem =
+      node.resource.document.name === null && !this.isTrusted ? describeUnsupportedEscape(pattern) : undefined;
+    if (escapeProblem !== undefined) this.report(node.resource.document, pointer, keyword, escapeProblem);
   }
 }

@@ -11,12 +11,12 @@ export function describeBase(uri: string): string {
 }
 
 function split(url: URL): { uri: string; fragment: string } {
-  const mark = url.href.indexOf('#');
-  if (mark < 0) return { uri: url.href, fragment: '' };
-  const fragment = url.href.slice(mark + 1);
+  const hashIndex = url.href.indexOf('#');
+  if (hashIndex < 0) return { uri: url.href, fragment: '' };
+  const fragment = url.href.slice(hashIndex + 1);
   try {
-    return { uri: url.href.slice(0, mark), fragment: decodeURIComponent(fragment) };
+    return { uri: url.href.slice(0, hashIndex), fragment: decodeURIComponent(fragment) };
   } catch {
-    return { uri: url.href.slice(0, mark), fragment };
+    return { uri: url.href.slice(0, hashIndex), fragment };
   }
 }

@@ -10,7 +10,7 @@ function bundle(schema: JsonValue, references: readonly SchemaSource[] = []): Sc
   return { root: { key: `schema-${++serial}@1`, text: JSON.stringify(schema) }, references };
 }
 
-async function refusal(
+async function rejectionOf(
   promise: Promise<unknown>,
 ): Promise<{ code: string; detail: string | undefined; errors: readonly Partial<ValidationError>[] }> {
   const error = await promise.then(
@@ -28,8 +28,8 @@ describe('SchemaValidator.validate', () => {
   it.each([
     ['Ajv', {}],
     ['Hyperjump', { unevaluatedItems: false }],
-  ])('truncates pointers under long field names with %s', async (_engine, more) => {
-    const schema = bundle({ additionalProperties: { items: { type: 'integer' } }, ...more });
+  ])('truncates pointers under long field names with %s', async (_engine, keywords) => {
+    const schema = bundle({ additionalProperties: { items: { type: 'integer' } }, ...keywords });
     const { errors } = await validator.validate(schema, { ['k'.repeat(200_000)]: new Array(20).fill('x') });
     expect(errors.length).toBeGreaterThan(0);
     for (const { pointer, message } of errors) expect(pointer.length + message.length).toBeLessThanOrEqual(512);
@@ -62,14 +62,15 @@ describe('SchemaValidator.validate', () => {
     ['a fast-path schema', {}],
     ['a schema with a pattern', { propertyNames: { pattern: '^[a-z_]+$' } }],
     ['a schema that needs Hyperjump', { unevaluatedProperties: false }],
-  ])('gives the same results in a batch as individually for %s', async (_what, more) => {
+  ])('gives the same results in a batch as individually for %s', async (_name, keywords) => {
     const properties = { port: { type: 'integer', maximum: 9 }, host: { type: 'string' } };
-    const schema = bundle({ type: 'object', required: ['port'], properties, ...(more as object) });
+    const schema = bundle({ type: 'object', required: ['port'], properties, ...(keywords as object) });
     const texts = ['{"port":1}', '{"port":10}', '{"__proto__":1,"port":"x"}', '[]', '{"A b":1}', '{"port":1,"host":2}'];
-    const many: unknown[] = [];
-    while (many.length < texts.length) many.push(...(await validator.validateMany(schema, texts.slice(many.length))));
-    const each = texts.map((text) => validator.validate(schema, JSON.parse(text) as JsonValue));
-    expect(many).toEqual(await Promise.all(each));
+    const batched: unknown[] = [];
+    while (batched.length < texts.length)
+      batched.push(...(await validator.validateMany(schema, texts.slice(batched.length))));
+    const individual = texts.map((text) => validator.validate(schema, JSON.parse(text) as JsonValue));
+    expect(batched).toEqual(await Promise.all(individual));
     const counted = await validator.validateMany(schema, texts.slice(1, 2), 0);
     expect(counted).toEqual([{ valid: false, errors: [] }]);
   });
@@ -114,19 +115,19 @@ describe('SchemaValidator.validate', () => {
     'treats a field named %j like any other',
     async (name) => {
       const object = (value: string) => parseJson(`{"${name}":${value}}`, { maxDepth: 10 });
-      const needs = bundle(
+      const requiresField = bundle(
         JSON.parse(`{"required":["${name}"],"properties":{"${name}":{"type":"string"}}}`) as JsonValue,
       );
-      expect((await validator.validate(needs, {})).errors).toEqual([
+      expect((await validator.validate(requiresField, {})).errors).toEqual([
         { pointer: '', keyword: 'required', message: `must have the field "${name}"`, missing: name },
       ]);
-      expect((await validator.validate(needs, object('1'))).errors).toEqual([
+      expect((await validator.validate(requiresField, object('1'))).errors).toEqual([
         { pointer: `/${name}`, keyword: 'type', message: 'must be string, is integer', types: ['string'] },
       ]);
-      const otherwise = bundle({ if: { required: [name] }, then: false, not: { dependentRequired: { a: [name] } } });
-      expect(await validator.validate(otherwise, { a: 1 })).toMatchObject({ valid: true });
-      expect(await validator.validate(otherwise, object('1'))).toMatchObject({ valid: false });
-      expect((await validator.validate(needs, object('"x"'))).valid).toBe(true);
+      const conditional = bundle({ if: { required: [name] }, then: false, not: { dependentRequired: { a: [name] } } });
+      expect(await validator.validate(conditional, { a: 1 })).toMatchObject({ valid: true });
+      expect(await validator.validate(conditional, object('1'))).toMatchObject({ valid: false });
+      expect((await validator.validate(requiresField, object('"x"'))).valid).toBe(true);
       const closed = bundle({ additionalProperties: false });
       expect((await validator.validate(closed, object('1'))).errors[0]).toMatchObject({
         pointer: `/${name}`,
@@ -198,15 +199,15 @@ describe('SchemaValidator.validate', () => {
   });
 
   it('returns at most the configured number of errors', async () => {
-    const few = new SchemaValidator({ maxErrors: 3 });
+    const limitedValidator = new SchemaValidator({ maxErrors: 3 });
     const content = Array.from({ length: 50 }, () => 'x');
     for (const schema of [
       { items: { type: 'integer' } },
       { items: { type: 'integer' }, unevaluatedProperties: false },
     ] as JsonValue[]) {
-      expect((await few.validate(bundle(schema), content)).errors).toHaveLength(3);
+      expect((await limitedValidator.validate(bundle(schema), content)).errors).toHaveLength(3);
     }
-    await few.close();
+    await limitedValidator.close();
   });
 
   it('validates a bundle that has no cache key', async () => {
@@ -217,7 +218,7 @@ describe('SchemaValidator.validate', () => {
 
   it('rejects a bundle that lacks a referenced schema', async () => {
     const broken = bundle({ $ref: 'https://x.example/gone' });
-    expect(await refusal(validator.validate(broken, 1))).toMatchObject({
+    expect(await rejectionOf(validator.validate(broken, 1))).toMatchObject({
       code: 'schema-invalid',
       errors: [{ pointer: '/$ref' }],
     });
@@ -233,8 +234,8 @@ describe('the errors of an invalid schema', () => {
     ['a long reference', { $ref: 'x'.repeat(100_000) }],
     ['a long type', { type: 'x'.repeat(100_000) }],
     ['a long pattern', { pattern: '('.repeat(100_000) }],
-  ])('are limited in size for %s', async (_what, schema) => {
-    const { errors } = await refusal(validator.inspect(schema, new Map()));
+  ])('are limited in size for %s', async (_name, schema) => {
+    const { errors } = await rejectionOf(validator.inspect(schema, new Map()));
     expect(errors.length).toBeLessThanOrEqual(101);
     expect(JSON.stringify(errors).length).toBeLessThan(100_000);
   });

@@ -2,8 +2,8 @@ import { canonicalText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { reject } from '../../common/problems/rejected';
 import { workerEntry } from '../../common/threads/worker-entry';
-import { refusalOfPool } from '../../common/threads/pool-refusal';
-import { JobCutOff, WorkerPool } from '../../common/threads/worker-pool';
+import { toPoolRejection } from '../../common/threads/pool-rejection';
+import { JobLimitError, WorkerPool } from '../../common/threads/worker-pool';
 import { FastPath } from './fast-path';
 import type {
   InspectRequest,
@@ -12,7 +12,7 @@ import type {
   ValidationReply,
   ValidationRequest,
 } from './validation-messages';
-import type { SchemaBundle, SchemaInspection, SchemaSource, StoredSchemas, Verdict } from './validation.types';
+import type { SchemaBundle, SchemaInspection, SchemaSource, StoredSchemas, ValidationResult } from './validation.types';
 
 export interface ValidatorOptions {
   /** The number of worker threads for potentially slow schemas and contents. */
@@ -92,13 +92,17 @@ export class SchemaValidator {
    * - `overloaded` if the queue is full or the machine is too busy
    * - `schema-invalid` if the bundle does not compile, because it was never inspected or its references have changed
    */
-  async validate(bundle: SchemaBundle, content: JsonValue, maxErrors = this.options.maxErrors): Promise<Verdict> {
+  async validate(
+    bundle: SchemaBundle,
+    content: JsonValue,
+    maxErrors = this.options.maxErrors,
+  ): Promise<ValidationResult> {
     const key = keyOf(bundle);
-    const quick = this.fastPath.validate(key, bundle, content, maxErrors);
-    if (quick) return quick;
+    const fastResult = this.fastPath.validate(key, bundle, content, maxErrors);
+    if (fastResult) return fastResult;
     const request = { kind: 'validate', key, bundle: undefined, content: canonicalText(content), maxErrors } as const;
-    const reply = await this.ask(request, bundle);
-    return reply.kind === 'verdict' ? reply.verdict : refuse(reply);
+    const reply = await this.send(request, bundle);
+    return reply.kind === 'verdict' ? reply.verdict : rejectReply(reply);
   }
 
   /**
@@ -110,11 +114,11 @@ export class SchemaValidator {
     bundle: SchemaBundle,
     contents: readonly string[],
     maxErrors = this.options.maxErrors,
-  ): Promise<readonly Verdict[]> {
+  ): Promise<readonly ValidationResult[]> {
     const key = keyOf(bundle);
     const request = { kind: 'validate-many', key, bundle: undefined, contents, maxErrors, budgetMs: batchMs } as const;
-    const reply = await this.ask(request, bundle);
-    return reply.kind === 'verdicts' ? reply.verdicts : refuse(reply);
+    const reply = await this.send(request, bundle);
+    return reply.kind === 'verdicts' ? reply.verdicts : rejectReply(reply);
   }
 
   /** Terminates the workers and rejects queued jobs with `not-ready`. */
@@ -127,7 +131,7 @@ export class SchemaValidator {
       const reply = await this.pool.run(request, [this.options.compileLimitMs]);
       if (reply.kind !== 'stack-exhausted') return reply;
     } catch (error) {
-      if (!(error instanceof JobCutOff)) throw refusalOfPool(error);
+      if (!(error instanceof JobLimitError)) throw toPoolRejection(error);
       return { kind: 'schema-refused', detail: { detail: `Schema compilation was aborted: ${error.reason}.` } };
     }
     return {
@@ -137,25 +141,25 @@ export class SchemaValidator {
   }
 
   /** Sends the schema only if the worker has not compiled it yet. */
-  private async ask(request: ValidateRequest | ValidateManyRequest, bundle: SchemaBundle): Promise<ValidationReply> {
-    const reply = await this.askOnce(request.key === null ? { ...request, bundle } : request);
-    return reply.kind === 'bundle-needed' ? this.askOnce({ ...request, bundle }) : reply;
+  private async send(request: ValidateRequest | ValidateManyRequest, bundle: SchemaBundle): Promise<ValidationReply> {
+    const reply = await this.sendOnce(request.key === null ? { ...request, bundle } : request);
+    return reply.kind === 'bundle-needed' ? this.sendOnce({ ...request, bundle }) : reply;
   }
 
-  private async askOnce(request: ValidateRequest | ValidateManyRequest): Promise<ValidationReply> {
+  private async sendOnce(request: ValidateRequest | ValidateManyRequest): Promise<ValidationReply> {
     const { compileLimitMs, checkLimitMs } = this.options;
     // The last content of a batch may start just before the budget ends, and still gets the full time limit.
     const limitMs = request.kind === 'validate' ? checkLimitMs : request.budgetMs + checkLimitMs;
     try {
       return await this.pool.run(request, request.bundle ? [compileLimitMs, limitMs] : [limitMs], request.key);
     } catch (error) {
-      if (error instanceof JobCutOff) reject('validation-cut-off', `Validation was aborted: ${error.reason}.`);
-      throw refusalOfPool(error);
+      if (error instanceof JobLimitError) reject('validation-cut-off', `Validation was aborted: ${error.reason}.`);
+      throw toPoolRejection(error);
     }
   }
 }
 
-function refuse(reply: ValidationReply): never {
+function rejectReply(reply: ValidationReply): never {
   if (reply.kind === 'schema-refused') reject('schema-invalid', reply.detail);
   if (reply.kind === 'stack-exhausted')
     reject('validation-cut-off', 'The content is nested too deeply for this schema.');

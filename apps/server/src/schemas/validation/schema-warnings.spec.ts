@@ -31,10 +31,10 @@ describe('schema warnings', () => {
       ['mimimum', 'minimum'],
       ['minLenght', 'minLength'],
       ['additionalproperties', 'additionalProperties'],
-    ].map(([typed = '', meant]): [string, JsonValue, string[]] => [
+    ].map(([typed = '', suggestion]): [string, JsonValue, string[]] => [
       `the misspelled keyword ${typed}`,
       { [typed]: 1 },
-      [`/${typed} is ignored: unknown keyword. Did you mean ${meant}?`],
+      [`/${typed} is ignored: unknown keyword. Did you mean ${suggestion}?`],
     ]),
     ['an unknown keyword', { colour: 1 }, ['/colour is ignored: unknown keyword']],
     [
@@ -52,7 +52,7 @@ describe('schema warnings', () => {
       { title: 'a', markdownDescription: 'b', 'x-order': 1, const: { requred: 1 }, examples: [{ requred: 1 }] },
       [],
     ],
-  ])('handles %s', async (_what, schema, warnings) => {
+  ])('handles %s', async (_name, schema, warnings) => {
     await expect(warningsOf(schema)).resolves.toEqual(warnings);
   });
 
@@ -67,9 +67,9 @@ describe('schema warnings', () => {
     ['\\_\\p{L}+', '\\p would match the letter p'],
   ])('rejects the pattern %s, which uses an escape from another regex dialect', async (pattern, message) => {
     for (const schema of [{ pattern }, { patternProperties: { [pattern]: true } }] as JsonValue[]) {
-      const refused = await validator.inspect(schema, new Map()).catch((error: unknown) => error);
-      expect(refused).toBeInstanceOf(Rejected);
-      expect((refused as Rejected).detail.errors?.[0]?.message).toContain(message);
+      const rejection = await validator.inspect(schema, new Map()).catch((error: unknown) => error);
+      expect(rejection).toBeInstanceOf(Rejected);
+      expect((rejection as Rejected).detail.errors?.[0]?.message).toContain(message);
     }
   });
 

@@ -9,41 +9,61 @@ import type { SchemaNode } from './schema-graph';
 /** Reports a keyword that is accepted but has no effect. */
 export type SchemaWarning = ValidationError;
 
-const mostWarnings = 20;
+const maxWarnings = 20;
 
 /** Annotations and identifiers, which are not expected to affect validation. */
-const descriptive: ReadonlySet<string> = new Set([
-  ...['$schema', '$id', 'id', '$anchor', '$dynamicAnchor', '$recursiveAnchor', '$vocabulary', '$comment'],
-  ...['$ref', '$dynamicRef', '$recursiveRef', 'definitions', '$defs', 'title', 'description', 'default', 'examples'],
-  ...['deprecated', 'readOnly', 'writeOnly', 'contentMediaType', 'contentEncoding', 'contentSchema'],
+const annotationKeywords: ReadonlySet<string> = new Set([
+  '$schema',
+  '$id',
+  'id',
+  '$anchor',
+  '$dynamicAnchor',
+  '$recursiveAnchor',
+  '$vocabulary',
+  '$comment',
+  '$ref',
+  '$dynamicRef',
+  '$recursiveRef',
+  'definitions',
+  '$defs',
+  'title',
+  'description',
+  'default',
+  'examples',
+  'deprecated',
+  'readOnly',
+  'writeOnly',
+  'contentMediaType',
+  'contentEncoding',
+  'contentSchema',
 ]);
 /** Extension keywords used by editors and OpenAPI. */
-const ofOthers =
+const extensionKeywords =
   /^(?:x-.*|markdown.*|.*Snippets|enumDescriptions|deprecationMessage|errorMessage|patternErrorMessage|doNotSuggest|suggestSortText|allowComments|allowTrailingCommas|tsType|example|externalDocs|xml|discriminator)$/;
 
 /** Finds keywords that look like constraints but have no effect. Returns at most `maxWarnings`. */
 export function schemaWarnings(nodes: Iterable<SchemaNode>): SchemaWarning[] {
   const warnings: SchemaWarning[] = [];
   for (const node of nodes) {
-    for (const warning of warningsOf(node)) if (warnings.push(shortenError(warning)) === mostWarnings) return warnings;
+    for (const warning of warningsOf(node)) if (warnings.push(shortenError(warning)) === maxWarnings) return warnings;
   }
   return warnings;
 }
 
 function* warningsOf({ value, pointer, resource: { dialect } }: SchemaNode): Generator<SchemaWarning> {
   if (!isJsonObject(value)) return;
-  const isReference = dialect.refStandsAlone && typeof value['$ref'] === 'string';
+  const isReference = dialect.ignoresRefSiblings && typeof value['$ref'] === 'string';
   for (const keyword of Object.keys(value)) {
     const warn = (message: string): SchemaWarning => ({ pointer: appendToken(pointer, keyword), keyword, message });
     const isRule = dialect.keywords.has(keyword);
     if (isReference && isRule && keyword !== 'definitions') {
       yield warn(`is ignored: ${dialect.draft} ignores keywords next to $ref. Wrap the reference in allOf`);
-    } else if (!isRule && !descriptive.has(keyword) && !ofOthers.test(keyword)) {
-      const others = drafts.filter((draft) => dialectOf(draft).keywords.has(keyword));
+    } else if (!isRule && !annotationKeywords.has(keyword) && !extensionKeywords.test(keyword)) {
+      const supportingDrafts = drafts.filter((draft) => dialectOf(draft).keywords.has(keyword));
       yield warn(
-        others.length > 0
-          ? `is ignored: not supported in ${dialect.draft}, only in ${others.join(', ')}`
-          : `is ignored: unknown keyword${hint(keyword, dialect.keywords.keys())}`,
+        supportingDrafts.length > 0
+          ? `is ignored: not supported in ${dialect.draft}, only in ${supportingDrafts.join(', ')}`
+          : `is ignored: unknown keyword${suggestKeyword(keyword, dialect.keywords.keys())}`,
       );
     } else if (keyword === 'format' && typeof value[keyword] === 'string' && !formatCheck(value[keyword])) {
       yield warn(`is not checked: unknown format ${JSON.stringify(value[keyword])}`);
@@ -51,21 +71,21 @@ function* warningsOf({ value, pointer, resource: { dialect } }: SchemaNode): Gen
   }
 }
 
-function hint(keyword: string, known: Iterable<string>): string {
+function suggestKeyword(keyword: string, known: Iterable<string>): string {
   const [nearest] = [...known]
-    .map((name) => ({ name, distance: difference(keyword.toLowerCase(), name.toLowerCase()) }))
+    .map((name) => ({ name, distance: spellingDistance(keyword.toLowerCase(), name.toLowerCase()) }))
     .filter(({ name, distance }) => distance <= 2 && name.length >= distance + 2)
     .sort((a, b) => a.distance - b.distance);
   return nearest ? `. Did you mean ${nearest.name}?` : '';
 }
 
 /** A cheap edit distance: the length of the longer text after removing the common prefix and suffix. */
-function difference(a: string, b: string): number {
+function spellingDistance(a: string, b: string): number {
   const longer = Math.max(a.length, b.length);
   const shorter = Math.min(a.length, b.length);
-  let begin = 0;
-  while (begin < shorter && a[begin] === b[begin]) begin++;
-  let end = 0;
-  while (end < shorter - begin && a.at(-1 - end) === b.at(-1 - end)) end++;
-  return longer - begin - end;
+  let prefixLength = 0;
+  while (prefixLength < shorter && a[prefixLength] === b[prefixLength]) prefixLength++;
+  let suffixLength = 0;
+  while (suffixLength < shorter - prefixLength && a.at(-1 - suffixLength) === b.at(-1 - suffixLength)) suffixLength++;
+  return longer - prefixLength - suffixLength;
 }

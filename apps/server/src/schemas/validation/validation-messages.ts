@@ -1,5 +1,5 @@
 import type { RejectionDetail } from '../../common/problems/rejected';
-import type { Draft, SchemaBundle, SchemaSource, ValidationError, Verdict } from './validation.types';
+import type { Draft, SchemaBundle, SchemaSource, ValidationError, ValidationResult } from './validation.types';
 
 /** Requests to a worker. JSON is sent as text, which is cheaper to copy and preserves a field named `__proto__`. */
 export type ValidationRequest = InspectRequest | ValidateRequest | ValidateManyRequest;
@@ -42,8 +42,8 @@ export type ValidationReply =
   | { readonly kind: 'schemas-missing'; readonly uris: readonly string[]; readonly detail: RejectionDetail }
   | { readonly kind: 'schema-refused'; readonly detail: RejectionDetail }
   | { readonly kind: 'bundle-needed' }
-  | { readonly kind: 'verdict'; readonly verdict: Verdict }
+  | { readonly kind: 'verdict'; readonly verdict: ValidationResult }
   /** The results for the leading contents, at least one. */
-  | { readonly kind: 'verdicts'; readonly verdicts: readonly Verdict[] }
+  | { readonly kind: 'verdicts'; readonly verdicts: readonly ValidationResult[] }
   /** The content is nested too deeply for the call stack with this schema. */
   | { readonly kind: 'stack-exhausted' };

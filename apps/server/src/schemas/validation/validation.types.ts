@@ -49,7 +49,7 @@ export interface ValidationError {
   readonly pattern?: string;
 }
 
-export interface Verdict {
+export interface ValidationResult {
   readonly valid: boolean;
   /** At most `maxErrors`. Empty if the content is valid. */
   readonly errors: readonly ValidationError[];

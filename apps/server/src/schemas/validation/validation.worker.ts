@@ -1,13 +1,13 @@
 import { LRUCache } from 'lru-cache';
 import { Rejected } from '../../common/problems/rejected';
-import { answerRequests } from '../../common/threads/thread-messages';
+import { handleJobs } from '../../common/threads/thread-messages';
 import { shorten } from '@config-guardian/values';
 import type { Validate } from './ajv-engine';
 import { compileWithAjv } from './ajv-engine';
-import { forgetNumbers, readForEngine } from './exact-numbers';
+import { resetStandIns, parseForEngine } from './exact-numbers';
 import { compileWithHyperjump } from './hyperjump-engine';
 import type { LinkedSchema, LinkRequest } from './schema-compiler';
-import { compileOrRefuse, linkSchema, MissingSchemas, refusalOf } from './schema-compiler';
+import { compileOrReject, linkSchema, MissingSchemas, toRejectionDetail } from './schema-compiler';
 import type {
   InspectRequest,
   ValidateManyRequest,
@@ -15,7 +15,7 @@ import type {
   ValidationReply,
   ValidationRequest,
 } from './validation-messages';
-import type { Verdict } from './validation.types';
+import type { ValidationResult } from './validation.types';
 
 /**
  * Untrusted schemas are compiled and run in this worker, one job at a time. The pool terminates it if a job takes too
@@ -29,10 +29,10 @@ const compiled = new LRUCache<string, Validate>({ max: 500 });
 const maxMissingUris = 1_000;
 const maxUriLength = 2_000;
 
-answerRequests(answer);
+handleJobs(handleRequest);
 
-async function answer(request: ValidationRequest, nextPhase: () => void): Promise<ValidationReply> {
-  forgetNumbers();
+async function handleRequest(request: ValidationRequest, nextPhase: () => void): Promise<ValidationReply> {
+  resetStandIns();
   try {
     return await handlers[request.kind](request as never, nextPhase);
   } catch (error) {
@@ -40,7 +40,7 @@ async function answer(request: ValidationRequest, nextPhase: () => void): Promis
       return {
         kind: 'schemas-missing',
         uris: error.uris.slice(0, maxMissingUris).map((uri) => shorten(uri, maxUriLength)),
-        detail: refusalOf(error.errors),
+        detail: toRejectionDetail(error.errors),
       };
     if (error instanceof Rejected && error.code === 'schema-invalid')
       return { kind: 'schema-refused', detail: error.detail };
@@ -65,7 +65,7 @@ async function inspect({ text, sources }: InspectRequest): Promise<ValidationRep
 async function validate(request: ValidateRequest, nextPhase: () => void): Promise<ValidationReply> {
   const run = await validatorOf(request, nextPhase);
   if (!run) return { kind: 'bundle-needed' };
-  return { kind: 'verdict', verdict: run(readForEngine(request.content), request.maxErrors) };
+  return { kind: 'verdict', verdict: run(parseForEngine(request.content), request.maxErrors) };
 }
 
 async function validateMany(request: ValidateManyRequest, nextPhase: () => void): Promise<ValidationReply> {
@@ -73,10 +73,10 @@ async function validateMany(request: ValidateManyRequest, nextPhase: () => void)
   const run = await validatorOf(request, nextPhase);
   if (!run) return { kind: 'bundle-needed' };
   const end = performance.now() + budgetMs;
-  const verdicts: Verdict[] = [];
+  const verdicts: ValidationResult[] = [];
   for (const content of contents) {
     try {
-      verdicts.push(run(readForEngine(content), maxErrors));
+      verdicts.push(run(parseForEngine(content), maxErrors));
     } catch (error) {
       // Stop here. The next request starts with this content, so the error will be attributed to it.
       if (verdicts.length > 0 && error instanceof RangeError) break;
@@ -92,8 +92,8 @@ async function validatorOf(
   { key, bundle }: ValidateRequest | ValidateManyRequest,
   nextPhase: () => void,
 ): Promise<Validate | undefined> {
-  const known = key === null ? undefined : compiled.get(key);
-  const run = known ?? (bundle && (await compile(linkSchema(linkRequest(bundle)))));
+  const cached = key === null ? undefined : compiled.get(key);
+  const run = cached ?? (bundle && (await compile(linkSchema(linkRequest(bundle)))));
   if (run && key !== null) compiled.set(key, run);
   if (bundle) nextPhase();
   return run;
@@ -106,7 +106,7 @@ function linkRequest({ root, references }: NonNullable<ValidateRequest['bundle']
 }
 
 function compile(linked: LinkedSchema): Promise<Validate> {
-  return compileOrRefuse(() =>
+  return compileOrReject(() =>
     linked.engine === 'ajv' ? compileWithAjv(linked.resources) : compileWithHyperjump(linked.resources),
   );
 }

@@ -12,7 +12,7 @@ const wider = (before: JsonValue, after: JsonValue, draft: Draft = '2020-12'): b
 
 const text = { type: 'string' };
 const closed = { properties: { a: text }, additionalProperties: false };
-const withPort = (port: JsonObject, more: JsonObject): JsonObject => ({ $defs: { port }, ...more });
+const withPort = (port: JsonObject, keywords: JsonObject): JsonObject => ({ $defs: { port }, ...keywords });
 const port = { $ref: '#/$defs/port' };
 
 describe('isWiderSchema', () => {
@@ -25,7 +25,7 @@ describe('isWiderSchema', () => {
     ['an additional alternative', { anyOf: [text] }, { anyOf: [text, { type: 'null' }] }],
     ['a wider definition', withPort({ maximum: 1 }, port), withPort({ maximum: 2 }, port)],
     ['removing all constraints', closed, true],
-  ])('recognizes a relaxation: %s', (_what, before, after) => {
+  ])('recognizes a relaxation: %s', (_name, before, after) => {
     expect([wider(before, after), wider(after, before)]).toEqual([true, false]);
   });
 
@@ -41,7 +41,7 @@ describe('isWiderSchema', () => {
     ['an anchor', { $defs: { a: { $anchor: 'x' } } }, { $defs: { a: { $anchor: 'x' } } }],
     ['another $id', { $id: 'https://a.example/b', $ref: 'c' }, { $id: 'https://b.example/b', $ref: 'c' }],
     ['contradictory const and enum', { const: 1 }, { const: 1, enum: [2] }],
-  ])('returns false for %s', (_what, before, after) => {
+  ])('returns false for %s', (_name, before, after) => {
     expect(wider(before, after)).toBe(false);
   });
 
@@ -56,16 +56,38 @@ describe('isWiderSchema', () => {
   it("considers only the keywords of the schema's draft", () => {
     expect(wider({ const: 1 }, { enum: [1] }, 'draft-04')).toBe(false);
     expect(wider({ const: 1 }, { enum: [1] }, 'draft-06')).toBe(true);
-    const beside = { definitions: { a: text }, $ref: '#/definitions/a', maximum: 1 };
-    expect(wider(beside, { definitions: { a: text }, maximum: 1 }, 'draft-07')).toBe(false);
+    const withSiblings = { definitions: { a: text }, $ref: '#/definitions/a', maximum: 1 };
+    expect(wider(withSiblings, { definitions: { a: text }, maximum: 1 }, 'draft-07')).toBe(false);
   });
 });
 
 const values = [
-  ...[0, 1, 2, 3, -1, 1.5, '', 'x', 'xyz', null, true, [], [1], ['x', 1], [1, 2, 3], [1, 1, [1]]],
-  ...[{}, { a: 1 }, { b: 'x' }, { a: 1, b: 'x' }, { a: { a: 2 } }, { a: [1] }, { c: 1 }, { a: null, c: 'xyz' }],
+  0,
+  1,
+  2,
+  3,
+  -1,
+  1.5,
+  '',
+  'x',
+  'xyz',
+  null,
+  true,
+  [],
+  [1],
+  ['x', 1],
+  [1, 2, 3],
+  [1, 1, [1]],
+  {},
+  { a: 1 },
+  { b: 'x' },
+  { a: 1, b: 'x' },
+  { a: { a: 2 } },
+  { a: [1] },
+  { c: 1 },
+  { a: null, c: 'xyz' },
 ].map((value) => JSON.stringify(value));
-const members = ['a', 'b'];
+const fieldNames = ['a', 'b'];
 
 function aSchema(pick: Pick, depth = 3): JsonValue {
   if (depth === 0 || pick.chance(0.1)) return pick.of([true, text, { type: 'integer' }, { maximum: 1 }, false]);
@@ -79,8 +101,8 @@ function aSchema(pick: Pick, depth = 3): JsonValue {
     ['exclusiveMinimum', () => pick.below(3) - 1],
     ['maxLength', () => pick.below(4)],
     ['minProperties', () => pick.below(3)],
-    ['required', () => some(members)],
-    ['properties', () => Object.fromEntries(some(members).map((name) => [name, inner()]))],
+    ['required', () => some(fieldNames)],
+    ['properties', () => Object.fromEntries(some(fieldNames).map((name) => [name, inner()]))],
     ['patternProperties', () => ({ '^[bc]': inner() })],
     ['additionalProperties', inner],
     ['items', inner],
@@ -101,13 +123,13 @@ function aSchema(pick: Pick, depth = 3): JsonValue {
 }
 
 /** Applies a few random mutations, which may make the schema invalid. */
-function edited(pick: Pick, value: JsonValue): JsonValue {
+function mutate(pick: Pick, value: JsonValue): JsonValue {
   if (pick.chance(0.04)) return aSchema(pick, 1);
   if (typeof value === 'number') return value + pick.of([0, 0, 1, -1]);
-  if (isJsonArray(value)) return value.map((item) => edited(pick, item)).filter(() => pick.chance(0.95));
+  if (isJsonArray(value)) return value.map((item) => mutate(pick, item)).filter(() => pick.chance(0.95));
   if (!isJsonObject(value)) return value;
   const kept = Object.entries(value).filter(() => pick.chance(0.93));
-  return Object.fromEntries(kept.map(([name, part]) => [name, edited(pick, part)]));
+  return Object.fromEntries(kept.map(([name, part]) => [name, mutate(pick, part)]));
 }
 
 it('never reports a schema as wider if it rejects a value that the original accepts', async () => {
@@ -120,23 +142,23 @@ it('never reports a schema as wider if it rejects a value that the original acce
       throw error;
     }
   };
-  const wrong: string[] = [];
-  let [judged, seed] = [0, 0];
+  const counterexamples: string[] = [];
+  let [compared, seed] = [0, 0];
   try {
-    while (judged < cases(120)) {
+    while (compared < cases(120)) {
       const pick = new Pick(++seed);
       const rules = aSchema(pick);
       const before = { $defs: { d: aSchema(pick, 2) }, ...(isJsonObject(rules) ? rules : {}) };
-      const after = edited(pick, before);
+      const after = mutate(pick, before);
       if (canonicalText(before) === canonicalText(after) || !wider(before, after)) continue;
-      const [held, next] = [await verdictsOf(before), await verdictsOf(after)];
-      if (!held || !next) continue;
-      judged += 1;
-      if (held.some((isValid, place) => isValid && !next[place]))
-        wrong.push(`${seed}: ${canonicalText(before)} -> ${canonicalText(after)}`);
+      const [original, next] = [await verdictsOf(before), await verdictsOf(after)];
+      if (!original || !next) continue;
+      compared += 1;
+      if (original.some((isValid, index) => isValid && !next[index]))
+        counterexamples.push(`${seed}: ${canonicalText(before)} -> ${canonicalText(after)}`);
     }
   } finally {
     await judge.close();
   }
-  expect(wrong).toEqual([]);
+  expect(counterexamples).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import { canonicalText, isJsonArray, isJsonObject, member } from '@config-guardian/values';
+import { canonicalText, isJsonArray, isJsonObject, getOwnField } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import type { Dialect } from './dialect';
 import { dialectOf } from './dialect';
@@ -20,14 +20,19 @@ export function isWiderSchema(before: DraftedSchema, after: DraftedSchema): bool
   if (before.draft !== after.draft || dependsOnContext(before.content) || dependsOnContext(after.content)) return false;
   const dialect = dialectOf(before.draft);
   const idOf = ({ content }: DraftedSchema): JsonValue | undefined =>
-    isJsonObject(content) ? member(content, dialect.idKeyword) : undefined;
+    isJsonObject(content) ? getOwnField(content, dialect.idKeyword) : undefined;
   return isSame(idOf(before), idOf(after)) && isWider(before.content, after.content, dialect);
 }
 
 /** With these keywords, the meaning of a subschema depends on its context. */
 const contextKeywords = new Set([
-  ...['$anchor', '$dynamicAnchor', '$dynamicRef', '$recursiveAnchor', '$recursiveRef'],
-  ...['unevaluatedItems', 'unevaluatedProperties'],
+  '$anchor',
+  '$dynamicAnchor',
+  '$dynamicRef',
+  '$recursiveAnchor',
+  '$recursiveRef',
+  'unevaluatedItems',
+  'unevaluatedProperties',
 ]);
 /** Matches a reference to a whole schema or to one of its definitions, whose locations are stable. */
 const plainReference = /^[^#]*(?:#(?:\/(?:\$defs|definitions)\/[^/]+)?)?$/;
@@ -51,162 +56,164 @@ const isSame = (before: JsonValue | undefined, after: JsonValue | undefined): bo
 const definitions = ['$defs', 'definitions'];
 
 /** Drops the keywords that have no effect in this draft. */
-function effective(schema: JsonValue, { keywords, refStandsAlone }: Dialect): JsonObject {
+function effectiveKeywords(schema: JsonValue, { keywords, ignoresRefSiblings }: Dialect): JsonObject {
   if (!isJsonObject(schema)) return {};
-  const isAlone = refStandsAlone && member(schema, '$ref') !== undefined;
-  const counts = (name: string): boolean =>
+  const isAlone = ignoresRefSiblings && getOwnField(schema, '$ref') !== undefined;
+  const hasEffect = (name: string): boolean =>
     name === '$ref' || definitions.includes(name) || (!isAlone && keywords.has(name));
-  return Object.fromEntries(Object.entries(schema).filter(([name]) => counts(name)));
+  return Object.fromEntries(Object.entries(schema).filter(([name]) => hasEffect(name)));
 }
 
 function isWider(before: JsonValue, after: JsonValue, dialect: Dialect): boolean {
   if (after === true || before === false) return true;
   if (after === false) return false;
-  const [held, next] = [effective(before, dialect), effective(after, dialect)];
+  const [previous, next] = [effectiveKeywords(before, dialect), effectiveKeywords(after, dialect)];
   // Every constraint of the new schema must follow from the old one.
-  return Object.keys(next).every((keyword) => (rules.get(keyword) ?? onlySame(keyword))({ held, next, dialect }));
+  return Object.keys(next).every((keyword) =>
+    (rules.get(keyword) ?? requireUnchanged(keyword))({ previous, next, dialect }),
+  );
 }
 
-interface Pair {
-  readonly held: JsonObject;
+interface SchemaPair {
+  readonly previous: JsonObject;
   readonly next: JsonObject;
   readonly dialect: Dialect;
 }
-type Rule = (pair: Pair) => boolean;
+type Rule = (pair: SchemaPair) => boolean;
 
 /**
  * Requires a group of interdependent keywords to be unchanged and free of references, which could tighten the schema.
  */
-const onlySame =
+const requireUnchanged =
   (...keywords: readonly string[]): Rule =>
-  ({ held, next }) =>
+  ({ previous, next }) =>
     keywords.every((name) => {
-      const text = textOf(member(next, name));
-      return text === textOf(member(held, name)) && !text.includes('"$ref"');
+      const text = textOf(getOwnField(next, name));
+      return text === textOf(getOwnField(previous, name)) && !text.includes('"$ref"');
     });
 
 const limit =
-  (keyword: string, isLooser: (held: number, next: number) => boolean): Rule =>
-  ({ held, next }) => {
-    const [before, after] = [member(held, keyword), member(next, keyword)];
+  (keyword: string, isLooser: (previous: number, next: number) => boolean): Rule =>
+  ({ previous, next }) => {
+    const [before, after] = [getOwnField(previous, keyword), getOwnField(next, keyword)];
     return (
       isSame(before, after) || (typeof before === 'number' && typeof after === 'number' && isLooser(before, after))
     );
   };
 
-const listed = (value: JsonValue | undefined): readonly JsonValue[] =>
+const toArray = (value: JsonValue | undefined): readonly JsonValue[] =>
   isJsonArray(value) ? value : value === undefined ? [] : [value];
 
 const choicesOf = (schema: JsonObject, keyword: string): readonly string[] | undefined => {
-  const value = member(schema, keyword);
-  return value === undefined ? undefined : (keyword === 'const' ? [value] : listed(value)).map(textOf);
+  const value = getOwnField(schema, keyword);
+  return value === undefined ? undefined : (keyword === 'const' ? [value] : toArray(value)).map(textOf);
 };
 
 const includesChoices =
   (keyword: string): Rule =>
-  ({ held, next }) => {
-    const before = choicesOf(held, 'const') ?? choicesOf(held, 'enum');
+  ({ previous, next }) => {
+    const before = choicesOf(previous, 'const') ?? choicesOf(previous, 'enum');
     const after = choicesOf(next, keyword);
     return before?.every((choice) => after?.includes(choice)) === true;
   };
 
-const includesTypes: Rule = ({ held, next }) => {
-  const [before, after] = [listed(member(held, 'type')), listed(member(next, 'type'))];
+const includesTypes: Rule = ({ previous, next }) => {
+  const [before, after] = [toArray(getOwnField(previous, 'type')), toArray(getOwnField(next, 'type'))];
   return (
     before.length > 0 &&
     before.every((type) => after.includes(type) || (type === 'integer' && after.includes('number')))
   );
 };
 
-const asksForNoMore: Rule = ({ held, next }) => {
-  const before = listed(member(held, 'required'));
-  return listed(member(next, 'required')).every((name) => before.includes(name));
+const requiresNoNewFields: Rule = ({ previous, next }) => {
+  const before = toArray(getOwnField(previous, 'required'));
+  return toArray(getOwnField(next, 'required')).every((name) => before.includes(name));
 };
 
 /** Compares by position, because references may point to an index. */
-const eachWider = (before: readonly JsonValue[], after: readonly JsonValue[], dialect: Dialect): boolean =>
-  before.every((part, place) => place >= after.length || isWider(part, after[place] ?? true, dialect));
+const isEachWider = (before: readonly JsonValue[], after: readonly JsonValue[], dialect: Dialect): boolean =>
+  before.every((part, index) => index >= after.length || isWider(part, after[index] ?? true, dialect));
 
-const everyPart: Rule = ({ held, next, dialect }) => {
-  const [before, after] = [listed(member(held, 'allOf')), listed(member(next, 'allOf'))];
-  return after.length <= before.length && eachWider(before, after, dialect);
+const allOfRule: Rule = ({ previous, next, dialect }) => {
+  const [before, after] = [toArray(getOwnField(previous, 'allOf')), toArray(getOwnField(next, 'allOf'))];
+  return after.length <= before.length && isEachWider(before, after, dialect);
 };
 
-const someAlternative: Rule = ({ held, next, dialect }) => {
-  const [before, after] = [listed(member(held, 'anyOf')), listed(member(next, 'anyOf'))];
-  return before.length > 0 && before.length <= after.length && eachWider(before, after, dialect);
+const anyOfRule: Rule = ({ previous, next, dialect }) => {
+  const [before, after] = [toArray(getOwnField(previous, 'anyOf')), toArray(getOwnField(next, 'anyOf'))];
+  return before.length > 0 && before.length <= after.length && isEachWider(before, after, dialect);
 };
 
 const partsOf = (schema: JsonObject, keyword: string): JsonObject => {
-  const parts = member(schema, keyword);
+  const parts = getOwnField(schema, keyword);
   return isJsonObject(parts) ? parts : {};
 };
 
-const sameNames =
+const namedSchemasRule =
   (keyword: string): Rule =>
-  ({ held, next, dialect }) => {
-    const [before, after] = [partsOf(held, keyword), partsOf(next, keyword)];
+  ({ previous, next, dialect }) => {
+    const [before, after] = [partsOf(previous, keyword), partsOf(next, keyword)];
     return Object.entries(after).every(([name, part]) => {
-      const known = member(before, name);
-      return known === undefined || isWider(known, part, dialect);
+      const oldSchema = getOwnField(before, name);
+      return oldSchema === undefined || isWider(oldSchema, part, dialect);
     });
   };
 
 /** A field that one schema does not list falls under its `additionalProperties`. */
-const members: Rule = ({ held, next, dialect }) => {
-  const [patterns, nextPatterns] = [partsOf(held, 'patternProperties'), partsOf(next, 'patternProperties')];
+const propertiesRule: Rule = ({ previous, next, dialect }) => {
+  const [patterns, nextPatterns] = [partsOf(previous, 'patternProperties'), partsOf(next, 'patternProperties')];
   if (!isSame(Object.keys(patterns).sort(), Object.keys(nextPatterns).sort())) return false;
-  if (!sameNames('patternProperties')({ held, next, dialect })) return false;
-  const [others, nextOthers] = [held, next].map((schema) => member(schema, 'additionalProperties') ?? true);
+  if (!namedSchemasRule('patternProperties')({ previous, next, dialect })) return false;
+  const [others, nextOthers] = [previous, next].map((schema) => getOwnField(schema, 'additionalProperties') ?? true);
   if (!isWider(others ?? true, nextOthers ?? true, dialect)) return false;
-  const [before, after] = [partsOf(held, 'properties'), partsOf(next, 'properties')];
+  const [before, after] = [partsOf(previous, 'properties'), partsOf(next, 'properties')];
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].every((name) => {
-    const [known, wanted] = [member(before, name), member(after, name)];
-    if ((known === undefined || wanted === undefined) && Object.keys(patterns).length > 0) return false;
-    return isWider(known ?? others ?? true, wanted ?? nextOthers ?? true, dialect);
+    const [oldSchema, newSchema] = [getOwnField(before, name), getOwnField(after, name)];
+    if ((oldSchema === undefined || newSchema === undefined) && Object.keys(patterns).length > 0) return false;
+    return isWider(oldSchema ?? others ?? true, newSchema ?? nextOthers ?? true, dialect);
   });
 };
 
 /** Returns the tuple item schemas and the schema for all remaining items. */
 function itemsOf(schema: JsonObject): readonly [first: readonly JsonValue[], others: JsonValue] {
-  const items = member(schema, 'items');
-  if (isJsonArray(items)) return [items, member(schema, 'additionalItems') ?? true];
-  return [listed(member(schema, 'prefixItems')), items ?? true];
+  const items = getOwnField(schema, 'items');
+  if (isJsonArray(items)) return [items, getOwnField(schema, 'additionalItems') ?? true];
+  return [toArray(getOwnField(schema, 'prefixItems')), items ?? true];
 }
 
-const items: Rule = ({ held, next, dialect }) => {
-  const [[first, others], [nextFirst, nextOthers]] = [itemsOf(held), itemsOf(next)];
+const items: Rule = ({ previous, next, dialect }) => {
+  const [[first, others], [nextFirst, nextOthers]] = [itemsOf(previous), itemsOf(next)];
   return (
-    first.length === nextFirst.length && eachWider(first, nextFirst, dialect) && isWider(others, nextOthers, dialect)
+    first.length === nextFirst.length && isEachWider(first, nextFirst, dialect) && isWider(others, nextOthers, dialect)
   );
 };
 
-const named = (keywords: readonly string[], rule: (keyword: string) => Rule): readonly (readonly [string, Rule])[] =>
+const rulesFor = (keywords: readonly string[], rule: (keyword: string) => Rule): readonly (readonly [string, Rule])[] =>
   keywords.map((keyword) => [keyword, rule(keyword)]);
-const together = (...keywords: readonly string[]) => named(keywords, () => onlySame(...keywords));
+const groupRules = (...keywords: readonly string[]) => rulesFor(keywords, () => requireUnchanged(...keywords));
 
 /** Keywords that are not listed here must be unchanged. */
 const rules: ReadonlyMap<string, Rule> = new Map([
-  ...named(['maximum', 'exclusiveMaximum', 'maxLength', 'maxItems', 'maxProperties'], (keyword) =>
-    limit(keyword, (held, next) => held <= next),
+  ...rulesFor(['maximum', 'exclusiveMaximum', 'maxLength', 'maxItems', 'maxProperties'], (keyword) =>
+    limit(keyword, (previous, next) => previous <= next),
   ),
-  ...named(['minimum', 'exclusiveMinimum', 'minLength', 'minItems', 'minProperties'], (keyword) =>
-    limit(keyword, (held, next) => held >= next),
+  ...rulesFor(['minimum', 'exclusiveMinimum', 'minLength', 'minItems', 'minProperties'], (keyword) =>
+    limit(keyword, (previous, next) => previous >= next),
   ),
-  ...named(['enum', 'const'], includesChoices),
-  ...named(['type'], () => includesTypes),
-  ...named(['required'], () => asksForNoMore),
-  ...named(['allOf'], () => everyPart),
-  ...named(['anyOf'], () => someAlternative),
-  ...named(['properties', 'patternProperties', 'additionalProperties'], () => members),
-  ...named(['items', 'prefixItems', 'additionalItems'], () => items),
-  ...named(definitions, sameNames),
-  ...named(
+  ...rulesFor(['enum', 'const'], includesChoices),
+  ...rulesFor(['type'], () => includesTypes),
+  ...rulesFor(['required'], () => requiresNoNewFields),
+  ...rulesFor(['allOf'], () => allOfRule),
+  ...rulesFor(['anyOf'], () => anyOfRule),
+  ...rulesFor(['properties', 'patternProperties', 'additionalProperties'], () => propertiesRule),
+  ...rulesFor(['items', 'prefixItems', 'additionalItems'], () => items),
+  ...rulesFor(definitions, namedSchemasRule),
+  ...rulesFor(
     ['$ref'],
     (keyword) =>
-      ({ held, next }) =>
-        isSame(member(held, keyword), member(next, keyword)),
+      ({ previous, next }) =>
+        isSame(getOwnField(previous, keyword), getOwnField(next, keyword)),
   ),
-  ...together('if', 'then', 'else'),
-  ...together('contains', 'minContains', 'maxContains'),
+  ...groupRules('if', 'then', 'else'),
+  ...groupRules('contains', 'minContains', 'maxContains'),
 ]);

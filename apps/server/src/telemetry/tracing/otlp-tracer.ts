@@ -7,19 +7,19 @@ import { methodLabel, routeLabel } from '../http-labels';
 import type { Sampling } from './sampling';
 
 /** A request's span or one of its descendants. Work that continues after the request ends is not traced. */
-interface Active {
+interface ActiveSpan {
   readonly span: Span;
   readonly request: { isOver: boolean };
 }
 
-const wellFormed = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
-const none = (id: string): boolean => /^0+$/.test(id);
+const traceparentPattern = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
+const isAllZeros = (id: string): boolean => /^0+$/.test(id);
 
 export function parseTraceparent(text: string): SpanContext | undefined {
-  const found = wellFormed.exec(text);
-  if (!found) return undefined;
-  const [, traceId = '', spanId = '', flags = ''] = found;
-  if (none(traceId) || none(spanId)) return undefined;
+  const match = traceparentPattern.exec(text);
+  if (!match) return undefined;
+  const [, traceId = '', spanId = '', flags = ''] = match;
+  if (isAllZeros(traceId) || isAllZeros(spanId)) return undefined;
   return { traceId, spanId, traceFlags: parseInt(flags, 16) & TraceFlags.SAMPLED, isRemote: true };
 }
 
@@ -29,20 +29,20 @@ const formatContext = ({ traceId, spanId, traceFlags }: SpanContext): string =>
 const idsOf = ({ traceId, spanId }: SpanContext): TraceIds => ({ trace_id: traceId, span_id: spanId });
 
 /** Converts a `performance.now()` timestamp to fractional milliseconds since the epoch, for OpenTelemetry. */
-const atTime = (at: number): number => performance.timeOrigin + at;
+const toEpochMs = (at: number): number => performance.timeOrigin + at;
 
 /**
  * Creates spans with the SDK's tracer. An enabled AsyncLocalStorage slows down every promise in the process, especially
  * on Node 20, so only sampled requests that reach the routes use it, and it is disabled while there are none.
  */
 export class OtlpTracer implements Tracer {
-  readonly #storage = new AsyncLocalStorage<Active>();
-  readonly #requests = new WeakMap<ServerResponse, Active>();
-  #inStorage = 0;
+  readonly #storage = new AsyncLocalStorage<ActiveSpan>();
+  readonly #requests = new WeakMap<ServerResponse, ActiveSpan>();
+  #tracedRequests = 0;
 
   constructor(
     private readonly tracer: OtelTracer,
-    private readonly samples: Sampling['samples'],
+    private readonly shouldSample: Sampling['shouldSample'],
     private readonly flush: () => Promise<void>,
   ) {}
 
@@ -57,13 +57,13 @@ export class OtlpTracer implements Tracer {
     return (request, response) => {
       const active = this.#requests.get(response);
       if (active) {
-        this.#inStorage += 1;
+        this.#tracedRequests += 1;
         response.once('close', () => {
-          this.#inStorage -= 1;
-          if (this.#inStorage === 0) this.#storage.disable();
+          this.#tracedRequests -= 1;
+          if (this.#tracedRequests === 0) this.#storage.disable();
         });
         this.#storage.run(active, handler, request, response);
-      } else if (this.#inStorage > 0) this.#storage.exit(handler, request, response);
+      } else if (this.#tracedRequests > 0) this.#storage.exit(handler, request, response);
       else handler(request, response);
     };
   }
@@ -71,7 +71,7 @@ export class OtlpTracer implements Tracer {
   inSpan<T>(name: string, attributes: SpanAttributes, work: () => T): T {
     const active = this.#active;
     if (!active) return work();
-    const span = this.tracer.startSpan(name, { attributes }, below(active.span.spanContext()));
+    const span = this.tracer.startSpan(name, { attributes }, contextWithParent(active.span.spanContext()));
     try {
       const result = this.#storage.run({ span, request: active.request }, work);
       if (!(result instanceof Promise)) {
@@ -81,23 +81,23 @@ export class OtlpTracer implements Tracer {
       // Return the original promise, because chaining would cost a tick. Errors still reach the caller.
       result.then(
         () => span.end(),
-        (error: unknown) => fail(span, error),
+        (error: unknown) => endWithError(span, error),
       );
       return result;
     } catch (error) {
-      fail(span, error);
+      endWithError(span, error);
       throw error;
     }
   }
 
   record(name: string, traceparent: string, startedAt: number, endedAt: number, attributes: SpanAttributes): void {
     const parent = parseTraceparent(traceparent);
-    if (parent) this.#recordBelow(parent, name, startedAt, endedAt, attributes);
+    if (parent) this.#recordChild(parent, name, startedAt, endedAt, attributes);
   }
 
-  recordOf(response: ServerResponse, name: string, startedAt: number, attributes: SpanAttributes): void {
+  recordForResponse(response: ServerResponse, name: string, startedAt: number, attributes: SpanAttributes): void {
     const active = this.#requests.get(response);
-    if (active) this.#recordBelow(active.span.spanContext(), name, startedAt, performance.now(), attributes);
+    if (active) this.#recordChild(active.span.spanContext(), name, startedAt, performance.now(), attributes);
   }
 
   active(): TraceIds | undefined {
@@ -119,8 +119,8 @@ export class OtlpTracer implements Tracer {
     return this.flush();
   }
 
-  get #active(): Active | undefined {
-    if (this.#inStorage === 0) return undefined;
+  get #active(): ActiveSpan | undefined {
+    if (this.#tracedRequests === 0) return undefined;
     const active = this.#storage.getStore();
     return active && !active.request.isOver ? active : undefined;
   }
@@ -130,40 +130,46 @@ export class OtlpTracer implements Tracer {
     if (request.url?.startsWith('/v1/watch')) return;
     const { traceparent } = request.headers;
     const parent = typeof traceparent === 'string' ? parseTraceparent(traceparent) : undefined;
-    if (!this.samples(parent)) return;
+    if (!this.shouldSample(parent)) return;
     const method = methodLabel(request);
-    const span = this.tracer.startSpan(method, { kind: SpanKind.SERVER }, parent ? below(parent) : ROOT_CONTEXT);
+    const span = this.tracer.startSpan(
+      method,
+      { kind: SpanKind.SERVER },
+      parent ? contextWithParent(parent) : ROOT_CONTEXT,
+    );
     if (!span.isRecording()) return;
-    const active: Active = { span, request: { isOver: false } };
+    const active: ActiveSpan = { span, request: { isOver: false } };
     this.#requests.set(response, active);
     response.once('close', () => {
       active.request.isOver = true;
-      end(span, method, request, response);
+      endRequestSpan(span, method, request, response);
     });
   }
 
-  #recordBelow(
+  #recordChild(
     parent: SpanContext,
     name: string,
     startedAt: number,
     endedAt: number,
     attributes: SpanAttributes,
   ): void {
-    this.tracer.startSpan(name, { attributes, startTime: atTime(startedAt) }, below(parent)).end(atTime(endedAt));
+    this.tracer
+      .startSpan(name, { attributes, startTime: toEpochMs(startedAt) }, contextWithParent(parent))
+      .end(toEpochMs(endedAt));
   }
 }
 
-const below = (parent: SpanContext): Context => trace.setSpanContext(context.active(), parent);
+const contextWithParent = (parent: SpanContext): Context => trace.setSpanContext(context.active(), parent);
 
 /** Records only the error's type, because its message may contain client input. */
-function fail(span: Span, error: unknown): void {
+function endWithError(span: Span, error: unknown): void {
   const kind = error instanceof Error ? ((error as { code?: unknown }).code ?? error.name) : 'unknown';
   span.setAttribute('error.type', String(kind));
   span.setStatus({ code: SpanStatusCode.ERROR });
   span.end();
 }
 
-function end(span: Span, method: string, request: IncomingMessage, response: ServerResponse): void {
+function endRequestSpan(span: Span, method: string, request: IncomingMessage, response: ServerResponse): void {
   const route = routeLabel(request);
   span.updateName(route === 'none' ? method : `${method} ${route}`);
   span.setAttribute('http.request.method', method === 'other' ? '_OTHER' : method);

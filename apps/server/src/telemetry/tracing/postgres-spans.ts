@@ -12,17 +12,17 @@ export function summaryOf(text: string): string {
 
 /** Adds a span for each query in a sampled request. Returns a function that removes the instrumentation. */
 export function tracePostgres(): () => void {
-  const plain = Client.prototype.query as Query;
+  const originalQuery = Client.prototype.query as Query;
   const tracingQuery: Query = function (...parameters) {
     const tracer = tracing();
-    if (tracer?.active() === undefined) return plain.apply(this, parameters);
+    if (tracer?.active() === undefined) return originalQuery.apply(this, parameters);
     const [first] = parameters;
     const text = typeof first === 'string' ? first : (first as { text?: unknown } | undefined)?.text;
     const summary = summaryOf(typeof text === 'string' ? text : '');
     const attributes = { 'db.system.name': 'postgresql', 'db.query.summary': summary };
     const last = parameters.at(-1);
     if (typeof last !== 'function')
-      return tracer.inSpan(`postgresql ${summary}`, attributes, () => plain.apply(this, parameters));
+      return tracer.inSpan(`postgresql ${summary}`, attributes, () => originalQuery.apply(this, parameters));
     let result: unknown;
     const done = last as (...outcome: unknown[]) => void;
     void tracer
@@ -33,7 +33,7 @@ export function tracePostgres(): () => void {
             else resolve();
             done(error, ...outcome);
           };
-          result = plain.apply(this, [...parameters.slice(0, -1), onResult]);
+          result = originalQuery.apply(this, [...parameters.slice(0, -1), onResult]);
         });
       })
       .catch(() => undefined);
@@ -41,6 +41,6 @@ export function tracePostgres(): () => void {
   };
   Client.prototype.query = tracingQuery as typeof Client.prototype.query;
   return () => {
-    Client.prototype.query = plain as typeof Client.prototype.query;
+    Client.prototype.query = originalQuery as typeof Client.prototype.query;
   };
 }

@@ -10,7 +10,8 @@ const parent = (traceFlags: 0 | 1): SpanContext => ({
   isRemote: true,
 });
 const roots = 10_000;
-const sampledOf = (samples: () => boolean): number => Array.from({ length: roots }, samples).filter(Boolean).length;
+const countSampled = (shouldSample: () => boolean): number =>
+  Array.from({ length: roots }, shouldSample).filter(Boolean).length;
 
 describe('samplingOf', () => {
   it.each([
@@ -19,26 +20,26 @@ describe('samplingOf', () => {
     ['parentbased_traceidratio', 1, roots],
     ['parentbased_traceidratio', 0, 0],
   ] as const)('%s with ratio %d samples %d of 10,000 root requests', (tracesSampler, tracesSamplerArg, expected) => {
-    const { samples } = samplingOf({ tracesSampler, tracesSamplerArg });
-    expect(sampledOf(() => samples(undefined))).toBe(expected);
+    const { shouldSample } = samplingOf({ tracesSampler, tracesSamplerArg });
+    expect(countSampled(() => shouldSample(undefined))).toBe(expected);
   });
 
   it('samples approximately the configured ratio', () => {
-    const { samples } = samplingOf({ tracesSampler: 'parentbased_traceidratio', tracesSamplerArg: 0.1 });
-    const taken = sampledOf(() => samples(undefined));
+    const { shouldSample } = samplingOf({ tracesSampler: 'parentbased_traceidratio', tracesSamplerArg: 0.1 });
+    const sampled = countSampled(() => shouldSample(undefined));
     // Ten standard deviations on either side.
-    expect(taken).toBeGreaterThan(700);
-    expect(taken).toBeLessThan(1_300);
+    expect(sampled).toBeGreaterThan(700);
+    expect(sampled).toBeLessThan(1_300);
   });
 
   it.each(['parentbased_always_on', 'parentbased_always_off', 'parentbased_traceidratio'] as const)(
     '%s follows the parent, both in the early check and in the SDK',
     (tracesSampler) => {
-      const { samples, sampler } = samplingOf({ tracesSampler, tracesSamplerArg: 0.5 });
+      const { shouldSample, sampler } = samplingOf({ tracesSampler, tracesSamplerArg: 0.5 });
       for (const flags of [0, 1] as const) {
-        expect(samples(parent(flags))).toBe(flags === 1);
-        const below = trace.setSpanContext(ROOT_CONTEXT, parent(flags));
-        const { decision } = sampler.shouldSample(below, parent(flags).traceId, 'PUT', SpanKind.SERVER, {}, []);
+        expect(shouldSample(parent(flags))).toBe(flags === 1);
+        const parentContext = trace.setSpanContext(ROOT_CONTEXT, parent(flags));
+        const { decision } = sampler.shouldSample(parentContext, parent(flags).traceId, 'PUT', SpanKind.SERVER, {}, []);
         expect(decision).toBe(flags === 1 ? SamplingDecision.RECORD_AND_SAMPLED : SamplingDecision.NOT_RECORD);
       }
     },
@@ -48,11 +49,11 @@ describe('samplingOf', () => {
     ['always_on', SamplingDecision.RECORD_AND_SAMPLED],
     ['always_off', SamplingDecision.NOT_RECORD],
   ] as const)('%s defers to the SDK, regardless of the parent', (tracesSampler, expected) => {
-    const { samples, sampler } = samplingOf({ tracesSampler, tracesSamplerArg: 1 });
+    const { shouldSample, sampler } = samplingOf({ tracesSampler, tracesSamplerArg: 1 });
     for (const flags of [0, 1] as const) {
-      expect(samples(parent(flags))).toBe(true);
-      const below = trace.setSpanContext(ROOT_CONTEXT, parent(flags));
-      const { decision } = sampler.shouldSample(below, parent(flags).traceId, 'PUT', SpanKind.SERVER, {}, []);
+      expect(shouldSample(parent(flags))).toBe(true);
+      const parentContext = trace.setSpanContext(ROOT_CONTEXT, parent(flags));
+      const { decision } = sampler.shouldSample(parentContext, parent(flags).traceId, 'PUT', SpanKind.SERVER, {}, []);
       expect(decision).toBe(expected);
     }
   });

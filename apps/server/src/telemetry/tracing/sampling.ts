@@ -7,13 +7,13 @@ import {
   TraceIdRatioBasedSampler,
 } from '@opentelemetry/sdk-trace-base';
 import type { Sampler } from '@opentelemetry/sdk-trace-base';
-import type { Environment } from '../../common/settings/env';
+import type { Settings } from '../../common/settings/settings';
 
-export type SamplingSettings = Pick<Environment, 'tracesSampler' | 'tracesSamplerArg'>;
+export type SamplingSettings = Pick<Settings, 'tracesSampler' | 'tracesSamplerArg'>;
 
 export interface Sampling {
   /** Whether to create a span for a request with this parent, if any. */
-  readonly samples: (parent: SpanContext | undefined) => boolean;
+  readonly shouldSample: (parent: SpanContext | undefined) => boolean;
   /** The SDK's sampler, for the spans that are created. */
   readonly sampler: Sampler;
 }
@@ -26,16 +26,16 @@ const parentBased = 'parentbased_';
  * are left to the SDK.
  */
 export function samplingOf({ tracesSampler, tracesSamplerArg }: SamplingSettings): Sampling {
-  const root = rootOf(tracesSampler, tracesSamplerArg);
-  if (!tracesSampler.startsWith(parentBased)) return { samples: () => true, sampler: root.sampler };
+  const root = rootSampler(tracesSampler, tracesSamplerArg);
+  if (!tracesSampler.startsWith(parentBased)) return { shouldSample: () => true, sampler: root.sampler };
   return {
-    samples: (parent) => (parent ? (parent.traceFlags & TraceFlags.SAMPLED) !== 0 : Math.random() < root.share),
+    shouldSample: (parent) => (parent ? (parent.traceFlags & TraceFlags.SAMPLED) !== 0 : Math.random() < root.share),
     sampler: new ParentBasedSampler({ root: new AlwaysOnSampler() }),
   };
 }
 
 /** `share` is the fraction of traces that are sampled, from 0 to 1. */
-function rootOf(name: string, ratio: number): { readonly share: number; readonly sampler: Sampler } {
+function rootSampler(name: string, ratio: number): { readonly share: number; readonly sampler: Sampler } {
   if (name.endsWith('always_on')) return { share: 1, sampler: new AlwaysOnSampler() };
   if (name.endsWith('always_off')) return { share: 0, sampler: new AlwaysOffSampler() };
   return { share: ratio, sampler: new TraceIdRatioBasedSampler(ratio) };

@@ -2,7 +2,7 @@ import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http';
 import { resourceFromAttributes } from '@opentelemetry/resources';
 import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Environment } from '../../common/settings/env';
+import type { Settings } from '../../common/settings/settings';
 import { release } from '../../common/release';
 import type { Circuits } from '../../common/resilience/circuits';
 import type { Tracer } from '../../common/tracing';
@@ -13,15 +13,15 @@ import { resourceOf } from '../resource';
 import { OtlpTracer } from './otlp-tracer';
 import { tracePostgres } from './postgres-spans';
 import { samplingOf } from './sampling';
-import type { ExportLog } from './watched-exporter';
-import { WatchedExporter } from './watched-exporter';
+import type { ExportLog } from './guarded-exporter';
+import { GuardedExporter } from './guarded-exporter';
 
-export type TracingSettings = Pick<Environment, 'tracesSampler' | 'tracesSamplerArg'> & ResourceSettings;
+export type TracingSettings = Pick<Settings, 'tracesSampler' | 'tracesSamplerArg'> & ResourceSettings;
 
 /** Short, because the whole shutdown must finish within 10 s. */
-const flushMs = 1_000;
+const flushTimeoutMs = 1_000;
 /** A safety net: the SDK has its own timeout and retries for batches. */
-const batchMs = 30_000;
+const batchTimeoutMs = 30_000;
 
 /**
  * Loaded only if tracing is enabled. The SDK reads other variables (OTEL_BSP_*, OTEL_EXPORTER_OTLP_TIMEOUT, ...)
@@ -34,17 +34,17 @@ export function startTracing(
   logger: ExportLog,
 ): Tracer {
   const exporter = new OTLPTraceExporter({ url: target.url, headers: { ...target.headers } });
-  const circuit = otlpCircuit(circuits, 'traces', batchMs);
-  const { sampler, samples } = samplingOf(settings);
+  const circuit = otlpCircuit(circuits, 'traces', batchTimeoutMs);
+  const { sampler, shouldSample } = samplingOf(settings);
   const provider = new BasicTracerProvider({
     sampler,
     resource: resourceFromAttributes(resourceOf(settings)),
-    spanProcessors: [new BatchSpanProcessor(new WatchedExporter(exporter, circuit, logger))],
+    spanProcessors: [new BatchSpanProcessor(new GuardedExporter(exporter, circuit, logger))],
   });
   const untrace = tracePostgres();
-  return new OtlpTracer(provider.getTracer('config-guardian', release), samples, async () => {
+  return new OtlpTracer(provider.getTracer('config-guardian', release), shouldSample, async () => {
     untrace();
     const ended = provider.shutdown().catch(() => undefined);
-    await Promise.race([ended, wait(flushMs, undefined, { ref: false })]);
+    await Promise.race([ended, wait(flushTimeoutMs, undefined, { ref: false })]);
   });
 }

@@ -5,7 +5,7 @@ import { checkProjectRole } from '../../projects/projects.permissions';
 import type { RoleName } from '../../roles/role.entity';
 import { self } from '../../users/users.permissions';
 import type { TokenView } from '../token.rules';
-import { mostTokens, rememberedMs, tokenSubject, viewOfToken } from '../token.rules';
+import { maxTokensPerUser, expiredRetentionMs, tokenSubject, toTokenView } from '../token.rules';
 import { tokens } from '../tokens.table';
 
 export interface CreateToken {
@@ -26,10 +26,10 @@ export const createToken = defineCommand<CreateToken, TokenView>({
   apply(state, { userId, tokenId, name, tokenHash: hash, projectId, role, ttlMs }, context) {
     const { index, at: createdAt, atMs } = context;
     if (projectId !== null) checkProjectRole(state, context, { projectId }, 'viewer');
-    makeRoom(state, userId, name, atMs);
+    pruneAndCheckLimits(state, userId, name, atMs);
     const expiresAt = new Date(atMs + ttlMs).toISOString();
-    const about = { id: tokenId, userId, name, hash, projectId, role, expiresAt };
-    return viewOfToken(state.of(tokens).put({ ...about, lastUsedOn: null, createdAt, modIndex: index }));
+    const fields = { id: tokenId, userId, name, hash, projectId, role, expiresAt };
+    return toTokenView(state.of(tokens).put({ ...fields, lastUsedOn: null, createdAt, modIndex: index }));
   },
   audit: (payload) => {
     const { name, projectId, role } = payload;
@@ -45,13 +45,13 @@ export const createToken = defineCommand<CreateToken, TokenView>({
  * Prunes the user's old tokens and enforces the limits. Names are unique per user because the audit log shows them, but
  * a new token may reuse the name of an expired one.
  */
-function makeRoom(state: WritableState, userId: string, name: string, atMs: number): void {
-  const held = state.of(tokens);
-  for (const token of held.list('byUser', [userId])) {
+function pruneAndCheckLimits(state: WritableState, userId: string, name: string, atMs: number): void {
+  const table = state.of(tokens);
+  for (const token of table.list('byUser', [userId])) {
     const expiredForMs = atMs - Date.parse(token.expiresAt);
-    if (expiredForMs >= rememberedMs || (expiredForMs >= 0 && token.name === name)) held.delete(token.id);
+    if (expiredForMs >= expiredRetentionMs || (expiredForMs >= 0 && token.name === name)) table.delete(token.id);
     else if (token.name === name) reject('name-taken', 'You already have a token with this name.');
   }
-  if ([...held.list('byUser', [userId])].length >= mostTokens)
-    reject('too-many-tokens', `A user has at most ${mostTokens} tokens.`);
+  if ([...table.list('byUser', [userId])].length >= maxTokensPerUser)
+    reject('too-many-tokens', `A user has at most ${maxTokensPerUser} tokens.`);
 }

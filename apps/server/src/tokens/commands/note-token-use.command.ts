@@ -1,7 +1,7 @@
 import { defineCommand, theSystem } from '../../consensus/command';
 import { tokens } from '../tokens.table';
 
-export interface NoteTokenUse {
+export interface RecordTokenUse {
   readonly tokenIds: readonly string[];
 }
 
@@ -9,7 +9,7 @@ export interface NoteTokenUse {
  * Sets each token's last-used date to the entry's date. Proposed by any node that sees a token for the first time that
  * day.
  */
-export const noteTokenUse = defineCommand<NoteTokenUse, null>({
+export const recordTokenUse = defineCommand<RecordTokenUse, null>({
   type: 'token.note-use',
   version: 1,
   since: 2,

@@ -1,28 +1,28 @@
 import { checkIfMatch } from '../../common/http/precondition';
 import { defineCommand } from '../../consensus/command';
-import { hide, nameWhileDeleted } from '../../consensus/deletions/deletion.rules';
+import { softDelete, nameWhileDeleted } from '../../consensus/deletions/deletion.rules';
 import { userDeleted } from '../user.events';
 import { requireAnotherAdmin, requireUser } from '../user.rules';
 import { users } from '../users.table';
-import type { DeleteUser } from './delete-user-at-once.command';
-import { deleteUserAtOnce } from './delete-user-at-once.command';
+import type { DeleteUser } from './hard-delete-user.command';
+import { hardDeleteUser } from './hard-delete-user.command';
 
 /**
  * Soft-deletes a user, and revokes their sessions and API tokens. `restoreUser` can restore them for a day, after which
  * `removeUser` purges the rows. Records of their actions keep the user ID.
  */
 export const deleteUser = defineCommand<DeleteUser, null>({
-  ...deleteUserAtOnce,
+  ...hardDeleteUser,
   version: 2,
   since: 3,
-  before: { command: deleteUserAtOnce, payload: (payload) => payload },
+  before: { command: hardDeleteUser, payload: (payload) => payload },
   apply(state, { userId, ifMatch }, context) {
     const user = requireUser(state, userId);
     checkIfMatch(user, ifMatch);
     if (user.isAdmin) requireAnotherAdmin(state, user);
-    state.endWith(users, userId);
+    state.deleteDependents(users, userId);
     state.of(users).put({ ...user, email: nameWhileDeleted(userId), modIndex: context.index });
-    hide(state, users, { id: userId, name: user.email }, context);
+    softDelete(state, users, { id: userId, name: user.email }, context);
     state.emit(userDeleted({ userId }));
     return null;
   },

@@ -1,5 +1,5 @@
 import { defineCommand, theSystem } from '../../consensus/command';
-import { removeForGood, requireOver } from '../../consensus/deletions/deletion.rules';
+import { purgeRow, requireRestoreWindowPassed } from '../../consensus/deletions/deletion.rules';
 import { users } from '../users.table';
 
 /**
@@ -12,8 +12,8 @@ export const removeUser = defineCommand<{ readonly userId: string }, null>({
   since: 3,
   requires: theSystem,
   apply(state, { userId }, { at }) {
-    requireOver(state, users, userId, { at, missing: 'user-not-found' });
-    removeForGood(state, users, userId);
+    requireRestoreWindowPassed(state, users, userId, { at, missing: 'user-not-found' });
+    purgeRow(state, users, userId);
     return null;
   },
   audit: ({ userId }) => ({ subject: { type: 'user', id: userId }, summary: 'remove a deleted user for good' }),

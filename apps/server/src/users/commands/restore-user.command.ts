@@ -21,10 +21,10 @@ export const restoreUser = defineCommand<RestoreUser, PublicUser>({
   version: 1,
   since: 3,
   requires: systemAdmin,
-  apply(state, { userId, email: given }, context) {
+  apply(state, { userId, email: requestedEmail }, context) {
     const { at } = context;
     const { deletion, row } = requireRestorable(state, users, userId, { at, missing: 'user-not-found' });
-    const email = given ?? deletion.name;
+    const email = requestedEmail ?? deletion.name;
     if (state.of(users).find('email', email))
       reject('email-taken', 'Another user has this address: give "email" to bring this one back under another one.');
     state.of(deletions).delete(userId);

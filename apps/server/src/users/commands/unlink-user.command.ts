@@ -22,7 +22,7 @@ export const unlinkUser = defineCommand<UnlinkUser, null>({
     for (const { issuer, subject } of state.of(accounts).list('byUser', [userId]))
       state.of(accounts).delete(issuer, subject);
     for (const { group } of state.of(userGroups).list('byUser', [userId])) state.of(userGroups).delete(userId, group);
-    state.endWith(users, userId);
+    state.deleteDependents(users, userId);
     liftSuspension(state, userId, context);
     return null;
   },

@@ -2,12 +2,12 @@ import { defineCommand } from '../../consensus/command';
 import { stampCreation } from '../../consensus/stamp';
 import { projectRole } from '../../roles/roles.permissions';
 import type { WebhookRow } from '../webhook.rules';
-import { hostOf, requireRoom, webhookSubject } from '../webhook.rules';
-import type { LaterSettings } from '../webhook-settings.rules';
-import { putLaterSettings, withoutLaterSettings } from '../webhook-settings.rules';
+import { hostOf, requireBelowWebhookLimit, webhookSubject } from '../webhook.rules';
+import type { V2Settings } from '../webhook-settings.rules';
+import { applyV2Settings, withoutV2Settings } from '../webhook-settings.rules';
 import { webhookSenders, webhooks } from '../webhooks.table';
 
-export interface CreatePlainWebhook {
+export interface CreateWebhookV1 {
   readonly projectId: string;
   readonly webhookId: string;
   readonly url: string;
@@ -16,34 +16,34 @@ export interface CreatePlainWebhook {
   readonly secret: string;
 }
 
-export type CreateWebhook = CreatePlainWebhook & LaterSettings;
+export type CreateWebhook = CreateWebhookV1 & V2Settings;
 
 /** Version 1 of the command, without `format` and `includeEnvironments`. */
-export const createPlainWebhook = defineCommand<CreatePlainWebhook, WebhookRow>({
+export const createWebhookV1 = defineCommand<CreateWebhookV1, WebhookRow>({
   type: 'webhook.create',
   version: 1,
   since: 2,
   requires: projectRole('admin'),
   apply(state, { projectId, webhookId, url, description, events, secret }, context) {
-    requireRoom(state, projectId);
+    requireBelowWebhookLimit(state, projectId);
     const stamp = stampCreation(context);
-    const about = { id: webhookId, projectId, url, description, events: events.join(), disabledReason: null };
-    const webhook = state.of(webhooks).put({ ...about, ...stamp });
+    const fields = { id: webhookId, projectId, url, description, events: events.join(), disabledReason: null };
+    const webhook = state.of(webhooks).put({ ...fields, ...stamp });
     const { index } = context;
-    const noSecret = { previousSecret: null, previousSecretUntil: null };
+    const noPreviousSecret = { previousSecret: null, previousSecretUntil: null };
     state
       .of(webhookSenders)
-      .put({ webhookId, secret, ...noSecret, position: index, failingSince: null, modIndex: index });
+      .put({ webhookId, secret, ...noPreviousSecret, position: index, failingSince: null, modIndex: index });
     return webhook;
   },
   audit: (payload) => ({ subject: webhookSubject(payload), summary: `create webhook to ${hostOf(payload.url)}` }),
 });
 
 export const createWebhook = defineCommand<CreateWebhook, WebhookRow>({
-  ...createPlainWebhook,
+  ...createWebhookV1,
   version: 2,
   since: 3,
-  before: { command: createPlainWebhook, payload: withoutLaterSettings },
+  before: { command: createWebhookV1, payload: withoutV2Settings },
   apply: (state, payload, context) =>
-    putLaterSettings(state, createPlainWebhook.apply(state, payload, context), payload, context),
+    applyV2Settings(state, createWebhookV1.apply(state, payload, context), payload, context),
 });

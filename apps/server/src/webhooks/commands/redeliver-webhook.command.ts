@@ -3,7 +3,14 @@ import { defineCommand } from '../../consensus/command';
 import { projectRole } from '../../roles/roles.permissions';
 import type { WebhookDeliveryEntity } from '../webhook-delivery.entity';
 import { deliveryRequested } from '../webhook.events';
-import { deliveriesOf, isWaiting, mostWaiting, requireEnabled, requireWebhook, webhookSubject } from '../webhook.rules';
+import {
+  deliveriesOf,
+  isWaiting,
+  maxPendingDeliveries,
+  requireEnabled,
+  requireWebhook,
+  webhookSubject,
+} from '../webhook.rules';
 import { webhookDeliveries } from '../webhooks.table';
 
 export interface RedeliverWebhook {
@@ -21,10 +28,10 @@ export const redeliverWebhook = defineCommand<RedeliverWebhook, WebhookDeliveryE
   apply(state, { projectId, webhookId, index }, { index: modIndex, at }) {
     requireEnabled(state, requireWebhook(state, projectId, webhookId));
     const deliveries = state.of(webhookDeliveries);
-    const held = deliveries.get(webhookId, String(index)) ?? reject('delivery-not-found');
-    if (!isWaiting(held) && deliveriesOf(state, webhookId).filter(isWaiting).length >= mostWaiting)
-      reject('webhook-busy', `${mostWaiting} deliveries wait for another attempt.`);
-    const delivery = deliveries.put({ ...held, attempts: 0, nextAttemptAt: at, modIndex });
+    const current = deliveries.get(webhookId, String(index)) ?? reject('delivery-not-found');
+    if (!isWaiting(current) && deliveriesOf(state, webhookId).filter(isWaiting).length >= maxPendingDeliveries)
+      reject('webhook-busy', `${maxPendingDeliveries} deliveries wait for another attempt.`);
+    const delivery = deliveries.put({ ...current, attempts: 0, nextAttemptAt: at, modIndex });
     state.emit(deliveryRequested({ webhookId, index }));
     return delivery;
   },

@@ -1,5 +1,5 @@
 import { defineCommand, theSystem } from '../../consensus/command';
-import { removeForGood, requireOver } from '../../consensus/deletions/deletion.rules';
+import { purgeRow, requireRestoreWindowPassed } from '../../consensus/deletions/deletion.rules';
 import { webhooks } from '../webhooks.table';
 
 /** Null if the webhook was already purged with its project. */
@@ -12,8 +12,8 @@ export const removeWebhook = defineCommand<{ readonly webhookId: string }, Remov
   since: 3,
   requires: theSystem,
   apply(state, { webhookId }, { at }) {
-    requireOver(state, webhooks, webhookId, { at, missing: 'webhook-not-found' });
-    const row = removeForGood(state, webhooks, webhookId);
+    requireRestoreWindowPassed(state, webhooks, webhookId, { at, missing: 'webhook-not-found' });
+    const row = purgeRow(state, webhooks, webhookId);
     return row ? { projectId: row.projectId } : null;
   },
   audit: ({ webhookId }, result) => ({

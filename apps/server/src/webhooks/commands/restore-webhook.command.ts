@@ -6,7 +6,7 @@ import { stampChange } from '../../consensus/stamp';
 import { projectRole } from '../../roles/roles.permissions';
 import { webhookRestored } from '../webhook.events';
 import type { WebhookRow } from '../webhook.rules';
-import { deliveriesOf, isWaiting, requireRoom, webhookSubject } from '../webhook.rules';
+import { deliveriesOf, isWaiting, requireBelowWebhookLimit, webhookSubject } from '../webhook.rules';
 import { webhookDeliveries, webhookSenders, webhooks } from '../webhooks.table';
 
 export interface RestoreWebhook {
@@ -28,7 +28,7 @@ export const restoreWebhook = defineCommand<RestoreWebhook, WebhookRow>({
     const missing = 'webhook-not-found';
     const { row } = requireRestorable(state, webhooks, webhookId, { at, missing });
     if (row.projectId !== projectId) reject(missing);
-    requireRoom(state, projectId);
+    requireBelowWebhookLimit(state, projectId);
     state.of(deletions).delete(webhookId);
     const sender = state.of(webhookSenders).get(webhookId);
     if (sender) state.of(webhookSenders).put({ ...sender, position: index, failingSince: null, modIndex: index });

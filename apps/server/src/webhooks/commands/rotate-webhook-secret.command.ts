@@ -36,7 +36,9 @@ export const rotateWebhookSecret = defineCommand<RotateWebhookSecret, RotatedWeb
     const before = senders.get(webhookId);
     const previousSecretUntil = before ? new Date(atMs + secretOverlapMs).toISOString() : null;
     senders.put({
-      ...{ webhookId, position: before?.position ?? modIndex, failingSince: null },
+      webhookId,
+      position: before?.position ?? modIndex,
+      failingSince: null,
       secret,
       previousSecret: before?.secret ?? null,
       previousSecretUntil,

@@ -3,7 +3,14 @@ import { defineCommand } from '../../consensus/command';
 import { projectRole } from '../../roles/roles.permissions';
 import type { WebhookDeliveryEntity } from '../webhook-delivery.entity';
 import { deliveryRequested } from '../webhook.events';
-import { deliveriesOf, isWaiting, mostWaiting, requireEnabled, requireWebhook, webhookSubject } from '../webhook.rules';
+import {
+  deliveriesOf,
+  isWaiting,
+  maxPendingDeliveries,
+  requireEnabled,
+  requireWebhook,
+  webhookSubject,
+} from '../webhook.rules';
 import { webhookDeliveries } from '../webhooks.table';
 
 export interface TestWebhook {
@@ -19,11 +26,20 @@ export const testWebhook = defineCommand<TestWebhook, WebhookDeliveryEntity>({
   requires: projectRole('admin'),
   apply(state, { projectId, webhookId }, { index, at }) {
     requireEnabled(state, requireWebhook(state, projectId, webhookId));
-    if (deliveriesOf(state, webhookId).filter(isWaiting).length >= mostWaiting)
-      reject('webhook-busy', `${mostWaiting} deliveries wait for another attempt. Send one of them again instead.`);
+    if (deliveriesOf(state, webhookId).filter(isWaiting).length >= maxPendingDeliveries)
+      reject(
+        'webhook-busy',
+        `${maxPendingDeliveries} deliveries wait for another attempt. Send one of them again instead.`,
+      );
     const delivery = state.of(webhookDeliveries).put({
-      ...{ webhookId, index, type: 'webhook.test', attempts: 0, lastAttemptAt: null, lastResult: null },
-      ...{ nextAttemptAt: at, modIndex: index },
+      webhookId,
+      index,
+      type: 'webhook.test',
+      attempts: 0,
+      lastAttemptAt: null,
+      lastResult: null,
+      nextAttemptAt: at,
+      modIndex: index,
     });
     state.emit(deliveryRequested({ webhookId, index }));
     return delivery;

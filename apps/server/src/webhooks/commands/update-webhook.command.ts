@@ -6,12 +6,12 @@ import { stampChange } from '../../consensus/stamp';
 import { projectRole } from '../../roles/roles.permissions';
 import type { WebhookRow } from '../webhook.rules';
 import { hostOf, requireWebhook, webhookSubject } from '../webhook.rules';
-import type { LaterSettings } from '../webhook-settings.rules';
-import { putLaterSettings, withoutLaterSettings } from '../webhook-settings.rules';
+import type { V2Settings } from '../webhook-settings.rules';
+import { applyV2Settings, withoutV2Settings } from '../webhook-settings.rules';
 import { webhookSenders, webhooks } from '../webhooks.table';
 
 /** Omitted fields are left unchanged. */
-export interface UpdatePlainWebhook {
+export interface UpdateWebhookV1 {
   readonly projectId: string;
   readonly webhookId: string;
   readonly url?: string;
@@ -21,10 +21,10 @@ export interface UpdatePlainWebhook {
   readonly ifMatch: Precondition['ifMatch'];
 }
 
-export type UpdateWebhook = UpdatePlainWebhook & LaterSettings;
+export type UpdateWebhook = UpdateWebhookV1 & V2Settings;
 
 /** Version 1 of the command, without `format` and `includeEnvironments`. */
-export const updatePlainWebhook = defineCommand<UpdatePlainWebhook, WebhookRow>({
+export const updateWebhookV1 = defineCommand<UpdateWebhookV1, WebhookRow>({
   type: 'webhook.update',
   version: 1,
   since: 2,
@@ -48,12 +48,12 @@ export const updatePlainWebhook = defineCommand<UpdatePlainWebhook, WebhookRow>(
 });
 
 export const updateWebhook = defineCommand<UpdateWebhook, WebhookRow>({
-  ...updatePlainWebhook,
+  ...updateWebhookV1,
   version: 2,
   since: 3,
-  before: { command: updatePlainWebhook, payload: withoutLaterSettings },
+  before: { command: updateWebhookV1, payload: withoutV2Settings },
   apply: (state, payload, context) =>
-    putLaterSettings(state, updatePlainWebhook.apply(state, payload, context), payload, context),
+    applyV2Settings(state, updateWebhookV1.apply(state, payload, context), payload, context),
   audit(payload) {
     const { format, includeEnvironments } = payload;
     return changeNote(payload, [
@@ -63,14 +63,14 @@ export const updateWebhook = defineCommand<UpdateWebhook, WebhookRow>({
   },
 });
 
-function changeNote(payload: UpdatePlainWebhook, more: readonly (string | false)[]): AuditNote {
+function changeNote(payload: UpdateWebhookV1, extraChanges: readonly (string | false)[]): AuditNote {
   const { url, description, events, enabled } = payload;
   const changes = [
     url !== undefined && `host to ${hostOf(url)}`,
     description !== undefined && 'description',
     events !== undefined && `events to ${events.join(' and ')}`,
     enabled !== undefined && (enabled ? 'to enabled' : 'to disabled'),
-    ...more,
+    ...extraChanges,
   ].filter((change) => change !== false);
   return { subject: webhookSubject(payload), summary: `change webhook: ${changes.join(', ') || 'nothing'}` };
 }

@@ -31,14 +31,15 @@ export function decodeManifest(data: Uint8Array): Manifest {
     throw new RangeError('the snapshot manifest has no valid ID');
   if (typeof nodeId !== 'string' || nodeId === '') throw new RangeError('the snapshot manifest has no node ID');
   if (!Array.isArray(files)) throw new RangeError('the snapshot manifest has no file list');
-  return { id, nodeId, files: files.map(fileOf) };
+  return { id, nodeId, files: files.map(parseFile) };
 }
 
-function fileOf(value: { name?: unknown; size?: unknown; sha256?: unknown } | null): ManifestFile {
+function parseFile(value: { name?: unknown; size?: unknown; sha256?: unknown } | null): ManifestFile {
   const { name, size, sha256 } = value ?? {};
-  const named = typeof name === 'string' && /^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/.test(name) && name !== HISTORY_FILE;
-  const sized = Number.isSafeInteger(size) && (size as number) >= 0;
-  if (!named || !sized || typeof sha256 !== 'string')
+  const isValidName =
+    typeof name === 'string' && /^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/.test(name) && name !== HISTORY_FILE;
+  const isValidSize = Number.isSafeInteger(size) && (size as number) >= 0;
+  if (!isValidName || !isValidSize || typeof sha256 !== 'string')
     throw new RangeError('the snapshot manifest has a malformed file entry');
   return { name, size: size as number, sha256 };
 }

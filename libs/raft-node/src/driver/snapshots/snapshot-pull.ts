@@ -9,11 +9,11 @@ import type { Manifest, ManifestFile } from './manifest';
 import { HISTORY_FILE } from './manifest';
 import { decodePart, sha256Of } from './parts';
 
-export interface PullParts {
+export interface SnapshotPullOptions {
   readonly manifest: Manifest;
   /** The directory to download into. */
   readonly directory: string;
-  /** The database would survive a crash up to this index, so only the history after it is requested. */
+  /** The database is durable up to this index, so only the history after it is requested. */
   readonly after: number;
   readonly link: Pick<Transport, 'request'>;
   readonly clock: Clock;
@@ -27,19 +27,19 @@ interface HistoryProgress {
   readonly ended: boolean;
 }
 
-const REQUEST_MS = 5_000;
-const FIRST_PAUSE_MS = 100;
-const LONGEST_PAUSE_MS = 2_000;
+const REQUEST_TIMEOUT_MS = 5_000;
+const INITIAL_BACKOFF_MS = 100;
+const MAX_BACKOFF_MS = 2_000;
 /** The sender is considered lost after this long without progress. */
-const PATIENCE_MS = 60_000;
+const PROGRESS_TIMEOUT_MS = 60_000;
 
 /** Downloads one snapshot part by part, skipping what has already been downloaded. */
 export class SnapshotPull {
   private cancelled = false;
-  private readonly room: DiskSpaceGuard;
+  private readonly diskSpace: DiskSpaceGuard;
 
-  constructor(private readonly parts: PullParts) {
-    this.room = new DiskSpaceGuard(parts.directory);
+  constructor(private readonly parts: SnapshotPullOptions) {
+    this.diskSpace = new DiskSpaceGuard(parts.directory);
   }
 
   cancel(): void {
@@ -49,15 +49,15 @@ export class SnapshotPull {
   async run(): Promise<void> {
     const { manifest, directory } = this.parts;
     await mkdir(directory, { recursive: true });
-    for (const file of manifest.files) await this.file(file);
-    await this.history();
+    for (const file of manifest.files) await this.downloadFile(file);
+    await this.downloadHistory();
   }
 
   static progressFile(directory: string): string {
     return `${directory}.json`;
   }
 
-  private async file(file: ManifestFile): Promise<void> {
+  private async downloadFile(file: ManifestFile): Promise<void> {
     const path = join(this.parts.directory, file.name);
     if ((await sizeOf(path)) > file.size) await rm(path);
     await this.fetch(path, file);
@@ -71,11 +71,11 @@ export class SnapshotPull {
 
   private async fetch(path: string, { name, size }: ManifestFile): Promise<void> {
     const { id } = this.parts.manifest;
-    await appending(path, async (out) => {
+    await withAppendHandle(path, async (out) => {
       for (let offset = (await out.stat()).size; offset < size;) {
-        const { part } = await this.ask('snapshot/chunk', { id, file: name, offset });
+        const { part } = await this.request('snapshot/chunk', { id, file: name, offset });
         if (part.length === 0) throw new Error(`snapshot file ${name} ends at byte ${offset} of ${size}`);
-        await this.room.reserve(part.length);
+        await this.diskSpace.reserve(part.length);
         await out.write(part);
         offset += part.length;
       }
@@ -83,55 +83,57 @@ export class SnapshotPull {
     });
   }
 
-  private async history(): Promise<void> {
+  private async downloadHistory(): Promise<void> {
     const { directory, manifest } = this.parts;
     const path = join(directory, HISTORY_FILE);
-    const { after, ...kept } = await this.progress();
-    let { bytes, cursor, ended } = kept;
-    await appending(path, async (out) => {
+    const { after, ...saved } = await this.loadProgress();
+    let { bytes, cursor, ended } = saved;
+    await withAppendHandle(path, async (out) => {
       await truncate(path, bytes);
       while (!ended) {
-        const { part, next } = await this.ask('snapshot/history', { id: manifest.id, after, cursor });
-        await this.room.reserve(part.length);
+        const { part, next } = await this.request('snapshot/history', { id: manifest.id, after, cursor });
+        await this.diskSpace.reserve(part.length);
         await out.write(part);
         await out.sync();
         [bytes, cursor, ended] = [bytes + part.length, next, next === null];
-        await this.keep({ after, bytes, cursor, ended });
+        await this.saveProgress({ after, bytes, cursor, ended });
       }
     });
   }
 
-  private async progress(): Promise<HistoryProgress> {
+  private async loadProgress(): Promise<HistoryProgress> {
     const { directory, after } = this.parts;
     const fresh = { after, bytes: 0, cursor: null, ended: false };
     try {
-      const kept = JSON.parse(await readFile(SnapshotPull.progressFile(directory), 'utf8')) as HistoryProgress;
-      const held = await sizeOf(join(directory, HISTORY_FILE));
+      const saved = JSON.parse(await readFile(SnapshotPull.progressFile(directory), 'utf8')) as HistoryProgress;
+      const fileSize = await sizeOf(join(directory, HISTORY_FILE));
       // If the database has lost commits since the download started, it needs history from an earlier index.
-      return kept.after <= after && kept.bytes <= held ? kept : fresh;
+      return saved.after <= after && saved.bytes <= fileSize ? saved : fresh;
     } catch {
       return fresh;
     }
   }
 
-  private async keep(progress: HistoryProgress): Promise<void> {
+  private async saveProgress(progress: HistoryProgress): Promise<void> {
     const path = SnapshotPull.progressFile(this.parts.directory);
     await writeFile(`${path}.draft`, JSON.stringify(progress), { flush: true });
     await rename(`${path}.draft`, path);
   }
 
   /** Retries until there is a response, because connections can break and the sender may restart. */
-  private async ask(method: string, request: object): Promise<ReturnType<typeof decodePart>> {
+  private async request(method: string, request: object): Promise<ReturnType<typeof decodePart>> {
     const { link, clock, manifest } = this.parts;
     const body = Buffer.from(JSON.stringify(request));
-    const from = clock.monotonic();
-    for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MS)) {
+    const startedAt = clock.monotonic();
+    for (let pause = INITIAL_BACKOFF_MS; ; pause = Math.min(2 * pause, MAX_BACKOFF_MS)) {
       if (this.cancelled) throw new Error('superseded by another snapshot');
       try {
-        return decodePart(await link.request(manifest.nodeId, method, body, { timeoutMs: REQUEST_MS, lane: 'bulk' }));
+        return decodePart(
+          await link.request(manifest.nodeId, method, body, { timeoutMs: REQUEST_TIMEOUT_MS, lane: 'bulk' }),
+        );
       } catch (error) {
-        const passes = error instanceof RangeError || (error instanceof PeerError && transient.has(error.code));
-        if (!passes || clock.monotonic() - from > PATIENCE_MS) throw error;
+        const isTransient = error instanceof RangeError || (error instanceof PeerError && transient.has(error.code));
+        if (!isTransient || clock.monotonic() - startedAt > PROGRESS_TIMEOUT_MS) throw error;
         await new Promise<void>((resolve) => clock.after(pause, resolve));
       }
     }
@@ -147,7 +149,7 @@ async function sizeOf(path: string): Promise<number> {
   );
 }
 
-async function appending(path: string, work: (out: FileHandle) => Promise<void>): Promise<void> {
+async function withAppendHandle(path: string, work: (out: FileHandle) => Promise<void>): Promise<void> {
   const out = await open(path, 'a');
   try {
     await work(out);

@@ -28,11 +28,11 @@ function withSnapshots(node: ClusterNode): FileSnapshots {
 async function aLaggard(): Promise<{ world: Cluster; laggard: ClusterNode; snapshots: FileSnapshots }> {
   const world = new Cluster({ snapshotsIn: root, limits: { keptEntries: 4, segmentBytes: 4096 } });
   for (let n = 0; n < 3; n += 1) withSnapshots(world.addNode());
-  const formedWith = configuration(world.nodes.map(({ member }) => member));
-  for (const node of world.nodes) await node.start(formedWith);
-  await world.untilLed();
+  const initialConfiguration = configuration(world.nodes.map(({ member }) => member));
+  for (const node of world.nodes) await node.start(initialConfiguration);
+  await world.waitForLeader();
   await world.clock.settled(world.leader!.log.propose(bytes('first')));
-  await world.untilEqual();
+  await world.waitUntilInSync();
   const [laggard] = world.followers();
   await laggard!.crash();
   await write(world, 40);
@@ -60,7 +60,7 @@ async function untilCaughtUp(world: Cluster, laggard: ClusterNode): Promise<void
   expect(laggard.consumer.commands).toEqual(world.leader!.consumer.commands);
 }
 
-const kept = (node: ClusterNode): string[] =>
+const snapshotFiles = (node: ClusterNode): string[] =>
   existsSync(node.snapshotsDirectory) ? readdirSync(node.snapshotsDirectory) : [];
 
 describe('a member that needs compacted entries', () => {
@@ -73,8 +73,12 @@ describe('a member that needs compacted entries', () => {
     await write(world, 3);
     await world.clock.settled(laggard.log.propose(bytes('from the laggard')));
     await untilCaughtUp(world, laggard);
-    await world.clock.until('the downloaded files are deleted', () => kept(laggard).length === 0);
-    await world.clock.until('the leader deletes the unused snapshot', () => kept(world.leader!).length === 0, 200_000);
+    await world.clock.until('the downloaded files are deleted', () => snapshotFiles(laggard).length === 0);
+    await world.clock.until(
+      'the leader deletes the unused snapshot',
+      () => snapshotFiles(world.leader!).length === 0,
+      200_000,
+    );
     await laggard.crash('power');
     await laggard.restart();
     await untilCaughtUp(world, laggard);
@@ -92,8 +96,8 @@ describe('a member that needs compacted entries', () => {
 
   it('resumes after lost requests without reading anything twice', async () => {
     const { world, laggard, snapshots } = await aLaggard();
-    let asked = 0;
-    world.network.swallows = (_from, _to, what) => what.startsWith('snapshot/') && (asked += 1) % 7 === 0;
+    let requests = 0;
+    world.network.shouldDrop = (_from, _to, what) => what.startsWith('snapshot/') && (requests += 1) % 7 === 0;
     await laggard.restart();
     await untilCaughtUp(world, laggard);
     expect(snapshots.installs).toHaveLength(1);
@@ -103,11 +107,11 @@ describe('a member that needs compacted entries', () => {
   it('resumes the download after a restart', async () => {
     const { world, laggard, snapshots } = await aLaggard();
     let parts = 0;
-    world.network.swallows = (_from, _to, what) => what === 'snapshot/history:answer' && (parts += 1) > 3;
+    world.network.shouldDrop = (_from, _to, what) => what === 'snapshot/history:answer' && (parts += 1) > 3;
     await laggard.restart();
     await world.clock.until('part of the history has arrived', () => parts > 3, 60_000);
     await laggard.crash();
-    world.network.swallows = () => false;
+    world.network.shouldDrop = () => false;
     const leader = snapshotsOf.get(world.leader!)!;
     const [taken, before, chunks] = [leader.taken, leader.historyRequests.length, world.network.sent['snapshot/chunk']];
     await laggard.restart();
@@ -121,12 +125,12 @@ describe('a member that needs compacted entries', () => {
   it('downloads a file again if its checksum does not match', async () => {
     const { world, laggard, snapshots } = await aLaggard();
     let parts = 0;
-    world.network.swallows = (_from, _to, what) => what === 'snapshot/history:answer' && (parts += 1) > 1;
+    world.network.shouldDrop = (_from, _to, what) => what === 'snapshot/history:answer' && (parts += 1) > 1;
     await laggard.restart();
     await world.clock.until('part of the history has arrived', () => parts > 1, 60_000);
     await laggard.crash();
-    world.network.swallows = () => false;
-    const [directory] = kept(laggard).filter((name) => !name.endsWith('.json'));
+    world.network.shouldDrop = () => false;
+    const [directory] = snapshotFiles(laggard).filter((name) => !name.endsWith('.json'));
     // Simulate a power loss: the file has the right length but the wrong content.
     truncateSync(join(laggard.snapshotsDirectory, directory!, 'ballast'), 10);
     truncateSync(join(laggard.snapshotsDirectory, directory!, 'ballast'), 1_000_000);
@@ -138,11 +142,11 @@ describe('a member that needs compacted entries', () => {
   it("gets a new snapshot if the first one is corrupt on the leader's disk", async () => {
     const { world, laggard, snapshots } = await aLaggard();
     const leader = world.leader!;
-    world.network.swallows = (_from, _to, what) => what === 'snapshot/chunk';
+    world.network.shouldDrop = (_from, _to, what) => what === 'snapshot/chunk';
     await laggard.restart();
     await world.clock.until('the download has started', () => (world.network.sent['snapshot/chunk'] ?? 0) > 0, 60_000);
-    truncateSync(join(leader.snapshotsDirectory, kept(leader)[0]!, 'ballast'), 10);
-    world.network.swallows = () => false;
+    truncateSync(join(leader.snapshotsDirectory, snapshotFiles(leader)[0]!, 'ballast'), 10);
+    world.network.shouldDrop = () => false;
     await untilCaughtUp(world, laggard);
     expect([snapshots.installs.length, snapshotsOf.get(leader)!.taken]).toEqual([1, 2]);
     expect(leader.warnings).toEqual([expect.stringMatching(/is corrupt on this node's disk/)]);
@@ -176,7 +180,7 @@ describe('a member that needs compacted entries', () => {
   it("downloads the next leader's snapshot if the leader fails mid-transfer", async () => {
     const { world, laggard, snapshots } = await aLaggard();
     const old = world.leader!;
-    world.network.swallows = (_from, _to, what) => what === 'snapshot/history';
+    world.network.shouldDrop = (_from, _to, what) => what === 'snapshot/history';
     await laggard.restart();
     await world.clock.until(
       'the download has started',
@@ -184,7 +188,7 @@ describe('a member that needs compacted entries', () => {
       60_000,
     );
     await old.crash();
-    world.network.swallows = () => false;
+    world.network.shouldDrop = () => false;
     await world.clock.until(
       'another node is the leader',
       () => world.leader !== undefined && world.leader !== old,
@@ -213,15 +217,15 @@ describe('a member that needs compacted entries', () => {
     expect(laggard.fatal).toEqual([]);
   });
 
-  it.each(['before', 'after'] as const)('recovers from a crash %s the database has the snapshot', async (moment) => {
+  it.each(['before', 'after'] as const)('recovers from a crash %s the database has the snapshot', async (timing) => {
     const { world, laggard, snapshots } = await aLaggard();
     let reached = false;
-    const dies = async (): Promise<void> => {
+    const hang = async (): Promise<void> => {
       reached = true;
       await new Promise(() => undefined);
     };
-    if (moment === 'before') snapshots.beforeInstall = dies;
-    else snapshots.afterInstall = dies;
+    if (timing === 'before') snapshots.beforeInstall = hang;
+    else snapshots.afterInstall = hang;
     await laggard.restart();
     await world.clock.until('the installation has started', () => reached, 60_000);
     await laggard.crash('power');
@@ -230,7 +234,7 @@ describe('a member that needs compacted entries', () => {
     expect(laggard.log.status().installingIndex).toBe(42);
     await world.clock.settled(laggard.log.stop());
     await laggard.restart();
-    expect(laggard.log.status().firstIndex).toBe(moment === 'before' ? 1 : 43);
+    expect(laggard.log.status().firstIndex).toBe(timing === 'before' ? 1 : 43);
     await untilCaughtUp(world, laggard);
     expect(snapshots.installs).toHaveLength(1);
     expect(laggard.fatal).toEqual([]);
@@ -250,7 +254,7 @@ describe('a member that needs compacted entries', () => {
     await leader.crash();
     source.beforeTake = () => Promise.resolve();
     await leader.restart();
-    expect(kept(leader)).toEqual([]);
+    expect(snapshotFiles(leader)).toEqual([]);
     await world.clock.until('there is a leader', () => world.leader !== undefined, 60_000);
     await untilCaughtUp(world, laggard);
   });
@@ -269,7 +273,7 @@ describe('a member that needs compacted entries', () => {
 
   it('makes the leader retain the entries after the snapshot during the transfer', async () => {
     const { world, laggard, snapshots } = await aLaggard();
-    world.network.swallows = (_from, _to, what) => what === 'snapshot/history';
+    world.network.shouldDrop = (_from, _to, what) => what === 'snapshot/history';
     await laggard.restart();
     await world.clock.until(
       'the download has started',
@@ -279,7 +283,7 @@ describe('a member that needs compacted entries', () => {
     const { index } = { index: world.leader!.consumer.appliedIndex };
     await write(world, 30);
     expect(world.leader!.log.status().firstIndex).toBeLessThanOrEqual(index + 1);
-    world.network.swallows = () => false;
+    world.network.shouldDrop = () => false;
     await untilCaughtUp(world, laggard);
     expect(snapshots.installs).toEqual([{ index, term: 1 }]);
     await world.clock.advance(130_000);
@@ -292,14 +296,14 @@ describe('a member that needs compacted entries', () => {
     for (const node of world.nodes) withSnapshots(node);
     for (const node of world.nodes) await node.stop();
     for (const node of world.nodes) await node.restart();
-    await world.untilLed();
+    await world.waitForLeader();
     const [laggard] = world.followers();
-    world.network.swallows = (_from, to, what) => what === 'append' && to === laggard!.nodeId;
+    world.network.shouldDrop = (_from, to, what) => what === 'append' && to === laggard!.nodeId;
     const proposal = laggard!.log.propose(bytes('mine'), { deadlineMs: world.clock.time + 100_000 });
     await world.clock.advance(100);
     await write(world, 40);
     await world.clock.advance(1_000);
-    world.network.swallows = () => false;
+    world.network.shouldDrop = () => false;
     await untilCaughtUp(world, laggard!);
     expect(await world.clock.settled(proposal)).toMatchObject({ result: expect.stringMatching(/^result/) });
     expect(snapshotsOf.get(laggard!)!.installs).toHaveLength(1);

@@ -12,21 +12,21 @@ import type { ContextRequest } from '../request-context';
 
 type Line = readonly [level: string, line: Record<string, unknown>, message: string];
 
-function aLoggedServer(handler: RequestHandler) {
+function createLoggedApp(handler: RequestHandler) {
   const lines: Line[] = [];
-  let written = (): void => undefined;
+  let onWrite = (): void => undefined;
   const write = (level: string) => (line: object, message: string) => {
     lines.push([level, { ...line }, message]);
-    written();
+    onWrite();
   };
   const logger = { logger: { info: write('info'), error: write('error') } } as unknown as PinoLogger;
   const app = express().use(contextMiddleware(1000), accessLog(logger), handler);
-  return { app, lines, nextLine: () => new Promise<void>((resolve) => (written = resolve)) };
+  return { app, lines, nextLine: () => new Promise<void>((resolve) => (onWrite = resolve)) };
 }
 
 describe('accessLog', () => {
   it('logs one line per request, without the query string or API keys', async () => {
-    const { app, lines } = aLoggedServer((req, response) => {
+    const { app, lines } = createLoggedApp((req, response) => {
       (req as ContextRequest).context.actorId = 'ada';
       response.status(201).end('x');
     });
@@ -49,30 +49,32 @@ describe('accessLog', () => {
 
   it('logs the project ID from the path or the API key, but only if it is a valid ID', async () => {
     const project = '109d5019-f6d1-41e6-8aa3-86a851b49041';
-    let ofKey: string | null = null;
+    let keyProjectId: string | null = null;
     const lines: Line[] = [];
     const logger = { logger: { info: (line: object) => void lines.push(['info', { ...line }, '']) } };
     const app = express().use(contextMiddleware(1000), accessLog(logger as unknown as PinoLogger));
     app.get(['/v1/projects/:projectId', '/v1/read/:key'], (req, response) => {
-      (req as unknown as ContextRequest).context.apiKeyProjectId = ofKey;
+      (req as unknown as ContextRequest).context.apiKeyProjectId = keyProjectId;
       response.end();
     });
     await request(app).get(`/v1/projects/${project.toUpperCase()}`);
     await request(app).get(`/v1/projects/cfg_${'k'.repeat(43)}`);
-    ofKey = project;
+    keyProjectId = project;
     await request(app).get('/v1/read/app');
     expect(lines.map(([, line]) => line['projectId'])).toEqual([project, undefined, project]);
   });
 
   it('logs failures as errors and skips probes', async () => {
-    const { app, lines } = aLoggedServer((req, response) => void response.status(req.path === '/a' ? 503 : 200).end());
+    const { app, lines } = createLoggedApp(
+      (req, response) => void response.status(req.path === '/a' ? 503 : 200).end(),
+    );
     await request(app).get('/a');
     await request(app).get('/health');
     expect(lines.map(([level, , message]) => [level, message])).toEqual([['error', 'request failed']]);
   });
 
   it('logs the problem code, and the detail only for server errors', async () => {
-    const { app, lines } = aLoggedServer((req, response) =>
+    const { app, lines } = createLoggedApp((req, response) =>
       sendProblem(
         req,
         response,
@@ -88,7 +90,7 @@ describe('accessLog', () => {
   });
 
   it('logs an abort when the client disconnects mid-response', async () => {
-    const { app, lines, nextLine } = aLoggedServer((_request, response) => void response.write('half'));
+    const { app, lines, nextLine } = createLoggedApp((_request, response) => void response.write('half'));
     const server: Server = app.listen(0, '127.0.0.1');
     await new Promise((resolve) => server.once('listening', resolve));
     const logged = nextLine();

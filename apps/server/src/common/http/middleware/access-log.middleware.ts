@@ -3,15 +3,15 @@ import type { IncomingHttpHeaders, ServerResponse } from 'node:http';
 import type { PinoLogger } from 'nestjs-pino';
 import type { TraceIds } from '../../tracing';
 import { tracing } from '../../tracing';
-import { callersTrace } from '../callers-trace';
+import { traceIdFromHeaders } from '../traceparent';
 import { redactPath } from '../redact-path';
 import type { ContextRequest } from '../request-context';
-import { problemIn } from '../sent-problem';
+import { findSentProblem } from '../sent-problem';
 
 const uuid = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /** Not logged, because monitoring calls them every few seconds. */
-const unlogged: ReadonlySet<string> = new Set(['/health', '/ready', '/metrics']);
+const unloggedPaths: ReadonlySet<string> = new Set(['/health', '/ready', '/metrics']);
 
 /**
  * Logs one line per request, when it completes. Runs right after the context middleware, so requests rejected by later
@@ -20,7 +20,7 @@ const unlogged: ReadonlySet<string> = new Set(['/health', '/ready', '/metrics'])
  */
 export function accessLog({ logger }: PinoLogger): RequestHandler {
   return (request: Request, response: Response, next) => {
-    if (!unlogged.has(request.path)) {
+    if (!unloggedPaths.has(request.path)) {
       const startedAt = performance.now();
       response.once('close', () => write(logger, request as ContextRequest, response, startedAt));
     }
@@ -40,9 +40,9 @@ interface LoggedRequest {
 }
 
 /** The fields that all log lines about a request have in common. */
-const names = ({ requestId, headers, trace, actorId, tokenId, projectId }: LoggedRequest) => ({
+const commonFields = ({ requestId, headers, trace, actorId, tokenId, projectId }: LoggedRequest) => ({
   reqId: requestId,
-  ...(trace ?? callersTrace(headers)),
+  ...(trace ?? traceIdFromHeaders(headers)),
   ...(actorId && { actorId }),
   ...(tokenId && { tokenId }),
   ...(projectId && { projectId }),
@@ -55,12 +55,12 @@ const toLoggedRequest = ({ headers, params, context }: ContextRequest): LoggedRe
     headers,
     actorId,
     tokenId: token?.tokenId,
-    projectId: apiKeyProjectId ?? idIn(params?.['projectId']),
+    projectId: apiKeyProjectId ?? asUuid(params?.['projectId']),
   };
 };
 
 /** The same fields, for lines logged while the request is in progress. */
-export const namesOf = (request: ContextRequest) => names(toLoggedRequest(request));
+export const requestLogFields = (request: ContextRequest) => commonFields(toLoggedRequest(request));
 
 /** Builds an access log line. `startedAt` is a `performance.now()` timestamp. */
 export function accessLine({
@@ -68,7 +68,7 @@ export function accessLine({
   url,
   statusCode,
   startedAt,
-  ...asked
+  ...request
 }: LoggedRequest & {
   readonly method: string | undefined;
   readonly url: string | undefined;
@@ -76,7 +76,7 @@ export function accessLine({
   readonly startedAt: number;
 }) {
   return {
-    ...names(asked),
+    ...commonFields(request),
     req: { method, path: redactPath(url) },
     res: { status: statusCode },
     responseTime: Math.round(performance.now() - startedAt),
@@ -88,21 +88,21 @@ function write(logger: PinoLogger['logger'], request: ContextRequest, response: 
   const { statusCode } = response;
   const trace = tracing()?.of(response);
   const line = accessLine({ ...toLoggedRequest(request), trace, method, url, statusCode, startedAt });
-  writeAccessLine(logger, { ...line, res: { ...line.res, ...reasonIn(response) } }, response);
+  writeAccessLine(logger, { ...line, res: { ...line.res, ...problemFields(response) } }, response);
 }
 
 /**
  * Omits the detail of client errors, because it may echo a secret from the request. Server errors are logged in full.
  */
-function reasonIn(response: Response): { readonly code?: string; readonly detail?: string } {
-  const problem = problemIn(response);
+function problemFields(response: Response): { readonly code?: string; readonly detail?: string } {
+  const problem = findSentProblem(response);
   if (!problem) return {};
   const { status, code, detail } = problem;
   return status >= 500 ? { code, detail } : { code };
 }
 
 /** Logs the value only if it is a UUID: the caller may have put a credential there by mistake. */
-const idIn = (value: unknown): string | null =>
+const asUuid = (value: unknown): string | null =>
   typeof value === 'string' && uuid.test(value) ? value.toLowerCase() : null;
 
 export function writeAccessLine(

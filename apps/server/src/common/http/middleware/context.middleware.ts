@@ -5,38 +5,41 @@ import { Deadline } from '../../deadline';
 import { Rejected } from '../../problems/rejected';
 import { sendProblem } from '../problem-details.filter';
 import type { ContextRequest, RequestContext } from '../request-context';
-import { RequestMarks } from '../request-marks';
-import { namesOneHost } from '../host-header';
+import { RequestFingerprinter } from '../request-fingerprint';
+import { hasValidHost } from '../host-header';
 import { header, requestIdOf } from '../request-id';
 import { hasNoPath } from '../unreadable-requests';
 
-const saneTrace = /^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$/;
-const saneIdempotencyKey = /^[\x21-\x7e]{1,255}$/;
+const traceparentPattern = /^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$/;
+const idempotencyKeyPattern = /^[\x21-\x7e]{1,255}$/;
 
 /** Creates the request context. Runs first, so that even a request with a rejected body has a request ID. */
-export function contextMiddleware(requestTimeoutMs: number, marks = new RequestMarks()): RequestHandler {
+export function contextMiddleware(
+  requestTimeoutMs: number,
+  fingerprinter = new RequestFingerprinter(),
+): RequestHandler {
   return (request: Request, response: Response, next: NextFunction) => {
     const requestId = requestIdOf(request);
     response.setHeader('X-Request-Id', requestId);
     const trace = header(request, 'traceparent');
-    const idempotencyKey = isRepeatable(request) ? header(request, 'idempotency-key') : null;
+    const idempotencyKey = supportsIdempotencyKey(request) ? header(request, 'idempotency-key') : null;
     const context: RequestContext = {
       requestId,
-      trace: trace !== null && saneTrace.test(trace) ? trace : null,
+      trace: trace !== null && traceparentPattern.test(trace) ? trace : null,
       deadline: Deadline.after(requestTimeoutMs),
       idempotencyKey,
       ifMatch: header(request, 'if-match'),
       ifNoneMatch: header(request, 'if-none-match'),
       // Set when the body has been read.
       fingerprint: '',
-      marks,
+      fingerprinter,
       address: request.ip ?? request.socket.remoteAddress ?? '',
       actorId: null,
       commandId: randomUUID(),
       apiKeyProjectId: null,
     };
     (request as ContextRequest).context = context;
-    if (idempotencyKey !== null && !saneIdempotencyKey.test(idempotencyKey)) {
+    if (idempotencyKey !== null && !idempotencyKeyPattern.test(idempotencyKey)) {
       const message = 'must be 1 to 255 visible ASCII characters';
       return sendProblem(
         request,
@@ -49,7 +52,7 @@ export function contextMiddleware(requestTimeoutMs: number, marks = new RequestM
       const detail = 'The request target has no path.';
       return sendProblem(request, response, new Rejected('malformed-request', { detail }));
     }
-    if (!namesOneHost(request)) {
+    if (!hasValidHost(request)) {
       response.setHeader('Connection', 'close');
       const detail = 'An HTTP/1.1 request needs exactly one Host header, in the form host or host:port.';
       return sendProblem(request, response, new Rejected('malformed-request', { detail }));
@@ -59,17 +62,18 @@ export function contextMiddleware(requestTimeoutMs: number, marks = new RequestM
 }
 
 /** Whether Idempotency-Key applies. Reads are already idempotent, and logging in twice must create two sessions. */
-const isRepeatable = ({ method, path }: Request): boolean =>
+const supportsIdempotencyKey = ({ method, path }: Request): boolean =>
   method !== 'GET' && method !== 'HEAD' && method !== 'OPTIONS' && !/^\/(?:v1\/auth\/|console\/session)/i.test(path);
 
 /** Starts the request's fingerprint hash with the method, path and query. The caller adds the body. */
-export const beginHash = ({ method, originalUrl }: Pick<Request, 'method' | 'originalUrl'>): Hash =>
+export const startRequestHash = ({ method, originalUrl }: Pick<Request, 'method' | 'originalUrl'>): Hash =>
   createHash('sha256').update(`${method} ${originalUrl}\n`);
 
 /** Stores the request's fingerprint in its context. Call it after the body has been read. */
-export function markRequest(context: RequestContext, hash: Hash): void {
-  const { idempotencyKey, marks } = context;
-  if (idempotencyKey !== null && marks) Object.assign(context, marks.of(idempotencyKey, hash.digest('base64url')));
+export function fingerprintRequest(context: RequestContext, hash: Hash): void {
+  const { idempotencyKey, fingerprinter } = context;
+  if (idempotencyKey !== null && fingerprinter)
+    Object.assign(context, fingerprinter.of(idempotencyKey, hash.digest('base64url')));
 }
 
 /**

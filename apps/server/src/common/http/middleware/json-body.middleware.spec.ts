@@ -23,8 +23,8 @@ beforeAll(async () => {
   const app = express()
     .use(contextMiddleware(60_000), ...jsonBodyMiddleware(limits, admit))
     .use((request, response) => {
-      const { bodyRefusal } = (request as ContextRequest).context;
-      if (bodyRefusal) sendProblem(request, response, bodyRefusal);
+      const { bodyRejection } = (request as ContextRequest).context;
+      if (bodyRejection) sendProblem(request, response, bodyRejection);
       else response.json(request.body ?? null);
     });
   server = createServer(app).listen(0, '127.0.0.1');
@@ -38,34 +38,37 @@ afterAll(() => {
 });
 
 async function post(path: string, body: string | Uint8Array, headers: Readonly<Record<string, string>> = {}) {
-  const answer = await fetch(`${url}${path}`, {
+  const response = await fetch(`${url}${path}`, {
     method: 'POST',
     headers: { 'Content-Type': 'application/json', ...headers },
     body: body as string,
   });
-  return { status: answer.status, body: (await answer.json()) as Record<string, unknown> };
+  return { status: response.status, body: (await response.json()) as Record<string, unknown> };
 }
 
-const good = { Authorization: 'good' };
-const packed = { 'Content-Encoding': 'gzip' };
+const authorized = { Authorization: 'good' };
+const gzipped = { 'Content-Encoding': 'gzip' };
 
 describe('jsonBodyMiddleware', () => {
   it('reads plain and compressed bodies of admitted requests', async () => {
-    await expect(post('/v1/projects', '{"a":1}', good)).resolves.toEqual({ status: 200, body: { a: 1 } });
-    const answer = await post('/v1/projects', gzipSync('{"a":1}'), { ...good, ...packed });
-    expect(answer).toEqual({ status: 200, body: { a: 1 } });
+    await expect(post('/v1/projects', '{"a":1}', authorized)).resolves.toEqual({ status: 200, body: { a: 1 } });
+    const response = await post('/v1/projects', gzipSync('{"a":1}'), { ...authorized, ...gzipped });
+    expect(response).toEqual({ status: 200, body: { a: 1 } });
   });
 
   it('parses and validates large bodies like small ones', async () => {
     const long = 'x'.repeat(200_000);
-    await expect(post('/v1/projects', `{"a":"${long}"}`, good)).resolves.toEqual({ status: 200, body: { a: long } });
-    const wrong: readonly (readonly [string | Uint8Array, string])[] = [
+    await expect(post('/v1/projects', `{"a":"${long}"}`, authorized)).resolves.toEqual({
+      status: 200,
+      body: { a: long },
+    });
+    const invalidBodies: readonly (readonly [string | Uint8Array, string])[] = [
       [`{"a":"${long}"`, 'malformed-json'],
       [Buffer.from(`{"a":"${long}\u00ff"}`, 'latin1'), 'malformed-json'],
       [`{"a":"${long}","a":1}`, 'value-not-representable'],
     ];
-    for (const [body, code] of wrong)
-      await expect(post('/v1/projects', body, good)).resolves.toMatchObject({ body: { code } });
+    for (const [body, code] of invalidBodies)
+      await expect(post('/v1/projects', body, authorized)).resolves.toMatchObject({ body: { code } });
   });
 
   it.each(['/v1/projects', '/v1/auth/register', '/V1/auth/me', '/v1/auth/login/x', '/v1/%61uth/login'])(
@@ -93,7 +96,7 @@ describe('jsonBodyMiddleware', () => {
   it('limits the size of credentials', async () => {
     const large = JSON.stringify({ a: 'x'.repeat(16 * 1024) });
     expect(await post('/v1/auth/login', large)).toMatchObject({ status: 413, body: { code: 'payload-too-large' } });
-    const register = await post('/v1/auth/register', large, good);
+    const register = await post('/v1/auth/register', large, authorized);
     expect(register).toMatchObject({ status: 413, body: { detail: 'The request body is larger than 16384 bytes.' } });
     const head =
       'POST /v1/auth/login HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n';
@@ -101,7 +104,7 @@ describe('jsonBodyMiddleware', () => {
   });
 
   it('rejects compressed credentials', async () => {
-    const { status, body } = await post('/v1/auth/login', gzipSync('{"a":1}'), packed);
+    const { status, body } = await post('/v1/auth/login', gzipSync('{"a":1}'), gzipped);
     expect([status, body['code']]).toEqual([415, 'unsupported-media-type']);
     expect(body['detail']).toBe('Unsupported Content-Encoding. Accepted encodings: none.');
     await expect(post('/v1/auth/login', '{"a":1}', { 'Content-Encoding': 'identity' })).resolves.toMatchObject({

@@ -1,12 +1,12 @@
 import express from 'express';
 import type { NextFunction, Request, RequestHandler, Response } from 'express';
-import { longBodies, longBodyBytes } from '../../json/long-bodies';
+import { largeBodyParser, largeBodyBytes } from '../../json/large-body-parser';
 import { readBody } from '../../json/read-body';
 import { Rejected } from '../../problems/rejected';
-import { beginHash, markRequest } from './context.middleware';
+import { startRequestHash, fingerprintRequest } from './context.middleware';
 import { sendProblem } from '../problem-details.filter';
 import type { ContextRequest } from '../request-context';
-import { askForBody } from '../unreadable-requests';
+import { sendContinue } from '../unreadable-requests';
 
 export interface BodyLimits {
   readonly maxRequestBytes: number;
@@ -22,14 +22,18 @@ interface ReaderLimits extends BodyLimits {
   readonly outerLevels: number;
 }
 
-const withBody = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
+const methodsWithBody = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
 
 /** Bodies that are read before authentication must be small and uncompressed. */
 const credentialLimits = { maxRequestBytes: 16 * 1024, inflate: false };
 const publicPaths: ReadonlySet<string> = new Set([
-  ...['/v1/auth/login', '/v1/auth/refresh', '/v1/auth/logout', '/v1/auth/exchange'],
+  '/v1/auth/login',
+  '/v1/auth/refresh',
+  '/v1/auth/logout',
+  '/v1/auth/exchange',
   '/v1/watch/applied',
-  ...['/console/session', '/console/session/link'],
+  '/console/session',
+  '/console/session/link',
 ]);
 
 /** The handlers of these routes read the body as a stream. */
@@ -59,7 +63,7 @@ export function jsonBodyMiddleware(limits: BodyLimits, admit: Admission = () => 
   const readCredentials = bodyReader({ ...limits, ...credentialLimits, outerLevels: 1 });
   return [
     (request, response, next) => {
-      if (!withBody.has(request.method) || !hasBody(request))
+      if (!methodsWithBody.has(request.method) || !hasBody(request))
         return acceptBody(request, new Uint8Array(), undefined, next);
       const path = request.path.toLowerCase().replace(/\/$/, '');
       if (publicPaths.has(path)) return readCredentials(request, response, next);
@@ -82,7 +86,7 @@ function bodyReader(limits: ReaderLimits): RequestHandler {
   const { inflate } = limits;
   const read = express.raw({ type: () => true, limit: limits.maxRequestBytes, inflate });
   return (request, response, next) => {
-    if (lengthOf(request) > limits.maxRequestBytes) return sendProblem(request, response, tooLarge(limits));
+    if (contentLength(request) > limits.maxRequestBytes) return sendProblem(request, response, tooLarge(limits));
     if (!isJson(request.headers['content-type'])) {
       return sendProblem(
         request,
@@ -92,12 +96,13 @@ function bodyReader(limits: ReaderLimits): RequestHandler {
         }),
       );
     }
-    if (!inflate && !isPlain(request)) return sendProblem(request, response, bodyRejection(encoded, limits));
-    askForBody(request, response);
-    const inTime = giveUpInTime(request, response);
-    if (lengthOf(request) === 0) refuseOnceTooLarge(request, response, limits);
+    if (!inflate && !isUncompressed(request))
+      return sendProblem(request, response, bodyRejection(unsupportedEncodingError, limits));
+    sendContinue(request, response);
+    const stopTimeout = startBodyTimeout(request, response);
+    if (contentLength(request) === 0) rejectWhenTooLarge(request, response, limits);
     read(request, response, (error?: unknown) => {
-      if (!inTime() || response.headersSent) return;
+      if (!stopTimeout() || response.headersSent) return;
       if (error) return sendProblem(request, response, bodyRejection(error, limits));
       parse(request, response, next, limits);
     });
@@ -105,7 +110,7 @@ function bodyReader(limits: ReaderLimits): RequestHandler {
 }
 
 function leaveUnread(request: Request, response: Response, rejection: Rejected, next: NextFunction): void {
-  (request as ContextRequest).context.bodyRefusal = rejection;
+  (request as ContextRequest).context.bodyRejection = rejection;
   leaveToHandler(request, response, next);
 }
 
@@ -116,7 +121,7 @@ const leaveToHandler: RequestHandler = (request, _response, next) =>
  * Responds with 408 and closes the connection if the deadline passes before the body is complete. Call the returned
  * function when the body ends; it returns whether the body arrived in time.
  */
-function giveUpInTime(request: Request, response: Response): () => boolean {
+function startBodyTimeout(request: Request, response: Response): () => boolean {
   let isLate = false;
   const timer = setTimeout(
     () => {
@@ -133,7 +138,7 @@ function giveUpInTime(request: Request, response: Response): () => boolean {
 }
 
 /** Rejects a body of unknown length as soon as it exceeds the limit. */
-function refuseOnceTooLarge(request: Request, response: Response, limits: BodyLimits): void {
+function rejectWhenTooLarge(request: Request, response: Response, limits: BodyLimits): void {
   let length = 0;
   const count = (chunk: Uint8Array): void => {
     length += chunk.byteLength;
@@ -150,15 +155,15 @@ const tooLarge = ({ maxRequestBytes }: BodyLimits): Rejected =>
 function parse(request: Request, response: Response, next: NextFunction, limits: ReaderLimits): void {
   const bytes = Buffer.isBuffer(request.body) ? (request.body as Uint8Array) : new Uint8Array();
   const accept = (body: unknown): void => acceptBody(request, bytes, body, next);
-  const refuse = (error: unknown): void =>
+  const fail = (error: unknown): void =>
     error instanceof Rejected ? sendProblem(request, response, error) : next(error);
-  const wanted = { bytes, maxDepth: limits.maxDepth, outerLevels: limits.outerLevels };
-  if (bytes.length >= longBodyBytes) return void longBodies.read(wanted).then(accept, refuse);
+  const input = { bytes, maxDepth: limits.maxDepth, outerLevels: limits.outerLevels };
+  if (bytes.length >= largeBodyBytes) return void largeBodyParser.read(input).then(accept, fail);
   let body: unknown;
   try {
-    body = readBody(wanted);
+    body = readBody(input);
   } catch (error) {
-    return refuse(error);
+    return fail(error);
   }
   accept(body);
 }
@@ -167,20 +172,20 @@ function acceptBody(request: Request, bytes: Uint8Array, body: unknown, next: Ne
   request.body = body;
   const { context } = request as ContextRequest;
   context.fingerprint = context.commandId;
-  if (context.idempotencyKey !== null) markRequest(context, beginHash(request).update(bytes));
+  if (context.idempotencyKey !== null) fingerprintRequest(context, startRequestHash(request).update(bytes));
   next();
 }
 
-const lengthOf = (request: Request): number => Number(request.headers['content-length'] ?? 0);
+const contentLength = (request: Request): number => Number(request.headers['content-length'] ?? 0);
 
 const hasBody = (request: Request): boolean =>
-  request.headers['transfer-encoding'] !== undefined || lengthOf(request) > 0;
+  request.headers['transfer-encoding'] !== undefined || contentLength(request) > 0;
 
-const isPlain = ({ headers }: Request): boolean =>
+const isUncompressed = ({ headers }: Request): boolean =>
   (headers['content-encoding'] ?? 'identity').toLowerCase() === 'identity';
 
 /** Mimics the error that Express's body parser throws. */
-const encoded = { type: 'encoding.unsupported', accepted: 'none' };
+const unsupportedEncodingError = { type: 'encoding.unsupported', accepted: 'none' };
 
 const isJson = (type: string | undefined): boolean =>
   type !== undefined &&

@@ -1,7 +1,7 @@
 import type { Request, Response } from 'express';
 import { pacedRequests } from './paced-requests.middleware';
 
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const nextIteration = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe('pacedRequests', () => {
   const started: number[] = [];
@@ -14,27 +14,27 @@ describe('pacedRequests', () => {
     const middleware = pacedRequests(3);
     for (let n = 1; n <= 7; n++) send(middleware, n);
     expect(started).toEqual([1, 2, 3]);
-    await turn();
+    await nextIteration();
     expect(started).toEqual([1, 2, 3, 4, 5, 6]);
-    await turn();
+    await nextIteration();
     expect(started).toEqual([1, 2, 3, 4, 5, 6, 7]);
   });
 
   it('does not let a new request overtake queued ones', async () => {
     const middleware = pacedRequests(2);
     for (let n = 1; n <= 4; n++) send(middleware, n);
-    await turn();
+    await nextIteration();
     send(middleware, 5);
     expect(started).toEqual([1, 2, 3, 4]);
-    await turn();
+    await nextIteration();
     expect(started).toEqual([1, 2, 3, 4, 5]);
   });
 
   it('starts a single request immediately, even after a burst', async () => {
     const middleware = pacedRequests(1);
     send(middleware, 1);
-    await turn();
-    await turn();
+    await nextIteration();
+    await nextIteration();
     send(middleware, 2);
     expect(started).toEqual([1, 2]);
   });

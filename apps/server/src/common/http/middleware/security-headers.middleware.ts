@@ -24,12 +24,12 @@ function recordHeaders(): readonly Header[] {
   return recorded;
 }
 
-const isForHttps = ([name]: Header): boolean => name === 'Strict-Transport-Security';
+const isHttpsOnly = ([name]: Header): boolean => name === 'Strict-Transport-Security';
 const headers = recordHeaders();
-const httpsHeaders = headers.filter(isForHttps);
+const httpsHeaders = headers.filter(isHttpsOnly);
 
 /** Headers for every response. */
-export const plainHeaders: readonly Header[] = headers.filter((header) => !isForHttps(header));
+export const plainHeaders: readonly Header[] = headers.filter((header) => !isHttpsOnly(header));
 
 /** Headers for every HTTPS response. */
 export const headersOverTls: readonly Header[] = headers;

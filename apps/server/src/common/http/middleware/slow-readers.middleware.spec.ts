@@ -25,7 +25,7 @@ afterAll(() => {
   server.close();
 });
 
-async function asking(path: string): Promise<{ client: Socket; served: Socket }> {
+async function sendRequest(path: string): Promise<{ client: Socket; served: Socket }> {
   const connected = once(server, 'connection') as Promise<[Socket]>;
   const client = connect((server.address() as AddressInfo).port, '127.0.0.1');
   client.on('error', () => undefined);
@@ -34,31 +34,31 @@ async function asking(path: string): Promise<{ client: Socket; served: Socket }>
 }
 
 async function readSlowly(): Promise<{ received: number; ms: number; longestPause: number }> {
-  const { client } = await asking('/large');
-  const began = performance.now();
+  const { client } = await sendRequest('/large');
+  const startedAt = performance.now();
   let received = 0;
-  let last = began;
+  let last = startedAt;
   let longestPause = 0;
-  const seen = (): void => {
+  const recordPause = (): void => {
     longestPause = Math.max(longestPause, performance.now() - last);
     last = performance.now();
   };
   client.on('data', (chunk) => {
-    seen();
+    recordPause();
     received += chunk.length;
     client.pause();
     setTimeout(() => client.resume(), 2);
   });
   await once(client, 'close');
-  seen();
-  return { received, ms: last - began, longestPause };
+  recordPause();
+  return { received, ms: last - startedAt, longestPause };
 }
 
 describe('slowReaders', () => {
   it('closes the connection of a client that does not read its response', async () => {
-    const { client, served } = await asking('/large');
-    await once(served, 'close');
-    expect(served.bytesWritten).toBeGreaterThan(0);
+    const { client, served: serverSocket } = await sendRequest('/large');
+    await once(serverSocket, 'close');
+    expect(serverSocket.bytesWritten).toBeGreaterThan(0);
     client.destroy();
   });
 
@@ -71,7 +71,7 @@ describe('slowReaders', () => {
   });
 
   it('does not time out while the handler is still working', async () => {
-    const { client } = await asking('/late');
+    const { client } = await sendRequest('/late');
     let text = '';
     client.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
     await once(client, 'close');

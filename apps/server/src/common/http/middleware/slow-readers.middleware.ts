@@ -7,12 +7,12 @@ import type { ServerResponse } from 'node:http';
  */
 export function slowReaders(idleMs: number): RequestHandler {
   return (_request, response, next) => {
-    hangUpOnSlowReader(response, idleMs);
+    closeOnSlowReader(response, idleMs);
     next();
   };
 }
 
-export function hangUpOnSlowReader(response: ServerResponse, idleMs: number): void {
+export function closeOnSlowReader(response: ServerResponse, idleMs: number): void {
   response.setTimeout(idleMs, () => {
     if (response.headersSent) response.destroy();
   });

@@ -1,0 +1,35 @@
+import type { AgentValues } from '../agent-values';
+import type { Reply } from './reply';
+import { etagOf } from './reply';
+import type { ServedConfig } from './served-configs';
+import { allConfigs, hasValues, requireConfig } from './served-configs';
+
+/** Responds with the content of one config. */
+export function configReply(values: AgentValues, key: string): Reply {
+  const { text } = requireConfig(values, key);
+  return { etag: etagOf([text]), body: text };
+}
+
+/** Responds with an object that maps each key to its content. */
+export function configsReply(values: AgentValues): Reply {
+  const configs = allConfigs(values);
+  return { etag: etagOf(configs.flatMap(({ key, text }) => [key, text])), body: serializeConfigs(configs) };
+}
+
+function* serializeConfigs(configs: readonly ServedConfig[]): Generator<string> {
+  let separator = '{';
+  for (const { key, text } of configs) {
+    yield `${separator}${JSON.stringify(key)}:${text}`;
+    separator = ',';
+  }
+  yield separator === '{' ? '{}' : '}';
+}
+
+/** Reports the source and age of the values. The status code is 200 or 503, for health probes. */
+export function healthReply(values: AgentValues): Reply {
+  const { index, ageMs, unavailable } = values.status;
+  const source = unavailable ? 'partial' : values.status.source;
+  // The age of defaults is Infinity, which JSON serializes as null.
+  const body = JSON.stringify({ source, index, ageMs: Math.round(ageMs), unavailable });
+  return { status: hasValues(values) && !unavailable ? 200 : 503, body };
+}

@@ -1,0 +1,103 @@
+import type { JsonValue } from '@config-guardian/values';
+import {
+  appendToken,
+  isJsonArray,
+  isJsonObject,
+  jsonText,
+  parseStored,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
+import type { AgentValues } from '../agent-values';
+import type { Reply } from './reply';
+import { etagOf } from './reply';
+import type { ServedConfig } from './served-configs';
+import { allConfigs, requireConfig } from './served-configs';
+import type { PortProblem } from './request-error';
+import { RequestError } from './request-error';
+
+/**
+ * Implements the part of the OpenFeature Remote Evaluation Protocol (OFREP) that providers use. Some providers fail if
+ * optional fields are absent, or on reasons that their SDK does not know, so every response has the same fields and one
+ * of only two reasons.
+ */
+
+/** Evaluates one flag: a config (`checkout`) or a path inside it (`checkout/port`). */
+export function flagReply(values: AgentValues, flag: string): Reply {
+  const slash = flag.indexOf('/');
+  const [key, pointer] = slash === -1 ? [flag, ''] : [flag.slice(0, slash), flag.slice(slash)];
+  if (key.includes('#'))
+    fail(
+      404,
+      'config-not-found',
+      'A flag must be a config key, such as checkout, or a path inside a config, such as checkout/port.',
+    );
+  const tokens = tokensOf(pointer);
+  if (!tokens) fail(400, 'malformed-request', `Invalid flag ${flag}: escape ~ in a field name as ~0, and / as ~1.`);
+  const config = requireConfig(values, key);
+  const content = parseStored(config.text);
+  // The Ruby provider encodes a space as a plus sign.
+  const value = valueAt(content, tokens) ?? valueAt(content, plusToSpace(tokens));
+  if (value === undefined) fail(404, 'config-not-found', `${key} has no value at ${pointer}.`);
+  return { body: serializeFlag(flag, value, config, { index: values.status.index }) };
+}
+
+const plusToSpace = (tokens: readonly string[]): readonly string[] => tokens.map((token) => token.replaceAll('+', ' '));
+
+/** Lists every config and every path inside it, for providers that fetch all flags in bulk and cache them. */
+export function flagsReply(values: AgentValues): Reply {
+  const configs = allConfigs(values);
+  return {
+    etag: etagOf(configs.flatMap(({ key, text, version }) => [key, text, String(version)])),
+    body: serializeFlags(configs),
+  };
+}
+
+function* serializeFlags(configs: readonly ServedConfig[]): Generator<string> {
+  let separator = '{"flags":[';
+  for (const config of configs)
+    for (const flag of flagsIn(config, config.key, parseStored(config.text))) {
+      yield separator + flag;
+      separator = ',';
+    }
+  yield separator === ',' ? ']}' : '{"flags":[]}';
+}
+
+function* flagsIn(config: ServedConfig, flag: string, value: JsonValue): Generator<string> {
+  yield serializeFlag(flag, value, config, {});
+  const children = isJsonArray(value) || isJsonObject(value) ? Object.entries<JsonValue>(value) : [];
+  for (const [name, child] of children) yield* flagsIn(config, appendToken(flag, name), child);
+}
+
+/**
+ * Providers cannot represent null. Reporting the flag as disabled makes them return the default from the service's
+ * code.
+ */
+function serializeFlag(key: string, value: JsonValue, { version }: ServedConfig, metadata: object): string {
+  return jsonText({
+    key,
+    ...(value === null ? { reason: 'DISABLED' } : { value, reason: 'STATIC' }),
+    variant: version === null ? 'default' : String(version),
+    metadata,
+  });
+}
+
+/** The closest matches in https://openfeature.dev/specification/types#error-code. */
+const errorCodes: Partial<Readonly<Record<PortProblem, string>>> = {
+  'config-not-found': 'FLAG_NOT_FOUND',
+  'malformed-json': 'PARSE_ERROR',
+  'malformed-request': 'PARSE_ERROR',
+  'not-ready': 'PROVIDER_NOT_READY',
+  'payload-too-large': 'INVALID_CONTEXT',
+};
+
+/** Formats an error for OFREP providers. The only 5xx status code that they understand is 500. */
+export const flagErrorReply = (flag: string | undefined, { status, code, message, headers }: RequestError): Reply => ({
+  status: Math.min(status, 500),
+  headers,
+  body: JSON.stringify({ key: flag, errorCode: errorCodes[code] ?? 'GENERAL', errorDetails: message, metadata: {} }),
+});
+
+function fail(status: number, code: PortProblem, message: string): never {
+  throw new RequestError(status, code, message);
+}

@@ -1,0 +1,36 @@
+import type { Reply } from './reply';
+
+/** Problem codes. They match the server's. */
+export type PortProblem =
+  | 'config-not-found'
+  | 'forbidden'
+  | 'headers-too-large'
+  | 'internal-error'
+  | 'malformed-json'
+  | 'malformed-request'
+  | 'method-not-allowed'
+  | 'not-ready'
+  | 'payload-too-large'
+  | 'request-timeout'
+  | 'route-not-found'
+  | 'secrets-key-missing';
+
+/** An error that is sent to the client as an HTTP response. */
+export class RequestError extends Error {
+  constructor(
+    readonly status: number,
+    readonly code: PortProblem,
+    message: string,
+    readonly headers: Readonly<Record<string, string>> = {},
+  ) {
+    super(message);
+  }
+}
+
+/** Formats an error as RFC 9457 problem details. */
+export const problemReply = ({ status, code, message, headers }: RequestError): Reply => ({
+  status,
+  headers,
+  type: 'application/problem+json',
+  body: JSON.stringify({ status, code, detail: message }),
+});

@@ -1,0 +1,39 @@
+import type { AgentValues } from '../agent-values';
+import { RequestError } from './request-error';
+
+export interface ServedConfig {
+  readonly key: string;
+  /** JSON with numbers at full precision. */
+  readonly text: string;
+  /** Null for a default. */
+  readonly version: number | null;
+}
+
+/** Whether the configs have been loaded, from a node or from the cache. */
+export const hasValues = ({ status }: AgentValues): boolean => status.source !== 'defaults';
+
+/** Returns a snapshot of all configs, sorted by key. */
+export function allConfigs(values: AgentValues): readonly ServedConfig[] {
+  requireLoaded(values);
+  for (const key of values.status.unavailable ?? []) requireConfig(values, key);
+  return [...values.keys()].sort().flatMap((key) => findConfig(values, key) ?? []);
+}
+
+export function requireConfig(values: AgentValues, key: string): ServedConfig {
+  requireLoaded(values);
+  const found = findConfig(values, key);
+  if (found) return found;
+  if (values.status.unavailable?.includes(key))
+    throw new RequestError(503, 'secrets-key-missing', `No node can decrypt the secrets of ${key}.`);
+  throw new RequestError(404, 'config-not-found', `Config ${JSON.stringify(key)} was not found.`);
+}
+
+function findConfig(values: AgentValues, key: string): ServedConfig | undefined {
+  const config = values.get(key);
+  return config && { key, text: config.text, version: config.version };
+}
+
+/** Until the configs are loaded, respond with 503 rather than claiming that a config does not exist. */
+function requireLoaded(values: AgentValues): void {
+  if (!hasValues(values)) throw new RequestError(503, 'not-ready', 'The agent has not loaded its configs yet.');
+}

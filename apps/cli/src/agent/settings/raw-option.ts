@@ -1,0 +1,18 @@
+import { jsonText, shorten } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { stop } from '../../command-line/command-error';
+
+/** The unvalidated value of an option, and its source. */
+export interface RawOption {
+  readonly value: JsonValue;
+  /** For messages: `--mode`, `CG_AGENT_MODE` or `agent.yaml:7: mode`. */
+  readonly source: string;
+}
+
+export type RawOptions = Readonly<Record<string, RawOption>>;
+
+/** Fails with a message that names the source, the expected form and the actual value. */
+export function rejectOption({ source, value }: RawOption, expected: string): never {
+  const actual = jsonText(value);
+  return stop('failed', `${source} must be ${expected}, not ${shorten(actual, 101)}.`);
+}

@@ -1,0 +1,52 @@
+import type { Status } from '@config-guardian/client';
+import { connect } from '@config-guardian/client';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { AgentLog } from './agent-log';
+import { WatchedProjects } from './watched-projects';
+
+// Specs that run in one group share this mock, so it defaults to the real client.
+jest.mock('@config-guardian/client', () => {
+  const actual = jest.requireActual<{ readonly connect: typeof connect }>('@config-guardian/client');
+  return { ...actual, connect: jest.fn(actual.connect) };
+});
+
+const folder = mkdtempSync(join(tmpdir(), 'agent-projects-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+it('logs once when the connection is restored, after starting from the cache or after a long outage', async () => {
+  const apiKeyFile = join(folder, 'key');
+  writeFileSync(apiKeyFile, 'cfg_any\n');
+  let status: Status = { source: 'cache', index: 7, ageMs: 60_000 };
+  const live = {
+    keys: () => ['app'],
+    on: () => undefined,
+    get status(): Status {
+      return status;
+    },
+  };
+  jest.mocked(connect).mockResolvedValueOnce(live as unknown as Awaited<ReturnType<typeof connect>>);
+  const lines: string[] = [];
+  const log = new AgentLog('text', (line) => void lines.push(line.replace(/^\S+ /, '').trimEnd()));
+  const settings = { app: 'shop', instance: undefined, cacheDir: folder, tls: {}, once: false, waitMs: 1 };
+  const projects = new WatchedProjects(
+    { ...settings, projects: [{ urls: ['http://127.0.0.1:1'], apiKeyFile, keys: undefined }] },
+    log,
+    () => undefined,
+  );
+  await projects.connect(new AbortController().signal);
+  const logsAfter = (next: Status): readonly string[] => {
+    status = next;
+    projects.logReconnection();
+    return lines.splice(0);
+  };
+  expect(logsAfter(status)).toEqual(['Watching 1 config, using cached values.']);
+  const restored = ['Connection restored. Values are up to date.'];
+  expect(logsAfter({ source: 'live', index: 7, ageMs: 20 })).toEqual(restored);
+  expect([
+    logsAfter({ source: 'live', index: 7, ageMs: 20 }),
+    logsAfter({ source: 'live', index: 7, ageMs: 130_000 }),
+  ]).toEqual([[], []]);
+  expect(logsAfter({ source: 'live', index: 9, ageMs: 20 })).toEqual(restored);
+});

@@ -1,0 +1,192 @@
+import { connect, ConfigError } from '@config-guardian/client';
+import type { ConnectOptions, LiveConfigs, Status } from '@config-guardian/client';
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { stop } from '../command-line/command-error';
+import { reasonOf } from '../files/system-error';
+import type { AgentLog } from './agent-log';
+import type { AgentValues } from './agent-values';
+import { Backoff, sleep, formatSeconds } from './backoff';
+import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
+
+/** How long to wait for a node at startup before falling back to the cache. */
+const cacheFallbackMs = 5_000;
+const [minBackoffMs, maxBackoffMs] = [1_000, 30_000];
+/** The cluster counts as unreachable once the values are older than this. The SDK warns at the same threshold. */
+const staleAfterMs = 120_000;
+const ranks: Readonly<Record<Status['source'], number>> = { live: 0, cache: 1, defaults: 2 };
+
+/** The log index of each project's values. */
+export type Positions = readonly number[];
+
+/** Watches all configured projects. If several have the same key, the first project wins. */
+export class WatchedProjects implements AgentValues {
+  #live: readonly LiveConfigs[] = [];
+  readonly #warnedKeys = new Set<string>();
+  #wasDisconnected = false;
+
+  constructor(
+    private readonly settings: Pick<
+      AgentSettings,
+      'projects' | 'app' | 'instance' | 'cacheDir' | 'tls' | 'once' | 'waitMs'
+    > &
+      Partial<Pick<AgentSettings, 'service' | 'folder'>>,
+    private readonly log: AgentLog,
+    private readonly onChange: () => void,
+  ) {}
+
+  get(key: string): { readonly text: string; readonly version: number | null } | undefined {
+    // A config that cannot be served still hides the one with the same key in a later project.
+    const live = this.#live.find((project) => project.has(key) || project.status.unavailable?.includes(key));
+    return live?.has(key) ? { text: live.text(key), version: live.version(key) ?? null } : undefined;
+  }
+
+  keys(): readonly string[] {
+    return [...new Set(this.#live.flatMap((project) => project.keys()))].sort();
+  }
+
+  get status(): AgentValues['status'] {
+    const all = this.#live.map((project) => project.status);
+    const [first] = all;
+    if (!first) return { source: 'defaults', index: 0, ageMs: Infinity };
+    const unavailable = all.flatMap((project) => project.unavailable ?? []);
+    const combined = all.reduce(
+      (worst, project) => ({
+        source: ranks[project.source] > ranks[worst.source] ? project.source : worst.source,
+        index: Math.min(worst.index, project.index),
+        ageMs: Math.max(worst.ageMs, project.ageMs),
+      }),
+      first,
+    );
+    return { ...combined, ...(unavailable.length > 0 && { unavailable }) };
+  }
+
+  get positions(): Positions {
+    return this.#live.map(({ status }) => status.index);
+  }
+
+  /** Reports that everything up to these positions has been applied. */
+  sayApplied(positions: Positions): void {
+    for (const [n, live] of this.#live.entries()) live.sayApplied(positions[n] ?? 0);
+  }
+
+  /**
+   * Resolves with true once all projects have loaded, or with false if `signal` is aborted first. Rejects if the
+   * settings are invalid.
+   */
+  async connect(signal: AbortSignal): Promise<boolean> {
+    for (const { apiKeyFile } of this.settings.projects) await requireApiKey(apiKeyFile);
+    const all = await Promise.all(this.settings.projects.map((project) => this.#connect(project, signal)));
+    const live = all.filter((project) => project !== undefined);
+    if (live.length < all.length) {
+      await Promise.all(live.map((project) => project.close()));
+      return false;
+    }
+    this.#live = live;
+    this.#warnAboutDuplicateKeys();
+    for (const project of live)
+      project.on(() => {
+        this.#warnAboutDuplicateKeys();
+        this.onChange();
+      });
+    const { source } = this.status;
+    this.#wasDisconnected = source !== 'live';
+    const { length } = this.keys();
+    const suffix = source === 'live' ? '' : ', using cached values';
+    this.log.info(`Watching ${length} config${length === 1 ? '' : 's'}${suffix}.`);
+    return true;
+  }
+
+  /** Logs when the connection is restored after a start from the cache or a long outage. Call it periodically. */
+  logReconnection(): void {
+    const { source, ageMs, unavailable } = this.status;
+    const isDisconnected = source !== 'live' || unavailable !== undefined || ageMs > staleAfterMs;
+    if (this.#wasDisconnected && !isDisconnected) this.log.info('Connection restored. Values are up to date.');
+    this.#wasDisconnected = isDisconnected;
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.#live.map((project) => project.close()));
+  }
+
+  async #connect(project: ProjectSettings, signal: AbortSignal): Promise<LiveConfigs | undefined> {
+    const backoff = new Backoff(minBackoffMs, maxBackoffMs);
+    const aborted = new Promise<undefined>((resolve) => signal.addEventListener('abort', () => resolve(undefined)));
+    while (!signal.aborted) {
+      try {
+        return await Promise.race([this.#connectOnce(project), aborted]);
+      } catch (error) {
+        if (!(error instanceof ConfigError)) throw error;
+        if (error.code !== 'no-values') stop('failed', error.message);
+        const delayMs = backoff.next();
+        this.log.warn(`${error.message} Retrying in ${formatSeconds(delayMs)}.`);
+        await sleep(delayMs, signal);
+      }
+    }
+    return undefined;
+  }
+
+  async #connectOnce(project: ProjectSettings): Promise<LiveConfigs> {
+    const live = await connect(this.#optionsFor(project));
+    const { service, folder, once } = this.settings;
+    // With configs missing, a service would start without its variables, a directory would lose a file, and --once
+    // would report success.
+    const needsAll = service !== undefined || folder !== undefined || once;
+    const missing = live.status.unavailable?.filter((key) => !live.has(key)) ?? [];
+    if (!needsAll || missing.length === 0) return live;
+    await live.close();
+    throw new ConfigError('no-values', `Cannot start: no cached value for ${missing.join(', ')}.`);
+  }
+
+  #optionsFor({ urls, apiKeyFile, keys }: ProjectSettings): ConnectOptions {
+    const { app, instance, cacheDir, tls, once, waitMs: timeoutMs } = this.settings;
+    // Stay below a short --once timeout, to leave time to report why no node responded.
+    const waitMs = once ? Math.min(cacheFallbackMs, Math.ceil(timeoutMs * 0.9) || 1) : cacheFallbackMs;
+    return {
+      urls,
+      app,
+      tls,
+      waitMs,
+      saysApplied: true,
+      apiKey: () => readFile(apiKeyFile, 'utf8'),
+      warn: (message) => this.log.warn(message),
+      ...(instance !== undefined && { instance }),
+      ...(keys !== undefined && { keys }),
+      ...(cacheDir !== undefined && { cacheFile: join(cacheDir, cacheFileName(apiKeyFile, keys)) }),
+    };
+  }
+
+  #warnAboutDuplicateKeys(): void {
+    if (this.#live.length < 2) return;
+    const seen = new Set<string>();
+    for (const key of this.#live.flatMap((project) => project.keys())) {
+      if (seen.has(key) && !this.#warnedKeys.has(key)) {
+        this.#warnedKeys.add(key);
+        this.log.warn(`${key} exists in several projects. Using the one from the first project.`);
+      }
+      seen.add(key);
+    }
+  }
+}
+
+/**
+ * Checks the file at startup, because a node cannot detect a wrong path. Later, the file may briefly be missing during
+ * key rotation.
+ */
+async function requireApiKey(path: string): Promise<void> {
+  const text = await readFile(path, 'utf8').catch((error: unknown) =>
+    stop('failed', `Cannot read the API key file ${path}: ${reasonOf(error as Error)}.`),
+  );
+  if (!text.trim().startsWith('cfg_'))
+    stop('failed', `${path} does not contain a project API key. API keys start with cfg_.`);
+}
+
+/** The name is stable across restarts and does not depend on the order of the projects. */
+function cacheFileName(apiKeyFile: string, keys: readonly string[] = []): string {
+  const digest = createHash('sha256')
+    .update([apiKeyFile, ...keys].join('\n'))
+    .digest('hex')
+    .slice(0, 8);
+  return `${basename(apiKeyFile).slice(0, 100)}-${digest}.json`;
+}

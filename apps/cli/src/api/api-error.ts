@@ -1,0 +1,112 @@
+import type { ApiResponse } from './send-request';
+
+/** A validation error, located by a JSON Pointer into the request or by a parameter name. */
+export interface InputError {
+  readonly pointer?: string;
+  readonly parameter?: string;
+  /** The JSON Schema keyword that failed, such as `maximum`. */
+  readonly keyword?: string;
+  readonly message: string;
+  /** The name of a missing field or secret. */
+  readonly missing?: string;
+}
+
+/** A config that would be invalid under a new schema. */
+export interface BrokenConfig {
+  readonly projectId: string;
+  readonly key: string;
+  readonly errors: readonly InputError[];
+}
+
+interface Problem {
+  readonly code?: string;
+  readonly title?: string;
+  readonly detail?: string;
+  readonly errors?: readonly InputError[];
+  readonly currentVersion?: number;
+  readonly breaks?: readonly BrokenConfig[];
+}
+
+/** Problems with the content or with its base version. Retrying does not help. */
+const contentProblemCodes: ReadonlySet<string> = new Set([
+  'content-invalid',
+  'value-not-representable',
+  'malformed-json',
+  'version-conflict',
+  'key-taken',
+  'validation-cut-off',
+  'schema-breaks-configs',
+  'import-differs',
+]);
+
+/** These persist until an operator intervenes. */
+const persistentProblemCodes: ReadonlySet<string> = new Set(['cluster-upgrading', 'secrets-key-missing']);
+
+/** Hints specific to `cg`, which the server cannot give. */
+const hints: Readonly<Record<string, string>> = {
+  'revision-not-found': 'Run `cg history KEY` to list the versions.',
+  'client-certificate-required': 'Set CG_CERT and CG_CERT_KEY to the PEM files of your client certificate.',
+};
+
+/** An error response from the server. */
+export class ApiError extends Error {
+  readonly status: number;
+  readonly code: string;
+  readonly errors: readonly InputError[];
+  readonly currentVersion: number | undefined;
+  readonly breaks: readonly BrokenConfig[];
+  /** Hints that a command adds for this error. */
+  advice: readonly string[] = [];
+
+  constructor({ status, headers, text }: ApiResponse, url: string) {
+    const problem = parseProblem(text);
+    const redirect = headers.location === undefined ? '' : ` with a redirect to ${headers.location}`;
+    const unexpectedResponse = `${url} returned HTTP ${status}${redirect}, which is not a Config Guardian response. Check the URL.`;
+    super(
+      problem === undefined
+        ? unexpectedResponse
+        : (problem.detail ?? problem.title ?? `The server returned HTTP ${status}.`),
+    );
+    this.status = status;
+    this.code = problem?.code ?? '';
+    this.errors = problem?.errors ?? [];
+    this.currentVersion = problem?.currentVersion;
+    this.breaks = problem?.breaks ?? [];
+  }
+
+  get isContentError(): boolean {
+    return contentProblemCodes.has(this.code);
+  }
+
+  /** Whether a retry is safe and may succeed: either nothing was written, or the retry returns the first outcome. */
+  get isTemporary(): boolean {
+    return [429, 503, 504].includes(this.status) && !persistentProblemCodes.has(this.code);
+  }
+
+  /** All errors, one per line. */
+  get lines(): readonly string[] {
+    const otherErrors = this.errors.slice(1).map(({ pointer, parameter, message }) => {
+      const path = pointer === '/content' ? 'The content' : stripContentPrefix(pointer ?? parameter ?? '');
+      return `${path} ${message}`;
+    });
+    const hint = hints[this.code];
+    return [
+      this.message,
+      ...otherErrors.map((line) => line.trim()),
+      ...(hint === undefined ? [] : [hint]),
+      ...this.advice,
+    ];
+  }
+}
+
+/** Converts a pointer into the request body to a pointer into the config or schema. */
+export const stripContentPrefix = (pointer: string): string => pointer.replace(/^\/content(?=\/|$)/, '');
+
+function parseProblem(text: string): Problem | undefined {
+  try {
+    const problem = JSON.parse(text) as Problem | null;
+    return typeof problem?.code === 'string' ? problem : undefined;
+  } catch {
+    return undefined;
+  }
+}

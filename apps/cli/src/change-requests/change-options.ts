@@ -1,0 +1,58 @@
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import { noteOption } from '../command-line/command';
+import { localZone } from '../time-zones/local-zone';
+import { parseFutureTime } from './time-arguments';
+
+/** The options that all commands that change configs share: the note, and how the change is approved or scheduled. */
+export interface ChangeOptions {
+  readonly note?: string;
+  readonly request?: true;
+  readonly at?: string;
+  readonly until?: string;
+  readonly emergency?: string;
+}
+
+/** Adds the options for notes, change requests, scheduling and emergency changes. */
+export function withChangeOptions(command: Command): Command {
+  const heading = 'Approval and scheduling:';
+  const requestOptions = [
+    new Option('--request', 'Open a change request instead of applying the change'),
+    new Option('--at <time>', 'Schedule the change for this time: 2026-12-24T18:00, "monday 9:00" or +2h'),
+    new Option('--until <time>', 'Make the change temporary: the previous values are restored at this time'),
+  ];
+  const emergencyOption = new Option(
+    '--emergency <reason>',
+    'Bypass approval and apply the change now. The reason is shown to reviewers',
+  ).conflicts(requestOptions.map((option) => option.attributeName()));
+  // Add --note first, because help groups are ordered by their first option.
+  command.addOption(noteOption());
+  for (const option of [...requestOptions, emergencyOption]) command.addOption(option.helpGroup(heading));
+  return command;
+}
+
+export interface Schedule {
+  readonly publishAt?: string;
+  readonly until?: string;
+  readonly timeZone?: string;
+}
+
+/** Whether the options call for a change request instead of a direct change. */
+export const opensChangeRequest = ({ request, at, until }: ChangeOptions): boolean =>
+  request === true || at !== undefined || until !== undefined;
+
+/** Parses when the change request is published and when it expires. Returns undefined for a direct change. */
+export function parseSchedule(options: ChangeOptions): Schedule | undefined {
+  if (!opensChangeRequest(options)) return undefined;
+  const { at, until } = options;
+  const now = new Date();
+  const publishAt = at === undefined ? undefined : parseFutureTime(at, { option: '--at', now, start: now });
+  const expiresAt =
+    until === undefined ? undefined : parseFutureTime(until, { option: '--until', now, start: publishAt ?? now });
+  const timeZone = publishAt || expiresAt ? localZone()?.name : undefined;
+  return {
+    ...(publishAt && { publishAt: publishAt.toISOString() }),
+    ...(expiresAt && { until: expiresAt.toISOString() }),
+    ...(timeZone !== undefined && { timeZone }),
+  };
+}

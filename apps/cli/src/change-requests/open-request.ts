@@ -1,0 +1,148 @@
+import type { JsonValue } from '@config-guardian/values';
+import { shorten } from '@config-guardian/values';
+import { confirm } from '../account/prompt';
+import type { InputError } from '../api/api-error';
+import { ApiError } from '../api/api-error';
+import type { Context } from '../command-line/command';
+import { stop } from '../command-line/command-error';
+import { FormatError } from '../files/file-format';
+import { missingSecretHints } from '../secrets/missing-secrets';
+import type { ChangeOptions, Schedule } from './change-options';
+import { parseSchedule } from './change-options';
+import { formatTime } from './time-arguments';
+import type { ChangeRequestDetails } from './request';
+import { shortId, showItems } from './request';
+
+/** A change to one config, as sent in a changeset or change request. */
+export interface ChangesetItem {
+  readonly projectId: string;
+  readonly key: string;
+  readonly operation: 'create' | 'update' | 'delete';
+  readonly content?: JsonValue;
+  readonly schemaId?: string;
+  readonly expectedVersion?: number;
+  readonly baseVersion?: number | null;
+}
+
+interface RequestSummary {
+  /** A short summary for lists of change requests. */
+  readonly title: string;
+  readonly note?: string | undefined;
+}
+
+/** The content of a new change request: either config changes or a promotion. */
+export interface RequestDraft extends RequestSummary {
+  readonly items?: readonly ChangesetItem[];
+  readonly promotion?: object;
+  /** The email addresses of co-authors. */
+  readonly authors?: readonly string[];
+  /** An earlier change request with the same source is replaced. */
+  readonly source?: string | undefined;
+}
+
+type ChangeRequestContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
+
+const maxTitleLength = 200;
+
+/**
+ * Applies a change directly, or opens a change request if the options call for one or the user agrees at the prompt.
+ * Resolves with undefined if it opened a change request.
+ */
+export async function changeOrRequest<Result>(
+  context: ChangeRequestContext,
+  options: ChangeOptions,
+  draft: () => RequestDraft | Promise<RequestDraft>,
+  change: () => Promise<Result>,
+): Promise<Result | undefined> {
+  const schedule = parseSchedule(options);
+  if (schedule) {
+    await openRequest(context, await draft(), schedule);
+    return undefined;
+  }
+  try {
+    const result = await change();
+    if (options.emergency !== undefined)
+      context.out.message(
+        'In a protected project, this emergency change stays flagged until another editor acknowledges it.',
+      );
+    return result;
+  } catch (error) {
+    if (!(error instanceof ApiError) || error.code !== 'approval-required' || options.emergency !== undefined)
+      throw error;
+    if (!(await confirm('This change requires approval. Open a change request?')))
+      return stop('failed', approvalRequiredMessage);
+    await openRequest(context, await draft(), {});
+    return undefined;
+  }
+}
+
+const approvalRequiredMessage =
+  'Nothing was changed: this change requires approval. Add --request to open a change request, or --emergency ' +
+  '"REASON" to bypass approval.';
+
+/** A dry run reports missing approval as an error on each item, alongside the real errors. */
+export const isApprovalError = ({ keyword }: InputError): boolean => keyword === 'approval-required';
+
+/** Returns a hint to append to the result of a dry run that needs approval. */
+export const approvalHint = (items: readonly { readonly errors?: readonly InputError[] }[]): string =>
+  items.some(({ errors = [] }) => errors.some(isApprovalError))
+    ? ' Approval is required: use --request to open a change request.'
+    : '';
+
+/** Like `changeOrRequest`, for a single config. Content errors are thrown as `FormatError`. */
+export function changeOneOrRequest<Result>(
+  context: ChangeRequestContext,
+  options: ChangeOptions,
+  { item, ...summary }: RequestSummary & { readonly item: () => ChangesetItem | Promise<ChangesetItem> },
+  change: () => Promise<Result>,
+): Promise<Result | undefined> {
+  return changeOrRequest(context, options, async () => ({ ...summary, items: [await item()] }), change).catch(
+    (error: unknown) => {
+      if (!(error instanceof ApiError)) throw error;
+      error.advice = missingSecretHints(error.errors, context.targetFlags);
+      if (error.errors.some(({ pointer }) => pointer?.startsWith(contentPointer)))
+        throw new FormatError([
+          ...error.errors.map(({ pointer = '', message }) =>
+            `${pointer.replace(contentPointer, '')} ${message}`.trim(),
+          ),
+          ...error.advice,
+        ]);
+      // Drop the item index, which means nothing to a user who changed one config.
+      const [first] = error.errors;
+      if (first?.pointer === '/items/0') error.message = first.message;
+      throw error;
+    },
+  );
+}
+
+const contentPointer = '/items/0/content';
+
+async function openRequest(
+  { api, out, targetFlags }: ChangeRequestContext,
+  draft: RequestDraft,
+  schedule: Schedule,
+): Promise<void> {
+  const { timeZone, publishAt, until } = schedule;
+  if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
+  if (until !== undefined) out.message(`Expires on ${formatTime(until, timeZone)}.`);
+  const body = { ...draft, title: shorten(draft.title, maxTitleLength), ...schedule };
+  const opened = await api.change<ChangeRequestDetails>('POST', '/v1/requests', body);
+  showItems(out, opened);
+  for (const line of describeOpened(opened, targetFlags)) out.message(line);
+}
+
+function describeOpened(request: ChangeRequestDetails, targetFlags: string): readonly string[] {
+  const { state, approvalsNeeded, others = [] } = request;
+  const id = shortId(request);
+  const splitNotes = others.map(
+    (other) => `The change was split into several change requests. Another part is in ${other.slice(0, 8)}.`,
+  );
+  if (state === 'published')
+    return ['No approval is required, so the change request was published immediately.', ...splitNotes];
+  const approvals = approvalsNeeded === 1 ? '1 approval' : `${approvalsNeeded} approvals`;
+  const next =
+    approvalsNeeded > 0
+      ? `It needs ${approvals}: cg approve ${id}`
+      : `To withdraw it, run: cg withdraw ${id}${targetFlags}`;
+  return [`Opened change request ${id}. ${next}`, ...splitNotes];
+}

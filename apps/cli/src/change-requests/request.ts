@@ -1,0 +1,127 @@
+import type { Change } from '@config-guardian/values';
+import type { Api } from '../api/api';
+import type { InputError } from '../api/api-error';
+import type { Output } from '../command-line/output';
+import { hangingIndent } from '../command-line/terminal-text';
+import type { SchemaChange } from '../configs/describe-changes';
+import { describeChanges, describeSchemas } from '../configs/describe-changes';
+import type { Project } from '../projects/find-project';
+import { qualifiedName } from '../projects/find-project';
+import { formatTime } from './time-arguments';
+
+interface Person {
+  readonly id: string;
+  readonly name: string | null;
+}
+
+/** A change request as returned in lists. */
+export interface ChangeRequest {
+  readonly id: string;
+  readonly title: string;
+  readonly state: 'open' | 'approved' | 'rejected' | 'failed' | 'published' | 'ended' | 'withdrawn';
+  /** A hash of everything that an approval covers. */
+  readonly hash: string;
+  readonly projectIds: readonly string[];
+  readonly authors: readonly Person[];
+  readonly approvals: readonly Person[];
+  readonly approvalsNeeded: number;
+  readonly publishAt: string | null;
+  readonly until: string | null;
+  readonly timeZone: string | null;
+  readonly emergency: string | null;
+  /** Why it cannot be published now. */
+  readonly problem: string | null;
+  /** Whether one of its configs has changed since it was opened. */
+  readonly isBehind: boolean;
+  readonly createdAt: string;
+  readonly createdByName: string | null;
+  /** The actions that the current user can take. */
+  readonly actions: readonly string[];
+}
+
+interface RequestItem extends SchemaChange {
+  readonly projectId: string;
+  readonly key: string;
+  readonly operation: 'create' | 'update' | 'rollback' | 'delete';
+  readonly changes: readonly Change[];
+  readonly errors: readonly InputError[];
+}
+
+interface RequestEvent {
+  readonly type: string;
+  readonly at: string;
+  readonly actorName: string | null;
+  readonly note: string | null;
+}
+
+export interface ChangeRequestDetails extends ChangeRequest {
+  readonly note: string | null;
+  readonly items: readonly RequestItem[];
+  readonly events: readonly RequestEvent[];
+  /** The IDs of the other change requests, if the change had to be split. */
+  readonly others?: readonly string[];
+}
+
+/** An ID prefix that is long enough for use in commands. */
+export const shortId = ({ id }: Pick<ChangeRequest, 'id'>): string => id.slice(0, 8);
+
+const marks = { create: '+', update: '~', rollback: '~', delete: '-' } as const;
+
+/** Formats changes like `cg diff`, but never truncates a changed part, because reviewers approve what they see here. */
+export const describeItems = (
+  items: readonly RequestItem[],
+  projectLabelOf?: (projectId: string) => string,
+): readonly string[] =>
+  items
+    .toSorted((a, b) => (a.key < b.key ? -1 : 1))
+    .flatMap(({ projectId, key, operation, changes, errors, ...item }) =>
+      hangingIndent(
+        [
+          `${marks[operation]} ${key}${projectLabelOf ? `  (${projectLabelOf(projectId)})` : ''}`,
+          ...describeSchemas(item),
+          ...describeChanges(changes, { isComplete: true }),
+          ...errors.map(
+            ({ pointer = '', message }) => `${pointer.replace(/^\/items\/\d+(?:\/content)?/, '')} ${message}`,
+          ),
+        ],
+        4,
+      ),
+    );
+
+export async function describeRequest(api: Api, request: ChangeRequestDetails): Promise<readonly string[]> {
+  const projectLabels = new Map<string, string>();
+  for (const id of request.projectIds)
+    projectLabels.set(id, await qualifiedName(api, await api.get<Project>(`/v1/projects/${id}`)));
+  const { title, state, problem, isBehind, emergency, note, events } = request;
+  const { publishAt, until, timeZone } = request;
+  const lines = [
+    `${title} (${shortId(request)})`,
+    `  in ${[...projectLabels.values()].join(', ')}, by ${request.authors.map(nameOf).join(', ')}, ${request.createdAt}`,
+    ...(note ? [`  ${note}`] : []),
+    ...(publishAt === null ? [] : [`  from ${formatTime(publishAt, timeZone)}`]),
+    ...(until === null ? [] : [`  until ${formatTime(until, timeZone)}`]),
+    `  ${state}${problem === null ? '' : `: ${problem}`}`,
+    ...(emergency === null ? [] : [`  emergency change: ${emergency}`]),
+    ...(isBehind ? [`  ${describeUpdateHint(request)}`] : []),
+    ...(state === 'failed' && problem === null ? [`  To publish it now, run: cg publish ${shortId(request)}`] : []),
+    // Expiry events have no actor. Edit events repeat the change request's note, so omit it.
+    ...events.slice(1).map(({ type, actorName, at, ...event }) => {
+      const noteSuffix = event.note === null || event.note === note ? '' : `: ${event.note}`;
+      return `  ${type}${actorName ? ` by ${actorName}` : ''}, ${at}${noteSuffix}`;
+    }),
+  ];
+  const projectLabelOf =
+    projectLabels.size > 1 ? (projectId: string): string => projectLabels.get(projectId) ?? projectId : undefined;
+  const header = lines.map((line) => line.replace(/\s*\n\s*/g, ' '));
+  return [...header, ...describeItems(request.items, projectLabelOf)];
+}
+
+/** A hint for a change request that is outdated. */
+export const describeUpdateHint = (request: ChangeRequest): string =>
+  `Its author can update it with: cg requests update ${shortId(request)}`;
+
+const nameOf = ({ id, name }: Person): string => name ?? id;
+
+/** Prints the whole change request with `-o json`, otherwise its diff. */
+export const showItems = (out: Output, request: ChangeRequestDetails): void =>
+  out.differences(request, describeItems(request.items));

@@ -1,0 +1,93 @@
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import { defineCommand, withContext } from '../command-line/command';
+import type { Project } from '../projects/find-project';
+import { findProject } from '../projects/find-project';
+import { updateCommand } from './decide-request.commands';
+import { findRequest, listPending } from './find-request';
+import { formatTime } from './time-arguments';
+import type { ChangeRequest } from './request';
+import { describeRequest, shortId } from './request';
+
+interface Options {
+  readonly state?: ChangeRequest['state'] | 'all';
+  readonly mine?: true;
+  readonly waiting?: true;
+}
+
+const states = ['open', 'approved', 'rejected', 'failed', 'published', 'ended', 'withdrawn', 'all'];
+
+const summary = 'List pending and scheduled change requests in all your projects';
+const examples = [
+  'cg requests',
+  '# Show what needs your approval',
+  'cg requests --waiting',
+  'cg requests --mine --state all',
+];
+
+export const requestsCommand = (): Command =>
+  withListAction(defineCommand('requests', summary, examples))
+    .alias('request')
+    // A hidden alias, for consistency with the other command groups.
+    .addCommand(withListAction(defineCommand('list', summary, examples)), { hidden: true })
+    .addCommand(showCommand())
+    .addCommand(updateCommand());
+
+const withListAction = (command: Command): Command =>
+  command
+    .addOption(
+      new Option('--state <state>', 'Only change requests in this state, including closed ones').choices(states),
+    )
+    .option('--mine', 'Only your own change requests')
+    .option('--waiting', 'Only change requests that need your action')
+    .action(
+      withContext(async ({ api, out, projectFlag }, { state, mine, waiting }: Options) => {
+        const projectId = projectFlag === undefined ? undefined : (await findProject(api, projectFlag)).id;
+        const query = { projectId, state: state === 'all' ? undefined : state, waitingFor: waiting ? 'me' : undefined };
+        const found =
+          state === undefined && !waiting
+            ? await listPending(api, projectId)
+            : await api.list<ChangeRequest>('/v1/requests', query);
+        const me = mine ? (await api.get<{ readonly id: string }>('/v1/auth/me')).id : undefined;
+        const items = me === undefined ? found : found.filter(({ authors }) => authors.some(({ id }) => id === me));
+        if (items.length === 0)
+          out.message(state === undefined ? 'No pending change requests.' : 'No matching change requests.');
+        const projectLabels = await fetchProjectLabels(api);
+        out.list(items, {
+          ID: shortId,
+          STATE: ({ actions, state: current, isBehind }) =>
+            actions.includes('seen') ? 'emergency' : isBehind ? `${current}, outdated` : current,
+          APPROVALS: ({ approvals, approvalsNeeded, emergency }) =>
+            approvalsNeeded === 0 || emergency !== null ? null : `${approvals.length} of ${approvalsNeeded}`,
+          PROJECT: ({ projectIds }) => projectIds.map((id) => projectLabels.get(id) ?? id).join(' '),
+          TITLE: ({ title }) => title,
+          BY: ({ createdByName }) => createdByName,
+          AT: ({ publishAt, timeZone }) => publishAt && formatTime(publishAt, timeZone),
+          UNTIL: ({ until, timeZone }) => until && formatTime(until, timeZone),
+        });
+      }),
+    );
+
+const showCommand = (): Command =>
+  defineCommand('show', 'Show a change request, its diff and anything that blocks publishing', [
+    'cg requests show 3f2a9c1e',
+  ])
+    .argument('<id>', 'Change request ID or a unique prefix')
+    .action(
+      withContext(async ({ api, out }, id: string) => {
+        const request = await findRequest(api, id);
+        out.differences(request, await describeRequest(api, request));
+      }),
+    );
+
+/** Maps project IDs to `shop`, or to `shop/production` for an environment. */
+async function fetchProjectLabels(api: Parameters<typeof findRequest>[0]): Promise<ReadonlyMap<string, string>> {
+  const all = await api.list<Project>('/v1/projects', { include: 'environments' });
+  const names = new Map(all.map(({ id, name }) => [id, name]));
+  return new Map(
+    all.map(({ id, name, parentId }) => {
+      const parent = parentId === null ? undefined : names.get(parentId);
+      return [id, parent === undefined ? name : `${parent}/${name}`];
+    }),
+  );
+}

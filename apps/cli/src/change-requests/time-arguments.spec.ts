@@ -1,0 +1,189 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { itUnless } from '../../../../test/support/skip-reasons';
+
+/** Runs the calls in a process with this `TZ`, on Friday 2026-03-27. Any warnings precede the result of their call. */
+function inZone(TZ: string, calls: readonly (readonly unknown[])[]): readonly string[] {
+  const script = `
+    const moments = require(${JSON.stringify(__filename.replace(/\.spec\.ts$/, '.ts'))});
+    const now = new Date('2026-03-27T14:30:20Z');
+    const meant = (text, start) =>
+      moments.parseFutureTime(text, { option: '--at', now, start: start ? new Date(start) : now }).toISOString();
+    const past = (text) => moments.parsePastTime(text, { option: '--as-of', now }).toISOString();
+    let warnings;
+    process.stderr.write = (text) => (warnings += text);
+    const said = ([name, ...given]) => {
+      warnings = '';
+      try {
+        const result = { meant, past, describe: moments.formatTime }[name](...given);
+        return warnings + result;
+      } catch (error) { return error.message; }
+    };
+    console.log(JSON.stringify(${JSON.stringify(calls)}.map(said)));`;
+  const options = ['--no-warnings', '-r', './test/sim/register.cjs', '-e', script];
+  const env = { ...process.env, TZ };
+  return JSON.parse(execFileSync(process.execPath, options, { env, encoding: 'utf8' })) as readonly string[];
+}
+
+const inBerlin = (calls: readonly (readonly unknown[])[]): readonly string[] => inZone('Europe/Berlin', calls);
+
+it('parses absolute and relative times in the local time zone', () => {
+  const cases = {
+    '2026-12-24T18:00': '2026-12-24T17:00:00.000Z',
+    '2026-12-24 18:00': '2026-12-24T17:00:00.000Z',
+    '2026-12-24T18:00Z': '2026-12-24T18:00:00.000Z',
+    '2026-12-24T18:00:30+05:30': '2026-12-24T12:30:30.000Z',
+    'tomorrow 9:00': '2026-03-28T08:00:00.000Z',
+    'Tomorrow at 09:00': '2026-03-28T08:00:00.000Z',
+    '18:00': '2026-03-27T17:00:00.000Z',
+    '+2h': '2026-03-27T16:30:20.000Z',
+    '+90s': '2026-03-27T14:31:50.000Z',
+    // Clocks go forward on March 29.
+    '+3d': '2026-03-30T13:30:20.000Z',
+    '+1w': '2026-04-03T13:30:20.000Z',
+  };
+  expect(inBerlin(Object.keys(cases).map((text) => ['meant', text]))).toEqual(Object.values(cases));
+});
+
+it('rejects invalid times and shows valid examples', () => {
+  const days = ['', 'soon', 'monday', 'mo 9:00', '2026-12-24', '2026-02-30T10:00', '2026-13-01T10:00'];
+  for (const message of inBerlin([...days, '25:00', '9:60', '+2', '2h'].map((text) => ['meant', text])))
+    expect(message).toMatch(/^--at ".*" is not a valid time. Use one such as 2026-12-24T18:00, /);
+});
+
+it('rejects a time that is skipped when the clocks go forward', () => {
+  const [, ...skipped] = inBerlin([
+    ['meant', '2026-03-29T01:59'],
+    ...['02:00', '02:59'].map((time) => ['meant', `2026-03-29 ${time}`]),
+  ]);
+  expect(skipped).toEqual(
+    ['00', '59'].map(
+      (minute) =>
+        `--at "2026-03-29 02:${minute}" does not exist: the clocks go forward then. Did you mean Sun 2026-03-29 03:${minute} Europe/Berlin?`,
+    ),
+  );
+});
+
+it('rejects past times, and counts a duration from the start time', () => {
+  const start = '2026-12-24T17:00:00Z';
+  expect(
+    inBerlin([
+      ['meant', '9:00'],
+      ['meant', '+2h', start],
+      ['meant', 'tomorrow 9:00', start],
+    ]),
+  ).toEqual([
+    '--at 9:00 is Fri 2026-03-27 09:00 Europe/Berlin, which is in the past.',
+    '2026-12-24T19:00:00.000Z',
+    '--at tomorrow 9:00 is Sat 2026-03-28 09:00 Europe/Berlin, which is not after --at.',
+  ]);
+});
+
+it('parses past times, including timestamps printed by other commands', () => {
+  const cases = {
+    '2h': '2026-03-27T12:30:20.000Z',
+    '90s ago': '2026-03-27T14:28:50.000Z',
+    '-1d': '2026-03-26T14:30:20.000Z',
+    '3w': '2026-03-06T14:30:20.000Z',
+    'yesterday 18:00': '2026-03-26T17:00:00.000Z',
+    '9:00': '2026-03-27T08:00:00.000Z',
+    yesterday: '2026-03-25T23:00:00.000Z',
+    '2026-03-01': '2026-02-28T23:00:00.000Z',
+    '2026-03-01T10:00:00.123Z': '2026-03-01T10:00:00.123Z',
+  };
+  expect(inBerlin(Object.keys(cases).map((text) => ['past', text]))).toEqual(Object.values(cases));
+  expect(inBerlin(['soon', 'tomorrow 9:00'].map((text) => ['past', text]))).toEqual([
+    '--as-of "soon" is not a valid time. Use one such as 2h (ago), "yesterday 18:00", monday or 2026-12-24T18:00.',
+    '--as-of tomorrow 9:00 is Sat 2026-03-28 09:00 Europe/Berlin, which is in the future.',
+  ]);
+});
+
+it("formats a time in the author's zone, followed by the local time", () => {
+  const time = '2026-12-24T17:00:00Z';
+  expect(
+    inBerlin([
+      ['describe', time],
+      ['describe', time, 'Asia/Tokyo'],
+    ]),
+  ).toEqual(['Thu 2026-12-24 18:00 Europe/Berlin', 'Fri 2026-12-25 02:00 Asia/Tokyo (Thu 2026-12-24 18:00 here)']);
+});
+
+it('rejects an impossible date that has an offset', () => {
+  const calls = [
+    ['meant', '2031-02-30T09:00Z'],
+    ['meant', '2031-04-31 09:00:00+02:00'],
+    ['past', '2025-02-29T09:00Z'],
+  ];
+  expect(inBerlin(calls)).toEqual(calls.map(() => expect.stringContaining('is not a valid time') as string));
+});
+
+it('resolves a weekday to its next occurrence, or to its last one for a past time', () => {
+  const cases = [
+    ['meant', 'monday 9:00', '2026-03-30T07:00:00.000Z'],
+    ['meant', 'Sat at 9:00', '2026-03-28T08:00:00.000Z'],
+    ['meant', 'friday 18:00', '2026-03-27T17:00:00.000Z'],
+    ['meant', 'friday 9:00', '2026-04-03T07:00:00.000Z'],
+    ['past', 'monday', '2026-03-22T23:00:00.000Z'],
+    ['past', 'friday 9:00', '2026-03-27T08:00:00.000Z'],
+    ['past', 'friday 18:00', '2026-03-20T17:00:00.000Z'],
+  ];
+  expect(inBerlin(cases.map((testCase) => testCase.slice(0, 2)))).toEqual(cases.map(([, , expected]) => expected));
+});
+
+it('counts a time of day or a weekday in --until from --at', () => {
+  const thursdayNine = '2026-12-24T08:00:00Z';
+  expect(inBerlin(['17:00', '6:00', 'monday 9:00'].map((text) => ['meant', text, thursdayNine]))).toEqual([
+    '2026-12-24T16:00:00.000Z',
+    '2026-12-25T05:00:00.000Z',
+    '2026-12-28T08:00:00.000Z',
+  ]);
+});
+
+it('names both occurrences of a time that the clocks repeat', () => {
+  expect(
+    inBerlin([
+      ['meant', '2026-10-25 2:30'],
+      ['meant', '2:15', '2026-10-25T00:30:00Z'],
+      ['describe', '2026-10-25T00:30:00Z'],
+      ['describe', '2026-10-25T01:30:00Z'],
+    ]),
+  ).toEqual([
+    '--at "2026-10-25 2:30" occurs twice: the clocks go back then. Using the first, 2026-10-25T02:30+02:00. ' +
+      'For the second, write 2026-10-25T02:30+01:00.\n2026-10-25T00:30:00.000Z',
+    '2026-10-25T01:15:00.000Z',
+    'Sun 2026-10-25 02:30 Europe/Berlin UTC+02:00',
+    'Sun 2026-10-25 02:30 Europe/Berlin UTC+01:00',
+  ]);
+});
+
+const berlinFile = '/usr/share/zoneinfo/Europe/Berlin';
+const summerAndWinter = ['2031-07-01 9:00', '2031-01-01 9:00'].map((text) => ['meant', text]);
+const nineInBerlin = ['2031-07-01T07:00:00.000Z', '2031-01-01T08:00:00.000Z'];
+
+itUnless(
+  existsSync(berlinFile) ? undefined : 'tzdata is not installed',
+  'observes daylight saving time when TZ is a path',
+  () => {
+    expect(inZone(`:${berlinFile}`, summerAndWinter)).toEqual(nineInBerlin);
+  },
+);
+
+it('observes daylight saving time when TZ is a POSIX rule', () => {
+  expect(inZone('CET-1CEST,M3.5.0,M10.5.0/3', [...summerAndWinter, ['describe', nineInBerlin[0]]])).toEqual([
+    ...nineInBerlin,
+    'Tue 2031-07-01 09:00 UTC+02:00',
+  ]);
+});
+
+it('rejects a local time when TZ is misspelled, and still accepts times that need no zone', () => {
+  expect(
+    inZone(
+      'Europe/Berln',
+      ['tomorrow 9:00', '+2h', '2031-07-01T09:00Z'].map((text) => ['meant', text]),
+    ),
+  ).toEqual([
+    expect.stringContaining('TZ=Europe/Berln is not a known time zone'),
+    '2026-03-27T16:30:20.000Z',
+    '2031-07-01T09:00:00.000Z',
+  ]);
+});

@@ -1,0 +1,19 @@
+import type { Lines } from './terminal-text';
+import { toLines } from './terminal-text';
+
+/** The exit codes of all commands except `run`, which exits with its child's code. Shells use 130 for Ctrl-C. */
+export const exitCodes = { differs: 1, failed: 2, 'login-needed': 4, interrupted: 130 } as const;
+
+/** Fails a command. The message should say what went wrong and what to do next. */
+export class CommandError extends Error {
+  constructor(
+    readonly reason: keyof typeof exitCodes,
+    readonly lines: Lines,
+  ) {
+    super(toLines(lines).join('\n'));
+  }
+}
+
+export function stop(reason: keyof typeof exitCodes, message: Lines): never {
+  throw new CommandError(reason, message);
+}

@@ -1,0 +1,44 @@
+import { Command, InvalidArgumentError, Option } from 'commander';
+import { version } from '../../package.json';
+import type { Examples } from './examples';
+import { withExamples } from './examples';
+import { formats } from './formats';
+
+/** Options that every command accepts, before or after its name. */
+const globalOptions = (): readonly Option[] => [
+  new Option('-o, --output <format>', 'Output format').choices(formats),
+  new Option('-p, --project <name>', 'Project name, or PROJECT/ENVIRONMENT (CG_PROJECT)'),
+  new Option('--profile <name>', 'Login profile to use (CG_PROFILE)'),
+];
+
+/** Creates the root command, without subcommands. */
+export function createRootCommand(): Command {
+  const program = new Command('cg')
+    // Only -V, because subcommands have their own --version option.
+    .version(version, '-V', 'Show the cg version')
+    .exitOverride()
+    .helpOption('-h, --help', 'Show help for this command');
+  for (const option of globalOptions()) program.addOption(option);
+  return program;
+}
+
+export const defineCommand = (name: string, summary: string, examples: Examples): Command =>
+  withExamples(new Command(name), examples)
+    .description(summary)
+    .exitOverride()
+    .helpOption('-h, --help', 'Show help for this command')
+    .configureHelp({ showGlobalOptions: true })
+    .showHelpAfterError(`Run \`cg ${name} --help\` for usage.`);
+
+export function parsePositiveInteger(text: string): number {
+  if (!/^[1-9]\d{0,14}$/.test(text)) throw new InvalidArgumentError('Expected a positive integer.');
+  return Number(text);
+}
+
+const unitsMs: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
+
+export function parseDurationMs(text: string): number {
+  const [, amount, unit = ''] = /^(\d{1,9})(ms|s|m|h)$/.exec(text) ?? [];
+  if (amount === undefined) throw new InvalidArgumentError('Expected a duration, such as 500ms, 60s or 5m.');
+  return Number(amount) * (unitsMs[unit] ?? 1);
+}

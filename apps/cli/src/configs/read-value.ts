@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
+import type { JsonValue } from '@config-guardian/values';
+import { specialSpaceInName } from '@config-guardian/values';
+import { stop } from '../command-line/command-error';
+import { printMessage } from '../command-line/terminal-text';
+import { detectFormat, fileFormats } from '../files/extensions';
+import { decodeFile } from '../files/file-text';
+import { FormatError } from '../files/file-format';
+import { reasonOf } from '../files/system-error';
+
+interface InputValue {
+  readonly value: JsonValue;
+  /** True for a .env file, where every value is a string. */
+  readonly isUntyped: boolean;
+}
+
+/** Reads a value from an argument or a file. */
+export async function readValue(text: string | undefined, file: string | undefined): Promise<InputValue> {
+  if (file !== undefined && text !== undefined) stop('failed', 'Specify either a value or a file, not both.');
+  if (file === undefined)
+    return { value: parseValue(text ?? stop('failed', 'Specify a value, or a file with -f.')), isUntyped: false };
+  try {
+    const bytes = file === '-' ? await buffer(process.stdin) : readFileSync(file);
+    const { text: fileText } = decodeFile(bytes);
+    const extension = detectFormat(file, fileText);
+    return { value: fileFormats[extension].read(fileText), isUntyped: extension === 'env' };
+  } catch (error) {
+    const name = file === '-' ? 'standard input' : file;
+    if (error instanceof FormatError)
+      stop('differs', `${name}${error.line ? `, line ${error.line}` : ''}: ${error.message}`);
+    return stop('failed', `Cannot read ${name}: ${reasonOf(error as Error)}.`);
+  }
+}
+
+/** A short commit hash such as 72044e0, which JSON would parse as the number 72044. Treat it as a string. */
+const commitLikeNumber = /^(?=.{7,64}$)\d+e\d+$/;
+
+/** Shells strip quotes, so anything that is not JSON is treated as a string. */
+function parseValue(text: string): JsonValue {
+  if (text === '') stop('failed', 'The value is empty. For an empty string, use \'""\'.');
+  if (commitLikeNumber.test(text)) return text;
+  if (/^\s*[{["]/.test(text) || /^(?:-?\d[\d.eE+-]*|true|false|null)$/.test(text)) {
+    try {
+      return fileFormats.json.read(text);
+    } catch (error) {
+      // 1.2.3 and 2026-01-31 look like numbers, but are strings.
+      if (error instanceof FormatError && /^\s*[{["]/.test(text))
+        stop('differs', `The value is not valid JSON: ${error.message}`);
+      if (!(error instanceof FormatError)) throw error;
+    }
+  }
+  const space = specialSpaceInName(text.charAt(0) + text.slice(-1));
+  if (space !== undefined)
+    stop(
+      'failed',
+      `The value starts or ends with the special space character ${space}. Use a regular space, or pass a JSON ` +
+        'string to keep it: \'"..."\'',
+    );
+  // Most languages treat a non-empty string as true, so "False" would switch a flag on.
+  if (/^(?:true|false)$/i.test(text))
+    printMessage(`${text} is treated as the string "${text}". For a boolean, use ${text.toLowerCase()}.`);
+  return text;
+}

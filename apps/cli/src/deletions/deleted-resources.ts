@@ -1,0 +1,87 @@
+import type { Api } from '../api/api';
+import { ApiError } from '../api/api-error';
+import type { Output } from '../command-line/output';
+import { stop } from '../command-line/command-error';
+import type { DeletionPreview } from './deletion-preview';
+
+export interface DeletedResource {
+  readonly id: string;
+  readonly deletedAt: string;
+  readonly restorableUntil: string;
+}
+
+/** Describes how to list the deleted resources of one type. */
+export interface DeletedResourceType<Item extends DeletedResource> {
+  /** The resource type, such as `schema`. It is also the name of its command group. */
+  readonly noun: string;
+  /** The API path of the list. */
+  readonly path: string;
+  readonly nameOf: (item: Item) => string | Promise<string>;
+}
+
+/** Fetches all deleted resources with their names. */
+async function fetchDeleted<Item extends DeletedResource>(
+  api: Api,
+  { path, nameOf }: DeletedResourceType<Item>,
+): Promise<ReadonlyMap<Item, string>> {
+  const items = await api.list<Item>(path, { deleted: true });
+  return new Map(await Promise.all(items.map(async (item) => [item, await nameOf(item)] as const)));
+}
+
+/** Implements `list --deleted`. */
+export async function listDeleted<Item extends DeletedResource>(
+  api: Api,
+  out: Output,
+  kind: DeletedResourceType<Item>,
+): Promise<void> {
+  const items = await fetchDeleted(api, kind);
+  if (items.size === 0) out.message(`No deleted ${kind.noun} can be restored.`);
+  out.list([...items.keys()], {
+    NAME: (item) => items.get(item) ?? null,
+    DELETED: ({ deletedAt }) => deletedAt,
+    UNTIL: ({ restorableUntil }) => restorableUntil,
+    ID: ({ id }) => id,
+  });
+}
+
+/** Finds a deleted resource by name or ID. */
+export async function findDeleted<Item extends DeletedResource>(
+  api: Api,
+  nameOrId: string,
+  kind: DeletedResourceType<Item>,
+): Promise<Item> {
+  const listCommand = `cg ${kind.noun} list --deleted`;
+  const [match, other] = [...(await fetchDeleted(api, kind))].flatMap(([item, name]) =>
+    [item.id, name].includes(nameOrId) ? item : [],
+  );
+  if (!match)
+    return stop(
+      'failed',
+      `No deleted ${kind.noun} "${nameOrId}" can be restored. To see those that can, run: ${listCommand}`,
+    );
+  return other
+    ? stop('failed', `Several deleted ${kind.noun}s are named ${nameOrId}. Specify one by ID: ${listCommand}`)
+    : match;
+}
+
+/** Restores a resource, optionally under a new name or email address. */
+export async function restoreAs<Item>(
+  api: Api,
+  path: string,
+  option: 'name' | 'email',
+  newValue: string | undefined,
+): Promise<Item> {
+  try {
+    return await api.change<Item>('POST', `${path}/restore`, { [option]: newValue });
+  } catch (error) {
+    if (error instanceof ApiError && ['name-taken', 'email-taken'].includes(error.code))
+      stop('failed', `That ${option} is now in use. To restore it under another one, add --${option} NEW`);
+    throw error;
+  }
+}
+
+/** Describes how to undo a deletion, if that is possible. */
+export function describeRestore(preview: DeletionPreview | undefined, command: string): string {
+  const until = preview?.restorableUntil;
+  return until ? ` To restore it before ${until}, run: cg ${command}` : '';
+}

@@ -1,0 +1,68 @@
+import { isSameJsonValue } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import type { Api } from '../api/api';
+import { ApiError } from '../api/api-error';
+import type { Revision } from '../configs/revisions';
+import { listRevisions } from '../configs/revisions';
+import type { StoredConfig } from '../configs/stored-config';
+import { configUrlPath } from '../configs/stored-config';
+import type { Project } from '../projects/find-project';
+import { AppliedCommits } from './applied-commits';
+import { committedValue } from './commit-merge-base';
+import type { GitFolder } from './git-folder';
+import type { LocalConfig } from './local-configs';
+import type { MergeBase } from './plan';
+import type { PulledVersions } from './pulled-versions';
+
+/** Uses the last pull on this machine as the merge base, or a later commit that a colleague has already applied. */
+export class PulledMergeBase implements MergeBase {
+  constructor(
+    private readonly api: Api,
+    private readonly project: Project,
+    private readonly folder: GitFolder | string,
+    private readonly pulledVersions: PulledVersions,
+  ) {}
+
+  get keys(): Iterable<string> {
+    return this.pulledVersions.keys;
+  }
+
+  async contentOf(
+    key: string,
+    local: LocalConfig | undefined,
+    stored: StoredConfig | undefined,
+  ): Promise<JsonValue | undefined> {
+    if (stored && this.pulledVersions.isCurrent(stored)) return stored.content;
+    // An earlier run was interrupted before the server responded.
+    const sentValue = stored && this.pulledVersions.findSentValue(stored);
+    if (sentValue !== undefined) return sentValue;
+    if (local && this.pulledVersions.isUnchanged(key, local.value)) return local.value;
+    const { folder } = this;
+    const pulled = this.pulledVersions.versionOf(key);
+    if (stored && typeof folder !== 'string') {
+      const valueAt = async (commit: string): Promise<JsonValue | undefined> =>
+        committedValue((await folder.configsAt(commit)).get(key), local, stored);
+      const headValue = await valueAt(folder.head);
+      if (headValue !== undefined && isSameJsonValue(headValue, stored.content)) return stored.content;
+      const applied = await new AppliedCommits(this.api, this.project, folder, () => undefined).findLatest(key);
+      if (applied && applied.version > (pulled ?? 0)) return valueAt(applied.commit);
+    }
+    return pulled === undefined ? undefined : this.#fetchVersion(key, pulled);
+  }
+
+  /** A colleague may have deleted the config after this file arrived through git. */
+  async mayBeDeleted(key: string): Promise<boolean> {
+    const { done } = await listRevisions(this.api, this.project, key, { page: 1, content: false }).next();
+    return done !== true;
+  }
+
+  /** Returns undefined if the server has no such version. */
+  async #fetchVersion(key: string, version: number): Promise<JsonValue | undefined> {
+    try {
+      return (await this.api.get<Revision>(`${configUrlPath(this.project, key)}/revisions/${version}`)).content;
+    } catch (error) {
+      if (error instanceof ApiError && error.status === 404) return undefined;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,56 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isJsonObject, setOwnField } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { stop } from '../command-line/command-error';
+import { decodeFile, encodeFile } from '../files/file-text';
+import { FormatError } from '../files/file-format';
+import { replaceFile } from '../files/replace-file';
+import { yamlFile } from '../files/yaml-file';
+
+/** Keys never start with a dot, so this cannot collide with a config file. */
+const fileName = '.schemas.yaml';
+const heading = '# Maps config keys to schema names. cg apply uses this when it creates a config.\n';
+
+/** The file that maps each config to its schema. */
+export class SchemasFile {
+  readonly path: string;
+  readonly #names: Record<string, JsonValue>;
+
+  constructor(directory: string) {
+    this.path = join(directory, fileName);
+    this.#names = existsSync(this.path) ? readNames(this.path) : {};
+  }
+
+  get(key: string): string | undefined {
+    const name = Object.hasOwn(this.#names, key) ? this.#names[key] : undefined;
+    return typeof name === 'string' ? name : undefined;
+  }
+
+  set(key: string, name: string): void {
+    setOwnField(this.#names, key, name);
+  }
+
+  /** Preserves comments, and entries for configs that do not exist yet. */
+  save(): void {
+    if (!existsSync(this.path)) {
+      const sorted = Object.fromEntries(Object.entries(this.#names).sort(([a], [b]) => (a < b ? -1 : 1)));
+      if (Object.keys(sorted).length > 0) replaceFile(this.path, heading + yamlFile.write(sorted));
+      return;
+    }
+    const file = decodeFile(readFileSync(this.path));
+    const edited = yamlFile.edit(file.text, this.#names);
+    if (edited !== file.text) replaceFile(this.path, encodeFile(edited, file));
+  }
+}
+
+function readNames(path: string): Record<string, JsonValue> {
+  try {
+    const names = yamlFile.read(decodeFile(readFileSync(path)).text);
+    if (isJsonObject(names)) return names as Record<string, JsonValue>;
+    throw new FormatError('Expected lines of the form KEY: SCHEMA_NAME.');
+  } catch (error) {
+    if (!(error instanceof FormatError)) throw error;
+    return stop('differs', `${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
+  }
+}

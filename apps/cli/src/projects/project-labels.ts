@@ -1,0 +1,17 @@
+import type { Api } from '../api/api';
+import type { Project } from './find-project';
+
+/** Returns a lookup of qualified project names, or undefined if all items belong to one project and need no label. */
+export async function loadProjectLabels(
+  api: Api,
+  items: readonly { readonly projectId: string }[],
+): Promise<((projectId: string) => string) | undefined> {
+  if (new Set(items.map(({ projectId }) => projectId)).size < 2) return undefined;
+  const all = await api.list<Project>('/v1/projects', { include: 'environments' });
+  const projects = new Map(all.map((project) => [project.id, project]));
+  return (projectId) => {
+    const { name = projectId, parentId = null } = projects.get(projectId) ?? {};
+    const parent = parentId === null ? undefined : projects.get(parentId);
+    return parent ? `${parent.name}/${name}` : name;
+  };
+}

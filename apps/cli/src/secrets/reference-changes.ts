@@ -1,0 +1,65 @@
+import { referencedSecretName, findSecretReferences, tokensOf, valueAt } from '@config-guardian/values';
+import type { Change, JsonValue } from '@config-guardian/values';
+import type { Context } from '../command-line/command';
+import { shellWord } from '../command-line/shell-word';
+import { stop } from '../command-line/command-error';
+import { hangingIndent } from '../command-line/terminal-text';
+import type { StoredConfig } from '../configs/stored-config';
+import type { Project } from '../projects/find-project';
+import { formatReferencePath, listSecrets, usedSecrets } from './secrets';
+
+type ApiContext = Pick<Context, 'api' | 'targetFlags'>;
+type CurrentConfig = Pick<StoredConfig, 'key' | 'content'>;
+
+/**
+ * Fails if a plain string would replace a secret reference. A user who types a new password there most likely means to
+ * rotate the secret.
+ */
+export async function requireReferencesKept(
+  { api, targetFlags }: ApiContext,
+  project: Project,
+  current: CurrentConfig,
+  next: JsonValue,
+): Promise<void> {
+  const becomesString = ({ pointer }: { readonly pointer: string }): boolean =>
+    typeof valueAt(next, tokensOf(pointer) ?? []) === 'string';
+  if (![...findSecretReferences(current.content)].some(becomesString)) return;
+  const replaced = (await usedSecrets(api, project, [current])).find(becomesString);
+  if (!replaced) return;
+  const { name } = replaced;
+  stop(
+    'failed',
+    hangingIndent([
+      `${formatReferencePath(replaced)} references the secret ${name}. Nothing was changed.`,
+      `To rotate the secret, run: cg secret set ${shellWord(name)}${targetFlags}`,
+      'To replace the reference with plain text that all project members can read, add --plain.',
+    ]),
+  );
+}
+
+/** Whether the config has unresolved references, which republishing the same content would activate. */
+export async function hasUnresolvedReferences(
+  { api }: Pick<Context, 'api'>,
+  project: Project,
+  current: CurrentConfig,
+): Promise<boolean> {
+  if (findSecretReferences(current.content).next().done) return false;
+  return (await listSecrets(api, project)).some(({ namedBy }) => namedBy.includes(current.key));
+}
+
+/** Warns when a reference replaces a plain string, because the old value remains in the history. */
+export function warnAboutExposedValues(
+  { out, targetFlags }: Pick<Context, 'out' | 'targetFlags'>,
+  key: string,
+  changes: readonly Change[],
+): void {
+  for (const { pointer, before, after } of changes) {
+    const name = referencedSecretName(after);
+    if (name === undefined || typeof before !== 'string' || before === '') continue;
+    const path = formatReferencePath({ key, pointer, name });
+    out.message(
+      `The previous value of ${path} is still visible in the history. Change that password or key, then run: cg ` +
+        `secret set ${shellWord(name)}${targetFlags}`,
+    );
+  }
+}

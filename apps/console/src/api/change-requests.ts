@@ -1,0 +1,88 @@
+import { queryOptions } from '@tanstack/react-query';
+import type { ApiSchemas } from './client';
+import { api, dataOf } from './client';
+import type { retryWrite } from './retry-write';
+import { filteredPagedQuery, queryClient } from './queries';
+
+/** A change that is waiting for approval, for its scheduled time, or both. */
+export type ChangeRequest = ApiSchemas['RequestDto'];
+export type ChangeRequestDetail = ApiSchemas['RequestWithChangesDto'];
+export type ChangeItem = ApiSchemas['ChangesetItemRequestDto'];
+export type RequestDraft = ApiSchemas['CreateRequestDto'];
+export type State = ChangeRequest['state'];
+
+type Header = Parameters<Parameters<typeof retryWrite>[0]>[0];
+
+/** There is no push notification when others open or approve a change request, so poll while the page is visible. */
+const listPollIntervalMs = 30_000;
+const detailPollIntervalMs = 15_000;
+const closedStates: readonly (State | undefined)[] = ['published', 'ended', 'withdrawn'];
+
+export const protection = (projectId: string) =>
+  queryOptions({
+    queryKey: ['project', projectId, 'protection'],
+    queryFn: ({ signal }) =>
+      dataOf(api.GET('/v1/projects/{projectId}/protection', { params: { path: { projectId } }, signal })),
+  });
+
+/** The change requests that need the user's attention, across all projects. */
+export const waitingRequests = () =>
+  queryOptions({
+    queryKey: ['requests', 'waiting'],
+    refetchInterval: listPollIntervalMs,
+    queryFn: async ({ signal }) => {
+      const query = { waitingFor: 'me' as const, limit: 200 };
+      return (await dataOf(api.GET('/v1/requests', { params: { query }, signal }))).items;
+    },
+  });
+
+export interface RequestFilter {
+  readonly projectId?: string | undefined;
+  readonly state?: State | undefined;
+}
+
+export const requests = ({ projectId, state }: RequestFilter) =>
+  filteredPagedQuery(['requests', 'pages', { projectId, state }], (cursor, signal) => {
+    const query = { limit: 50, cursor, ...(projectId && { projectId }), ...(state && { state }) };
+    return dataOf(api.GET('/v1/requests', { params: { query }, signal }));
+  });
+
+export const request = (requestId: string) =>
+  queryOptions({
+    queryKey: ['request', requestId],
+    refetchInterval: ({ state: { data } }: { readonly state: { readonly data: ChangeRequestDetail | undefined } }) =>
+      closedStates.includes(data?.state) ? false : detailPollIntervalMs,
+    queryFn: ({ signal }) => dataOf(api.GET('/v1/requests/{requestId}', { params: { path: { requestId } }, signal })),
+  });
+
+export const openRequest = (body: RequestDraft, header: Header): Promise<ChangeRequestDetail> =>
+  dataOf(api.POST('/v1/requests', { params: { header }, body }));
+
+export const editRequest = (requestId: string, body: RequestDraft, header: Header): Promise<ChangeRequestDetail> =>
+  dataOf(api.PUT('/v1/requests/{requestId}', { params: { path: { requestId }, header }, body }));
+
+export type Decision = 'approve' | 'reject' | 'withdraw' | 'update' | 'publish' | 'seen';
+
+interface DecisionInput {
+  readonly decision: Decision;
+  /** Hash of the version that the user reviewed. */
+  readonly hash: string;
+  readonly note?: string;
+}
+
+export function decideRequest(requestId: string, { decision, hash, note }: DecisionInput, header: Header) {
+  const params = { path: { requestId }, header };
+  const noteField = note ? { note } : {};
+  if (decision === 'withdraw' || decision === 'seen')
+    return dataOf(api.POST(`/v1/requests/{requestId}/${decision}`, { params, body: noteField }));
+  return dataOf(api.POST(`/v1/requests/{requestId}/${decision}`, { params, body: { hash, ...noteField } }));
+}
+
+/** Updates the change request in the cache, and invalidates the configs that it may have changed. */
+export function cacheRequest(changed: ChangeRequestDetail): void {
+  queryClient.setQueryData(request(changed.id).queryKey, changed);
+  void queryClient.invalidateQueries({ queryKey: ['requests'] });
+  if (changed.state === 'published')
+    for (const projectId of changed.projectIds)
+      void queryClient.invalidateQueries({ queryKey: ['project', projectId] });
+}

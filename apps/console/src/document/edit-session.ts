@@ -1,0 +1,113 @@
+import type { ApiSchemas } from '../api/client';
+import { Subject } from '../api/subject';
+import type { Change } from '../json/json-changes';
+import { changesBetween } from '../json/json-changes';
+import type { Merge } from '../json/json-merge';
+import { merge, applyMerge } from '../json/json-merge';
+import type { JsonNode } from '../json/json-tree';
+import { parseJson, pretty } from '../json/json-tree';
+import type { DraftKey } from './drafts';
+import { draftOf, deleteDraft, saveDraft } from './drafts';
+import { EditedDocument } from './edited-document';
+
+/** One version of a config or a schema. */
+export type Published = Pick<ApiSchemas['ConfigDto'], 'version' | 'content'>;
+
+/** Saving a large draft is slow, so it is debounced. */
+const saveDelayMs = 200;
+
+/** The published version that the user's edits are compared with. */
+export interface Base {
+  readonly version: number;
+  readonly text: string;
+  readonly root: JsonNode;
+}
+
+export function baseOf({ version, content }: Published): Base {
+  const text = pretty(content.text);
+  const { root } = parseJson(text);
+  if (!root) throw new Error('The node returned invalid JSON.');
+  return { version, text, root };
+}
+
+/** An edit session for a config or schema: its text, its base version, and a draft that survives a reload. */
+export class EditSession {
+  readonly document: EditedDocument;
+  readonly base: Subject<Base>;
+  /** False if the draft is too large to be stored. */
+  readonly isDraftSaved = new Subject(true);
+  readonly #draftKey: DraftKey;
+
+  readonly #requested: string | undefined;
+
+  /**
+   * `initial` is the version that an existing draft is based on. Editing starts from the draft, else from the content
+   * of a change request, else from that version.
+   */
+  constructor(draftKey: DraftKey, initial: Published, requested?: string) {
+    this.#draftKey = draftKey;
+    this.#requested = requested;
+    this.base = new Subject(baseOf(initial));
+    this.document = new EditedDocument(draftOf(this.#draftKey)?.text ?? requested ?? this.base.get().text);
+  }
+
+  /** Keeps saving the draft while the config is open. */
+  autosave(): () => void {
+    const save = (): void => {
+      const { version, text: published } = this.base.get();
+      const { text } = this.document;
+      const isEdited = text !== published && text !== this.#requested && this.changes()?.length !== 0;
+      if (!isEdited) deleteDraft(this.#draftKey);
+      else this.isDraftSaved.set(saveDraft({ ...this.#draftKey, baseVersion: version, text }));
+    };
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const scheduleSave = (): void => {
+      clearTimeout(timer);
+      timer = setTimeout(save, saveDelayMs);
+    };
+    const unsubscribers = [this.document.view.subscribe(scheduleSave), this.base.subscribe(scheduleSave)];
+    addEventListener('pagehide', save);
+    return () => {
+      removeEventListener('pagehide', save);
+      unsubscribers.forEach((stop) => stop());
+      clearTimeout(timer);
+      save();
+    };
+  }
+
+  /** Undefined while the text is not valid JSON. */
+  changes(): readonly Change[] | undefined {
+    const { root } = this.document.view.get().parsed;
+    return root && changesBetween(this.base.get().root, root);
+  }
+
+  /** Switches to a version that another user published. Call it only if there are no local edits. */
+  fastForward(next: Base): void {
+    this.base.set(next);
+    this.document.restart(next.text);
+  }
+
+  /** Call after publishing the user's text. Anything typed in the meantime becomes an edit of the new version. */
+  markPublished(next: Base): void {
+    this.base.set(next);
+  }
+
+  discard(): void {
+    this.document.replace(this.base.get().text);
+  }
+
+  /**
+   * Three-way comparison of the base, the local edits and their version. Undefined while the text is not valid JSON.
+   */
+  compareWith(theirs: Base): Merge | undefined {
+    const { root: mine } = this.document.view.get().parsed;
+    return mine && merge({ base: this.base.get().root, mine, theirs: theirs.root });
+  }
+
+  /** Merges the user's changes into the other version. */
+  mergeInto(theirs: Base, outcome: Merge, keepMine: ReadonlySet<string>): void {
+    const text = applyMerge(theirs.text, outcome, keepMine);
+    this.base.set(theirs);
+    this.document.restart(text);
+  }
+}

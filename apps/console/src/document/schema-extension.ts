@@ -1,0 +1,45 @@
+import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
+import { insertCompletionText } from '@codemirror/autocomplete';
+import { jsonLanguage } from '@codemirror/lang-json';
+import type { Extension } from '@codemirror/state';
+import { hoverTooltip } from '@codemirror/view';
+import { compileBundle } from '../form/subschema';
+import type { SchemaCompletion } from '../form/schema-completions';
+import { tooltipAt, completionsAt } from '../form/schema-completions';
+import type { SchemaBundle } from './schema-bundle';
+
+const maxAutoCompletions = 100;
+
+/** Editor extension with schema-based completions and hover tooltips. */
+export function schemaExtension(bundle: SchemaBundle): Extension {
+  const rules = compileBundle(bundle);
+  function complete({ state, pos, explicit }: CompletionContext): CompletionResult | null {
+    const found = completionsAt(rules, state.doc.toString(), pos);
+    if (!found || (!explicit && found.options.length > maxAutoCompletions)) return null;
+    return { from: found.from, to: found.to, options: found.options.map(toCompletion), filter: false };
+  }
+  const tooltip = hoverTooltip(({ state }, pos) => {
+    const text = tooltipAt(rules, state.doc.toString(), pos);
+    if (text === undefined) return null;
+    return {
+      pos,
+      create: () => {
+        // The text is user-provided, so it must not be parsed as HTML.
+        const dom = window.document.createElement('div');
+        dom.textContent = text;
+        return { dom };
+      },
+    };
+  });
+  return [jsonLanguage.data.of({ autocomplete: complete }), tooltip];
+}
+
+const toCompletion = ({ label, text, selection: [from, to], info }: SchemaCompletion): Completion => ({
+  label,
+  ...(info && { info }),
+  apply: (view, _completion, start, end) =>
+    view.dispatch({
+      ...insertCompletionText(view.state, text, start, end),
+      selection: { anchor: start + from, head: start + to },
+    }),
+});

@@ -1,0 +1,88 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import { screen } from '@testing-library/react';
+import { mockApi, renderPage } from '../../test/render-page';
+import { Problem } from '../api/problem';
+import { PublishActions } from './publish-actions';
+
+const path = '/v1/projects/p1';
+const request = { id: 'r1', state: 'open', projectIds: ['p1'], approvals: [], approvalsNeeded: 1 };
+const draft = { title: 'cart: port', items: [] };
+
+/** The bodies of the POST requests that the console has sent. */
+const postedBodies = (): readonly unknown[] =>
+  jest
+    .mocked(fetch)
+    .mock.calls.flatMap(([, { method, body } = {}]) =>
+      method === 'POST' ? [JSON.parse(String(body)) as unknown] : [],
+    );
+
+describe('PublishActions', () => {
+  afterEach(() => jest.restoreAllMocks());
+
+  const open = (approvals: number, { role = 'editor', error }: { role?: string; error?: Error } = {}) => {
+    mockApi({
+      [`GET ${path}/protection`]: { approvals, undoHours: 24, emergency: 'admin' },
+      [`GET ${path}/permissions`]: { role, isAdmin: false, permissions: [] },
+      [`GET ${path}/instances`]: { items: [], unreachableNodes: [] },
+      'POST /v1/requests': request,
+    });
+    const [published, requested] = [jest.fn(), jest.fn()];
+    const actions = (
+      <PublishActions
+        projectId="p1"
+        label="Publish"
+        onPublish={published}
+        isPublishing={false}
+        error={error}
+        buildRequest={() => draft}
+        onRequested={requested}
+      />
+    );
+    return { ...renderPage(actions), published, asked: requested };
+  };
+  const button = (name: string) => screen.findByRole('button', { name });
+
+  it('publishes immediately or on a schedule in an unprotected project', async () => {
+    const { user, published, asked: requested } = open(0);
+    await user.click(await button('Publish'));
+    expect(published).toHaveBeenCalledWith(undefined);
+    await user.click(await button('Scheduling options'));
+    await user.click(await screen.findByRole('menuitem', { name: /^Set an expiry/ }));
+    const schedule = await button('Schedule');
+    expect(schedule).toHaveProperty('disabled', true);
+    await user.type(screen.getByLabelText('Expires at'), '2999-01-31T09:00');
+    await user.click(schedule);
+    expect(requested).toHaveBeenCalledTimes(1);
+    const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+    const until = new Date('2999-01-31T09:00').toISOString();
+    expect(postedBodies()).toEqual([{ ...draft, publishAt: null, until, timeZone }]);
+  });
+
+  it('requests approval in a protected project', async () => {
+    const { user, published, asked: requested } = open(1);
+    await user.click(await button('Request approval'));
+    expect(postedBodies()).toEqual([{ ...draft, publishAt: null, until: null, timeZone: null }]);
+    expect([published.mock.calls, requested.mock.calls.length]).toEqual([[], 1]);
+    expect(screen.queryByRole('button', { name: /^(Publish|Emergency)/ })).toBeNull();
+  });
+
+  it('allows an emergency change only for permitted roles, and only with a reason', async () => {
+    const { user, published } = open(1, { role: 'admin' });
+    await user.click(await button('Emergency…'));
+    const bypass = await button('Publish without approval');
+    await user.click(bypass);
+    expect(published).not.toHaveBeenCalled();
+    await user.type(screen.getByLabelText('Reason for bypassing approval'), 'Checkout is down.');
+    await user.click(bypass);
+    expect(published).toHaveBeenCalledWith('Checkout is down.');
+  });
+
+  it('offers to request approval if the project was protected in the meantime', async () => {
+    const { user, asked: requested } = open(0, {
+      error: new Problem('approval-required', 'Ask with POST /v1/requests', 403),
+    });
+    expect((await screen.findByRole('alert')).textContent).toContain('Your edits are not lost');
+    await user.click(await button('Request approval'));
+    expect(requested).toHaveBeenCalledTimes(1);
+  });
+});

@@ -1,0 +1,201 @@
+import { ActionIcon, Button, Group, Menu, TextInput } from '@mantine/core';
+import type { ReactNode, Ref } from 'react';
+import { useEffect, useState } from 'react';
+import { hasCode } from '../api/problem';
+import { queryClient } from '../api/queries';
+import type { RequestDraft } from '../api/change-requests';
+import { openRequest, protection } from '../api/change-requests';
+import { useChange } from '../api/use-change';
+import { PublishTarget } from '../shell/connected-instances';
+import { PublishButton } from '../shell/publish-button';
+import { ChangeButton } from '../ui/change-button';
+import { Icon } from '../ui/icons';
+import { ErrorAlert } from '../ui/error-alert';
+import { useDeferredAction } from '../ui/use-deferred-action';
+import { formatApprovals, notifyRequestOpened } from './request-notices';
+import type { Times } from './schedule-fields';
+import { ScheduleFields, validateTimes, noTimes, toRequest } from './schedule-fields';
+import { useProtection } from './use-protection';
+
+/** Publish normally (immediately or on approval), on a schedule, or as an emergency change that bypasses approval. */
+type PublishMode = 'usual' | keyof Times | 'emergency';
+
+interface PublishActionsProps {
+  readonly projectId: string;
+  /** The label of the button that applies the change immediately. */
+  readonly label: string;
+  readonly onPublish: (emergency?: string) => void;
+  readonly isPublishing: boolean;
+  /** The error from the last attempt, if any. */
+  readonly error: unknown;
+  /** Builds a change request for the same change. */
+  readonly buildRequest: () => RequestDraft | Promise<RequestDraft>;
+  /** Called after a change request is opened. */
+  readonly onRequested: () => void;
+  /** Undefined if there is no previous step. */
+  readonly onBack?: (() => void) | undefined;
+  readonly backLabel?: string;
+  /** Set if the node has already decided. Otherwise the project's protection applies. */
+  readonly needsApproval?: boolean | undefined;
+  readonly disabledReason?: string | undefined;
+  readonly disabled?: boolean;
+  /** False while the last edit is being validated, so `disabledReason` may be stale. */
+  readonly isValidated?: boolean;
+  readonly color?: string;
+  readonly title?: string;
+  readonly ref?: Ref<HTMLButtonElement>;
+  /** Shown before the buttons, in place of the connected instances. */
+  readonly children?: ReactNode;
+}
+
+/** The footer of a dialog that changes configs. Publishes immediately or opens a change request. */
+export function PublishActions({
+  projectId,
+  label,
+  error,
+  buildRequest,
+  onPublish,
+  onRequested,
+  ...props
+}: PublishActionsProps) {
+  const {
+    disabledReason,
+    disabled = false,
+    isValidated = true,
+    children = <PublishTarget projectId={projectId} />,
+  } = props;
+  const { isLoaded, approvals, canBypassApproval } = useProtection(projectId);
+  const [mode, setMode] = useState<PublishMode>('usual');
+  /** Whether the user has just returned from another mode, so that the focus can be restored. */
+  const [hasReturned, setHasReturned] = useState(false);
+  const [times, setTimes] = useState(noTimes);
+  const [reason, setReason] = useState('');
+  const wasApprovalRequired = hasCode(error, 'approval-required');
+  // The project was protected after the page loaded its protection settings.
+  useEffect(
+    () => void (wasApprovalRequired && queryClient.invalidateQueries(protection(projectId))),
+    [wasApprovalRequired, projectId],
+  );
+  const submitRequest = useChange(
+    async (_input: undefined, header) => openRequest({ ...(await buildRequest()), ...toRequest(times) }, header),
+    { changes: [], isQuiet: true, onDone: (request) => (notifyRequestOpened(request), onRequested()) },
+  );
+  const isEmergency = mode === 'emergency';
+  const isScheduled = mode === 'publishAt' || mode === 'until';
+  // An undo that needs no approval right now does need it when scheduled.
+  const needsApproval = wasApprovalRequired || ((isScheduled ? undefined : props.needsApproval) ?? approvals > 0);
+  const isImmediate = isEmergency || (mode === 'usual' && !needsApproval);
+  const inputError =
+    isEmergency && reason.trim() === '' ? 'Enter a reason' : isScheduled ? scheduleError(times) : undefined;
+  const blocker = disabledReason ?? inputError;
+  const isBlocked = disabled || blocker !== undefined;
+  const { trigger, isWaiting } = useDeferredAction(isValidated, () => {
+    if (isBlocked) return;
+    if (isImmediate) onPublish(isEmergency ? reason.trim() : undefined);
+    else submitRequest.mutate(undefined);
+  });
+  const choose = (next: PublishMode): void => {
+    setMode(next);
+    setHasReturned(next === 'usual');
+    setTimes(noTimes);
+    submitRequest.reset();
+  };
+  const button = {
+    // A submit button, so that Enter in a form field triggers it.
+    type: 'submit' as const,
+    ref: props.ref,
+    title: props.title,
+    onClick: trigger,
+    disabledReason: blocker,
+    isValidated,
+    disabled: disabled || !isLoaded,
+    loading: props.isPublishing || submitRequest.isPending || isWaiting,
+  };
+  return (
+    <>
+      {isScheduled && <ScheduleFields {...{ times, needsApproval }} focus={mode} onChange={setTimes} />}
+      {isEmergency && (
+        <TextInput
+          label="Reason for bypassing approval"
+          description="Visible to everyone. The change stays flagged until another editor acknowledges it."
+          maxLength={500}
+          autoFocus
+          value={reason}
+          onChange={(event) => setReason(event.currentTarget.value)}
+        />
+      )}
+      {wasApprovalRequired && !isEmergency ? (
+        <ErrorAlert
+          error={new Error('This change requires approval. Your edits are not lost: request approval to continue.')}
+        />
+      ) : (
+        Boolean(error) && <ErrorAlert error={error} />
+      )}
+      {submitRequest.error && <ErrorAlert error={submitRequest.error} />}
+      <Group justify="flex-end" gap="sm" className="foot">
+        <div className="audience">
+          {children}
+          {needsApproval && !isEmergency && (
+            <span className="hint">Requires {formatApprovals(Math.max(approvals, 1))}</span>
+          )}
+        </div>
+        {mode === 'usual' && needsApproval && canBypassApproval && (
+          <Button variant="subtle" color="gray" px="xs" onClick={() => choose('emergency')} disabled={disabled}>
+            Emergency…
+          </Button>
+        )}
+        {(mode !== 'usual' || props.onBack) && (
+          <Button variant="default" onClick={mode === 'usual' ? props.onBack : () => choose('usual')}>
+            {mode === 'usual' ? (props.backLabel ?? 'Back') : 'Back'}
+          </Button>
+        )}
+        <Group gap="xs" wrap="nowrap">
+          {isImmediate ? (
+            <PublishButton {...button} projectId={projectId} color={isEmergency ? 'red' : props.color}>
+              {isEmergency ? `${label} without approval` : label}
+            </PublishButton>
+          ) : (
+            <ChangeButton {...button}>{needsApproval ? 'Request approval' : 'Schedule'}</ChangeButton>
+          )}
+          {mode === 'usual' && (
+            <ScheduleMenu
+              onChoose={choose}
+              isFocused={hasReturned}
+              isDisabled={disabled || disabledReason !== undefined}
+            />
+          )}
+        </Group>
+      </Group>
+    </>
+  );
+}
+
+const scheduleError = (times: Times): string | undefined =>
+  times.publishAt === '' && times.until === '' ? 'Choose a time' : validateTimes(times);
+
+interface ScheduleMenuProps {
+  readonly onChoose: (mode: PublishMode) => void;
+  readonly isFocused: boolean;
+  readonly isDisabled: boolean;
+}
+
+const ScheduleMenu = ({ onChoose, isFocused, isDisabled }: ScheduleMenuProps) => (
+  <Menu position="top-end" returnFocus={false}>
+    <Menu.Target>
+      <ActionIcon
+        variant="default"
+        size={36}
+        aria-label="Scheduling options"
+        title="Schedule this change or set an expiry"
+        autoFocus={isFocused}
+        disabled={isDisabled}
+      >
+        <Icon name="clock" />
+      </ActionIcon>
+    </Menu.Target>
+    <Menu.Dropdown>
+      <Menu.Item onClick={() => onChoose('publishAt')}>Publish later…</Menu.Item>
+      <Menu.Item onClick={() => onChoose('until')}>Set an expiry…</Menu.Item>
+    </Menu.Dropdown>
+  </Menu>
+);

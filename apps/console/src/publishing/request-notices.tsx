@@ -1,0 +1,77 @@
+import { truncate } from '@config-guardian/values';
+import { retryWrite } from '../api/retry-write';
+import { hasCode } from '../api/problem';
+import type { RequestDraft, ChangeRequestDetail } from '../api/change-requests';
+import { openRequest, cacheRequest } from '../api/change-requests';
+import { TextLink } from '../ui/links';
+import { ScheduledTime } from '../ui/scheduled-time';
+import { notifySuccess, notifyError } from '../ui/notices';
+
+const maxTitleLength = 200;
+
+/** Truncates a change request title to the maximum length. */
+export const shortTitle = (title: string): string => truncate(title, maxTitleLength);
+
+export const formatApprovals = (count: number): string => (count === 1 ? '1 approval' : `${count} approvals`);
+
+function Outcome({ request }: { request: ChangeRequestDetail }) {
+  const { state, publishAt, until, timeZone, approvalsNeeded, approvals } = request;
+  const end = until !== null && (
+    <>
+      , until <ScheduledTime time={until} timeZone={timeZone} />
+    </>
+  );
+  if (state === 'published') return <>Published{end}.</>;
+  const missing = approvalsNeeded - approvals.length;
+  return (
+    <>
+      {missing > 0
+        ? `Your change request is waiting for ${formatApprovals(missing)}`
+        : 'Your change request is pending'}
+      {publishAt !== null && (
+        <>
+          {missing > 0 ? ' and is scheduled for ' : ' until '}
+          <ScheduledTime time={publishAt} timeZone={timeZone} />
+        </>
+      )}
+      .
+    </>
+  );
+}
+
+const noticeDurationMs = 15_000;
+
+/** Reports the state of a newly opened change request, with a link to it. */
+export function notifyRequestOpened(request: ChangeRequestDetail): void {
+  cacheRequest(request);
+  const message = (
+    <>
+      <Outcome request={request} />{' '}
+      <TextLink
+        to="/projects/$projectId/requests/$requestId"
+        params={{ projectId: request.projectIds[0] ?? '', requestId: request.id }}
+        underline="always"
+        inherit
+      >
+        View change request
+      </TextLink>
+    </>
+  );
+  notifySuccess(message, undefined, noticeDurationMs);
+}
+
+/**
+ * Error handler for changes that have no dialog. If the project requires approval, the notification offers to open a
+ * change request.
+ */
+export function notifyRejection(error: unknown, buildRequest: () => RequestDraft | Promise<RequestDraft>): void {
+  if (!hasCode(error, 'approval-required')) return notifyError(error);
+  const submit = async (): Promise<ChangeRequestDetail> => {
+    const body = await buildRequest();
+    return retryWrite((header) => openRequest(body, header));
+  };
+  notifyError(new Error('This change requires approval.'), {
+    label: 'Request approval',
+    run: () => void submit().then(notifyRequestOpened, notifyError),
+  });
+}

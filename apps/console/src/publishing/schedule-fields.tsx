@@ -1,0 +1,75 @@
+import { Group } from '@mantine/core';
+import { DateTimeInput } from '../ui/date-time-input';
+import { fieldError, fromField, toField } from '../ui/local-time';
+import { localTimeZone } from '../ui/scheduled-time';
+
+/** The raw input values: local time, without a time zone. */
+export interface Times {
+  readonly publishAt: string;
+  readonly until: string;
+}
+
+export const noTimes: Times = { publishAt: '', until: '' };
+
+const labels = { publishAt: 'Publish at', until: 'Expires at' } as const;
+
+/** The times of a change request that is being edited. */
+type SavedTimes = Readonly<Record<keyof Times | 'timeZone', string | null>>;
+
+const nothingSaved: SavedTimes = { publishAt: null, until: null, timeZone: null };
+
+/**
+ * Converts the inputs to change request fields. An untouched time is kept exactly, because the input has no seconds and
+ * cannot express the second occurrence of a repeated hour.
+ */
+export function toRequest(times: Times, saved = nothingSaved): SavedTimes {
+  const isUntouched = (name: keyof Times): boolean => times[name] === toField(saved[name]);
+  const timeOf = (name: keyof Times): string | null =>
+    isUntouched(name) ? saved[name] : (fromField(times[name]) ?? null);
+  const [publishAt, until] = [timeOf('publishAt'), timeOf('until')];
+  if (isUntouched('publishAt') && isUntouched('until')) return { publishAt, until, timeZone: saved.timeZone };
+  return { publishAt, until, timeZone: (publishAt ?? until) === null ? null : localTimeZone() };
+}
+
+/** Returns the reason why these times cannot be submitted, if any. */
+export function validateTimes(times: Times, saved = nothingSaved, now = Date.now()): string | undefined {
+  for (const name of ['publishAt', 'until'] as const)
+    if (fieldError(times[name]) !== undefined) return `Correct or clear “${labels[name]}”`;
+  const { publishAt, until } = toRequest(times, saved);
+  const start = publishAt === null ? now : Date.parse(publishAt);
+  if (publishAt !== null && start <= now) return 'The publish time must be in the future';
+  return until !== null && Date.parse(until) <= start ? 'The expiry must be after the publish time' : undefined;
+}
+
+interface ScheduleFieldsProps {
+  readonly times: Times;
+  readonly saved?: SavedTimes;
+  readonly onChange: (times: Times) => void;
+  /** The field to focus. */
+  readonly focus?: keyof Times;
+  readonly needsApproval: boolean;
+}
+
+/** Inputs for when a change is published and when it expires. */
+export const ScheduleFields = ({ times, saved, onChange, focus, needsApproval }: ScheduleFieldsProps) => (
+  <Group align="flex-start">
+    <DateTimeInput
+      label={labels.publishAt}
+      instant={saved?.publishAt}
+      description={needsApproval ? 'Leave empty to publish on approval' : 'Leave empty to publish now'}
+      className="grow"
+      autoFocus={focus === 'publishAt'}
+      value={times.publishAt}
+      onChange={(publishAt) => onChange({ ...times, publishAt })}
+    />
+    <DateTimeInput
+      label={labels.until}
+      instant={saved?.until}
+      description="Leave empty for a permanent change"
+      className="grow"
+      autoFocus={focus === 'until'}
+      value={times.until}
+      onChange={(until) => onChange({ ...times, until })}
+    />
+  </Group>
+);

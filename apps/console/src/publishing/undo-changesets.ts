@@ -1,0 +1,39 @@
+import type { QueryKey } from '@tanstack/react-query';
+import { api, dataOf } from '../api/client';
+import { retryWrite } from '../api/retry-write';
+import { queryClient } from '../api/queries';
+import type { RequestDraft } from '../api/change-requests';
+import { notifySuccess } from '../ui/notices';
+import { notifyRejection } from './request-notices';
+
+interface UndoOptions {
+  /** The query keys to invalidate afterwards. */
+  readonly changes: readonly QueryKey[];
+  /** The success message. */
+  readonly done: string;
+  /** Builds a change request for the undo, in case it requires approval. */
+  readonly buildRequest: (changesetId: string) => Promise<RequestDraft>;
+}
+
+/** Undoes changesets from a notification's Undo button. Newest first, because each builds on the previous ones. */
+export async function undoChangesets(
+  changesetIds: readonly string[],
+  { changes, done, buildRequest }: UndoOptions,
+): Promise<void> {
+  let current = '';
+  try {
+    for (const changesetId of changesetIds.toReversed()) {
+      current = changesetId;
+      await retryWrite((header) =>
+        dataOf(
+          api.POST('/v1/changesets/{changesetId}/revert', { params: { path: { changesetId }, header }, body: {} }),
+        ),
+      );
+    }
+    notifySuccess(done);
+  } catch (error) {
+    notifyRejection(error, () => buildRequest(current));
+  } finally {
+    for (const queryKey of changes) void queryClient.invalidateQueries({ queryKey });
+  }
+}

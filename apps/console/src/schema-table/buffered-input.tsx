@@ -1,0 +1,61 @@
+import { useEffect, useId, useRef, useState } from 'react';
+import { useForm, useUnfinished } from '../form/form-context';
+
+interface BufferedInputProps {
+  readonly label: string;
+  readonly value: string;
+  /** Updates the schema, or returns an error message. Rejected text stays in the input until it is valid. */
+  readonly onType: (next: string) => string | undefined;
+  readonly className?: string;
+  readonly placeholder?: string;
+  /** The input's pointer in the schema. The input takes the focus if that value was just added. */
+  readonly pointer?: string;
+}
+
+/** An input in the schema table that buffers its text until it is valid for the schema. */
+export function BufferedInput({ label, value, onType, className, placeholder, pointer }: BufferedInputProps) {
+  const { isReadOnly, added } = useForm();
+  const control = useRef<HTMLInputElement>(null);
+  const id = useId();
+  const [buffered, setBuffered] = useState<{
+    readonly typed: string;
+    readonly replaces: string;
+    readonly error: string;
+  }>();
+  // An external change to the value, such as an undo, discards the typed text.
+  const invalid = buffered?.replaces === value ? buffered : undefined;
+  useUnfinished(invalid !== undefined);
+  useEffect(() => {
+    if (pointer === undefined || added.pointer !== pointer) return;
+    added.pointer = undefined;
+    control.current?.focus();
+    control.current?.select();
+    // oxlint-disable-next-line react/exhaustive-deps -- Only a newly mounted input takes the focus.
+  }, []);
+  const change = (typed: string): void => {
+    const error = onType(typed);
+    setBuffered(error === undefined ? undefined : { typed, replaces: value, error });
+  };
+  return (
+    <span className={className}>
+      <input
+        ref={control}
+        dir="auto"
+        aria-label={label}
+        aria-invalid={invalid !== undefined}
+        aria-describedby={invalid && id}
+        autoComplete="off"
+        spellCheck={false}
+        placeholder={placeholder}
+        readOnly={isReadOnly}
+        value={invalid?.typed ?? value}
+        onChange={({ currentTarget }) => change(currentTarget.value)}
+      />
+      {invalid && (
+        <span id={id} role="alert" className="error">
+          {invalid.error}
+        </span>
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,147 @@
+import { useForm } from '../form/form-context';
+import { formatDescriptions } from '../form/describe-constraints';
+import { kindOf, fieldOf, parseJson } from '../json/json-tree';
+import { BufferedInput } from './buffered-input';
+import type { Rule } from './rule';
+import { keywordText } from './rule';
+import { setChoices, setKeyword, setNullable } from './rule-edits';
+
+type Parser = (text: string) => { readonly json: string } | { readonly error: string };
+
+const asText: Parser = (text) => ({ json: JSON.stringify(text) });
+const asNumber: Parser = (text) => {
+  const { root } = parseJson(text);
+  return root && kindOf(root) === 'number' ? { json: text.trim() } : { error: 'Enter a number' };
+};
+const asCount: Parser = (text) => (/^\d+$/.test(text) ? asNumber(text) : { error: 'Enter a whole number' });
+const asPattern: Parser = (text) => {
+  try {
+    return { json: JSON.stringify(new RegExp(text, 'u').source && text) };
+  } catch {
+    return { error: 'Invalid regular expression' };
+  }
+};
+
+interface RuleConstraintsProps {
+  readonly rule: Rule;
+  /** The field name. */
+  readonly name: string;
+}
+
+/** The inputs for a rule's constraints and annotations. */
+export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
+  const { edit, isReadOnly } = useForm();
+  const { kind, corePath, constraints, path, json } = rule;
+  const field = (label: string, keyword: string, parse: Parser, isConstraint = true) => {
+    const [targetPath, target] = isConstraint ? [corePath, constraints] : [path, json];
+    const onType = (text: string): string | undefined => {
+      const parsed = text === '' ? undefined : parse(text);
+      if (parsed && 'error' in parsed) return parsed.error;
+      edit(setKeyword(targetPath, keyword, parsed?.json));
+      return undefined;
+    };
+    return (
+      <label key={keyword}>
+        <span>{label}</span>
+        <BufferedInput label={`${label}, ${name}`} value={keywordText(target, keyword)} onType={onType} />
+      </label>
+    );
+  };
+  const checkbox = (label: string, isOn: boolean, change: (isOn: boolean) => void) => (
+    <label key={label} className="tick">
+      <input
+        type="checkbox"
+        disabled={isReadOnly}
+        aria-label={`${label}, ${name}`}
+        checked={isOn}
+        onChange={({ currentTarget }) => change(currentTarget.checked)}
+      />
+      <span>{label}</span>
+    </label>
+  );
+  const isOn = (keyword: string, value: boolean): boolean => fieldOf(constraints, keyword)?.node.value === value;
+  const toggleAdditionalFields = (): void =>
+    edit(setKeyword(corePath, 'additionalProperties', isOn('additionalProperties', false) ? undefined : 'false'));
+  return (
+    <div className="rule-limits">
+      {kind === 'text' && [
+        field('Minimum length', 'minLength', asCount),
+        field('Maximum length', 'maxLength', asCount),
+        <FormatChoice key="format" rule={rule} name={name} />,
+        field('Pattern', 'pattern', asPattern),
+      ]}
+      {(kind === 'whole' || kind === 'number') && [
+        field('Minimum', 'minimum', asNumber),
+        field('Maximum', 'maximum', asNumber),
+      ]}
+      {kind === 'choice' && <Choices rule={rule} name={name} />}
+      {kind === 'list' && [
+        field('Minimum items', 'minItems', asCount),
+        field('Maximum items', 'maxItems', asCount),
+        checkbox('Unique items', isOn('uniqueItems', true), (isSet) =>
+          edit(setKeyword(corePath, 'uniqueItems', isSet ? 'true' : undefined)),
+        ),
+      ]}
+      {kind === 'group' &&
+        additionalPropertiesKind(rule) !== 'object' &&
+        checkbox('Disallow additional fields', isOn('additionalProperties', false), toggleAdditionalFields)}
+      {(kind === 'text' || kind === 'choice') && field('Default', 'default', asText, false)}
+      {(kind === 'whole' || kind === 'number') && field('Default', 'default', asNumber, false)}
+      {field('Form label', 'title', asText, false)}
+      {corePath === path &&
+        fieldOf(constraints, 'type') &&
+        checkbox('Nullable', rule.isNullable, (isSet) => edit(setNullable(rule, isSet)))}
+    </div>
+  );
+}
+
+const additionalPropertiesKind = ({ constraints }: Rule) => {
+  const additional = fieldOf(constraints, 'additionalProperties');
+  return additional && kindOf(additional);
+};
+
+function FormatChoice({ rule: { corePath, constraints }, name }: RuleConstraintsProps) {
+  const { edit, isReadOnly } = useForm();
+  const current = keywordText(constraints, 'format');
+  const known = Object.entries(formatDescriptions);
+  return (
+    <label>
+      <span>Format</span>
+      <select
+        aria-label={`Format, ${name}`}
+        disabled={isReadOnly}
+        value={current}
+        onChange={({ currentTarget: { value } }) =>
+          edit(setKeyword(corePath, 'format', value === '' ? undefined : JSON.stringify(value)))
+        }
+      >
+        <option value="">any text</option>
+        {known.map(([format, description]) => (
+          <option key={format} value={format}>
+            {description}
+          </option>
+        ))}
+        {current !== '' && !Object.hasOwn(formatDescriptions, current) && <option value={current}>{current}</option>}
+      </select>
+    </label>
+  );
+}
+
+function Choices({ rule: { corePath, constraints }, name }: RuleConstraintsProps) {
+  const { edit, isReadOnly } = useForm();
+  const list = fieldOf(constraints, 'enum');
+  const values = (list?.node.children ?? []).map(({ value }) => String(value));
+  return (
+    <label>
+      <span>Allowed values, one per line</span>
+      <textarea
+        aria-label={`Allowed values, ${name}`}
+        readOnly={isReadOnly}
+        spellCheck={false}
+        rows={Math.min(8, values.length + 1)}
+        value={values.join('\n')}
+        onChange={({ currentTarget }) => edit(setChoices(corePath, currentTarget.value.split('\n')))}
+      />
+    </label>
+  );
+}

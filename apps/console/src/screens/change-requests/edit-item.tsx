@@ -1,0 +1,110 @@
+import { Skeleton, Tabs } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { useEffect } from 'react';
+import type { ApiSchemas } from '../../api/client';
+import { config, queryClient, revision } from '../../api/queries';
+import type { ChangeRequestDetail } from '../../api/change-requests';
+import { useSubject } from '../../api/subject';
+import type { EditSession, Published } from '../../document/edit-session';
+import { JsonEditor } from '../../document/json-editor';
+import { schemaBundle } from '../../document/schema-bundle';
+import { useEditSession } from '../../document/use-edit-session';
+import { ConfigForm } from '../../form/config-form';
+import '../../form/form.css';
+import { pretty } from '../../json/json-tree';
+import { SecretsProvider } from '../../secrets/secrets-provider';
+import { Person } from '../../ui/people';
+import { ErrorAlert } from '../../ui/error-alert';
+import { NewerVersion } from '../config/newer-version';
+import { useEditing } from '../config/use-editing';
+
+type Item = ChangeRequestDetail['items'][number];
+
+export interface EditedItem {
+  readonly editSession: EditSession;
+  /** Why it cannot be saved. */
+  readonly disabledReason: string | undefined;
+  readonly isValidated: boolean;
+}
+
+interface EditItemProps {
+  readonly requestId: string;
+  readonly item: Item;
+  readonly onEdited: (item: Item, edited: EditedItem) => void;
+}
+
+/** Edits the content that a change request proposes for one config, using the regular config editor. */
+export function EditItem({ requestId, item, onEdited }: EditItemProps) {
+  const { projectId, key, expectedVersion, operation, content } = item;
+  const isNew = operation === 'create';
+  const fetchVersion = (version: number) => queryClient.fetchQuery(revision(projectId, key, version));
+  const baseQuery = useQuery({ ...revision(projectId, key, expectedVersion), enabled: !isNew });
+  const currentQuery = useQuery({ ...config(projectId, key), enabled: !isNew });
+  const initial: Published | undefined = isNew ? { version: expectedVersion, content } : baseQuery.data;
+  const draftKey = { projectId: `request ${requestId}`, key: `${projectId} ${key}` };
+  const { editing: editSession, error } = useEditSession(draftKey, initial, fetchVersion, pretty(content.text));
+  const loadError = baseQuery.error ?? currentQuery.error ?? error;
+  const current = isNew ? { projectId, key, version: expectedVersion, content } : currentQuery.data;
+  if (loadError && (!editSession || !current)) return <ErrorAlert error={loadError} />;
+  if (!editSession || !current) return <Skeleton h={160} />;
+  return <Editor item={item} current={current} editSession={editSession} onEdited={onEdited} />;
+}
+
+interface EditorProps extends Pick<EditItemProps, 'item' | 'onEdited'> {
+  readonly current: Pick<ApiSchemas['ConfigDto'], 'projectId' | 'key' | 'version' | 'content'> &
+    Partial<Pick<ApiSchemas['ConfigDto'], 'updatedBy' | 'updatedByName'>>;
+  readonly editSession: EditSession;
+}
+
+function Editor({ item, current, editSession, onEdited }: EditorProps) {
+  const { key, schema } = item;
+  const { data: bundle, isPending } = useQuery({ ...schemaBundle(schema?.id ?? ''), enabled: schema !== null });
+  const state = useEditing(current, editSession, schema?.id ?? undefined);
+  const isUnfinished = useSubject(editSession.document.unfinished).size > 0;
+  const { isOutdated, isValidated, errors } = state;
+  const disabledReason = isUnfinished
+    ? 'Some fields have incomplete input'
+    : isOutdated
+      ? 'Merge the newer version first'
+      : errors.length > 0
+        ? 'Fix the errors first'
+        : undefined;
+  useEffect(
+    () => onEdited(item, { editSession, disabledReason, isValidated }),
+    // oxlint-disable-next-line react/exhaustive-deps -- Report only when the editing state changes.
+    [editSession, disabledReason, isValidated],
+  );
+  return (
+    <>
+      {isOutdated && (
+        <NewerVersion current={current} editSession={editSession} state={state}>
+          By <Person id={current.updatedBy ?? null} name={current.updatedByName ?? null} />
+        </NewerVersion>
+      )}
+      <Tabs defaultValue="form" keepMounted={false}>
+        <Tabs.List mb="md">
+          <Tabs.Tab value="form">Form</Tabs.Tab>
+          <Tabs.Tab value="json">JSON</Tabs.Tab>
+        </Tabs.List>
+        <Tabs.Panel value="form">
+          {!state.root
+            ? `Invalid JSON: ${errors[0]?.message}.`
+            : (schema === null || !isPending) && (
+                <SecretsProvider projectId={item.projectId}>
+                  <ConfigForm
+                    document={editSession.document}
+                    root={state.root}
+                    schema={bundle}
+                    errors={state.places}
+                    isReadOnly={false}
+                  />
+                </SecretsProvider>
+              )}
+        </Tabs.Panel>
+        <Tabs.Panel value="json">
+          <JsonEditor document={editSession.document} label={`${key} as JSON`} diagnostics={errors} schema={bundle} />
+        </Tabs.Panel>
+      </Tabs>
+    </>
+  );
+}

@@ -1,0 +1,139 @@
+import { Button, Group, Paper, Stack, TextInput, Title } from '@mantine/core';
+import { useNavigate } from '@tanstack/react-router';
+import { useCallback, useState } from 'react';
+import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
+import { editRequest, cacheRequest } from '../../api/change-requests';
+import { useChange } from '../../api/use-change';
+import { JsonText } from '../../json/json-text';
+import { ScheduleFields, validateTimes, toRequest } from '../../publishing/schedule-fields';
+import { ChangeButton } from '../../ui/change-button';
+import { toField } from '../../ui/local-time';
+import { NoteInput } from '../../ui/note-input';
+import { Screen } from '../../ui/screen';
+import { ErrorAlert } from '../../ui/error-alert';
+import { useDeferredAction } from '../../ui/use-deferred-action';
+import { UserText } from '../../ui/user-text';
+import type { EditedItem } from './edit-item';
+import { EditItem } from './edit-item';
+import { RequestProject } from './request-project';
+
+type Item = ChangeRequestDetail['items'][number];
+const idOf = ({ projectId, key }: Pick<Item, 'projectId' | 'key'>): string => `${projectId} ${key}`;
+
+/** With more configs than this, each editor opens on demand. */
+const maxOpenEditors = 3;
+
+/** The change request's item for one config, including the author's edits. */
+function toChangeItem(item: Item, edited: EditedItem | undefined): ChangeItem {
+  const { projectId, key, operation, currentVersion, schema, previousSchema } = item;
+  const target = { projectId, key };
+  if (operation === 'delete') return { ...target, operation, expectedVersion: currentVersion };
+  const content = edited ? new JsonText(edited.editSession.document.text) : item.content;
+  const version = edited?.editSession.base.get().version ?? item.expectedVersion;
+  const expectedVersion = version > 0 ? { expectedVersion: version } : {};
+  const schemaId = schema?.id && schema.id !== previousSchema?.id ? { schemaId: schema.id } : {};
+  return {
+    ...target,
+    operation: operation === 'create' ? 'create' : 'update',
+    content,
+    ...expectedVersion,
+    ...schemaId,
+  };
+}
+
+/** Edits a change request's content, schedule and title. Saving resets its approvals. */
+export function EditRequest({ request }: { request: ChangeRequestDetail }) {
+  const { id, items, approvalsNeeded } = request;
+  const navigate = useNavigate();
+  const [title, setTitle] = useState(request.title);
+  const [note, setNote] = useState(request.note ?? '');
+  const [times, setTimes] = useState({ publishAt: toField(request.publishAt), until: toField(request.until) });
+  const [edited, setEdited] = useState<ReadonlyMap<string, EditedItem>>(new Map());
+  const onEdited = useCallback(
+    (item: Item, next: EditedItem) => setEdited((previous) => new Map(previous).set(idOf(item), next)),
+    [],
+  );
+  const [opened, setOpened] = useState<ReadonlySet<string>>(new Set());
+  const isOpen = (item: Item): boolean =>
+    items.length <= maxOpenEditors || item.expectedVersion !== item.currentVersion || opened.has(idOf(item));
+  const close = (): void => void navigate({ to: '.', search: {} });
+  const save = useChange(
+    (_input: undefined, header) => {
+      const changeItems = items.map((item) => toChangeItem(item, edited.get(idOf(item))));
+      return editRequest(id, { title, note: note || null, items: changeItems, ...toRequest(times, request) }, header);
+    },
+    {
+      changes: [],
+      isQuiet: true,
+      done: () => (approvalsNeeded > 0 ? 'Saved. The change request needs to be approved again.' : 'Saved.'),
+      onDone: (saved) => {
+        for (const { editSession } of edited.values()) editSession.discard();
+        cacheRequest(saved);
+        close();
+      },
+    },
+  );
+  const all = [...edited.values()];
+  const itemError = all.find(({ disabledReason }) => disabledReason !== undefined)?.disabledReason;
+  const disabledReason = title.trim() === '' ? 'Enter a title' : (validateTimes(times, request) ?? itemError);
+  const isValidated = all.every((each) => each.isValidated);
+  const { trigger, isWaiting } = useDeferredAction(
+    isValidated,
+    () => void (disabledReason === undefined && save.mutate(undefined)),
+  );
+  return (
+    <Screen title={`Edit ${request.title}`} isUserText>
+      <TextInput
+        label="Title"
+        maxLength={200}
+        value={title}
+        onChange={(event) => setTitle(event.currentTarget.value)}
+      />
+      <NoteInput value={note} onChange={setNote} />
+      <ScheduleFields times={times} saved={request} onChange={setTimes} needsApproval={approvalsNeeded > 0} />
+      {items.map((item) => (
+        <Paper key={idOf(item)} withBorder p="md">
+          <Stack>
+            <Group gap="xs">
+              <Title order={2}>
+                <UserText isCode>{item.key}</UserText>
+              </Title>
+              <RequestProject projectId={item.projectId} />
+            </Group>
+            {item.operation === 'delete' ? (
+              'This config will be deleted.'
+            ) : isOpen(item) ? (
+              <EditItem requestId={id} item={item} onEdited={onEdited} />
+            ) : (
+              <Button
+                variant="default"
+                me="auto"
+                aria-label={`Edit ${item.key}`}
+                onClick={() => setOpened(new Set(opened).add(idOf(item)))}
+              >
+                Edit
+              </Button>
+            )}
+          </Stack>
+        </Paper>
+      ))}
+      <div className="below">
+        {save.error && <ErrorAlert error={save.error} />}
+        <div className="edit-bar">
+          <Button variant="default" onClick={close}>
+            Back
+          </Button>
+          <span className="rest" />
+          <ChangeButton
+            onClick={trigger}
+            loading={save.isPending || isWaiting}
+            disabledReason={disabledReason}
+            isValidated={isValidated}
+          >
+            Save
+          </ChangeButton>
+        </div>
+      </div>
+    </Screen>
+  );
+}

@@ -1,0 +1,163 @@
+import { Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
+import { useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { useEffect, useState } from 'react';
+import { hasCode } from '../../api/problem';
+import { changeset, permissions, queryClient } from '../../api/queries';
+import type { Decision, ChangeRequestDetail } from '../../api/change-requests';
+import { decideRequest, request as requestQuery, cacheRequest } from '../../api/change-requests';
+import { useChange } from '../../api/use-change';
+import { PublishTarget } from '../../shell/connected-instances';
+import { PublishButton } from '../../shell/publish-button';
+import { ChangeButton } from '../../ui/change-button';
+import { ConfirmButton } from '../../ui/confirm-button';
+import { ErrorAlert } from '../../ui/error-alert';
+import { UndoChangeset } from '../drafts/undo-changeset';
+import { RejectRequest } from './reject-request';
+
+const successMessages: Readonly<Record<Decision, string>> = {
+  approve: 'Change request approved.',
+  reject: 'Change request rejected. Its author can edit it.',
+  withdraw: 'Change request withdrawn.',
+  update: 'Change request updated. It needs to be approved again.',
+  publish: 'Change request published.',
+  seen: 'Emergency change acknowledged.',
+};
+
+interface RequestActionsProps {
+  readonly request: ChangeRequestDetail;
+  /** Hash of the content that the user has reviewed. */
+  readonly hash: string;
+  /** Called with the new hash once the user has seen newer content. */
+  readonly onReviewed: (hash: string) => void;
+}
+
+/** The actions that the node currently allows the user to take on a change request. */
+export function RequestActions({ request, hash, onReviewed }: RequestActionsProps) {
+  const { id, title, actions, projectIds } = request;
+  const [projectId = ''] = projectIds;
+  const navigate = useNavigate();
+  const [isRejecting, rejecting] = useDisclosure();
+  const [isDecided, setIsDecided] = useState(false);
+  const edit = (): void => void navigate({ to: '.', search: { edit: true } });
+  const decide = useChange(
+    ({ decision, note = '' }: { readonly decision: Decision; readonly note?: string }, header) =>
+      decideRequest(id, { decision, hash, note }, header),
+    {
+      changes: [],
+      isQuiet: true,
+      done: (_result, { decision }) => successMessages[decision],
+      onDone: (result) => {
+        onReviewed(result.hash);
+        cacheRequest(result);
+        setIsDecided(true);
+      },
+    },
+  );
+  const { error, isPending } = decide;
+  const send = (decision: Decision, note?: string): void =>
+    decide.mutate(
+      { decision, ...(note && { note }) },
+      {
+        onError: (failure) => {
+          // The change request or a config has changed. Refetch it, so that the user can decide again.
+          void queryClient.refetchQueries(requestQuery(id));
+          if (decision === 'update' && hasCode(failure, 'version-conflict')) edit();
+        },
+      },
+    );
+  const sender = (decision: Decision) => () => send(decision);
+  // A decision often removes its own button. Move the focus to the content, so that keyboard users do not restart at
+  // the top of the page.
+  useEffect(() => {
+    if (!isDecided) return;
+    setIsDecided(false);
+    if (document.activeElement === document.body) document.getElementById('content')?.focus({ preventScroll: true });
+  }, [isDecided]);
+  const can = (action: ChangeRequestDetail['actions'][number]): boolean => actions.includes(action);
+  const buttonProps = { loading: isPending };
+  if (hash !== request.hash)
+    return (
+      <div className="below">
+        <div className="edit-bar" role="alert">
+          <span className="grow">
+            This change request was edited while you were reviewing it. The latest version is shown above.
+          </span>
+          <Button onClick={() => onReviewed(request.hash)}>I have reviewed it</Button>
+        </div>
+      </div>
+    );
+  return (
+    <div className="below">
+      {error && !hasCode(error, 'request-changed') && <ErrorAlert error={error} />}
+      {(actions.length > 0 || request.state === 'published') && (
+        <div className="edit-bar">
+          {can('publish') && <PublishTarget projectId={projectId} />}
+          {can('withdraw') && (
+            <ConfirmButton
+              label="Withdraw"
+              size="sm"
+              question="It can no longer be approved or published once withdrawn."
+              onConfirm={sender('withdraw')}
+            />
+          )}
+          {can('edit') && (
+            <Button variant="default" onClick={edit}>
+              Edit
+            </Button>
+          )}
+          <span className="rest" />
+          {can('reject') && (
+            <ChangeButton {...buttonProps} variant="default" onClick={rejecting.open}>
+              Reject
+            </ChangeButton>
+          )}
+          {can('approve') && (
+            <ChangeButton {...buttonProps} onClick={sender('approve')}>
+              Approve
+            </ChangeButton>
+          )}
+          {can('update') && (
+            <ChangeButton {...buttonProps} onClick={sender('update')}>
+              Update to latest
+            </ChangeButton>
+          )}
+          {can('publish') && (
+            <PublishButton {...buttonProps} projectId={projectId} onClick={sender('publish')}>
+              Publish
+            </PublishButton>
+          )}
+          {can('seen') && (
+            <ChangeButton {...buttonProps} onClick={sender('seen')}>
+              Acknowledge
+            </ChangeButton>
+          )}
+          {request.state === 'published' && request.emergency === null && (
+            <Undo projectId={projectId} changesetId={id} />
+          )}
+        </div>
+      )}
+      {isRejecting && (
+        <RejectRequest title={title} onReject={(reason) => send('reject', reason)} onClose={rejecting.close} />
+      )}
+    </div>
+  );
+}
+
+/** A published change request becomes a changeset with the same ID. */
+function Undo({ projectId, changesetId }: { projectId: string; changesetId: string }) {
+  const { data: published } = useQuery(changeset(changesetId));
+  const { data: can } = useQuery(permissions(projectId));
+  const [isOpen, dialog] = useDisclosure();
+  if (published?.revertedBy) return <span className="tag">undone</span>;
+  if (!published || !can?.permissions.includes('config.update')) return null;
+  return (
+    <>
+      <Button variant="default" onClick={dialog.open}>
+        Undo
+      </Button>
+      {isOpen && <UndoChangeset projectId={projectId} changeset={published} onClose={dialog.close} />}
+    </>
+  );
+}

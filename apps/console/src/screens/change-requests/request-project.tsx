@@ -1,0 +1,24 @@
+import { useQuery } from '@tanstack/react-query';
+import { me, project } from '../../api/queries';
+import { EnvironmentBadge } from '../../ui/environment';
+import { UserText } from '../../ui/user-text';
+
+/**
+ * The project that a change request targets. An environment is shown with its base project's name if the user has
+ * access to it.
+ */
+export function RequestProject({ projectId }: { projectId: string }) {
+  const { data: currentUser } = useQuery(me());
+  const { data: target } = useQuery(project(projectId));
+  const parentId = target?.parentId ?? '';
+  const canSeeParent =
+    currentUser?.isAdmin === true || currentUser?.roles.some((role) => role.projectId === parentId) === true;
+  const { data: parent } = useQuery({ ...project(parentId), enabled: parentId !== '' && canSeeParent });
+  if (!target) return null;
+  if (target.environment === null) return <UserText>{target.name}</UserText>;
+  return (
+    <>
+      <EnvironmentBadge project={target} /> {parent && <UserText>{parent.name}</UserText>}
+    </>
+  );
+}

@@ -1,0 +1,91 @@
+import type { ChangeRequest } from '../../api/change-requests';
+import { TextLink } from '../../ui/links';
+import { Person } from '../../ui/people';
+import { RelativeTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
+import { RequestProject } from './request-project';
+import { blockingReasonOf } from './request-problem';
+import { stateNames } from './requests-search';
+
+interface RequestRowsProps {
+  /** Undefined in the list for all projects, where each row shows its project. */
+  readonly projectId: string | undefined;
+  readonly requests: readonly ChangeRequest[];
+}
+
+export const RequestRows = ({ projectId, requests }: RequestRowsProps) => (
+  <table className="rows">
+    <thead>
+      <tr>
+        <th>Title</th>
+        {projectId === undefined && <th>Project</th>}
+        <th>Author</th>
+        <th>Status</th>
+        <th>Opened</th>
+      </tr>
+    </thead>
+    <tbody>
+      {requests.map((request) => (
+        <Row key={request.id} request={request} projectId={projectId} />
+      ))}
+    </tbody>
+  </table>
+);
+
+const maxProjects = 3;
+
+interface RowProps extends Pick<RequestRowsProps, 'projectId'> {
+  readonly request: ChangeRequest;
+}
+
+function Row({ request, projectId }: RowProps) {
+  const { id: requestId, title, emergency, projectIds, createdBy, createdByName, createdAt } = request;
+  const reason = emergency ?? blockingReasonOf(request);
+  return (
+    <tr>
+      <td className="col-wide row-link">
+        <TextLink
+          to={projectId === undefined ? '/requests/$requestId' : '/projects/$projectId/requests/$requestId'}
+          params={{ requestId, projectId: projectId ?? '' }}
+          fw={600}
+        >
+          <UserText>{title}</UserText>
+        </TextLink>
+        {reason && (
+          <div className="aside">
+            <UserText>{reason}</UserText>
+          </div>
+        )}
+      </td>
+      {projectId === undefined && (
+        <td className="where" data-label="In">
+          {projectIds.slice(0, maxProjects).map((each, index) => (
+            <span key={each}>
+              {index > 0 && ', '}
+              <RequestProject projectId={each} />
+            </span>
+          ))}
+          {projectIds.length > maxProjects && ` and ${projectIds.length - maxProjects} more`}
+        </td>
+      )}
+      <td className="who" data-label="By">
+        <Person id={createdBy} name={createdByName} />
+      </td>
+      <td className="col-narrow">
+        <RequestState request={request} />
+      </td>
+      <td className="col-narrow">
+        <RelativeTime time={createdAt} />
+      </td>
+    </tr>
+  );
+}
+
+export function RequestState({ request: { state, emergency, publishAt } }: { request: ChangeRequest }) {
+  const name = state === 'approved' && publishAt !== null ? 'scheduled' : stateNames[state];
+  return (
+    <span className="tag" data-is={emergency !== null || state === 'failed' ? 'error' : undefined}>
+      {emergency === null ? name : 'emergency change'}
+    </span>
+  );
+}

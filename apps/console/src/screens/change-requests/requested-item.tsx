@@ -1,0 +1,62 @@
+import { Button, Paper, Stack } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
+import { useQuery } from '@tanstack/react-query';
+import { revision } from '../../api/queries';
+import type { ChangeRequestDetail } from '../../api/change-requests';
+import { DiffView } from '../../document/diff-view';
+import { pretty } from '../../json/json-tree';
+import { QueryView } from '../../ui/query-view';
+import { TextLink } from '../../ui/links';
+import { UserText } from '../../ui/user-text';
+import { operationLabels, ItemChanges } from '../promotion/config-preview';
+import { RequestProject } from './request-project';
+
+type Item = ChangeRequestDetail['items'][number];
+
+interface RequestedItemProps {
+  readonly item: Item;
+  /** Whether the full diff is shown from the start. */
+  readonly isOpen: boolean;
+}
+
+/** The changes that a change request makes to one config. */
+export function RequestedItem({ item, isOpen: isInitiallyOpen }: RequestedItemProps) {
+  const { projectId, key, operation, expectedVersion, currentVersion } = item;
+  const [isOpen, diff] = useDisclosure(isInitiallyOpen);
+  const hasDiff = expectedVersion > 0 && (operation === 'update' || operation === 'rollback');
+  // If the config has changed since, the change request's own notice already says so.
+  const errors = expectedVersion === currentVersion ? item.errors : [];
+  return (
+    <Paper withBorder p="md">
+      <Stack gap="xs">
+        <div>
+          <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
+            <UserText isCode>{key}</UserText>
+          </TextLink>{' '}
+          {operationLabels[operation]} <span className="mark">in</span> <RequestProject projectId={projectId} />
+        </div>
+        <ItemChanges item={{ ...item, errors }} />
+        {hasDiff && isOpen && <FullDiff item={item} />}
+        {hasDiff && !isOpen && (
+          <Button variant="subtle" size="compact-sm" onClick={diff.open} me="auto">
+            Show full diff
+          </Button>
+        )}
+      </Stack>
+    </Paper>
+  );
+}
+
+function FullDiff({ item: { projectId, key, expectedVersion, content } }: Pick<RequestedItemProps, 'item'>) {
+  return (
+    <QueryView answer={useQuery(revision(projectId, key, expectedVersion))}>
+      {(before) => (
+        <DiffView
+          before={pretty(before.content.text)}
+          after={pretty(content.text)}
+          labels={[`Version ${expectedVersion}`, 'Proposed']}
+        />
+      )}
+    </QueryView>
+  );
+}

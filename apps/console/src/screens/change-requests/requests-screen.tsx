@@ -1,0 +1,76 @@
+import { Select, Title } from '@mantine/core';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
+import type { State } from '../../api/change-requests';
+import { requests, waitingRequests } from '../../api/change-requests';
+import { QueryView } from '../../ui/query-view';
+import { Empty } from '../../ui/empty';
+import { LoadMore } from '../../ui/load-more';
+import { Screen } from '../../ui/screen';
+import { RequestRows } from './request-rows';
+import type { RequestsSearch } from './requests-search';
+import { stateNames } from './requests-search';
+
+const choices = Object.entries(stateNames).map(([value, label]) => ({ value, label }));
+
+/** Lists the change requests of one project, or of all projects that the user can access. */
+export function RequestsScreen() {
+  const { projectId } = useParams({ strict: false });
+  const { state }: RequestsSearch = useSearch({ strict: false });
+  const navigate = useNavigate();
+  const { data: waiting = [] } = useQuery(waitingRequests());
+  const actionable = waiting.filter(({ projectIds }) => projectId === undefined || projectIds.includes(projectId));
+  const list = useInfiniteQuery(requests({ projectId, state }));
+  const actionableIds = new Set(actionable.map(({ id }) => id));
+  const isFiltered = state !== undefined || list.isPlaceholderData;
+  return (
+    <Screen
+      title={projectId === undefined ? 'All change requests' : 'Change requests'}
+      subtitle="Changes that are waiting for approval or scheduled for later."
+    >
+      {actionable.length > 0 && (
+        <>
+          <Title order={2}>Needs your attention</Title>
+          <RequestRows projectId={projectId} requests={actionable} />
+        </>
+      )}
+      <QueryView answer={list} height={240}>
+        {(items) => {
+          const others = items.filter(({ id }) => !actionableIds.has(id));
+          return (
+            <>
+              {actionable.length > 0 && (isFiltered || others.length > 0) && (
+                <Title order={2}>Other change requests</Title>
+              )}
+              {(isFiltered || others.length > 0) && (
+                <Select
+                  aria-label="Status"
+                  placeholder="Any status"
+                  clearable
+                  clearButtonProps={{ 'aria-label': 'Clear status' }}
+                  maw={280}
+                  data={choices}
+                  value={state ?? null}
+                  onChange={(next) =>
+                    void navigate({ to: '.', search: next ? { state: next as State } : {}, replace: true })
+                  }
+                />
+              )}
+              {others.length > 0 ? (
+                <RequestRows projectId={projectId} requests={others} />
+              ) : (
+                (isFiltered || actionable.length === 0) && (
+                  <Empty icon="requests" title={isFiltered ? 'No matching change requests' : 'No change requests yet'}>
+                    {!isFiltered &&
+                      'When you publish a config, you can schedule the change or request approval instead.'}
+                  </Empty>
+                )
+              )}
+            </>
+          );
+        }}
+      </QueryView>
+      <LoadMore {...list} />
+    </Screen>
+  );
+}

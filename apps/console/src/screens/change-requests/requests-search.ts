@@ -1,0 +1,27 @@
+import type { State } from '../../api/change-requests';
+
+/** Display names of the change request states. */
+export const stateNames: Readonly<Record<State, string>> = {
+  open: 'awaiting approval',
+  approved: 'approved',
+  rejected: 'rejected',
+  failed: 'failed',
+  published: 'published',
+  ended: 'expired',
+  withdrawn: 'withdrawn',
+};
+
+/** The URL search parameters of the change request list. */
+export interface RequestsSearch {
+  readonly state?: State;
+}
+
+export const readRequestsSearch = ({ state }: Record<string, unknown>): RequestsSearch =>
+  typeof state === 'string' && Object.hasOwn(stateNames, state) ? { state: state as State } : {};
+
+/** The URL search parameters of a change request. */
+export interface RequestSearch {
+  readonly edit?: true;
+}
+
+export const readRequestSearch = ({ edit }: Record<string, unknown>): RequestSearch => (edit ? { edit: true } : {});

@@ -1,7 +1,0 @@
-const [undo, redo] = ['Undo: ', 'Redo: '];
-
-/** The title for undoing a change. Undoing an undo is a redo. */
-export function undoOf(title: string): string {
-  if (title.startsWith(undo)) return redo + title.slice(undo.length);
-  return undo + (title.startsWith(redo) ? title.slice(redo.length) : title);
-}

@@ -1,0 +1,125 @@
+import { Alert, Button, Group, Stack, TextInput, Title } from '@mantine/core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import type { FormEvent, ReactNode } from 'react';
+import { useState } from 'react';
+import { api, dataOf } from '../../api/client';
+import { me } from '../../api/queries';
+import { ErrorAlert } from '../../ui/error-alert';
+import { UserText } from '../../ui/user-text';
+import type { CliLoginSearch } from './cli-login-search';
+import { parseCode, isMistyped, machineNameOf, localCallbackOf } from './cli-login-search';
+
+// Never retried automatically: the code is single-use, so the first response would be lost.
+const grant = (code: string, machine: string, isLocal: boolean) =>
+  dataOf(api.POST('/v1/auth/grants', { body: { code, machine, isLocal } }));
+
+interface CliLoginProps {
+  readonly search: CliLoginSearch;
+  readonly goTo: (url: string) => void;
+}
+
+/** Asks the signed-in user to authorize `cg` to log in as them. */
+export function CliLogin({ search, goTo }: CliLoginProps) {
+  const machine = machineNameOf(search);
+  const callback = localCallbackOf(search);
+  return callback ? <LocalLogin machine={machine} {...callback} goTo={goTo} /> : <CodeLogin machine={machine} />;
+}
+
+interface LocalLoginProps {
+  readonly machine: string;
+  readonly code: string;
+  /** The CLI's callback URL. */
+  readonly url: string;
+  readonly goTo: (url: string) => void;
+}
+
+/** The CLI runs on the same machine as the browser, and receives the grant through a redirect. */
+function LocalLogin({ machine, code, url, goTo }: LocalLoginProps) {
+  const allow = useMutation({
+    mutationFn: () => grant(code, machine, true),
+    onSuccess: ({ answer }) => goTo(`${url}?answer=${encodeURIComponent(answer ?? '')}`),
+  });
+  return (
+    <Stack maw={560}>
+      <GrantNotice machine={machine}>Authorize it only if you just ran </GrantNotice>
+      {allow.error && <ErrorAlert error={allow.error} />}
+      <Group>
+        <Button onClick={() => allow.mutate()} loading={allow.isPending || allow.isSuccess}>
+          Authorize
+        </Button>
+        <Button variant="default" onClick={() => goTo(`${url}?refused=1`)}>
+          Deny
+        </Button>
+      </Group>
+    </Stack>
+  );
+}
+
+/** The CLI runs on a machine without a browser, and displays a code. */
+function CodeLogin({ machine }: { machine: string }) {
+  const [text, setText] = useState('');
+  const typed = parseCode(text);
+  const code = typed !== undefined && isMistyped(typed) ? undefined : typed;
+  const codeError = typed
+    ? 'This code has a typo. Compare it with the one in your terminal.'
+    : 'The code has 15 characters: digits and the letters a to f';
+  const allow = useMutation({ mutationFn: () => grant(code ?? '', machine, false) });
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (code !== undefined) allow.mutate();
+  };
+  if (allow.isSuccess)
+    return (
+      <div role="status">
+        <Title order={2}>cg is authorized</Title>
+        <p>
+          Return to the terminal on <UserText>{machine}</UserText>. If it is not logged in, the code has expired (codes
+          last five minutes). Run cg login again.
+        </p>
+      </div>
+    );
+  return (
+    <form onSubmit={submit}>
+      <Stack maw={560}>
+        <GrantNotice machine={machine}>
+          Enter a code only if it appeared in your own terminal after you ran{' '}
+        </GrantNotice>
+        <Alert color="orange" title="Did someone send you this code?">
+          That is a phishing attempt: the sender would be logged in as you. Close this page and tell your administrator.
+        </Alert>
+        <TextInput
+          label="Code"
+          description="The 15-character code shown by cg"
+          required
+          withAsterisk={false}
+          autoComplete="off"
+          spellCheck={false}
+          value={text}
+          error={text.replace(/[\s-]/g, '').length >= 15 && !code && codeError}
+          onChange={(event) => setText(event.currentTarget.value)}
+        />
+        {allow.error && <ErrorAlert error={allow.error} />}
+        <Group>
+          <Button type="submit" disabled={!code} loading={allow.isPending}>
+            Authorize
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+function GrantNotice({ machine, children }: { machine: string; children: ReactNode }) {
+  const { data: currentUser } = useQuery(me());
+  return (
+    <p>
+      cg on{' '}
+      <strong>
+        <UserText>{machine}</UserText>
+      </strong>{' '}
+      will be able to do everything that {currentUser ? <UserText>{currentUser.email}</UserText> : 'you'} can, until you
+      revoke its session under “Sessions and tokens”. {children}
+      <span className="code">cg login</span>.
+    </p>
+  );
+}

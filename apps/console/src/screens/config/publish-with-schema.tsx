@@ -1,0 +1,112 @@
+import { Stack, Text } from '@mantine/core';
+import { useMutation } from '@tanstack/react-query';
+import { useEffect, useState } from 'react';
+import type { ApiSchemas } from '../../api/client';
+import { api, dataOf } from '../../api/client';
+import { retryWrite } from '../../api/retry-write';
+import { hasCode } from '../../api/problem';
+import { config, queryClient } from '../../api/queries';
+import type { Base, EditSession } from '../../document/edit-session';
+import { baseOf } from '../../document/edit-session';
+import { DiffView } from '../../document/diff-view';
+import { JsonText } from '../../json/json-text';
+import { PublishActions } from '../../publishing/publish-actions';
+import { UserText } from '../../ui/user-text';
+import type { GeneratedSchema } from '../new-config/schema-generator';
+import { ownedBy } from '../schemas/owners';
+import { publishText, buildPublishRequest } from './publication';
+import { notifyPublished } from './published-version';
+
+interface PublishWithSchemaProps {
+  readonly current: ApiSchemas['ConfigDto'];
+  readonly editSession: EditSession;
+  readonly generated: GeneratedSchema;
+  /** The content to publish. `base` is the version it is based on. */
+  readonly text: string;
+  readonly base: Base;
+  readonly onClose: () => void;
+}
+
+type Stored = Pick<ApiSchemas['SchemaDto'], 'id' | 'version'> & Pick<GeneratedSchema, 'name' | 'text' | 'owner'>;
+
+/** Creates the schema, or updates it if it has changed since it was saved. */
+async function saveSchema(
+  { name, text, owner, onSaved }: GeneratedSchema,
+  previous: Stored | undefined,
+): Promise<Stored> {
+  if (previous?.name === name && previous.text === text && previous.owner === owner) return previous;
+  const content = { name, content: new JsonText(text) };
+  const result = await retryWrite((header) => {
+    if (!previous)
+      return dataOf(api.POST('/v1/schemas', { params: { header }, body: { ...content, ...ownedBy(owner) } }));
+    const body = { ...content, projectId: owner ?? null, expectedVersion: previous.version };
+    return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId: previous.id }, header }, body }));
+  });
+  onSaved(result);
+  void queryClient.invalidateQueries({ queryKey: ['schemas'] });
+  void queryClient.invalidateQueries({ queryKey: ['schema', result.id] });
+  return { id: result.id, version: result.version, name, text, owner };
+}
+
+/**
+ * Publishes a config with a new schema. This takes two requests. Saving the schema affects no config, and is not
+ * repeated if publishing fails.
+ */
+export function PublishWithSchema({ current, editSession, generated, text, base, onClose }: PublishWithSchemaProps) {
+  const { projectId, key } = current;
+  const [stored, setStored] = useState<Stored>();
+  const preparePublication = async () => {
+    const saved = await saveSchema(generated, stored);
+    setStored(saved);
+    return { text, note: '', schemaId: saved.id };
+  };
+  const publish = useMutation({
+    mutationFn: async (emergency?: string) =>
+      publishText(current, base.version, { ...(await preparePublication()), emergency }),
+    onSuccess: (result) => {
+      editSession.markPublished(baseOf(result));
+      onClose();
+      notifyPublished(result, base);
+    },
+  });
+  const isConflict = hasCode(publish.error, 'version-conflict');
+  // Another user published first. Fetch their version, so that the page can offer a merge.
+  // oxlint-disable-next-line react/exhaustive-deps -- Refetch once per conflict.
+  useEffect(() => void (isConflict && queryClient.invalidateQueries(config(projectId, key))), [isConflict]);
+  return (
+    <Stack>
+      {text !== base.text && (
+        <>
+          <Text>Your draft will be published with it:</Text>
+          <DiffView before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
+        </>
+      )}
+      {stored && !publish.isPending && (
+        <Text role="status">
+          The schema was saved as <UserText>{stored.name}</UserText>, but <UserText isCode>{key}</UserText> does not use
+          it yet.
+        </Text>
+      )}
+      <PublishActions
+        projectId={projectId}
+        label="Publish with this schema"
+        onPublish={(emergency) => publish.mutate(emergency)}
+        isPublishing={publish.isPending}
+        error={
+          isConflict ? new Error('A newer version has been published. Go back and review it first.') : publish.error
+        }
+        disabledReason={generated.disabledReason}
+        disabled={isConflict}
+        buildRequest={async () =>
+          buildPublishRequest(current, base.version, await preparePublication(), `Add a schema to ${key}`)
+        }
+        onRequested={() => {
+          editSession.discard();
+          onClose();
+        }}
+        onBack={onClose}
+        backLabel="Back to values"
+      />
+    </Stack>
+  );
+}

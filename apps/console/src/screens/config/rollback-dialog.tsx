@@ -1,0 +1,100 @@
+import { Modal, Stack, Text } from '@mantine/core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { ApiSchemas } from '../../api/client';
+import { permissions, revision, schema } from '../../api/queries';
+import { useSubject } from '../../api/subject';
+import type { EditSession } from '../../document/edit-session';
+import { baseOf } from '../../document/edit-session';
+import { DiffView } from '../../document/diff-view';
+import { changesBetween } from '../../json/json-changes';
+import { PublishActions } from '../../publishing/publish-actions';
+import { QueryView } from '../../ui/query-view';
+import { ChangeList, isSchemaChanged, schemaOf } from '../../ui/change-list';
+import { NoteInput } from '../../ui/note-input';
+import { UserText } from '../../ui/user-text';
+import { rollBack, buildPublishRequest } from './publication';
+import { notifyPublished } from './published-version';
+
+interface RollbackDialogProps {
+  readonly current: ApiSchemas['ConfigDto'];
+  readonly editSession: EditSession;
+  readonly version: number;
+  readonly onClose: () => void;
+}
+
+/** Previews and publishes a rollback to an earlier version. The user's draft is not affected. */
+export function RollbackDialog({ current, editSession, version, onClose }: RollbackDialogProps) {
+  const { projectId, key } = current;
+  const target = useQuery(revision(projectId, key, version));
+  return (
+    <Modal opened onClose={onClose} size="xl" title={`Roll back ${key} to version ${version}`}>
+      <QueryView answer={target}>
+        {(earlier) => <Preview current={current} editSession={editSession} earlier={earlier} onClose={onClose} />}
+      </QueryView>
+    </Modal>
+  );
+}
+
+type PreviewProps = Omit<RollbackDialogProps, 'version'> & { readonly earlier: ApiSchemas['RevisionDto'] };
+
+function Preview({ current, editSession, earlier, onClose }: PreviewProps) {
+  const { projectId } = current;
+  const [note, setNote] = useState('');
+  const { data: access } = useQuery(permissions(projectId));
+  const { data: earlierSchema } = useQuery(schema(earlier.schemaId));
+  const isEdited = useSubject(editSession.document.view).text !== useSubject(editSession.base).text;
+  const [before, after] = [baseOf(current), baseOf(earlier)];
+  const currentSchema = schemaOf(current);
+  // A rollback to an earlier schema uses that schema's latest version.
+  const pastSchema = { ...schemaOf(earlier), version: earlierSchema?.version ?? earlier.schemaVersion };
+  const includesSchema = access?.permissions.includes('config.rollback') ?? false;
+  const changes = changesBetween(before.root, after.root);
+  const isSame = changes.length === 0 && !(includesSchema && isSchemaChanged(currentSchema, pastSchema));
+  const schemaId = includesSchema && currentSchema.id !== pastSchema.id ? pastSchema.id : null;
+  const target = { text: after.text, note, ...(schemaId !== null && { schemaId }) };
+  const publish = useMutation({
+    mutationFn: (emergency?: string) => rollBack(current, after, note, emergency),
+    onSuccess: (published) => {
+      onClose();
+      notifyPublished(published, before);
+    },
+  });
+  return (
+    <Stack>
+      {isSame ? (
+        <Text>This version is identical to the current one.</Text>
+      ) : (
+        <>
+          <ChangeList changes={changes} schemas={includesSchema ? [currentSchema, pastSchema] : undefined} />
+          <DiffView
+            before={before.text}
+            after={after.text}
+            labels={[`Version ${before.version}`, `Version ${after.version}`]}
+          />
+        </>
+      )}
+      {!includesSchema && currentSchema.id !== pastSchema.id && (
+        <Text>
+          This version used the schema <UserText>{pastSchema.name ?? '(deleted)'}</UserText>. Only administrators can
+          roll back the schema, so the values are validated against the current one.
+        </Text>
+      )}
+      {isEdited && <Text>Your unpublished draft is not affected.</Text>}
+      {!isSame && <NoteInput value={note} onChange={setNote} autoFocus />}
+      <PublishActions
+        projectId={projectId}
+        label="Publish"
+        onPublish={(emergency) => publish.mutate(emergency)}
+        isPublishing={publish.isPending}
+        error={publish.error}
+        disabled={isSame || access === undefined}
+        buildRequest={() =>
+          buildPublishRequest(current, current.version, target, `Roll back ${current.key} to version ${after.version}`)
+        }
+        onRequested={onClose}
+        onBack={onClose}
+      />
+    </Stack>
+  );
+}

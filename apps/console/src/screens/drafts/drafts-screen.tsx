@@ -1,0 +1,145 @@
+import { Button, Group, Stack, Title } from '@mantine/core';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useParams } from '@tanstack/react-router';
+import { useState } from 'react';
+import type { ApiSchemas } from '../../api/client';
+import { changesets, permissions } from '../../api/queries';
+import { useDrafts } from '../../document/drafts';
+import { QueryView } from '../../ui/query-view';
+import { Empty } from '../../ui/empty';
+import { TextLink } from '../../ui/links';
+import { LoadMore } from '../../ui/load-more';
+import { Person } from '../../ui/people';
+import { Screen } from '../../ui/screen';
+import { RelativeTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
+import { PublishDrafts } from './publish-drafts';
+import { UndoChangeset } from './undo-changeset';
+import { undoTitle } from './undo-title';
+
+/** Lists this tab's unpublished drafts and the project's published changesets. */
+export function DraftsScreen() {
+  const { projectId } = useParams({ from: '/projects/$projectId/changes' });
+  const drafts = useDrafts(projectId);
+  const list = useInfiniteQuery(changesets(projectId));
+  return (
+    <Screen title="Drafts" subtitle="Publish drafts of several configs atomically, as one changeset.">
+      {drafts.length > 0 && <PublishDrafts key={drafts.length} projectId={projectId} drafts={drafts} />}
+      <QueryView answer={list}>
+        {(items) =>
+          items.length > 0 ? (
+            <Stack gap="xs">
+              <Title order={2}>Published changesets</Title>
+              <Changesets projectId={projectId} changesets={items} />
+            </Stack>
+          ) : (
+            drafts.length === 0 && (
+              <Empty icon="changes" title="No drafts">
+                <p>Edit configs without publishing them, and your drafts will appear here.</p>
+                <TextLink to="/projects/$projectId/configs" params={{ projectId }}>
+                  View configs
+                </TextLink>
+              </Empty>
+            )
+          )
+        }
+      </QueryView>
+      <LoadMore {...list} />
+    </Screen>
+  );
+}
+
+interface ChangesetsProps {
+  readonly projectId: string;
+  readonly changesets: readonly ApiSchemas['ChangesetDto'][];
+}
+
+function Changesets({ projectId, changesets: items }: ChangesetsProps) {
+  const { data: access } = useQuery(permissions(projectId));
+  const [changesetToUndo, setChangesetToUndo] = useState<ApiSchemas['ChangesetDto']>();
+  /** Titles for the changesets that undid others. The node's own titles for them use different wording. */
+  const undoTitles = new Map(items.map(({ revertedBy, title }) => [revertedBy, undoTitle(title)]));
+  return (
+    <>
+      <table className="rows">
+        <thead>
+          <tr>
+            <th>Title</th>
+            <th>Configs</th>
+            <th>Author</th>
+            <th>When</th>
+            <th>
+              <span className="sr-only">Actions</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {items.map((changeset) => {
+            const { id, title, note, items, revertedBy, createdBy, createdByName, createdAt } = changeset;
+            const name = undoTitles.get(id) ?? title;
+            return (
+              <tr key={id}>
+                <td>
+                  <b>
+                    <UserText>{name}</UserText>
+                  </b>
+                  {note && note !== name && (
+                    <div className="aside">
+                      <UserText>{note}</UserText>
+                    </div>
+                  )}
+                </td>
+                <td>
+                  {items.slice(0, 6).map(({ projectId: itemProjectId, key, version }, index) => (
+                    <span key={`${itemProjectId} ${key}`}>
+                      {index > 0 && ', '}
+                      <TextLink
+                        to="/projects/$projectId/configs/$key"
+                        params={{ projectId: itemProjectId, key }}
+                        search={{ tab: 'history', ...(version > 1 && { from: version - 1, to: version }) }}
+                      >
+                        <UserText isCode>{key}</UserText>
+                      </TextLink>
+                    </span>
+                  ))}
+                  {items.length > 6 && ` and ${items.length - 6} more`}
+                </td>
+                <td data-label="By">
+                  <Person id={createdBy} name={createdByName} />
+                </td>
+                <td className="col-narrow">
+                  <RelativeTime time={createdAt} />
+                </td>
+                <td className="col-narrow">
+                  <Group justify="flex-end">
+                    {revertedBy ? (
+                      <span className="tag">undone</span>
+                    ) : (
+                      access?.permissions.includes('config.update') && (
+                        <Button
+                          size="compact-sm"
+                          variant="default"
+                          aria-label={`Undo ${name}`}
+                          onClick={() => setChangesetToUndo(changeset)}
+                        >
+                          Undo
+                        </Button>
+                      )
+                    )}
+                  </Group>
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+      {changesetToUndo && (
+        <UndoChangeset
+          projectId={projectId}
+          changeset={changesetToUndo}
+          onClose={() => setChangesetToUndo(undefined)}
+        />
+      )}
+    </>
+  );
+}

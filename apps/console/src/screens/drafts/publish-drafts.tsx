@@ -1,0 +1,160 @@
+import { Checkbox, Group, Paper, Stack, TextInput, Title } from '@mantine/core';
+import { useQueries } from '@tanstack/react-query';
+import type { FormEvent } from 'react';
+import { useState } from 'react';
+import { api, dataOf } from '../../api/client';
+import { hasCode } from '../../api/problem';
+import { config, revision } from '../../api/queries';
+import { useChange } from '../../api/use-change';
+import type { Draft } from '../../document/drafts';
+import { draftOf, deleteDraft } from '../../document/drafts';
+import { changesBetween } from '../../json/json-changes';
+import { JsonText } from '../../json/json-text';
+import { parseJson } from '../../json/json-tree';
+import { PublishActions } from '../../publishing/publish-actions';
+import { useFamily } from '../../shell/family';
+import { ChangeList } from '../../ui/change-list';
+import { ConfirmButton } from '../../ui/confirm-button';
+import { TextLink } from '../../ui/links';
+import { UserText } from '../../ui/user-text';
+import '../config/config.css';
+import { newerVersion } from './newer-version';
+
+interface PublishDraftsProps {
+  readonly projectId: string;
+  readonly drafts: readonly Draft[];
+}
+
+interface PublishInput {
+  readonly sent: readonly Draft[];
+  readonly emergency: string | undefined;
+}
+
+/** Deletes the published drafts, except those that were edited again in the meantime. */
+const deletePublishedDrafts = (sent: readonly Draft[]): void =>
+  sent.filter((draft) => draftOf(draft)?.text === draft.text).forEach(deleteDraft);
+
+/** Shows each draft's changes, and publishes the selected drafts as one changeset. */
+export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
+  const [excluded, setExcluded] = useState<ReadonlySet<string>>(new Set());
+  const [title, setTitle] = useState('');
+  const family = useFamily(projectId);
+  const isBase = family?.hasEnvironments === true && family.current.parentId === null;
+  const [note, setNote] = useState('');
+  const bases = useQueries({ queries: drafts.map(({ key, baseVersion }) => revision(projectId, key, baseVersion)) });
+  const current = useQueries({ queries: drafts.map(({ key }) => config(projectId, key)) });
+  /** For each draft, the version published since its base, if any. */
+  const newer = drafts.map(({ baseVersion }, index) =>
+    newerVersion(baseVersion, bases[index]?.data, current[index]?.data),
+  );
+  const isReady = ({ text }: Draft, index: number): boolean =>
+    newer[index] === undefined && parseJson(text).root !== undefined;
+  const chosen = drafts.filter((draft, index) => !excluded.has(draft.key) && isReady(draft, index));
+  const changesetOf = (sent: readonly Draft[]) => ({
+    title,
+    ...(note && { note }),
+    items: sent.map(({ key, baseVersion, text }) => ({
+      projectId,
+      key,
+      operation: 'update' as const,
+      expectedVersion: baseVersion,
+      content: new JsonText(text),
+    })),
+  });
+  const publish = useChange(
+    ({ sent, emergency }: PublishInput, header) => {
+      const body = { ...changesetOf(sent), ...(emergency && { emergency }) };
+      return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
+    },
+    {
+      changes: [['project', projectId]],
+      done: (_result, { sent }) =>
+        (sent.length === 1 ? `Published ${sent[0]?.key}` : `Published ${sent.length} configs`) +
+        (isBase ? ' in base. Not promoted to any environment yet.' : '.'),
+      onDone: (_result, { sent }) => deletePublishedDrafts(sent),
+      isQuiet: true,
+    },
+  );
+  const toggle = (key: string): void => {
+    const next = new Set(excluded);
+    if (!next.delete(key)) next.add(key);
+    setExcluded(next);
+  };
+  return (
+    <Paper withBorder p="md" component="form" onSubmit={(event: FormEvent) => event.preventDefault()}>
+      <Stack>
+        <Title order={2}>Unpublished drafts</Title>
+        {drafts.map((draft, index) => {
+          const { key, text } = draft;
+          const before = bases[index]?.data && parseJson(bases[index].data.content.text).root;
+          const { root: after, syntaxErrors } = parseJson(text);
+          return (
+            <Stack key={key} gap={4}>
+              <Group gap="sm">
+                <Checkbox
+                  aria-label={`Publish ${key}`}
+                  checked={chosen.includes(draft)}
+                  disabled={!isReady(draft, index)}
+                  onChange={() => toggle(key)}
+                />
+                <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
+                  <UserText isCode>{key}</UserText>
+                </TextLink>
+                <ConfirmButton
+                  label="Discard"
+                  target={key}
+                  question="Your unpublished edits will be lost."
+                  onConfirm={() => deleteDraft(draft)}
+                />
+              </Group>
+              {newer[index] !== undefined && (
+                <span className="error">
+                  Version {newer[index]} has been published since. Open the config to merge it.
+                </span>
+              )}
+              {after ? (
+                before && <ChangeList changes={changesBetween(before, after)} />
+              ) : (
+                <span className="error">Invalid JSON: {syntaxErrors[0]?.message}</span>
+              )}
+            </Stack>
+          );
+        })}
+        <Group align="flex-start">
+          <TextInput
+            label="Title"
+            placeholder="Summarize the change"
+            className="grow"
+            maxLength={200}
+            value={title}
+            onChange={(event) => setTitle(event.currentTarget.value)}
+          />
+          <TextInput
+            label="Reason"
+            placeholder="Optional"
+            className="grow"
+            maxLength={500}
+            value={note}
+            onChange={(event) => setNote(event.currentTarget.value)}
+          />
+        </Group>
+        <PublishActions
+          projectId={projectId}
+          label={`Publish ${chosen.length > 1 ? `all ${chosen.length}` : 'draft'}`}
+          onPublish={(emergency) => publish.mutate({ sent: chosen, emergency })}
+          isPublishing={publish.isPending}
+          error={
+            hasCode(publish.error, 'version-conflict')
+              ? new Error('Some of these configs have newer versions. Open them to merge.')
+              : publish.error
+          }
+          disabledReason={
+            chosen.length === 0 ? 'Select at least one config' : title.trim() === '' ? 'Enter a title' : undefined
+          }
+          buildRequest={() => changesetOf(chosen)}
+          onRequested={() => deletePublishedDrafts(chosen)}
+        />
+      </Stack>
+    </Paper>
+  );
+}

@@ -1,0 +1,123 @@
+import { Button, Group, Tabs, Text } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { useEffect, useMemo, useState } from 'react';
+import { checkAgainstSchema } from '../../api/content-check';
+import { Subject, useSubject } from '../../api/subject';
+import '../config/config.css';
+import { EditSession } from '../../document/edit-session';
+import type { DraftKey } from '../../document/drafts';
+import { JsonEditor } from '../../document/json-editor';
+import type { SchemaBundle } from '../../document/schema-bundle';
+import { acceptsAnything, schemaBundle } from '../../document/schema-bundle';
+import { useValidation } from '../../document/use-validation';
+import { ConfigForm } from '../../form/config-form';
+import { compileBundle } from '../../form/subschema';
+import { initialValue } from '../../form/initial-value';
+import '../../form/form.css';
+import type { LocatedErrors } from '../../form/locate-errors';
+import { formatErrorWithPath } from '../../form/format-error';
+import { locateErrors } from '../../form/locate-errors';
+import type { ErrorsByPointer } from '../../form/form-context';
+import { JsonText } from '../../json/json-text';
+import { QueryView } from '../../ui/query-view';
+
+interface InitialContentProps {
+  readonly schemaId: string;
+  /** The key under which the draft is saved. */
+  readonly draftKey: DraftKey;
+  readonly onEditing: (editSession: EditSession) => void;
+  readonly onValidated: (validity: Validity) => void;
+  /** Generates a schema from the values. Undefined if the user lacks permission. */
+  readonly onGenerateSchema?: (() => void) | undefined;
+}
+
+export interface Validity {
+  /** Why the content cannot be published. */
+  readonly disabledReason: string | undefined;
+  /** False while the latest edit is being validated. */
+  readonly isValidated: boolean;
+}
+
+/** Edits the content of a new config, as a form or as JSON. It starts with the fields that the schema requires. */
+export function InitialContent(props: InitialContentProps) {
+  return (
+    <QueryView answer={useQuery(schemaBundle(props.schemaId))}>
+      {(bundle) => <Content {...props} bundle={bundle} />}
+    </QueryView>
+  );
+}
+
+function Content({
+  schemaId,
+  bundle,
+  draftKey,
+  onEditing,
+  onValidated,
+  onGenerateSchema,
+}: InitialContentProps & { readonly bundle: SchemaBundle }) {
+  const [editSession] = useState(() => {
+    const initial = initialValue(compileBundle(bundle), {
+      kind: bundle.root === true ? 'object' : undefined,
+      isForm: true,
+    });
+    return new EditSession(draftKey, { version: 0, content: new JsonText(initial) });
+  });
+  const { document } = editSession;
+  useEffect(() => editSession.autosave(), [editSession]);
+  const [fieldErrors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
+  const { text, parsed } = useSubject(document.view);
+  const isFinished = useSubject(document.unfinished).size === 0;
+  const check = useMemo(() => checkAgainstSchema(schemaId), [schemaId]);
+  const validation = useValidation(parsed.root && text, check);
+  const { byPointer, diagnostics } = useMemo((): LocatedErrors => {
+    if (parsed.root) return locateErrors(parsed.root, validation?.errors ?? []);
+    return { byPointer: new Map(), diagnostics: parsed.syntaxErrors.map((each) => ({ ...each, severity: 'error' })) };
+  }, [parsed, validation]);
+  useEffect(() => fieldErrors.set(byPointer), [fieldErrors, byPointer]);
+  useEffect(() => onEditing(editSession), [editSession, onEditing]);
+  const [error] = validation?.errors ?? [];
+  const disabledReason = !parsed.root
+    ? `Invalid JSON: ${diagnostics[0]?.message}`
+    : !isFinished
+      ? 'Some fields have incomplete input'
+      : error
+        ? formatErrorWithPath(error)
+        : undefined;
+  const isValidated = !parsed.root || !isFinished || validation?.text === text;
+  useEffect(() => onValidated({ disabledReason, isValidated }), [disabledReason, isValidated, onValidated]);
+  return (
+    <Tabs defaultValue="form" keepMounted={false}>
+      <Tabs.List mb="md">
+        <Tabs.Tab value="form">Form</Tabs.Tab>
+        <Tabs.Tab value="json">JSON</Tabs.Tab>
+      </Tabs.List>
+      <Tabs.Panel value="form">
+        {parsed.root ? (
+          <ConfigForm
+            document={document}
+            root={parsed.root}
+            schema={bundle}
+            errors={fieldErrors}
+            isReadOnly={false}
+            isNew
+          />
+        ) : (
+          `Invalid JSON: ${diagnostics[0]?.message}.`
+        )}
+      </Tabs.Panel>
+      <Tabs.Panel value="json">
+        <JsonEditor document={document} label="Content as JSON" diagnostics={diagnostics} schema={bundle} />
+      </Tabs.Panel>
+      {onGenerateSchema && acceptsAnything(bundle) && (
+        <Group gap="sm" mt="lg">
+          <Button variant="light" onClick={onGenerateSchema} disabled={!parsed.root || !isFinished}>
+            Generate schema from values
+          </Button>
+          <Text size="sm" c="dimmed" className="grow">
+            The schema will reject values of another type. You can review it before it is saved.
+          </Text>
+        </Group>
+      )}
+    </Tabs>
+  );
+}

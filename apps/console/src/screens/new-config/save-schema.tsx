@@ -1,0 +1,52 @@
+import { Button, Group, Text } from '@mantine/core';
+import { api, dataOf } from '../../api/client';
+import { useChange } from '../../api/use-change';
+import { JsonText } from '../../json/json-text';
+import { ErrorAlert } from '../../ui/error-alert';
+import { ownedBy } from '../schemas/owners';
+import type { GeneratedSchema } from './schema-generator';
+
+interface SaveSchemaProps {
+  readonly generated: GeneratedSchema;
+  readonly onSaved: (schemaId: string) => void;
+  readonly onBack: () => void;
+}
+
+/** Saves the generated schema for a config that has not been created yet. */
+export function SaveSchema({ generated, onSaved, onBack }: SaveSchemaProps) {
+  const { name, text, owner, disabledReason } = generated;
+  const save = useChange(
+    (_input: undefined, header) =>
+      dataOf(
+        api.POST('/v1/schemas', { params: { header }, body: { name, ...ownedBy(owner), content: new JsonText(text) } }),
+      ),
+    {
+      changes: [['schemas']],
+      done: () => 'Schema saved. Now create the config.',
+      onDone: generated.onSaved,
+      isQuiet: true,
+    },
+  );
+  return (
+    <>
+      {save.error && <ErrorAlert error={save.error} />}
+      <Group>
+        <Button
+          onClick={() => save.mutate(undefined, { onSuccess: ({ id }) => onSaved(id) })}
+          loading={save.isPending}
+          disabled={disabledReason !== undefined}
+        >
+          Save schema
+        </Button>
+        <Button variant="subtle" color="gray" onClick={onBack}>
+          Back to values
+        </Button>
+        {disabledReason && (
+          <Text size="sm" c="dimmed">
+            {disabledReason}
+          </Text>
+        )}
+      </Group>
+    </>
+  );
+}

@@ -1,0 +1,42 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
+import { screen } from '@testing-library/react';
+import { mockApi, renderPage } from '../../../test/render-page';
+import type { JsonNode } from '../../json/json-tree';
+import { parseJson } from '../../json/json-tree';
+import { SchemaGenerator } from './schema-generator';
+
+describe('SchemaGenerator', () => {
+  afterEach(() => jest.restoreAllMocks());
+
+  it('keeps edits to the generated schema across a reload, until the values change', async () => {
+    mockApi({});
+    const open = (values: string) => {
+      const Page = () => (
+        <SchemaGenerator
+          projectId="shop"
+          name="app"
+          draftKey={{ projectId: 'rules of shop', key: 'app' }}
+          values={parseJson(values).root as JsonNode}
+          about=""
+        >
+          {({ text }) => <output>{text}</output>}
+        </SchemaGenerator>
+      );
+      const routeTree = createRootRoute({ component: Page });
+      return renderPage(<RouterProvider router={createRouter({ routeTree, history: createMemoryHistory() })} />);
+    };
+    const isRequired = async (): Promise<boolean> =>
+      (await screen.findByRole<HTMLInputElement>('checkbox', { name: 'port is required' })).checked;
+
+    const first = open('{"port":80}');
+    expect(await isRequired()).toBe(true);
+    await first.user.click(screen.getByRole('checkbox', { name: 'port is required' }));
+    first.unmount();
+    const second = open('{"port":80}');
+    expect(await isRequired()).toBe(false);
+    second.unmount();
+    open('{"port":80,"host":"shop"}');
+    expect(await isRequired()).toBe(true);
+  });
+});

@@ -1,0 +1,110 @@
+import { Group, Stack, TextInput } from '@mantine/core';
+import type { ReactNode } from 'react';
+import { useEffect, useState } from 'react';
+import { useSubject } from '../../api/subject';
+import type { Published } from '../../document/edit-session';
+import { baseOf, EditSession } from '../../document/edit-session';
+import type { DraftKey } from '../../document/drafts';
+import { draftOf, deleteDraft } from '../../document/drafts';
+import { JsonText } from '../../json/json-text';
+import type { JsonNode } from '../../json/json-tree';
+import { parseJson, textOf } from '../../json/json-tree';
+import { withSecretPlaceholders } from '../../json/secret-references';
+import { SchemaEditor } from '../../schema-table/schema-editor';
+import { schemaFromValues } from '../../schema-table/schema-from-values';
+import type { SchemaSearch } from '../../schema-table/schema-search';
+import { Screen } from '../../ui/screen';
+import '../config/config.css';
+import { OwnerChoice } from '../schemas/owner-choice';
+import type { Owner } from '../schemas/owners';
+import { useNewOwner } from '../schemas/owners';
+import { useSyntaxDiagnostics } from '../schemas/use-syntax-diagnostics';
+
+/** A generated schema, including the user's edits. */
+export interface GeneratedSchema {
+  readonly name: string;
+  /** As JSON. */
+  readonly text: string;
+  readonly owner: Owner | undefined;
+  /** Why it cannot be saved yet. */
+  readonly disabledReason: string | undefined;
+  /** Call after saving the schema, to delete its draft. */
+  readonly onSaved: (saved: Published) => void;
+}
+
+interface SchemaGeneratorProps {
+  /** The config's project. */
+  readonly projectId: string;
+  /** The suggested schema name. */
+  readonly name: string;
+  /** The key under which the schema's draft is saved. */
+  readonly draftKey: DraftKey;
+  readonly values: JsonNode;
+  readonly about: string;
+  /** Renders the actions for the schema. */
+  readonly children: (schema: GeneratedSchema) => ReactNode;
+}
+
+/** Hashes the generated schema into a pseudo version, because a draft is identified by its base version. */
+const versionOf = (schema: string): number =>
+  [...schema].reduce((sum, character) => (Math.imul(sum, 31) + (character.codePointAt(0) ?? 0)) | 0, 0);
+
+/** Generates a schema from a config's values, and lets the user edit it before it is saved. */
+export function SchemaGenerator(props: SchemaGeneratorProps) {
+  const { projectId, name: suggestedName, draftKey, values, about, children } = props;
+  const [name, setName] = useState(suggestedName);
+  const [owner, setOwner] = useNewOwner(projectId);
+  const [search, setSearch] = useState<SchemaSearch>({});
+  const [{ editing: editSession, previewValues }] = useState(() => {
+    // Services receive a string in place of each secret reference, so infer a string there.
+    const resolved = withSecretPlaceholders(textOf(values));
+    const inferred = JSON.stringify(schemaFromValues([parseJson(resolved).root ?? values]));
+    const version = versionOf(inferred);
+    // Edits to this generated schema survive a reload. A draft made for other values would hide the new schema, so drop
+    // it.
+    if (draftOf(draftKey)?.baseVersion !== version) deleteDraft(draftKey);
+    return {
+      editing: new EditSession(draftKey, { version, content: new JsonText(inferred) }),
+      previewValues: resolved,
+    };
+  });
+  const { text, parsed } = useSubject(editSession.document.view);
+  const isFinished = useSubject(editSession.document.unfinished).size === 0;
+  const diagnostics = useSyntaxDiagnostics(parsed);
+  useEffect(() => editSession.autosave(), [editSession]);
+  // This screen replaces a form that may have been scrolled to its end.
+  useEffect(() => void (document.documentElement.scrollTop = 0), []);
+  const disabledReason = !name
+    ? 'Enter a name'
+    : !parsed.root
+      ? 'Invalid JSON'
+      : !isFinished
+        ? 'Some fields have incomplete input'
+        : owner === undefined
+          ? 'Select an owner'
+          : undefined;
+  return (
+    <Screen title="Generated schema" subtitle={about}>
+      <Stack>
+        <Group align="flex-start">
+          <TextInput
+            label="Schema name"
+            className="grow"
+            value={name}
+            onChange={(event) => setName(event.currentTarget.value)}
+          />
+          <OwnerChoice value={owner} onChange={setOwner} />
+        </Group>
+        <SchemaEditor
+          {...search}
+          document={editSession.document}
+          label="Schema as JSON"
+          diagnostics={diagnostics}
+          values={previewValues}
+          onTab={setSearch}
+        />
+        {children({ name, text, owner, disabledReason, onSaved: (saved) => editSession.markPublished(baseOf(saved)) })}
+      </Stack>
+    </Screen>
+  );
+}

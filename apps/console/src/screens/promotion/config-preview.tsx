@@ -1,0 +1,119 @@
+import { Checkbox } from '@mantine/core';
+import type { ApiSchemas } from '../../api/client';
+import { formatContentError, formatErrorWithPath } from '../../form/format-error';
+import { changesBetween } from '../../json/json-changes';
+import { kindOf, parseJson } from '../../json/json-tree';
+import { ChangeList, toChanges } from '../../ui/change-list';
+import { ScheduledTime } from '../../ui/scheduled-time';
+import { ErrorAlert } from '../../ui/error-alert';
+import { UserText } from '../../ui/user-text';
+
+type Item = ApiSchemas['ChangesetDryRunDto']['items'][number];
+
+/** A dry run of a change that requires approval reports this as an error on each item. */
+const isApprovalError = ({ keyword }: { readonly keyword?: string }): boolean => keyword === 'approval-required';
+export const needsApproval = ({ errors }: Pick<Item, 'errors'>): boolean => errors.some(isApprovalError);
+export const wouldBeRejected = ({ errors }: Pick<Item, 'errors'>): boolean => !errors.every(isApprovalError);
+
+const contentPrefix = /^.*?\/content(?=\/|$)/;
+
+/** The distinct reasons why the item would be rejected. */
+const rejectionReasons = ({ errors }: Pick<Item, 'errors'>): readonly string[] => [
+  ...new Set(
+    errors
+      .filter((error) => !isApprovalError(error))
+      .map(({ pointer = '', ...error }) =>
+        contentPrefix.test(pointer)
+          ? formatErrorWithPath({ ...error, pointer: pointer.replace(contentPrefix, '') })
+          : formatContentError(error),
+      ),
+  ),
+];
+
+interface ConfigPreviewProps {
+  readonly item: Item;
+  readonly isChosen: boolean;
+  /** Undefined if the item is not selectable. */
+  readonly onChoose: ((isSelected: boolean) => void) | undefined;
+  /** Whether selection is disabled because the item would be rejected. */
+  readonly isLocked?: boolean;
+}
+
+export const operationLabels: Readonly<Record<string, string>> = {
+  create: 'will be created',
+  delete: 'will be deleted',
+};
+
+const emptyObject = parseJson('{}').root;
+
+/** The node returns a new config as a single change. Split it into fields, which are easier to read. */
+function displayedChanges({ operation, changes }: Pick<Item, 'operation' | 'changes'>) {
+  const added = operation === 'create' ? parseJson(changes[0]?.after?.text ?? '').root : undefined;
+  return emptyObject && added && kindOf(added) === 'object' ? changesBetween(emptyObject, added) : toChanges(changes);
+}
+
+interface ItemChangesProps {
+  readonly item: Pick<Item, 'operation' | 'changes' | 'errors' | 'previousSchema' | 'schema' | 'sourceUntil'>;
+  readonly isChosen?: boolean;
+}
+
+/** The changes to one config, and any validation errors. */
+export function ItemChanges({ item, isChosen = true }: ItemChangesProps) {
+  const { operation, previousSchema, schema, sourceUntil } = item;
+  const reasons = rejectionReasons(item);
+  return (
+    <>
+      {operation !== 'delete' && <ChangeList schemas={[previousSchema, schema]} changes={displayedChanges(item)} />}
+      {sourceUntil !== undefined && (
+        <span className="error">
+          In the source, this change expires at <ScheduledTime time={sourceUntil} timeZone={null} />. Here it would be
+          permanent.
+        </span>
+      )}
+      {isChosen && reasons.length > 0 && (
+        <ErrorAlert title="This change would be rejected" error={new Error(reasons.join('. '))} />
+      )}
+    </>
+  );
+}
+
+/** Compact, because many configs may be rejected for the same reason. */
+const RejectionReasons = ({ item }: { readonly item: Pick<Item, 'errors'> }) => (
+  <span className="error">
+    {rejectionReasons(item).map((reason) => (
+      <span key={reason}>
+        <UserText>{reason}</UserText>.{' '}
+      </span>
+    ))}
+  </span>
+);
+
+/** One config in a preview: its changes, its schema and any validation errors. */
+export function ConfigPreview({ item, isChosen, onChoose, isLocked = false }: ConfigPreviewProps) {
+  const { key, operation } = item;
+  const name = (
+    <>
+      <b>
+        <UserText isCode>{key}</UserText>
+      </b>{' '}
+      {operationLabels[operation]}
+    </>
+  );
+  return (
+    <div>
+      {onChoose ? (
+        <Checkbox
+          label={name}
+          checked={isChosen}
+          disabled={isLocked}
+          onChange={({ currentTarget }) => onChoose(currentTarget.checked)}
+        />
+      ) : (
+        name
+      )}
+      <div className={onChoose && 'chosen'}>
+        {isLocked ? <RejectionReasons item={item} /> : <ItemChanges item={item} isChosen={isChosen} />}
+      </div>
+    </div>
+  );
+}

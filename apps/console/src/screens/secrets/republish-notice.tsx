@@ -1,0 +1,53 @@
+import { useMutation } from '@tanstack/react-query';
+import { config, queryClient } from '../../api/queries';
+import { secrets } from '../../api/secrets';
+import { notifyRejection } from '../../publishing/request-notices';
+import { PublishButton } from '../../shell/publish-button';
+import { notifySuccess } from '../../ui/notices';
+import { UserText } from '../../ui/user-text';
+import { publishText, buildPublishRequest } from '../config/publication';
+
+interface RepublishNoticeProps {
+  readonly projectId: string;
+  readonly configKey: string;
+  readonly secret: string;
+}
+
+/**
+ * A config published before the project's first secret holds its references as plain content. Republishing the same
+ * text activates them.
+ */
+export function RepublishNotice({ projectId, configKey: key, secret }: RepublishNoticeProps) {
+  const fetchConfig = () => queryClient.fetchQuery({ ...config(projectId, key), staleTime: 0 });
+  const note = `Resolve the reference to secret ${secret}.`;
+  const publish = useMutation({
+    mutationFn: async () => {
+      const { version, content } = await fetchConfig();
+      return publishText({ projectId, key }, version, { text: content.text, note });
+    },
+    onSuccess: () => {
+      void queryClient.invalidateQueries(secrets(projectId));
+      notifySuccess(`Services now receive the value of ${secret} in ${key}.`);
+    },
+    onError: (error) =>
+      notifyRejection(error, async () => {
+        const { version, content } = await fetchConfig();
+        return buildPublishRequest({ projectId, key }, version, { text: content.text, note }, `Republish ${key}`);
+      }),
+  });
+  return (
+    <div className="aside">
+      <UserText isCode>{key}</UserText> references this secret, but was published before the project had any, so
+      services receive the unresolved reference.{' '}
+      <PublishButton
+        projectId={projectId}
+        size="compact-sm"
+        variant="default"
+        loading={publish.isPending}
+        onClick={() => publish.mutate()}
+      >
+        Republish {key}
+      </PublishButton>
+    </div>
+  );
+}

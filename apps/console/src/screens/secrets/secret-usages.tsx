@@ -1,0 +1,33 @@
+import { useState } from 'react';
+import { TextLink } from '../../ui/links';
+import { UserText } from '../../ui/user-text';
+
+const collapsedCount = 5;
+
+interface SecretUsagesProps {
+  readonly projectId: string;
+  readonly keys: readonly string[];
+}
+
+/** The configs that reference a secret. */
+export function SecretUsages({ projectId, keys }: SecretUsagesProps) {
+  const [isExpanded, setIsExpanded] = useState(keys.length <= collapsedCount + 1);
+  if (keys.length === 0) return <span className="missing">unused</span>;
+  return (
+    <>
+      {(isExpanded ? keys : keys.slice(0, collapsedCount)).map((key, index) => (
+        <span key={key}>
+          {index > 0 && ', '}
+          <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} underline="always">
+            <UserText isCode>{key}</UserText>
+          </TextLink>
+        </span>
+      ))}
+      {!isExpanded && (
+        <button type="button" className="link" onClick={() => setIsExpanded(true)}>
+          and {keys.length - collapsedCount} more
+        </button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,53 @@
+import { Alert, Stack } from '@mantine/core';
+import { UserText } from '../../ui/user-text';
+import type { SsoResult } from './sso-result';
+
+interface Advice {
+  readonly title: string;
+  readonly next: string;
+}
+
+const advice: Readonly<Record<string, (provider: string) => Advice>> = {
+  'provider-away': (provider) => ({
+    title: `${provider} is not responding`,
+    next: 'Try again in a few minutes. In the meantime, administrators can sign in with their password.',
+  }),
+  'cluster-upgrading': () => ({
+    title: 'The cluster is being upgraded',
+    next: 'SSO will be available once all nodes run the new version.',
+  }),
+};
+
+const defaultAdvice = (provider: string): Advice => ({
+  title: 'Sign-in failed',
+  next: `Try signing in with ${provider} again. If that does not help, send the reason to your Config Guardian administrator.`,
+});
+
+interface SsoErrorProps {
+  readonly failure: Extract<SsoResult, { status: 'refused' }>;
+  readonly provider: string;
+}
+
+/**
+ * The reason comes from the URL, which anyone can craft. It is therefore shown as a quotation, and never used as
+ * advice.
+ */
+export function SsoError({ failure: { code, reason }, provider }: SsoErrorProps) {
+  const { title, next } =
+    (Object.hasOwn(advice, code) ? advice[code] : undefined)?.(provider) ?? defaultAdvice(provider);
+  return (
+    <Alert color="orange" title={title} role="alert">
+      <Stack gap="xs">
+        <p>{next}</p>
+        {reason !== '' && (
+          <p>
+            Reason:{' '}
+            <q>
+              <UserText>{reason}</UserText>
+            </q>
+          </p>
+        )}
+      </Stack>
+    </Alert>
+  );
+}

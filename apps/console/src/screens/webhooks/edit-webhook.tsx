@@ -1,0 +1,52 @@
+import { webhookLabel } from '@config-guardian/values';
+import { Modal } from '@mantine/core';
+import type { ApiSchemas } from '../../api/client';
+import { api, dataOf } from '../../api/client';
+import { useChange } from '../../api/use-change';
+import type { WebhookInput } from './webhook-form';
+import { WebhookForm } from './webhook-form';
+
+interface EditWebhookProps {
+  readonly webhook: ApiSchemas['WebhookDto'];
+  readonly onClose: () => void;
+}
+
+/** Editing keeps the signing secret, so the receiver needs no changes. */
+export function EditWebhook({ webhook, onClose }: EditWebhookProps) {
+  const { projectId, id: webhookId, url, description, events, format, includeEnvironments } = webhook;
+  const maskedUrl = format === 'slack' ? webhookLabel(webhook) : undefined;
+  const change = useChange(
+    (input: WebhookInput, header) =>
+      dataOf(
+        api.PATCH('/v1/projects/{projectId}/webhooks/{webhookId}', {
+          params: { path: { projectId, webhookId }, header },
+          body: { ...input, url: input.url || undefined, description: input.description || null },
+        }),
+      ),
+    {
+      changes: [['project', projectId, 'webhooks']],
+      done: () => 'Webhook updated.',
+      onDone: onClose,
+      isQuiet: true,
+    },
+  );
+  return (
+    <Modal opened onClose={onClose} title="Edit webhook" size="lg">
+      <WebhookForm
+        projectId={projectId}
+        maskedUrl={maskedUrl}
+        initial={{
+          url: maskedUrl === undefined ? url : '',
+          description: description ?? '',
+          events,
+          format,
+          includeEnvironments,
+        }}
+        label="Save"
+        onSubmit={(input) => change.mutate(input)}
+        isPending={change.isPending}
+        error={change.error}
+      />
+    </Modal>
+  );
+}

@@ -1,0 +1,33 @@
+import type { ApiSchemas } from '../../api/client';
+
+export type EventType = ApiSchemas['WebhookEventType'];
+
+/** The events that a webhook can subscribe to. */
+export const eventLabels: Readonly<Record<EventType, string>> = {
+  'config.changed': 'A config changes',
+  'config.emergency': 'An emergency change bypasses approval',
+  'request.opened': 'A change request is opened',
+  'request.approved': 'A change request is approved',
+  'request.rejected': 'A change request is rejected',
+  'request.published': 'A change request is published',
+  'request.failed': 'A scheduled change fails to publish',
+  'request.ended': 'A temporary change expires',
+  'protection.changed': 'Protection is enabled or changed',
+  'protection.lifted': 'Protection is removed',
+  'secret.rotated': 'A secret is rotated',
+  'project.api-key-regenerated': 'The API key is rotated',
+  'webhook.disabled': 'A failing webhook is disabled',
+};
+
+const names: Readonly<Record<string, string>> = { ...eventLabels, 'webhook.test': 'Test event' };
+
+/** A newer node may send events that this page does not know. */
+export const eventName = (type: string): string => names[type] ?? type;
+
+const orList = new Intl.ListFormat('en', { type: 'disjunction' });
+
+/** For example, `when a config changes or the API key is rotated`. */
+export const describeTriggers = (types: readonly string[]): string =>
+  types.length === Object.keys(eventLabels).length
+    ? 'on every event'
+    : `when ${orList.format(types.map((type) => eventName(type).replace(/^[APT]/, (letter) => letter.toLowerCase())))}`;

@@ -1,0 +1,27 @@
+import { useQueries, useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { useMemo } from 'react';
+import { secrets } from '../api/secrets';
+import { useFamily } from '../shell/family';
+import { SecretsContext } from './secrets-context';
+
+/** Provides the project's secrets to the fields of a form. */
+export function SecretsProvider({ projectId, children }: { projectId: string; children: ReactNode }) {
+  const { data: localSecrets } = useQuery(secrets(projectId));
+  const family = useFamily(projectId);
+  const others = localSecrets?.length === 0 ? (family?.all ?? []).filter(({ id }) => id !== projectId) : [];
+  const relativesHaveSecrets = useQueries({
+    queries: others.map(({ id }) => secrets(id)),
+    combine: (results) => results.some(({ data = [] }) => data.length > 0),
+  });
+  const context = useMemo(
+    () =>
+      localSecrets && {
+        projectId,
+        secrets: localSecrets,
+        resolvesReferences: localSecrets.length > 0 || relativesHaveSecrets,
+      },
+    [projectId, localSecrets, relativesHaveSecrets],
+  );
+  return <SecretsContext value={context}>{children}</SecretsContext>;
+}

@@ -1,0 +1,54 @@
+import { useQuery } from '@tanstack/react-query';
+import { instances } from '../api/queries';
+import { CurrentEnvironment } from './current-environment';
+
+/** The connected instances that receive what is published to this project. */
+function useInstanceCount(projectId: string) {
+  const { data, error, refetch } = useQuery(instances(projectId));
+  const count = data?.items.filter(({ lost }) => !lost).length;
+  return { count, error: data ? null : error, refetch, unreachableNodes: data?.unreachableNodes ?? [] };
+}
+
+/** Whether the project's instances have loaded: undefined while loading, false on error. Publishing waits for this. */
+export function useAreInstancesLoaded(projectId: string): boolean | undefined {
+  const { count, error } = useInstanceCount(projectId);
+  return count !== undefined ? true : error ? false : undefined;
+}
+
+export const formatInstanceCount = (count: number, subject = 'it'): string =>
+  count === 0 ? 'No services connected' : `${count} ${count === 1 ? 'instance' : 'instances'} running ${subject}`;
+
+/** Shows the target environment and its instance count next to a publish button. */
+export const PublishTarget = ({ projectId }: { projectId: string }) => (
+  <span className="audience">
+    <CurrentEnvironment projectId={projectId} />
+    <InstanceCount projectId={projectId}>{(count) => formatInstanceCount(count)}</InstanceCount>
+  </span>
+);
+
+interface InstanceCountProps {
+  readonly projectId: string;
+  /** Formats the instance count. */
+  readonly children: (count: number) => string;
+}
+
+/** Shows the instance count, or why it is unknown or incomplete. */
+export function InstanceCount({ projectId, children: describe }: InstanceCountProps) {
+  const { count, error, refetch, unreachableNodes } = useInstanceCount(projectId);
+  if (error)
+    return (
+      <span role="alert" className="error">
+        Could not load the connected instances.{' '}
+        <button type="button" className="link" onClick={() => void refetch()}>
+          Try again
+        </button>
+      </span>
+    );
+  if (count === undefined) return null;
+  return (
+    <span className="hint">
+      {describe(count)}
+      {unreachableNodes.length > 0 && `, possibly more: ${unreachableNodes.join(', ')} did not respond`}
+    </span>
+  );
+}

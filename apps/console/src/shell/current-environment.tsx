@@ -1,0 +1,8 @@
+import { EnvironmentBadge } from '../ui/environment';
+import { useFamily } from './family';
+
+/** Shown next to buttons that change something, so that users do not change the wrong environment by mistake. */
+export function CurrentEnvironment({ projectId }: { projectId: string }) {
+  const family = useFamily(projectId);
+  return family?.hasEnvironments ? <EnvironmentBadge project={family.current} /> : null;
+}

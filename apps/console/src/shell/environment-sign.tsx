@@ -1,8 +1,0 @@
-import { EnvironmentBadge } from '../ui/environment';
-import { useFamily } from './family';
-
-/** Shown next to buttons that change something, so that users do not change the wrong environment by mistake. */
-export function EnvironmentSign({ projectId }: { projectId: string }) {
-  const family = useFamily(projectId);
-  return family?.isDivided ? <EnvironmentBadge project={family.here} /> : null;
-}

@@ -1,0 +1,39 @@
+import { Kbd, Modal } from '@mantine/core';
+import { useDisclosure, useHotkeys } from '@mantine/hooks';
+
+const shortcuts = [
+  ['Ctrl+K', 'Search configs, projects, schemas and screens'],
+  ['/', 'Filter the list'],
+  ['Ctrl+S', "Review a config's diff before publishing"],
+  ['Ctrl+Enter', 'Publish from the review'],
+  ['Ctrl+Z', 'Undo, in the form or the JSON editor'],
+  ['Ctrl+Space', 'Show suggestions in the JSON editor'],
+  ['Alt+↑ Alt+↓', 'Move a list entry'],
+  ['?', 'Show this list'],
+] as const;
+
+/** Registers the global shortcuts, including `?`, which lists them all. */
+export function KeyboardShortcuts() {
+  const [isOpen, list] = useDisclosure();
+  useHotkeys([
+    ['shift+?', list.open],
+    ['?', list.open],
+    ['/', () => document.querySelector<HTMLInputElement>('main [data-filter]')?.focus()],
+  ]);
+  return (
+    <Modal opened={isOpen} onClose={list.close} title="Keyboard shortcuts">
+      <table className="rows">
+        <tbody>
+          {shortcuts.map(([key, description]) => (
+            <tr key={key}>
+              <td className="col-narrow">
+                <Kbd>{key}</Kbd>
+              </td>
+              <td>{description}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Modal>
+  );
+}

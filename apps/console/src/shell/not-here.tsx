@@ -1,8 +1,0 @@
-import { TextLink } from '../ui/links';
-import { Empty } from '../ui/empty';
-
-export const NotHere = () => (
-  <Empty icon="search" title="Page not found">
-    <TextLink to="/">All projects</TextLink>
-  </Empty>
-);

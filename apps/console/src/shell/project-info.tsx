@@ -1,0 +1,46 @@
+import { useQueries, useQuery } from '@tanstack/react-query';
+import { me, project } from '../api/queries';
+import { EnvironmentBadge, isProduction } from '../ui/environment';
+import { UserText } from '../ui/user-text';
+import type { Project } from './family';
+
+/** A project or an environment. */
+export interface ProjectInfo {
+  readonly project: Project;
+  /** An environment's base project, if the user has access to it. */
+  readonly parent: Project | undefined;
+}
+
+type ProjectInfos = ReadonlyMap<string, ProjectInfo>;
+
+/** Loads projects by ID, for lists that span several. */
+export function useProjectInfos(projectIds: readonly string[]): ProjectInfos {
+  const queriesFor = (ids: readonly string[]) => ({
+    queries: ids.map((projectId) => ({ ...project(projectId), retry: false })),
+    combine: (results: readonly { readonly data?: Project }[]) => results.flatMap(({ data }) => data ?? []),
+  });
+  const { data: currentUser } = useQuery(me());
+  const found = useQueries(queriesFor([...new Set(projectIds)]));
+  const canSee = (id: string | null): id is string =>
+    id !== null &&
+    (currentUser?.isAdmin === true || currentUser?.roles.some(({ projectId }) => projectId === id) === true);
+  const parents = useQueries(queriesFor([...new Set(found.map(({ parentId }) => parentId).filter(canSee))]));
+  return new Map(
+    found.map((each) => [each.id, { project: each, parent: parents.find(({ id }) => id === each.parentId) }]),
+  );
+}
+
+/** An environment's name is ambiguous alone, so it is prefixed with the project's name. */
+export const qualifiedNameOf = ({ project: { name }, parent }: ProjectInfo): string =>
+  parent ? `${parent.name} › ${name}` : name;
+
+export const isInProduction = (info: ProjectInfo | undefined): boolean =>
+  info !== undefined && isProduction(info.project);
+
+/** An environment's badge with the name of its project. */
+export const QualifiedName = ({ info: { project: target, parent } }: { info: ProjectInfo }) => (
+  <span className="place-name">
+    {target.environment !== null && <EnvironmentBadge project={target} />}
+    {(target.environment === null || parent) && <UserText>{(parent ?? target).name}</UserText>}
+  </span>
+);

@@ -1,0 +1,52 @@
+import { Alert, Button, Group } from '@mantine/core';
+import { messageOf, Problem } from '../api/problem';
+import { formatPointer } from './change-list';
+import { Icon } from './icons';
+
+/** Labels for request fields that have a different name on the page. */
+const labels: Readonly<Record<string, string>> = {
+  url: 'Payload URL',
+  email: 'Email',
+  currentPassword: 'Current password',
+  actorId: 'This',
+  configKey: 'This',
+};
+
+/**
+ * Converts a request pointer to the page's wording: `/url` to “Payload URL”, and `/content/pool/max` to `pool › max`.
+ */
+function fieldLabelOf(pointer: string): string {
+  const [, name = '', ...inner] = pointer.split('/');
+  if (inner.length > 0) return formatPointer(pointer.replace(/^\/content(?=\/)/, ''));
+  return labels[name] ?? name.charAt(0).toUpperCase() + name.slice(1);
+}
+
+/** Shows the node's error message, with a retry button if `onRetry` is set. */
+export function ErrorAlert({ error, onRetry, title }: { error: unknown; onRetry?: () => void; title?: string }) {
+  const document = error instanceof Problem ? error.document : undefined;
+  const lines = (document?.errors ?? []).slice(0, 5).map(({ pointer, parameter, header, message }) => {
+    // Omit the index in a list that the user never sees.
+    const path = pointer?.replace(/^\/items\/\d+$/, '') ?? (parameter && `/${parameter}`);
+    return [path ? fieldLabelOf(path) : header, message].filter(Boolean).join(' ');
+  });
+  return (
+    <Alert color="red" variant="light" icon={<Icon name="alert" />} title={title} role="alert" className="trouble">
+      {lines.length > 1 ? (
+        <ul>
+          {lines.map((line) => (
+            <li key={line}>{line}</li>
+          ))}
+        </ul>
+      ) : (
+        (lines[0] ?? messageOf(error))
+      )}
+      {onRetry && (
+        <Group mt="xs">
+          <Button size="xs" variant="default" onClick={onRetry}>
+            Try again
+          </Button>
+        </Group>
+      )}
+    </Alert>
+  );
+}

@@ -1,0 +1,41 @@
+import { MantineProvider } from '@mantine/core';
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import type { RenderResult } from '@testing-library/react';
+import { configure, render } from '@testing-library/react';
+import type { UserEvent } from '@testing-library/user-event';
+import { userEvent } from '@testing-library/user-event';
+import type { ReactNode } from 'react';
+import type { User } from '../src/api/login';
+import { login } from '../src/api/login';
+
+// As in a real browser, the page updates whenever data loads. Tests wait for what they expect, with a timeout that
+// suits a busy machine.
+beforeAll(() => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
+  configure({ asyncUtilTimeout: 60_000 });
+});
+
+type Rendered = RenderResult & { readonly user: UserEvent };
+
+/** Renders a component for a signed-in user, without animations. */
+export function renderPage(ui: ReactNode): Rendered {
+  login.state.set({ status: 'signedIn', user: { id: 'ada' } as User, accessToken: 'token', validUntil: Infinity });
+  const queries = new QueryClient({ defaultOptions: { queries: { retry: false } } });
+  const page = render(
+    <MantineProvider env="test">
+      <QueryClientProvider client={queries}>{ui}</QueryClientProvider>
+    </MantineProvider>,
+  );
+  return { ...page, user: userEvent.setup() };
+}
+
+/** Mocks the node: responds to each request by method and path, e.g. `GET /v1/projects`. */
+export function mockApi(responses: Readonly<Record<string, unknown>>): void {
+  jest.spyOn(globalThis, 'fetch').mockImplementation((url, { method = 'GET' } = {}) => {
+    const name = `${method} ${String(url).replace(/^.*?(?=\/v1\/)/, '')}`;
+    const isKnown = Object.hasOwn(responses, name);
+    return Promise.resolve(
+      Response.json(isKnown ? responses[name] : { detail: `no ${name}` }, { status: isKnown ? 200 : 404 }),
+    );
+  });
+}

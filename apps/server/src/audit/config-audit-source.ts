@@ -1,0 +1,28 @@
+import type { EntityManager } from 'typeorm';
+import type { IndexBounds, RecordList } from '../consensus/record-lists';
+import type { StateView } from '../consensus/state/state';
+
+export interface NamedConfig {
+  readonly projectId: string;
+  readonly key: string;
+}
+
+/** Locates the audit records of one config. */
+export interface ConfigAuditSource {
+  /** Returns false only if the config is known to have no records. The configs of a deleted project are unknown. */
+  mayHaveRecords(state: StateView, config: NamedConfig): boolean;
+  /** Returns the log indexes of the config's latest changes, newest first, including those made by changesets. */
+  changesOf(
+    transaction: EntityManager,
+    config: NamedConfig,
+    range: IndexBounds,
+    limit: number,
+  ): Promise<readonly number[]>;
+  /** Returns the changes in the range that created the config's earliest versions. Their number is bounded. */
+  firstChangesOf(transaction: EntityManager, config: NamedConfig, range: IndexBounds): Promise<readonly number[]>;
+  /** Selects the changes that created all later versions. Few configs have any. */
+  laterChangesOf(config: NamedConfig): RecordList;
+}
+
+/** Provided by the composition root, because the configs feature depends on this one. */
+export const CONFIG_AUDIT_SOURCE = Symbol('ConfigAuditSource');

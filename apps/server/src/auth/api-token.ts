@@ -1,0 +1,14 @@
+import { hash, randomBytes } from 'node:crypto';
+
+const pattern = /^cgt_[A-Za-z0-9_-]{43}$/;
+
+/** The token is shown once and never stored. Secret scanners recognize it by its prefix. */
+export const mintApiToken = (): string => `cgt_${randomBytes(32).toString('base64url')}`;
+
+export const isApiToken = (text: string): boolean => pattern.test(text);
+
+/**
+ * Tokens are stored and looked up by this hash. Lookup timing leaks nothing useful, because an attacker cannot
+ * construct a token for a chosen hash.
+ */
+export const hashApiToken = (token: string): string => hash('sha256', token, 'hex');

@@ -1,0 +1,55 @@
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import { authorsOf, hasRequiredRoles, requiredRolesOf, changeRequestsOf } from './core/change-request.rules';
+import type { Caller } from '../common/caller';
+import { hasRestrictedToken } from '../common/caller';
+import { reject } from '../common/problems/rejected';
+import type { StateView } from '../consensus/state/state';
+import { requireAuthor } from './write-change-request.rules';
+
+// Being an author grants no role: an API token may have less access than its user. The released commands check only
+// authorship and cannot change, so the service applies these rules before proposing.
+
+const isAuthor = (changeRequest: ChangeRequestEntity, { actorId }: Caller): boolean =>
+  actorId !== null && authorsOf(changeRequest).has(actorId);
+
+/** An edit replaces all items, so it requires the roles for both the current and the new items. */
+export const mayEdit = (state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean =>
+  isAuthor(changeRequest, caller) && hasRequiredRoles(state, caller, requiredRolesOf(state, changeRequest));
+
+/** Authors can withdraw even after losing their role, unless they use a restricted API token. */
+export function mayWithdraw(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean {
+  if (isAuthor(changeRequest, caller)) return !hasRestrictedToken(caller) || mayEdit(state, caller, changeRequest);
+  const adminRoles = requiredRolesOf(state, changeRequest).map(
+    ({ projectId }) => ({ projectId, role: 'admin' }) as const,
+  );
+  return hasRequiredRoles(state, caller, adminRoles);
+}
+
+export function requireMayEdit(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): void {
+  requireAuthor(changeRequest, caller);
+  if (!mayEdit(state, caller, changeRequest))
+    reject('forbidden', 'Editing a change request needs the roles to make all of its changes, in all of its projects.');
+}
+
+/** The command itself rejects callers who are not authors. */
+export function requireTokenMayWithdraw(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): void {
+  if (isAuthor(changeRequest, caller) && !mayWithdraw(state, caller, changeRequest))
+    reject(
+      'forbidden',
+      `This API token cannot withdraw or replace the change request ${changeRequest.id}, because it could not make all of its changes. Log in, or use a token with more access.`,
+    );
+}
+
+/** Opening a change request withdraws the author's earlier ones from the same source. */
+export function requireTokenMayReplace(
+  state: StateView,
+  caller: Caller,
+  source: string | null,
+  items: readonly { readonly projectId: string }[],
+): void {
+  if (source === null) return;
+  for (const projectId of new Set(items.map((item) => item.projectId)))
+    for (const changeRequest of changeRequestsOf(state, projectId))
+      if (changeRequest.source === source && changeRequest.state !== 'published')
+        requireTokenMayWithdraw(state, caller, changeRequest);
+}

@@ -1,0 +1,192 @@
+import { applyDecorators } from '@nestjs/common';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import {
+  ArrayMaxSize,
+  IsArray,
+  isEmail,
+  IsIn,
+  IsOptional,
+  IsString,
+  Length,
+  Matches,
+  MaxLength,
+  ValidateBy,
+} from 'class-validator';
+import { ChangesetItemRequestDto } from '../changesets/changesets.dto';
+import { IsName, nameSchema } from '../common/http/is-name';
+import { NoteProperty } from '../common/http/note';
+import { PageQuery } from '../common/http/page';
+import type { PublicChangeRequestState } from './change-request.dto';
+import { hash, timestampProperty, changeRequestStates } from './change-request.dto';
+
+const projectId = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
+
+export class RequestedPromotionDto {
+  @ApiProperty({ ...projectId, description: 'The ID of the environment to promote to.' })
+  readonly projectId: string;
+
+  @ApiPropertyOptional({
+    example: 'staging',
+    description: 'The sibling environment to promote from. Defaults to the base project.',
+  })
+  readonly from?: string;
+
+  @ApiPropertyOptional({ type: [String], description: 'The keys to promote. Defaults to all configs.' })
+  readonly keys?: readonly string[];
+}
+
+export class RequestTimesDto {
+  @ApiPropertyOptional({
+    ...timestampProperty,
+    nullable: true,
+    description: 'Schedules the change to be published at this time, provided that it is approved by then.',
+  })
+  @IsOptional()
+  @IsString()
+  @MaxLength(64)
+  readonly publishAt?: string | null;
+
+  @ApiPropertyOptional({
+    ...timestampProperty,
+    nullable: true,
+    description: 'Makes the change temporary. It is reverted at this time.',
+  })
+  @IsOptional()
+  @IsString()
+  @MaxLength(64)
+  readonly until?: string | null;
+
+  @ApiPropertyOptional({
+    type: String,
+    nullable: true,
+    example: 'Europe/Berlin',
+    description: 'The IANA time zone in which the times were entered. Used only for display.',
+  })
+  @IsOptional()
+  @IsString()
+  @MaxLength(64)
+  readonly timeZone?: string | null;
+}
+
+const maxAuthors = 100;
+
+/**
+ * Skips oversized lists, which `ArrayMaxSize` rejects anyway: validating 100,000 addresses would block the event loop
+ * for seconds.
+ */
+const AreEmails = () =>
+  ValidateBy(
+    {
+      name: 'isEmail',
+      validator: {
+        validate: (list: unknown) =>
+          !Array.isArray(list) || list.length > maxAuthors || list.every((address) => isEmail(address)),
+      },
+    },
+    { message: 'must contain only email addresses' },
+  );
+
+export class CreateRequestDto extends RequestTimesDto {
+  @ApiProperty({ ...nameSchema, example: 'Raise the limit' })
+  @IsName()
+  readonly title: string;
+
+  @NoteProperty()
+  readonly note?: string | null;
+
+  @ApiPropertyOptional({
+    type: [ChangesetItemRequestDto],
+    minItems: 1,
+    maxItems: 200,
+    description: 'The changes, in the same format as a changeset. Specify either `items` or `promotion`.',
+  })
+  @IsOptional()
+  @IsArray()
+  readonly items?: readonly unknown[];
+
+  @ApiPropertyOptional({
+    type: RequestedPromotionDto,
+    description: 'Uses the changes that this promotion would currently make.',
+  })
+  @IsOptional()
+  readonly promotion?: object;
+
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['ada@example.com'],
+    description:
+      'The email addresses of co-authors, such as commit authors. Like you, they cannot approve the change request.',
+  })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(maxAuthors)
+  @AreEmails()
+  readonly authors?: readonly string[];
+
+  @ApiPropertyOptional({
+    maxLength: 200,
+    example: 'git main',
+    description:
+      'Identifies the origin, such as a Git branch. Any open change request of yours with the same source is ' +
+      'withdrawn and replaced by this one.',
+  })
+  @IsOptional()
+  @IsString()
+  @Length(1, 200)
+  readonly source?: string;
+}
+
+export class EditRequestDto extends CreateRequestDto {}
+
+const IsHash = () =>
+  applyDecorators(
+    IsString(),
+    Matches(/^[0-9a-f]{64}$/, { message: 'must be the "hash" of the change request that you reviewed' }),
+  );
+
+export class DecideRequestDto {
+  @ApiProperty({ ...hash, example: 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855' })
+  @IsHash()
+  readonly hash: string;
+
+  @NoteProperty()
+  readonly note?: string | null;
+}
+
+export class ConfirmRequestDto {
+  @NoteProperty()
+  readonly note?: string | null;
+}
+
+export class WithdrawRequestDto extends ConfirmRequestDto {
+  @ApiPropertyOptional({
+    ...hash,
+    description: 'If set, the request fails when the change request has been edited since you read this hash.',
+  })
+  @IsOptional()
+  @IsHash()
+  readonly hash?: string;
+}
+
+export class ListRequestsQuery extends PageQuery {
+  @ApiPropertyOptional({ description: 'Only return change requests that affect this project.' })
+  @IsOptional()
+  @IsString()
+  @MaxLength(200)
+  readonly projectId?: string;
+
+  @ApiPropertyOptional({ enum: changeRequestStates, description: 'Only return change requests in this state.' })
+  @IsOptional()
+  @IsIn(changeRequestStates)
+  readonly state?: PublicChangeRequestState;
+
+  @ApiPropertyOptional({
+    enum: ['me'],
+    description:
+      'Only return change requests that need your action: those you can approve or acknowledge, and your own ' +
+      'that were rejected, failed, are outdated or are ready to publish.',
+  })
+  @IsOptional()
+  @IsIn(['me'])
+  readonly waitingFor?: 'me';
+}

@@ -1,0 +1,8 @@
+import { defineHistory } from '../consensus/state/table-definition';
+import { RequestItemEntity } from './request-item.entity';
+
+export const changeRequestItems = defineHistory<RequestItemEntity>({
+  name: 'request_items',
+  entity: RequestItemEntity,
+  key: ['index', 'place'],
+});

@@ -1,0 +1,196 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import { In } from 'typeorm';
+import { changeRequests } from './core/change-request.table';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import { changeRequestsOf } from './core/change-request.rules';
+import { ClosedRequestEntity } from './core/closed-request.entity';
+import { RequestEventEntity } from './core/request-event.entity';
+import type { VisibleProjects } from '../changesets/visible-projects';
+import { visibleTo } from '../changesets/visible-projects';
+import type { Page } from '../common/http/page';
+import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
+import type { RequestContext } from '../common/http/request-context';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { TimeSlicer } from '../common/time-slicer';
+import { ConsensusService } from '../consensus/consensus.service';
+import { History } from '../consensus/history';
+import { requireMember } from '../roles/roles.permissions';
+import { openChangeRequest } from './commands/open-change-request.command';
+import { withVisibleProblem } from './event-notes';
+import type { PublicChangeRequestState } from './change-request.dto';
+import type { ViewContext, ChangeRequestView } from './change-request-view';
+import { toClosedView, toActiveView, needsActionFrom } from './change-request-view';
+import type { ListRequestsQuery } from './change-request-input.dto';
+
+/** Finds the newest closed change requests of the given projects, with one index scan per project. */
+const closedByProjectSql = `SELECT DISTINCT newest.opened_index FROM unnest($1::text[]) AS project(id), LATERAL (
+    SELECT e.opened_index FROM request_events e JOIN closed_requests c ON c.opened_index = e.opened_index
+    WHERE e.project_id = project.id AND e.opened_index < $2 AND e.index >= c.content_index
+      AND ($4::text IS NULL OR c.state = $4)
+    GROUP BY e.opened_index ORDER BY e.opened_index DESC LIMIT $3
+  ) AS newest ORDER BY newest.opened_index DESC LIMIT $3`;
+const closedOverallSql = `SELECT opened_index FROM closed_requests
+  WHERE opened_index < $1 AND ($3::text IS NULL OR state = $3) ORDER BY opened_index DESC LIMIT $2`;
+
+/** Finds the change requests that have an item whose config has changed since, ignoring secret rotations. */
+const outdatedSql = `SELECT DISTINCT i.index FROM request_items i
+  LEFT JOIN configs c ON c.project_id = i.project_id AND c.key = i.key
+  LEFT JOIN config_tombstones t ON t.project_id = i.project_id AND t.key = i.key
+  WHERE i.index = ANY ($1) AND COALESCE(c.version, t.last_version, 0) <> i.expected_version
+    AND COALESCE(i.expected_version NOT BETWEEN c.same_since AND c.version, true)`;
+
+interface ListEntry {
+  readonly openedIndex: number;
+  readonly view: ChangeRequestView;
+}
+
+/** Upper limit per batch. Batches start at the page size and double until the page is full. */
+const maxBatchSize = 1_000;
+
+const newestFirst = (one: Pick<ListEntry, 'openedIndex'>, other: Pick<ListEntry, 'openedIndex'>): number =>
+  other.openedIndex - one.openedIndex;
+
+const closedStates: ReadonlySet<string> = new Set(['published', 'ended', 'withdrawn']);
+
+/**
+ * Lists change requests, newest first, merging active ones from the in-memory state with closed ones from PostgreSQL.
+ */
+@Injectable()
+export class ChangeRequestList {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+  ) {}
+
+  async list(query: ListRequestsQuery, context: RequestContext): Promise<Page<ChangeRequestView>> {
+    this.consensus.requireSupported(openChangeRequest);
+    const { projectId, cursor, limit, waitingFor, state: requestedState } = query;
+    const { state, appliedIndex } = this.consensus;
+    if (projectId !== undefined) requireMember(state, context, projectId);
+    const visible = visibleTo(state, context);
+    const projects = projectId === undefined ? visible : new Set([projectId]);
+    const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
+    const active = await this.#findActive(projects, before, requestedState);
+    const includesClosed = !waitingFor && (requestedState === undefined || closedStates.has(requestedState));
+    const found = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
+      const open = await this.#toActiveEntries(transaction, active, { query, visible }, context);
+      return {
+        open,
+        closed: includesClosed
+          ? await readClosed(transaction, projects, visible, { before, limit, wanted: requestedState })
+          : [],
+      };
+    });
+    const rows: ListEntry[] = found.closed.map(([changeRequest, projectIds]) => {
+      const visibleIds = projectIds.filter((id) => visible?.has(id) ?? true);
+      return { openedIndex: changeRequest.openedIndex, view: toClosedView(state, context, changeRequest, visibleIds) };
+    });
+    rows.push(...found.open);
+    rows.sort(newestFirst);
+    const limits = { limit, maxBytes: this.settings.maxResponseBytes };
+    return toPage(
+      rows,
+      limits,
+      ({ view }) => view,
+      ({ openedIndex }) => [openedIndex],
+    );
+  }
+
+  /** Returns the active change requests that could match the requested state, newest first. */
+  async #findActive(
+    projects: VisibleProjects,
+    before: number,
+    requestedState: PublicChangeRequestState | undefined,
+  ): Promise<readonly ChangeRequestEntity[]> {
+    const { state } = this.consensus;
+    const found = new Map<string, ChangeRequestEntity>();
+    const add = (changeRequest: ChangeRequestEntity): void => {
+      const couldMatch =
+        requestedState === undefined ||
+        changeRequest.state === (requestedState === 'approved' ? 'open' : requestedState);
+      if (couldMatch && changeRequest.openedIndex < before) found.set(changeRequest.id, changeRequest);
+    };
+    const slices = new TimeSlicer();
+    if (projects === null) for (const changeRequest of state.of(changeRequests).all()) add(changeRequest);
+    else
+      for (const projectId of projects) {
+        for (const changeRequest of changeRequestsOf(state, projectId)) add(changeRequest);
+        await slices.next();
+      }
+    return [...found.values()].sort(newestFirst);
+  }
+
+  /**
+   * Builds views until there is one more than the page size. It examines further change requests only if the filter
+   * rejects some.
+   */
+  async #toActiveEntries(
+    transaction: EntityManager,
+    active: readonly ChangeRequestEntity[],
+    {
+      query: { limit, state: requestedState, waitingFor },
+      visible,
+    }: Pick<ViewContext, 'visible'> & { query: ListRequestsQuery },
+    context: RequestContext,
+  ): Promise<readonly ListEntry[]> {
+    const now = new Date(this.consensus.now).toISOString();
+    const entries: ListEntry[] = [];
+    const slices = new TimeSlicer();
+    for (let [from, size] = [0, limit + 1]; from < active.length && entries.length <= limit;) {
+      const batch = active.slice(from, from + size);
+      const rows = await transaction.query<{ index: string }[]>(outdatedSql, [batch.map((one) => one.contentIndex)]);
+      const outdated = new Set(rows.map(({ index }) => Number(index)));
+      for (const changeRequest of batch) {
+        const isBehind = changeRequest.state !== 'published' && outdated.has(changeRequest.contentIndex);
+        const view = toActiveView(this.consensus.state, context, changeRequest, { now, isBehind, visible });
+        const matches =
+          (requestedState === undefined || view.state === requestedState) &&
+          (!waitingFor || needsActionFrom(context, view));
+        if (matches) entries.push({ openedIndex: changeRequest.openedIndex, view });
+        await slices.next();
+      }
+      [from, size] = [from + size, Math.min(2 * size, maxBatchSize)];
+    }
+    return entries;
+  }
+}
+
+async function readClosed(
+  transaction: EntityManager,
+  projects: VisibleProjects,
+  visible: VisibleProjects,
+  {
+    before,
+    limit,
+    wanted: requestedState = null,
+  }: { before: number; limit: number; wanted: string | null | undefined },
+): Promise<readonly (readonly [ClosedRequestEntity, readonly string[]])[]> {
+  const found = await (projects === null
+    ? transaction.query<{ opened_index: string }[]>(closedOverallSql, [before, limit + 1, requestedState])
+    : transaction.query<{ opened_index: string }[]>(closedByProjectSql, [
+        [...projects],
+        before,
+        limit + 1,
+        requestedState,
+      ]));
+  const openedIndex = In(found.map((row) => Number(row.opened_index)));
+  const closed = await transaction.findBy(ClosedRequestEntity, { openedIndex });
+  const events = await transaction.findBy(RequestEventEntity, { openedIndex });
+  const entries: (readonly [ClosedRequestEntity, readonly string[]])[] = [];
+  for (const changeRequest of closed) {
+    const sinceLastEdit = events.filter(
+      ({ requestId, index }) => requestId === changeRequest.id && index >= changeRequest.contentIndex,
+    );
+    const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
+    entries.push([await withVisibleProblem(transaction, changeRequest, visible), projectIds]);
+  }
+  return entries;
+}
+
+function parseCursorIndex(cursor: string): number {
+  const index = Number(decodeCursor(cursor, 1)[0]);
+  return Number.isSafeInteger(index) && index >= 0 ? index : rejectCursor();
+}

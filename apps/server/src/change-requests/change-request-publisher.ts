@@ -1,0 +1,61 @@
+import { Injectable } from '@nestjs/common';
+import { randomUUID } from 'node:crypto';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import { requireChangeRequest } from './core/change-request.rules';
+import { ChangesetWriter } from '../changesets/changeset-writer';
+import { Deadline } from '../common/deadline';
+import type { RequestContext } from '../common/http/request-context';
+import { reject } from '../common/problems/rejected';
+import { ConsensusService } from '../consensus/consensus.service';
+import { openChangeRequest } from './commands/open-change-request.command';
+import { ChangeRequestContents, toChangeInput } from './change-request-contents';
+import type { ChangeRequestResponse } from './change-request-reader';
+import { ChangeRequestReader } from './change-request-reader';
+
+const dueTimeoutMs = 30_000;
+
+/** Applies a change request as a changeset. `apply` checks that it is ready to be published. */
+@Injectable()
+export class ChangeRequestPublisher {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly contents: ChangeRequestContents,
+    private readonly writer: ChangesetWriter,
+    private readonly reader: ChangeRequestReader,
+  ) {}
+
+  async publish(id: string, hash: string, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequest);
+    if (!this.consensus.findRepeated(context)) {
+      const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+      if (changeRequest.hash !== hash) reject('request-changed');
+      await this.#write(changeRequest, false, context);
+    }
+    return this.reader.get(id, context);
+  }
+
+  /** Publishes a scheduled change on behalf of its author, with the author's current roles. */
+  async publishDue(changeRequest: ChangeRequestEntity): Promise<void> {
+    const commandId = randomUUID();
+    await this.#write(changeRequest, true, {
+      requestId: `request-${changeRequest.id}`,
+      trace: null,
+      deadline: Deadline.after(dueTimeoutMs),
+      idempotencyKey: null,
+      ifMatch: null,
+      ifNoneMatch: null,
+      address: '',
+      apiKeyProjectId: null,
+      commandId,
+      fingerprint: commandId,
+      actorId: changeRequest.createdBy,
+    });
+  }
+
+  async #write(changeRequest: ChangeRequestEntity, isDue: boolean, context: RequestContext): Promise<void> {
+    const { id, title } = changeRequest;
+    const { note, items } = await this.contents.read(changeRequest, context.deadline);
+    const changeset = { title, note, reverts: null, items: items.map(toChangeInput), request: { id, isDue } };
+    await this.writer.write(changeset, context);
+  }
+}

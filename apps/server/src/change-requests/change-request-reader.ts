@@ -1,0 +1,218 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { JsonText } from '@config-guardian/values';
+import { In } from 'typeorm';
+import type { EntityManager } from 'typeorm';
+import { setImmediate } from 'node:timers/promises';
+import { changeRequests } from './core/change-request.table';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import { requireChangeRequest } from './core/change-request.rules';
+import { ClosedRequestEntity } from './core/closed-request.entity';
+import { RequestEventEntity } from './core/request-event.entity';
+import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
+import { ChangesetWriter } from '../changesets/changeset-writer';
+import { visibleTo } from '../changesets/visible-projects';
+import type { VisibleProjects } from '../changesets/visible-projects';
+import type { RequestContext } from '../common/http/request-context';
+import type { InputError } from '../common/problems/rejected';
+import { reject } from '../common/problems/rejected';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { ConfigHistory } from '../configs/config-history';
+import { ConfigRevisionEntity } from '../configs/config-revision.entity';
+import { ConsensusService } from '../consensus/consensus.service';
+import { History } from '../consensus/history';
+import { actorName } from '../roles/actor-name.rules';
+import type { NamedSchemaDto } from '../schemas/named-schema';
+import { namedSchema } from '../schemas/named-schema';
+import { schemas } from '../schemas/schemas.table';
+import { ResponseBudget } from '../common/http/response-budget';
+import { openChangeRequest } from './commands/open-change-request.command';
+import { visibleNote, withVisibleProblem } from './event-notes';
+import { toChangeInput } from './change-request-contents';
+import { RequestItemEntity } from './request-item.entity';
+import type { ChangeRequestView } from './change-request-view';
+import { toClosedView, toActiveView } from './change-request-view';
+
+interface ItemView {
+  readonly projectId: string;
+  readonly key: string;
+  readonly operation: RequestItemEntity['operation'];
+  readonly expectedVersion: number;
+  readonly currentVersion: number;
+  readonly previousSchema: NamedSchemaDto | null;
+  readonly schema: NamedSchemaDto | null;
+  readonly content: JsonText;
+  readonly changes: JsonText;
+  readonly errors: readonly InputError[];
+}
+
+export interface ChangeRequestResponse extends ChangeRequestView {
+  readonly note: string | null;
+  readonly items: readonly ItemView[];
+  readonly events: readonly object[];
+  readonly others?: readonly string[];
+}
+
+/** The stored history of a change request. */
+interface StoredHistory {
+  readonly items: readonly RequestItemEntity[];
+  readonly events: readonly RequestEventEntity[];
+  readonly closed: ClosedRequestEntity | null;
+  /** The revisions that the items replace. */
+  readonly replaced: readonly ConfigRevisionEntity[];
+}
+
+@Injectable()
+export class ChangeRequestReader {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly configHistory: ConfigHistory,
+    private readonly writer: ChangesetWriter,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+  ) {}
+
+  async get(id: string, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequest);
+    const { appliedIndex } = this.consensus;
+    const active = this.consensus.state.of(changeRequests).get(id);
+    if (active) requireChangeRequest(this.consensus.state, context, id);
+    const visible = visibleTo(this.consensus.state, context);
+    const stored = await this.history.at(appliedIndex, context.deadline, async (transaction) =>
+      withVisibleNotes(transaction, await loadHistory(transaction, id, active), visible),
+    );
+    const { state } = this.consensus;
+    const contentIndex = (stored.closed ?? active)?.contentIndex ?? 0;
+    const isVisible = ({ projectId }: { readonly projectId: string }): boolean => visible?.has(projectId) ?? true;
+    // An edit may have removed projects, whose members must not see later activity.
+    const sinceLastEdit = stored.events.filter(({ index }) => index >= contentIndex);
+    const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
+    if (projectIds.length === 0) return reject('request-not-found');
+    const isPending = active !== undefined && active.state !== 'published';
+    const items = await this.#toItemViews(stored, stored.items.filter(isVisible), isPending, context);
+    const now = new Date(this.consensus.now).toISOString();
+    const isBehind = items.some(({ expectedVersion, currentVersion }) => expectedVersion !== currentVersion);
+    const view = stored.closed
+      ? toClosedView(state, context, stored.closed, projectIds)
+      : toActiveView(state, context, active ?? reject('request-not-found'), {
+          now,
+          isBehind: isPending && isBehind,
+          visible,
+        });
+    const note = stored.events.find(({ index }) => index === contentIndex)?.note ?? null;
+    return { ...view, note, items, events: this.#toEventViews(stored.events, projectIds, context) };
+  }
+
+  async #toItemViews(
+    { replaced }: StoredHistory,
+    items: readonly RequestItemEntity[],
+    isPending: boolean,
+    context: RequestContext,
+  ): Promise<readonly ItemView[]> {
+    const views: ItemView[] = [];
+    const budget = new ResponseBudget(this.settings.maxResponseBytes);
+    for (const item of items) {
+      const { projectId, key, operation, expectedVersion, content, schemaId } = item;
+      const { state } = this.consensus;
+      const before = replaced.find((row) => row.projectId === projectId && row.key === key);
+      const changes = await this.configHistory.changes(before?.content ?? null, content, budget.remaining);
+      budget.spend([changes, new JsonText(content ?? 'null')]);
+      const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
+      // A secret rotation does not make the item outdated.
+      const currentVersion = isUnchangedSince(state, item, expectedVersion)
+        ? expectedVersion
+        : lastVersionOf(state, item);
+      views.push({
+        projectId,
+        key,
+        operation,
+        expectedVersion,
+        currentVersion,
+        previousSchema: before && before.content !== null ? namedSchema(state, before) : null,
+        schema: schema ? { id: schema.id, name: schema.name, version: schema.version } : null,
+        content: new JsonText(content ?? 'null'),
+        changes,
+        errors: isPending ? await this.#validateItem(item, views.length, budget, context) : [],
+      });
+      await setImmediate();
+    }
+    return views;
+  }
+
+  /** Validates the item against the current configs and schemas. Missing approvals do not count as item errors. */
+  async #validateItem(
+    item: RequestItemEntity,
+    position: number,
+    budget: ResponseBudget,
+    context: RequestContext,
+  ): Promise<readonly InputError[]> {
+    const { item: result } = await this.writer.dryRunOne(toChangeInput(item), `/items/${position}`, budget, context);
+    return result.errors.filter(({ keyword }) => keyword !== 'approval-required');
+  }
+
+  #toEventViews(events: readonly RequestEventEntity[], projectIds: readonly string[], context: RequestContext) {
+    const { state } = this.consensus;
+    const byIndex = new Map(events.map((event) => [event.index, event]));
+    return Array.from(byIndex.values(), ({ index, type, at, actorId, note }) => {
+      return { index, type, at, actorId, actorName: actorName(state, context, actorId, projectIds), note };
+    });
+  }
+}
+
+async function loadHistory(
+  transaction: EntityManager,
+  id: string,
+  active: ChangeRequestEntity | undefined,
+): Promise<StoredHistory> {
+  const closed = active ? null : await transaction.findOneBy(ClosedRequestEntity, { id });
+  const events = await transaction.find(RequestEventEntity, { where: { requestId: id }, order: { index: 'ASC' } });
+  const changeRequest = closed ?? active;
+  if (!changeRequest) return { items: [], events: [], closed, replaced: [] };
+  const where = { index: changeRequest.contentIndex };
+  const items = await transaction.find(RequestItemEntity, { where, order: { place: 'ASC' } });
+  if (changeRequest.emergency !== null)
+    return { events, closed, ...(await readEmergency(transaction, changeRequest.openedIndex, events)) };
+  const revisionKeys = items.map(({ projectId, key, expectedVersion: version }) => ({ projectId, key, version }));
+  const replaced = revisionKeys.length === 0 ? [] : await transaction.findBy(ConfigRevisionEntity, revisionKeys);
+  return { items, events, closed, replaced };
+}
+
+async function withVisibleNotes(
+  transaction: EntityManager,
+  stored: StoredHistory,
+  visible: VisibleProjects,
+): Promise<StoredHistory> {
+  if (visible === null) return stored;
+  const events: RequestEventEntity[] = [];
+  for (const event of stored.events)
+    if (visible.has(event.projectId)) events.push({ ...event, note: await visibleNote(transaction, event, visible) });
+  return {
+    ...stored,
+    events,
+    closed: stored.closed && (await withVisibleProblem(transaction, stored.closed, visible)),
+  };
+}
+
+/** An emergency change has no stored items, so they are reconstructed from the revisions that it created. */
+async function readEmergency(
+  transaction: EntityManager,
+  index: number,
+  events: readonly RequestEventEntity[],
+): Promise<Pick<StoredHistory, 'items' | 'replaced'>> {
+  const projectId = In([...new Set(events.map((event) => event.projectId))]);
+  const revisions = await transaction.findBy(ConfigRevisionEntity, { projectId, modIndex: index });
+  const items = revisions.map(({ version, ...row }, position) => {
+    const { key, operation, content, schemaId, targetVersion, baseVersion = null } = row;
+    const fields = { index, place: position, projectId: row.projectId, key, operation, content, schemaId };
+    return { ...fields, expectedVersion: version - 1, targetVersion, baseVersion };
+  });
+  const revisionKeys = items.map((item) => ({
+    projectId: item.projectId,
+    key: item.key,
+    version: item.expectedVersion,
+  }));
+  return {
+    items,
+    replaced: revisionKeys.length === 0 ? [] : await transaction.findBy(ConfigRevisionEntity, revisionKeys),
+  };
+}

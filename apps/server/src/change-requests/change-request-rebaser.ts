@@ -1,0 +1,69 @@
+import { Injectable } from '@nestjs/common';
+import { JsonText, shorten } from '@config-guardian/values';
+import { isUnchangedSince } from '../changesets/changeset.rules';
+import type { ChangeInput } from '../changesets/change-input';
+import type { RequestContext } from '../common/http/request-context';
+import type { InputError } from '../common/problems/rejected';
+import { reject } from '../common/problems/rejected';
+import { ConfigHistory } from '../configs/config-history';
+import { configs } from '../configs/configs.table';
+import { ConsensusService } from '../consensus/consensus.service';
+import { TextMerge } from '../environments/merge/text-merge';
+import { ErrorList } from '../common/problems/input-errors';
+import { baseVersionField, toChangeInput } from './change-request-contents';
+import type { RequestItemEntity } from './request-item.entity';
+
+/** Rebases the items of a change request onto the current versions of their configs. */
+@Injectable()
+export class ChangeRequestRebaser {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: ConfigHistory,
+    private readonly textMerge: TextMerge,
+  ) {}
+
+  /** Rejects with every value that another user has also changed, because those conflicts need a manual edit. */
+  async rebase(items: readonly RequestItemEntity[], context: RequestContext): Promise<readonly ChangeInput[]> {
+    const errors = new ErrorList();
+    const updated: ChangeInput[] = [];
+    for (const [position, item] of items.entries()) {
+      const isBehind = !isUnchangedSince(this.consensus.state, item, item.expectedVersion);
+      const change = isBehind ? await this.#rebaseItem(item, context) : toChangeInput(item);
+      if (Array.isArray(change)) errors.addAll(change.map((error) => ({ ...error, pointer: `/items/${position}` })));
+      else if (change) updated.push(change as ChangeInput);
+    }
+    if (!errors.isEmpty) reject('version-conflict', { errors: errors.toArray() });
+    if (updated.length === 0)
+      reject('request-not-ready', 'All of its changes have already been made. Withdraw the change request.');
+    return updated;
+  }
+
+  /** Returns undefined if the config already contains the item's change. */
+  async #rebaseItem(
+    item: RequestItemEntity,
+    context: RequestContext,
+  ): Promise<ChangeInput | readonly InputError[] | undefined> {
+    const { projectId, key, content, expectedVersion } = item;
+    const current = this.consensus.state.of(configs).get(projectId, key);
+    if (!current && content === null) return undefined;
+    const conflict = current ? 'has changed since, and this change request would delete it' : 'has been deleted since';
+    if (!current || content === null) return [{ message: `${key} ${conflict}; edit the change request` }];
+    const base = expectedVersion === 0 ? null : await this.#loadBaseContent(item, context);
+    const { content: merged, kept } = await this.textMerge.merge({ base, parent: current.content, current: content });
+    if (kept.length > 0)
+      return kept.map(({ pointer }) => ({
+        message: `${shorten(key + pointer, 180)} was also changed by someone else; edit the change request`,
+      }));
+    if (merged === null || merged === current.content) return undefined;
+    const position = { projectId, key, ...baseVersionField(item) };
+    return { ...position, operation: 'update', content: new JsonText(merged), expectedVersion: current.version };
+  }
+
+  async #loadBaseContent(
+    { projectId, key, expectedVersion }: RequestItemEntity,
+    context: RequestContext,
+  ): Promise<string | null> {
+    const revision = await this.history.revision(projectId, key, expectedVersion, context);
+    return revision.content;
+  }
+}

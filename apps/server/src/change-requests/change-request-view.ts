@@ -1,0 +1,169 @@
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import {
+  approversOf,
+  approvalsNeeded,
+  authorsOf,
+  hasRequiredRoles,
+  requiredRolesOf,
+  joinIds,
+  validApprovals,
+} from './core/change-request.rules';
+import type { ClosedRequestEntity } from './core/closed-request.entity';
+import type { Caller } from '../common/caller';
+import type { StateView } from '../consensus/state/state';
+import { actorName } from '../roles/actor-name.rules';
+import { findAuthorProblem } from '../changesets/publication.rules';
+import type { VisibleProjects } from '../changesets/visible-projects';
+import { inCurrentWording } from '../common/problems/released-messages';
+import { roleIn } from '../roles/role.rules';
+import { requireActor } from '../users/users.permissions';
+import { mayEdit, mayWithdraw } from './author-access.rules';
+import type { PublicChangeRequestState } from './change-request.dto';
+
+interface Person {
+  readonly id: string;
+  readonly name: string | null;
+}
+
+export type ChangeRequestAction = 'approve' | 'reject' | 'edit' | 'withdraw' | 'update' | 'publish' | 'seen';
+
+/** A change request as returned in API lists. */
+export interface ChangeRequestView {
+  readonly id: string;
+  readonly title: string;
+  readonly state: PublicChangeRequestState;
+  readonly hash: string;
+  readonly projectIds: readonly string[];
+  readonly authors: readonly Person[];
+  readonly approvals: readonly Person[];
+  readonly approvalsNeeded: number;
+  readonly publishAt: string | null;
+  readonly until: string | null;
+  readonly timeZone: string | null;
+  readonly emergency: string | null;
+  readonly problem: string | null;
+  readonly isBehind: boolean;
+  readonly isSeen: boolean;
+  readonly createdAt: string;
+  readonly createdBy: string | null;
+  readonly createdByName: string | null;
+  readonly actions: readonly ChangeRequestAction[];
+}
+
+type StoredChangeRequest = ChangeRequestEntity | ClosedRequestEntity;
+
+function commonFields(
+  state: StateView,
+  caller: Caller,
+  changeRequest: StoredChangeRequest,
+  projectIds: readonly string[],
+) {
+  const { id, title, hash, publishAt, until, timeZone, emergency, createdAt, createdBy } = changeRequest;
+  const person = (userId: string): Person => ({ id: userId, name: actorName(state, caller, userId, projectIds) });
+  // `authors` accepts any e-mail address, so listing outsiders would reveal which addresses have accounts.
+  const isListed = (userId: string): boolean =>
+    userId === createdBy ||
+    userId === caller.actorId ||
+    projectIds.some((projectId) => roleIn(state, projectId, userId) !== null) ||
+    requireActor(state, caller).isAdmin;
+  const people = {
+    authors: [...authorsOf(changeRequest)].filter(isListed).map(person),
+    approvals: approversOf(changeRequest).map(person),
+  };
+  const creation = { createdAt, createdBy, createdByName: actorName(state, caller, createdBy, projectIds) };
+  return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, emergency, ...creation };
+}
+
+export function toClosedView(
+  state: StateView,
+  caller: Caller,
+  changeRequest: ClosedRequestEntity,
+  projectIds: readonly string[],
+): ChangeRequestView {
+  const { state: closedState, problem } = changeRequest;
+  const closedFields = { state: closedState, approvalsNeeded: 0, problem, isBehind: false, isSeen: true, actions: [] };
+  return { ...commonFields(state, caller, changeRequest, projectIds), ...closedFields };
+}
+
+export interface ViewContext {
+  readonly now: string;
+  /** Whether any of its configs has changed since it was written. */
+  readonly isBehind: boolean;
+  /** The projects that the caller can see. */
+  readonly visible: VisibleProjects;
+}
+
+export function toActiveView(
+  state: StateView,
+  caller: Caller,
+  changeRequest: ChangeRequestEntity,
+  { now, isBehind, visible }: ViewContext,
+): ChangeRequestView {
+  const requiredRoles = requiredRolesOf(state, changeRequest);
+  const projectIds = requiredRoles.flatMap(({ projectId }) => ((visible?.has(projectId) ?? true) ? projectId : []));
+  const needed = approvalsNeeded(state, requiredRoles);
+  // Approvers who have lost their role do not count.
+  const approvers = validApprovals(state, changeRequest);
+  const isApproved = changeRequest.state === 'open' && approvers.length >= needed;
+  const blocker = findBlocker(state, changeRequest, { now, isBehind }, needed - approvers.length);
+  const status = { state: isApproved ? ('approved' as const) : changeRequest.state, approvalsNeeded: needed };
+  const actions = availableActions(state, caller, changeRequest, { isBehind, isReady: blocker === null });
+  return {
+    ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
+    ...status,
+    problem: blocker && inCurrentWording(blocker),
+    isBehind,
+    isSeen: changeRequest.emergency === null,
+    actions,
+  };
+}
+
+/** Returns the reason why the change request cannot be published now, or null. */
+function findBlocker(
+  stateView: StateView,
+  changeRequest: ChangeRequestEntity,
+  { now, isBehind }: Pick<ViewContext, 'now' | 'isBehind'>,
+  missing: number,
+): string | null {
+  const { state, problem, publishAt, until } = changeRequest;
+  if (state === 'published') return null;
+  if (state === 'rejected') return problem === null ? 'This change request was rejected.' : `Rejected: ${problem}`;
+  const authorProblem = findAuthorProblem(stateView, changeRequest);
+  if (authorProblem !== undefined) return authorProblem;
+  if (isBehind) return 'A config has changed since this change request was written. Update it before publishing.';
+  if (missing > 0) return missing === 1 ? 'One more approval is needed.' : `${missing} more approvals are needed.`;
+  if (until !== null && until <= now) return 'The expiry time has passed. Choose a new one.';
+  return publishAt !== null && publishAt > now ? `Scheduled for ${publishAt}.` : null;
+}
+
+function availableActions(
+  state: StateView,
+  caller: Caller,
+  changeRequest: ChangeRequestEntity,
+  { isBehind, isReady }: { readonly isBehind: boolean; readonly isReady: boolean },
+): readonly ChangeRequestAction[] {
+  const { actorId, token } = caller;
+  if (actorId === null) return [];
+  const requiredRoles = requiredRolesOf(state, changeRequest);
+  const hasRoles = hasRequiredRoles(state, caller, requiredRoles);
+  const isAuthor = authorsOf(changeRequest).has(actorId);
+  if (changeRequest.state === 'published')
+    return changeRequest.emergency !== null && hasRoles && !isAuthor && !token ? ['seen'] : [];
+  const isEditable = mayEdit(state, caller, changeRequest);
+  const mayReview = hasRoles && !isAuthor && !token && changeRequest.state !== 'rejected' && !isBehind;
+  const actions: readonly (readonly [ChangeRequestAction, boolean])[] = [
+    ['approve', mayReview && !approversOf(changeRequest).includes(actorId)],
+    ['reject', hasRoles && !token && changeRequest.state !== 'rejected'],
+    ['edit', isEditable],
+    ['update', isEditable && isBehind],
+    ['withdraw', mayWithdraw(state, caller, changeRequest)],
+    ['publish', hasRoles && isReady],
+  ];
+  return actions.flatMap(([action, isPossible]) => (isPossible ? action : []));
+}
+
+/** Returns whether the change request is waiting for an action by the caller. */
+export const needsActionFrom = (caller: Caller, { actions, state, createdBy }: ChangeRequestView): boolean =>
+  actions.some((action) => action === 'approve' || action === 'seen') ||
+  (createdBy === caller.actorId &&
+    (['rejected', 'failed'].includes(state) || actions.some((action) => action === 'publish' || action === 'update')));

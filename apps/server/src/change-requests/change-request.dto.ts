@@ -1,0 +1,200 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import type { JsonValue } from '@config-guardian/values';
+import { requestEventTypes } from './core/request-event.entity';
+import type { RequestEventType } from './core/request-event.entity';
+import { nameSchema } from '../common/http/is-name';
+import { InputErrorDto } from '../common/http/problem-docs';
+import { nameProperty } from '../common/http/stamped.dto';
+import { ChangeDto } from '../configs/config-revisions.dto';
+import type { RevisionOperation } from '../configs/config-revision.entity';
+import { configContent, key, version } from '../configs/configs.dto';
+import { AnyJson } from '../schemas/any-json';
+import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schemas/named-schema';
+
+const projectId = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
+const userId = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
+export const timestampProperty = { type: String, format: 'date-time', example: '2026-01-31T09:00:00+01:00' };
+export const hash = {
+  pattern: '^[0-9a-f]{64}$',
+  description: 'A hash of everything that an approval covers. Any edit changes it.',
+};
+
+export const changeRequestStates = [
+  ...(['open', 'approved', 'rejected', 'failed', 'published', 'ended', 'withdrawn'] as const),
+] as const;
+export type PublicChangeRequestState = (typeof changeRequestStates)[number];
+
+export class PersonDto {
+  @ApiProperty(userId)
+  readonly id: string;
+
+  @ApiProperty(nameProperty)
+  readonly name: string | null;
+}
+
+export class RequestDto {
+  @ApiProperty({
+    example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2',
+    description: 'The ID of the change request, and of its changeset once published.',
+  })
+  readonly id: string;
+
+  @ApiProperty({ ...nameSchema, example: 'Raise the limit' })
+  readonly title: string;
+
+  @ApiProperty({ enum: changeRequestStates, example: 'open' })
+  readonly state: PublicChangeRequestState;
+
+  @ApiProperty({ ...hash, example: 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855' })
+  readonly hash: string;
+
+  @ApiProperty({
+    type: [String],
+    example: [projectId.example],
+    description: 'The affected projects that you can access.',
+  })
+  readonly projectIds: readonly string[];
+
+  @ApiProperty({
+    type: [PersonDto],
+    description: 'The user who opened it, and co-authors who have a role in one of its projects.',
+  })
+  readonly authors: readonly PersonDto[];
+
+  @ApiProperty({ type: [PersonDto], description: 'The users who have approved the current version.' })
+  readonly approvals: readonly PersonDto[];
+
+  @ApiProperty({ type: 'integer', example: 1, description: 'The number of approvals required.' })
+  readonly approvalsNeeded: number;
+
+  @ApiProperty({ ...timestampProperty, nullable: true })
+  readonly publishAt: string | null;
+
+  @ApiProperty({ ...timestampProperty, nullable: true })
+  readonly until: string | null;
+
+  @ApiProperty({ type: String, nullable: true, example: 'Europe/Berlin' })
+  readonly timeZone: string | null;
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'The reason for bypassing approval, if this is an emergency change.',
+  })
+  readonly emergency: string | null;
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'The reason why the change request cannot be published now.',
+  })
+  readonly problem: string | null;
+
+  @ApiProperty({
+    example: false,
+    description: 'Whether a config has changed since the change request was written. Use `update` to rebase it.',
+  })
+  readonly isBehind: boolean;
+
+  @ApiProperty({ example: true, description: 'False for an emergency change that has not been acknowledged yet.' })
+  readonly isSeen: boolean;
+
+  @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z' })
+  readonly createdAt: string;
+
+  @ApiProperty({ type: String, nullable: true, ...userId })
+  readonly createdBy: string | null;
+
+  @ApiProperty(nameProperty)
+  readonly createdByName: string | null;
+
+  @ApiProperty({
+    type: [String],
+    enum: ['approve', 'reject', 'edit', 'withdraw', 'update', 'publish', 'seen'],
+    description: 'The actions currently available to you.',
+  })
+  readonly actions: readonly string[];
+}
+
+export class RequestItemDto {
+  @ApiProperty(projectId)
+  readonly projectId: string;
+
+  @ApiProperty(key)
+  readonly key: string;
+
+  @ApiProperty({ enum: ['create', 'update', 'rollback', 'delete'], example: 'update' })
+  readonly operation: RevisionOperation;
+
+  @ApiProperty({
+    ...version,
+    minimum: 0,
+    description: 'The version that the item is based on, or 0 if the config did not exist.',
+  })
+  readonly expectedVersion: number;
+
+  @ApiProperty({
+    ...version,
+    minimum: 0,
+    description: 'The current version of the config, ignoring versions created by secret rotations.',
+  })
+  readonly currentVersion: number;
+
+  @ApiProperty(previousSchemaProperty)
+  readonly previousSchema: NamedSchemaDto | null;
+
+  @ApiProperty(schemaProperty)
+  readonly schema: NamedSchemaDto | null;
+
+  @AnyJson({ ...configContent, description: 'The proposed content, or null for a deletion.' })
+  readonly content: JsonValue;
+
+  @ApiProperty({ type: [ChangeDto], description: 'The diff against `expectedVersion`.' })
+  readonly changes: readonly ChangeDto[];
+
+  @ApiProperty({
+    type: [InputErrorDto],
+    description: 'The reasons why the item cannot currently be applied. Empty if it is valid.',
+  })
+  readonly errors: readonly InputErrorDto[];
+}
+
+export class RequestEventDto {
+  @ApiProperty({ type: 'integer', example: 42 })
+  readonly index: number;
+
+  @ApiProperty({ enum: requestEventTypes, example: 'approved' })
+  readonly type: RequestEventType;
+
+  @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z' })
+  readonly at: string;
+
+  @ApiProperty({ type: String, nullable: true, ...userId })
+  readonly actorId: string | null;
+
+  @ApiProperty(nameProperty)
+  readonly actorName: string | null;
+
+  @ApiProperty({ type: String, nullable: true, example: 'Looks good.' })
+  readonly note: string | null;
+}
+
+export class RequestWithChangesDto extends RequestDto {
+  @ApiProperty({ type: String, nullable: true, example: 'Switch to the new payment provider.' })
+  readonly note: string | null;
+
+  @ApiProperty({ type: [RequestItemDto], description: 'The items in projects that you can access.' })
+  readonly items: readonly RequestItemDto[];
+
+  @ApiProperty({ type: [RequestEventDto], description: 'The history of the change request, oldest first.' })
+  readonly events: readonly RequestEventDto[];
+
+  @ApiPropertyOptional({
+    type: [String],
+    description:
+      'If the changes did not fit in one change request, the IDs of the change requests that contain the rest.',
+  })
+  readonly others?: readonly string[];
+}

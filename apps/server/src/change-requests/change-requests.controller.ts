@@ -1,0 +1,223 @@
+import { Body, Controller, Get, HttpCode, Param, Post, Put, Query, UseInterceptors } from '@nestjs/common';
+import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
+import { CreatedAt, LongRunning } from '../common/http/response.interceptor';
+import { PageOf, Reads, Writes } from '../common/http/api-docs';
+import { Ctx } from '../common/http/decorators';
+import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
+import type { RequestContext } from '../common/http/request-context';
+import type { ProblemCode } from '../common/problems/problems';
+import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
+import { anyUser } from '../users/users.permissions';
+import { ClosedChangeRequestInterceptor } from './closed-change-request.interceptor';
+import { approveChangeRequest } from './commands/approve-change-request.command';
+import { acknowledgeEmergency } from './commands/acknowledge-emergency.command';
+import { editChangeRequest } from './commands/edit-change-request.command';
+import { openChangeRequest } from './commands/open-change-request.command';
+import { rejectChangeRequest } from './commands/reject-change-request.command';
+import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
+import { ChangeRequestList } from './change-request-list';
+import { ChangeRequestPublisher } from './change-request-publisher';
+import { RequestDto, RequestWithChangesDto } from './change-request.dto';
+import { ChangeRequestReader } from './change-request-reader';
+import {
+  ConfirmRequestDto,
+  CreateRequestDto,
+  DecideRequestDto,
+  EditRequestDto,
+  ListRequestsQuery,
+  WithdrawRequestDto,
+} from './change-request-input.dto';
+import { ChangeRequestsService } from './change-requests.service';
+
+const changeRequestProblems: readonly ProblemCode[] = [
+  ...(['cluster-upgrading', 'request-not-found', 'request-changed', 'request-closed', 'request-not-ready'] as const),
+];
+const writeProblems: readonly ProblemCode[] = [
+  ...([
+    'cluster-upgrading',
+    'request-not-ready',
+    'approval-required',
+    'too-many-requests',
+    'project-not-found',
+  ] as const),
+  ...(['not-an-environment', 'config-not-found', 'schema-not-found', 'revision-not-found'] as const),
+  ...(['version-required', 'version-conflict', 'key-taken', 'content-invalid', 'validation-cut-off'] as const),
+  ...(['secrets-key-missing', 'too-many-secrets'] as const),
+];
+
+@ApiTags('Requests')
+@ApiBearerAuth()
+@Controller('v1/requests')
+@UseInterceptors(ClosedChangeRequestInterceptor)
+export class RequestsController {
+  constructor(
+    private readonly changeRequests: ChangeRequestsService,
+    private readonly publisher: ChangeRequestPublisher,
+    private readonly reader: ChangeRequestReader,
+    private readonly changeRequestList: ChangeRequestList,
+  ) {}
+
+  @Get()
+  @AllowApiTokens()
+  @Requires(anyUser)
+  @ApiOperation({
+    operationId: 'listRequests',
+    summary: 'List change requests',
+    description: 'Returns change requests that affect projects you can access, newest first.',
+  })
+  @Reads(PageOf(RequestDto), { list: true, problems: ['project-not-found', 'cluster-upgrading'] })
+  list(@Query() query: ListRequestsQuery, @Ctx() context: RequestContext) {
+    return this.changeRequestList.list(query, context);
+  }
+
+  @Post()
+  @AllowApiTokens()
+  @Executes(openChangeRequest)
+  @LongRunning()
+  @CreatedAt(({ id }: RequestWithChangesDto) => `/v1/requests/${id}`)
+  @ApiOperation({
+    operationId: 'openRequest',
+    summary: 'Open a change request',
+    description:
+      'A change request is a changeset that waits for approval, a scheduled time, or both. If it needs neither, ' +
+      'it is published immediately. Requires the same roles as making the changes directly.',
+  })
+  @Writes(RequestWithChangesDto, { status: 201, takesIfMatch: false, problems: writeProblems })
+  open(@Body() dto: CreateRequestDto, @Ctx() context: RequestContext) {
+    return this.changeRequests.open(dto, context);
+  }
+
+  @Get(':requestId')
+  @AllowApiTokens()
+  @Requires(anyUser)
+  @ApiOperation({
+    operationId: 'getRequest',
+    summary: 'Get a change request',
+    description:
+      'Returns the change request with the diff of each item, its history, and the reason why it cannot be ' +
+      'published yet, if any.',
+  })
+  @Reads(RequestWithChangesDto, { problems: ['request-not-found', 'cluster-upgrading'] })
+  get(@Param('requestId') id: string, @Ctx() context: RequestContext) {
+    return this.reader.get(id, context);
+  }
+
+  @Put(':requestId')
+  @AllowApiTokens()
+  @Executes(editChangeRequest)
+  @ApiOperation({
+    operationId: 'editRequest',
+    summary: 'Edit a change request',
+    description:
+      'Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. ' +
+      'Available to its authors, if they have the roles for all of its changes. A change request can be edited ' +
+      'at most 100 times.',
+  })
+  @Writes(RequestWithChangesDto, {
+    takesIfMatch: false,
+    problems: [...changeRequestProblems, ...writeProblems, 'too-many-edits'],
+  })
+  edit(@Param('requestId') id: string, @Body() dto: EditRequestDto, @Ctx() context: RequestContext) {
+    return this.changeRequests.edit(id, dto, context);
+  }
+
+  @Post(':requestId/approve')
+  @HttpCode(200)
+  @Executes(approveChangeRequest)
+  @ApiOperation({
+    operationId: 'approveRequest',
+    summary: 'Approve a change request',
+    description:
+      'Approves the version identified by `hash`. Requires the same roles as making the changes directly. Authors ' +
+      'cannot approve their own change request.',
+  })
+  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
+  approve(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
+    return this.changeRequests.review(approveChangeRequest, id, dto, context);
+  }
+
+  @Post(':requestId/reject')
+  @HttpCode(200)
+  @Executes(rejectChangeRequest)
+  @ApiOperation({
+    operationId: 'rejectRequest',
+    summary: 'Reject a change request',
+    description:
+      'The author sees the note and can edit the change request to reopen it. Requires the same roles as making ' +
+      'the changes directly.',
+  })
+  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
+  reject(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
+    return this.changeRequests.review(rejectChangeRequest, id, dto, context);
+  }
+
+  @Post(':requestId/withdraw')
+  @HttpCode(200)
+  @AllowApiTokens()
+  @Executes(withdrawChangeRequest)
+  @ApiOptionalBody(WithdrawRequestDto)
+  @ApiOperation({
+    operationId: 'withdrawRequest',
+    summary: 'Withdraw a change request',
+    description:
+      'Available to its authors and to admins of all affected projects. A restricted API token must have the ' +
+      'roles for all of its changes.',
+  })
+  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
+  withdraw(
+    @Param('requestId') id: string,
+    @OptionalBody(WithdrawRequestDto) dto: object,
+    @Ctx() context: RequestContext,
+  ) {
+    return this.changeRequests.withdraw(id, dto, context);
+  }
+
+  @Post(':requestId/update')
+  @HttpCode(200)
+  @AllowApiTokens()
+  @Executes(editChangeRequest)
+  @ApiOperation({
+    operationId: 'updateRequest',
+    summary: 'Update an outdated change request',
+    description:
+      'Rebases the changes onto the current versions of their configs, which clears all approvals. Fails with ' +
+      '`version-conflict` if another user changed the same value. Available to its authors.',
+  })
+  @Writes(RequestWithChangesDto, {
+    takesIfMatch: false,
+    problems: [...changeRequestProblems, ...writeProblems, 'too-many-edits'],
+  })
+  update(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
+    return this.changeRequests.rebase(id, dto, context);
+  }
+
+  @Post(':requestId/publish')
+  @HttpCode(200)
+  @AllowApiTokens()
+  @Executes(openChangeRequest)
+  @ApiOperation({
+    operationId: 'publishRequest',
+    summary: 'Publish a change request',
+    description:
+      'Applies the changes atomically. The change request must have all required approvals, and its scheduled ' +
+      'time, if any, must have passed. Requires the same roles as making the changes directly.',
+  })
+  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...changeRequestProblems, ...writeProblems] })
+  publish(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
+    return this.publisher.publish(id, dto.hash, context);
+  }
+
+  @Post(':requestId/seen')
+  @HttpCode(200)
+  @Executes(acknowledgeEmergency)
+  @ApiOptionalBody(ConfirmRequestDto)
+  @ApiOperation({
+    operationId: 'confirmEmergency',
+    summary: 'Acknowledge an emergency change',
+    description: 'An emergency change stays flagged until another user acknowledges it. Requires the `editor` role.',
+  })
+  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
+  seen(@Param('requestId') id: string, @OptionalBody(ConfirmRequestDto) dto: object, @Ctx() context: RequestContext) {
+    return this.changeRequests.review(acknowledgeEmergency, id, dto, context);
+  }
+}

@@ -1,0 +1,219 @@
+import { Injectable } from '@nestjs/common';
+import { hash, randomUUID } from 'node:crypto';
+import { changeRequests } from './core/change-request.table';
+import { approvalsNeeded, requiredRolesOf, requireChangeRequest } from './core/change-request.rules';
+import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
+import { ChangesetSeries } from '../changesets/changeset-series';
+import { ChangesetWriter } from '../changesets/changeset-writer';
+import type { ChangeInput } from '../changesets/change-input';
+import { parseChangeInputs } from '../changesets/change-input';
+import type { RequestContext } from '../common/http/request-context';
+import { reject, Rejected } from '../common/problems/rejected';
+import type { CommandDefinition } from '../consensus/command';
+import { ConsensusService } from '../consensus/consensus.service';
+import { PromotionsService } from '../environments/promotions.service';
+import { validateAndPropose } from '../schemas/validate-and-propose';
+import { requireMayEdit, requireTokenMayReplace, requireTokenMayWithdraw } from './author-access.rules';
+import { editChangeRequest } from './commands/edit-change-request.command';
+import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
+import { openChangeRequest } from './commands/open-change-request.command';
+import { precheckAccess } from './precheck-access';
+import { baseVersionField, ChangeRequestContents } from './change-request-contents';
+import { ChangeRequestPublisher } from './change-request-publisher';
+import type { ChangeRequestResponse } from './change-request-reader';
+import { ChangeRequestReader } from './change-request-reader';
+import { ChangeRequestRebaser } from './change-request-rebaser';
+import type { ChangeRequestResult, ChangeRequestInput } from './write-change-request.rules';
+import type { CreateRequestDto, DecideRequestDto } from './change-request-input.dto';
+import type { ChangeRequestMetadata } from './parse-change-request';
+import { parseMetadata, parsePromotion } from './parse-change-request';
+
+const maxEdits = 100;
+
+@Injectable()
+export class ChangeRequestsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly writer: ChangesetWriter,
+    private readonly series: ChangesetSeries,
+    private readonly promotions: PromotionsService,
+    private readonly contents: ChangeRequestContents,
+    private readonly rebaser: ChangeRequestRebaser,
+    private readonly publisher: ChangeRequestPublisher,
+    private readonly reader: ChangeRequestReader,
+  ) {}
+
+  async open(dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequest);
+    const repeated = this.consensus.findRepeated<ChangeRequestResult>(context);
+    if (repeated) return this.reader.get(repeated.result.id, context);
+    const metadata = parseMetadata(this.consensus.state, dto);
+    if (dto.items)
+      return this.#toResponse(await this.openAll(metadata, [await parseChangeInputs(dto.items)], context), context);
+    const promotion = await parsePromotion(dto);
+    const items = await this.promotions.plannedChanges(promotion.projectId, promotion, context);
+    const batches = this.series.toBatches({ title: metadata.title, note: metadata.note, items }, context);
+    return this.#toResponse(await this.openAll(metadata, batches, context), context);
+  }
+
+  /** Opens one change request per batch, because each is limited to the size of a changeset. Returns their IDs. */
+  async openAll(
+    metadata: ChangeRequestMetadata,
+    batches: Iterable<readonly ChangeInput[]> | AsyncIterable<readonly ChangeInput[]>,
+    context: RequestContext,
+  ): Promise<readonly string[]> {
+    const ids: string[] = [];
+    for await (const items of batches) {
+      const commandContext = deriveContext(context, ids.length);
+      const requestId = randomUUID();
+      const { result } = await this.#propose(openChangeRequest, { requestId, ...metadata }, items, commandContext);
+      ids.push(result.id);
+      await this.#publishIfReady(result.id, deriveContext(context, `publish ${ids.length}`));
+    }
+    return ids;
+  }
+
+  async #toResponse([first, ...others]: readonly string[], context: RequestContext): Promise<ChangeRequestResponse> {
+    if (first === undefined) return reject('request-not-ready', 'There are no changes to request.');
+    return { ...(await this.reader.get(first, context)), ...(others.length > 0 && { others }) };
+  }
+
+  async edit(id: string, dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    if (!this.#isRepeated(context)) {
+      const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+      requireMayEdit(this.consensus.state, context, changeRequest);
+      await this.#enforceEditLimit(id, context);
+      const metadata = parseMetadata(this.consensus.state, { source: changeRequest.source ?? undefined, ...dto });
+      if (!dto.items)
+        reject('validation-failed', {
+          errors: [{ pointer: '/items', message: 'is required to edit a change request' }],
+        });
+      // Carry over the base versions, so that an edited promotion is still a promotion.
+      const { items: before } = await this.contents.read(changeRequest, context.deadline);
+      const items = (await parseChangeInputs(dto.items)).map((item) => {
+        const previous = before.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
+        return previous ? { ...baseVersionField(previous), ...item } : item;
+      });
+      await this.#propose(editChangeRequest, { requestId: id, ...metadata }, items, context);
+    }
+    return this.reader.get(id, context);
+  }
+
+  /** Rebases the change request onto the current versions of its configs. */
+  async rebase(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    if (!this.#isRepeated(context)) {
+      const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+      requireMayEdit(this.consensus.state, context, changeRequest);
+      if (changeRequest.hash !== dto.hash) reject('request-changed');
+      const { title, until, timeZone, source, authors } = changeRequest;
+      // If the scheduled time has passed, drop it: the change must then be published manually.
+      const isLate =
+        changeRequest.publishAt !== null && changeRequest.publishAt <= new Date(this.consensus.now).toISOString();
+      const publishAt = isLate ? null : changeRequest.publishAt;
+      const { note, items } = await this.contents.read(changeRequest, context.deadline);
+      const isBehind = items.some(
+        ({ expectedVersion, ...item }) => !isUnchangedSince(this.consensus.state, item, expectedVersion),
+      );
+      // Nothing to rebase, so keep the approvals.
+      if (!isBehind) return this.reader.get(id, context);
+      await this.#enforceEditLimit(id, context);
+      const people = { source, authors: authors === '' ? [] : authors.split(',') };
+      const metadata = { requestId: id, title, note, publishAt, until, timeZone, ...people };
+      await this.#propose(editChangeRequest, metadata, await this.rebaser.rebase(items, context), context);
+    }
+    return this.reader.get(id, context);
+  }
+
+  async withdraw(id: string, dto: Partial<DecideRequestDto>, context: RequestContext): Promise<ChangeRequestResponse> {
+    const { state } = this.consensus;
+    if (!this.#isRepeated(context)) requireTokenMayWithdraw(state, context, requireChangeRequest(state, context, id));
+    return this.review(withdrawChangeRequest, id, dto, context);
+  }
+
+  /** Executes an approval, rejection, withdrawal or acknowledgement. */
+  async review<Payload extends object>(
+    command: CommandDefinition<Payload, ChangeRequestResult>,
+    requestId: string,
+    { note, ...dto }: Partial<DecideRequestDto>,
+    context: RequestContext,
+  ): Promise<ChangeRequestResponse> {
+    const payload = { requestId, ...dto, note: note || null } as never;
+    precheckAccess(this.consensus, command, payload, context);
+    await this.consensus.execute(command, payload, context);
+    return this.reader.get(requestId, context);
+  }
+
+  /** Edits are limited because each one stores all items again, and the event history is not paginated. */
+  async #enforceEditLimit(id: string, { deadline }: RequestContext): Promise<void> {
+    if ((await this.contents.countEdits(id, deadline)) >= maxEdits)
+      reject(
+        'too-many-edits',
+        `A change request can be edited at most ${maxEdits} times. Withdraw it and open a new one.`,
+      );
+  }
+
+  #isRepeated(context: RequestContext): boolean {
+    this.consensus.requireSupported(openChangeRequest);
+    return this.consensus.findRepeated(context) !== undefined;
+  }
+
+  async #propose(
+    command: CommandDefinition<ChangeRequestInput, ChangeRequestResult>,
+    metadata: ChangeRequestMetadata & { readonly requestId: string },
+    items: readonly ChangeInput[],
+    context: RequestContext,
+  ) {
+    const check = await this.writer.prepare(
+      items.map((item) => this.#pinVersion(item)),
+      context,
+    );
+    const prepare = async () => {
+      const validated = await check();
+      // Checked last, because the change requests may have been edited while the contents were validated.
+      const { state } = this.consensus;
+      if (command === openChangeRequest) requireTokenMayReplace(state, context, metadata.source, items);
+      else requireMayEdit(state, context, requireChangeRequest(state, context, metadata.requestId));
+      return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };
+    };
+    return validateAndPropose(this.consensus, command, prepare, context);
+  }
+
+  /**
+   * `expectedVersion` is optional when deleting or recreating a config, but an approval must refer to a specific
+   * version.
+   */
+  #pinVersion(item: ChangeInput): ChangeInput {
+    const expectedVersion = lastVersionOf(this.consensus.state, item);
+    const isVersionOptional = item.operation === 'delete' || (item.operation === 'create' && expectedVersion > 0);
+    return isVersionOptional && item.expectedVersion === undefined ? { ...item, expectedVersion } : item;
+  }
+
+  async #publishIfReady(id: string, context: RequestContext): Promise<void> {
+    const { state } = this.consensus;
+    const changeRequest = state.of(changeRequests).get(id);
+    if (
+      !changeRequest ||
+      changeRequest.publishAt !== null ||
+      approvalsNeeded(state, requiredRolesOf(state, changeRequest)) > 0
+    )
+      return;
+    try {
+      await this.publisher.publish(id, changeRequest.hash, context);
+    } catch (error) {
+      // The caller expected it to be published immediately, so do not leave it open.
+      if (error instanceof Rejected)
+        await this.consensus.execute(
+          withdrawChangeRequest,
+          { requestId: id, note: error.message },
+          deriveContext(context, 'back'),
+        );
+      throw error;
+    }
+  }
+}
+
+/** Derives the context for an additional command of the same HTTP request. */
+function deriveContext(context: RequestContext, step: number | string): RequestContext {
+  if (step === 0) return context;
+  return { ...context, commandId: hash('sha256', JSON.stringify([context.commandId, step]), 'base64url') };
+}

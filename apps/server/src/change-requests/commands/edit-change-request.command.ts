@@ -1,0 +1,30 @@
+import { recordEvent, requiredRolesOf, requireChangeRequest } from '../core/change-request.rules';
+import { reject } from '../../common/problems/rejected';
+import { defineCommand } from '../../consensus/command';
+import { anyUser } from '../../users/users.permissions';
+import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
+import { changeRequestAuditNote, requireAuthor, resultOf, writeChangeRequest } from '../write-change-request.rules';
+
+/** Replaces the items, schedule or title of a change request, which clears its approvals. */
+export const editChangeRequest = defineCommand<ChangeRequestInput, ChangeRequestResult>({
+  type: 'request.edit',
+  version: 1,
+  since: 3,
+  requires: anyUser,
+  allowsApiTokens: true,
+  apply(state, payload, context) {
+    const current = requireChangeRequest(state, context, payload.requestId);
+    if (current.state === 'published') reject('request-closed', 'It is published.');
+    requireAuthor(current, context);
+    const changeRequest = writeChangeRequest(state, payload, current, context);
+    recordEvent(
+      state,
+      changeRequest,
+      requiredRolesOf(state, changeRequest),
+      { type: 'edited', note: payload.note },
+      context,
+    );
+    return resultOf(state, changeRequest);
+  },
+  audit: ({ requestId }, result) => changeRequestAuditNote('edit', requestId, result),
+});

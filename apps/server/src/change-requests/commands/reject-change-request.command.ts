@@ -1,0 +1,33 @@
+import { changeRequests } from '../core/change-request.table';
+import {
+  recordEvent,
+  requiredRolesOf,
+  requireRoles,
+  requireChangeRequest,
+  setTimer,
+} from '../core/change-request.rules';
+import { defineCommand } from '../../consensus/command';
+import { anyUser } from '../../users/users.permissions';
+import type { ChangeRequestResult } from '../write-change-request.rules';
+import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write-change-request.rules';
+import type { ReviewChangeRequest } from './approve-change-request.command';
+
+/** Rejects a change request. Its author can reopen it by editing it. */
+export const rejectChangeRequest = defineCommand<ReviewChangeRequest, ChangeRequestResult>({
+  type: 'request.reject',
+  version: 1,
+  since: 3,
+  requires: anyUser,
+  apply(state, { requestId, hash, note }, context) {
+    const changeRequest = requireChangeRequest(state, context, requestId);
+    requireUnchangedHash(changeRequest, hash);
+    const requiredRoles = requiredRolesOf(state, changeRequest);
+    requireRoles(state, context, requiredRoles);
+    setTimer(state, requestId, null, context);
+    const rejectedFields = { state: 'rejected', approvals: '', problem: note, modIndex: context.index } as const;
+    const rejected = state.of(changeRequests).put({ ...changeRequest, ...rejectedFields });
+    recordEvent(state, rejected, requiredRoles, { type: 'rejected', note }, context);
+    return resultOf(state, rejected);
+  },
+  audit: ({ requestId }, result) => changeRequestAuditNote('reject', requestId, result),
+});

@@ -1,0 +1,36 @@
+import { changeRequests } from '../core/change-request.table';
+import { closeChangeRequest, recordEvent, requiredRolesOf, setTimer } from '../core/change-request.rules';
+import { reject } from '../../common/problems/rejected';
+import { defineCommand, theSystem } from '../../consensus/command';
+import type { ChangeRequestResult } from '../write-change-request.rules';
+import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write-change-request.rules';
+
+export interface StopChangeRequest {
+  readonly requestId: string;
+  /** The hash of the version that could not be published, so that a concurrent edit is not stopped. */
+  readonly hash: string;
+  /** A failed change request stays open for its author to fix. A withdrawn one is closed. */
+  readonly as: 'failed' | 'withdrawn';
+  readonly problem: string;
+}
+
+/** Stops a change request that could not be published on schedule, or whose API token was revoked. */
+export const stopChangeRequest = defineCommand<StopChangeRequest, ChangeRequestResult>({
+  type: 'request.stop',
+  version: 1,
+  since: 3,
+  requires: theSystem,
+  apply(state, { requestId, hash, as: next, problem }, context) {
+    const changeRequest = state.of(changeRequests).get(requestId) ?? reject('request-not-found');
+    requireUnchangedHash(changeRequest, hash);
+    if (next === 'failed' && changeRequest.state === 'rejected')
+      reject('request-not-ready', 'It was rejected meanwhile.');
+    const result = resultOf(state, changeRequest);
+    recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: next, note: problem }, context);
+    setTimer(state, requestId, null, context);
+    if (next === 'withdrawn') closeChangeRequest(state, { ...changeRequest, problem }, next, context);
+    else state.of(changeRequests).put({ ...changeRequest, state: next, problem, modIndex: context.index });
+    return result;
+  },
+  audit: ({ requestId }, result) => changeRequestAuditNote('stop', requestId, result),
+});

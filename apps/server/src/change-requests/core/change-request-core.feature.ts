@@ -1,0 +1,41 @@
+import type { Feature } from '../../consensus/command.registry';
+import {
+  changeRequests,
+  closedChangeRequests,
+  temporaryChanges,
+  temporaryChangeProjectRef,
+  temporaryChangeRequestRef,
+  additionalProjectRef,
+  additionalProjectChangeRequestRef,
+  changeRequestEvents,
+  changeRequestProjectRef,
+  changeRequestProjects,
+  changeRequestTimers,
+  timerChangeRequestRef,
+  undoableChanges,
+  undoableChangeProjectRef,
+} from './change-request.table';
+
+/**
+ * The change request tables that config and changeset rules depend on. Commands and routes are registered separately.
+ */
+export const changeRequestCoreFeature: Feature = {
+  tables: [
+    changeRequests,
+    changeRequestProjects,
+    changeRequestTimers,
+    temporaryChanges,
+    undoableChanges,
+    closedChangeRequests,
+    changeRequestEvents,
+  ],
+  references: [
+    changeRequestProjectRef,
+    additionalProjectRef,
+    additionalProjectChangeRequestRef,
+    timerChangeRequestRef,
+    temporaryChangeRequestRef,
+    temporaryChangeProjectRef,
+    undoableChangeProjectRef,
+  ],
+};

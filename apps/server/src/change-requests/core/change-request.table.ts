@@ -1,0 +1,117 @@
+import type { ReferenceDefinition } from '../../consensus/state/table-definition';
+import { defineHistory, defineTable } from '../../consensus/state/table-definition';
+import type { ProjectEntity } from '../../projects/project.entity';
+import { projects } from '../../projects/projects.table';
+import { ChangeRequestEntity } from './change-request.entity';
+import { ClosedRequestEntity } from './closed-request.entity';
+import { EndingChangeEntity } from './ending-change.entity';
+import { RequestEventEntity } from './request-event.entity';
+import { RequestProjectEntity } from './request-project.entity';
+import { RequestTimeEntity } from './request-time.entity';
+import { UndoableChangeEntity } from './undoable-change.entity';
+
+export const changeRequests = defineTable<ChangeRequestEntity>()({
+  name: 'change_requests',
+  entity: ChangeRequestEntity,
+  firstColumns: [
+    ...(['id', 'projectId', 'role', 'title', 'hash', 'state', 'openedIndex', 'contentIndex'] as const),
+    ...(['approvals', 'authors', 'tokenId', 'source', 'publishAt', 'until', 'timeZone'] as const),
+    ...(['emergency', 'problem', 'createdAt', 'createdBy', 'modIndex'] as const),
+  ],
+  key: ['id'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const changeRequestProjects = defineTable<RequestProjectEntity>()({
+  name: 'request_projects',
+  entity: RequestProjectEntity,
+  firstColumns: ['projectId', 'requestId', 'role', 'modIndex'],
+  key: ['projectId', 'requestId'],
+  indexes: { byProject: ['projectId'], byRequest: ['requestId'] },
+});
+
+export const changeRequestTimers = defineTable<RequestTimeEntity>()({
+  name: 'request_times',
+  entity: RequestTimeEntity,
+  firstColumns: ['at', 'requestId', 'modIndex'],
+  key: ['at', 'requestId'],
+  indexes: { byRequest: ['requestId'] },
+});
+
+export const temporaryChanges = defineTable<EndingChangeEntity>()({
+  name: 'ending_changes',
+  entity: EndingChangeEntity,
+  firstColumns: ['projectId', 'key', 'requestId', 'modIndex'],
+  key: ['projectId', 'key'],
+  indexes: { byProject: ['projectId'], byRequest: ['requestId'] },
+});
+
+export const undoableChanges = defineTable<UndoableChangeEntity>()({
+  name: 'undoable_changes',
+  entity: UndoableChangeEntity,
+  firstColumns: ['until', 'projectId', 'key', 'version', 'replaced', 'modIndex'],
+  key: ['until', 'projectId', 'key'],
+  unique: { config: ['projectId', 'key'] },
+  indexes: { byProject: ['projectId'] },
+});
+
+export const closedChangeRequests = defineHistory<ClosedRequestEntity>({
+  name: 'closed_requests',
+  entity: ClosedRequestEntity,
+  key: ['openedIndex'],
+});
+
+export const changeRequestEvents = defineHistory<RequestEventEntity>({
+  name: 'request_events',
+  entity: RequestEventEntity,
+  key: ['index', 'projectId', 'requestId'],
+});
+
+export const changeRequestProjectRef: ReferenceDefinition<ChangeRequestEntity, ProjectEntity> = {
+  from: changeRequests,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+export const additionalProjectRef: ReferenceDefinition<RequestProjectEntity, ProjectEntity> = {
+  from: changeRequestProjects,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+export const additionalProjectChangeRequestRef: ReferenceDefinition<RequestProjectEntity, ChangeRequestEntity> = {
+  from: changeRequestProjects,
+  index: 'byRequest',
+  to: changeRequests,
+  onDelete: 'cascade',
+};
+
+export const timerChangeRequestRef: ReferenceDefinition<RequestTimeEntity, ChangeRequestEntity> = {
+  from: changeRequestTimers,
+  index: 'byRequest',
+  to: changeRequests,
+  onDelete: 'cascade',
+};
+
+export const temporaryChangeRequestRef: ReferenceDefinition<EndingChangeEntity, ChangeRequestEntity> = {
+  from: temporaryChanges,
+  index: 'byRequest',
+  to: changeRequests,
+  onDelete: 'cascade',
+};
+
+export const temporaryChangeProjectRef: ReferenceDefinition<EndingChangeEntity, ProjectEntity> = {
+  from: temporaryChanges,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+export const undoableChangeProjectRef: ReferenceDefinition<UndoableChangeEntity, ProjectEntity> = {
+  from: undoableChanges,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};

@@ -1,0 +1,56 @@
+import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
+import { safeInteger, timestamp } from '../../database/columns';
+
+export type ClosedState = 'published' | 'ended' | 'withdrawn';
+
+@Entity({ name: 'closed_requests', comment: 'Requests of which nothing more will come; append-only.' })
+@Index('closed_requests_by_id', ['id'])
+export class ClosedRequestEntity {
+  @PrimaryColumn({ ...safeInteger, name: 'opened_index', comment: 'Log index at which it was opened.' })
+  readonly openedIndex: number;
+
+  @Column({ type: 'text' })
+  readonly id: string;
+
+  @Column({ type: 'text' })
+  readonly title: string;
+
+  @Column({ type: 'text' })
+  readonly hash: string;
+
+  @Column({ type: 'text', comment: 'published, ended or withdrawn.' })
+  readonly state: ClosedState;
+
+  @Column({ ...safeInteger, name: 'content_index' })
+  readonly contentIndex: number;
+
+  @Column({ type: 'text', comment: 'Ids of the users who had approved it, with commas.' })
+  readonly approvals: string;
+
+  @Column({ type: 'text' })
+  readonly authors: string;
+
+  @Column({ ...timestamp, name: 'publish_at', nullable: true })
+  readonly publishAt: string | null;
+
+  @Column({ ...timestamp, nullable: true })
+  readonly until: string | null;
+
+  @Column({ name: 'time_zone', type: 'text', nullable: true })
+  readonly timeZone: string | null;
+
+  @Column({ type: 'text', nullable: true })
+  readonly emergency: string | null;
+
+  @Column({ type: 'text', nullable: true })
+  readonly problem: string | null;
+
+  @Column({ ...timestamp, name: 'created_at' })
+  readonly createdAt: string;
+
+  @Column({ name: 'created_by', type: 'text', nullable: true })
+  readonly createdBy: string | null;
+
+  @Column({ ...safeInteger, name: 'mod_index', comment: 'Log index at which it was closed.' })
+  readonly modIndex: number;
+}

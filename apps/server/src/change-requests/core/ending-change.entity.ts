@@ -1,0 +1,33 @@
+import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
+import { safeInteger } from '../../database/columns';
+import { ProjectEntity } from '../../projects/project.entity';
+import { ChangeRequestEntity } from './change-request.entity';
+
+@Entity({
+  name: 'ending_changes',
+  comment: 'Configs with a value that will be taken back, and the request that says when.',
+})
+@Index('ending_changes_by_request', ['requestId'])
+export class EndingChangeEntity {
+  @PrimaryColumn({ name: 'project_id', type: 'text' })
+  @ForeignKey(() => ProjectEntity, {
+    name: 'ending_changes_project_fk',
+    onDelete: 'CASCADE',
+    deferrable: 'INITIALLY DEFERRED',
+  })
+  readonly projectId: string;
+
+  @PrimaryColumn({ type: 'text', collation: 'C' })
+  readonly key: string;
+
+  @Column({ name: 'request_id', type: 'text' })
+  @ForeignKey(() => ChangeRequestEntity, {
+    name: 'ending_changes_request_fk',
+    onDelete: 'CASCADE',
+    deferrable: 'INITIALLY DEFERRED',
+  })
+  readonly requestId: string;
+
+  @Column({ ...safeInteger, name: 'mod_index' })
+  readonly modIndex: number;
+}

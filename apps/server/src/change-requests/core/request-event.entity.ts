@@ -1,0 +1,43 @@
+import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
+import { safeInteger, timestamp } from '../../database/columns';
+
+export const requestEventTypes = [
+  ...(['opened', 'edited', 'approved', 'rejected', 'withdrawn', 'published', 'failed', 'ended'] as const),
+  ...(['emergency', 'seen'] as const),
+] as const;
+export type RequestEventType = (typeof requestEventTypes)[number];
+
+@Entity({ name: 'request_events', comment: 'What happened to requests, once for each project; append-only.' })
+@Index('request_events_by_request', ['requestId', 'index'])
+@Index('request_events_by_project', ['projectId', 'openedIndex'])
+export class RequestEventEntity {
+  @PrimaryColumn({ ...safeInteger })
+  readonly index: number;
+
+  @PrimaryColumn({ name: 'project_id', type: 'text' })
+  readonly projectId: string;
+
+  @PrimaryColumn({ name: 'request_id', type: 'text' })
+  readonly requestId: string;
+
+  @Column({ ...safeInteger, name: 'opened_index' })
+  readonly openedIndex: number;
+
+  @Column({ type: 'text' })
+  readonly type: RequestEventType;
+
+  @Column({ type: 'text', nullable: true, comment: 'What was said about it, or what stopped it.' })
+  readonly note: string | null;
+
+  @Column({ type: 'text', nullable: true, comment: 'The title that the request had then.' })
+  readonly title: string | null;
+
+  @Column({ type: 'text', nullable: true, comment: 'What the request was after it: open, approved, and so on.' })
+  readonly state: string | null;
+
+  @Column({ ...timestamp })
+  readonly at: string;
+
+  @Column({ name: 'actor_id', type: 'text', nullable: true, comment: 'User id; null for the node itself.' })
+  readonly actorId: string | null;
+}

@@ -1,0 +1,34 @@
+import { Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from 'typeorm';
+import { safeInteger, timestamp } from '../../database/columns';
+import { ProjectEntity } from '../../projects/project.entity';
+
+@Entity({
+  name: 'undoable_changes',
+  comment: 'The last change of configs in protected projects, as long as it can be undone without approval.',
+})
+@Unique('undoable_changes_config_unique', ['projectId', 'key'], { deferrable: 'INITIALLY DEFERRED' })
+@Index('undoable_changes_by_project', ['projectId'])
+export class UndoableChangeEntity {
+  @PrimaryColumn({ ...timestamp })
+  readonly until: string;
+
+  @PrimaryColumn({ name: 'project_id', type: 'text' })
+  @ForeignKey(() => ProjectEntity, {
+    name: 'undoable_changes_project_fk',
+    onDelete: 'CASCADE',
+    deferrable: 'INITIALLY DEFERRED',
+  })
+  readonly projectId: string;
+
+  @PrimaryColumn({ type: 'text', collation: 'C' })
+  readonly key: string;
+
+  @Column({ type: 'integer', comment: 'The version that the change made.' })
+  readonly version: number;
+
+  @Column({ type: 'text', comment: 'SHA-256 of schema and content before it, hex; empty when there was no config.' })
+  readonly replaced: string;
+
+  @Column({ ...safeInteger, name: 'mod_index' })
+  readonly modIndex: number;
+}

@@ -1,0 +1,151 @@
+import { changeRequests, changeRequestProjects } from './core/change-request.table';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import type { RequiredRole } from './core/change-request.rules';
+import {
+  authorsOf,
+  maxChangeRequests,
+  requiredRolesOf,
+  changeRequestsOf,
+  joinIds,
+  setTimer,
+} from './core/change-request.rules';
+import type { RequestedChange } from '../changesets/publication.rules';
+import { hashChangeRequest } from '../changesets/publication.rules';
+import { commandByOperation, requireExpectedVersion } from '../changesets/changeset.rules';
+import { tryEach } from '../changesets/item-errors';
+import type { Caller } from '../common/caller';
+import { reject } from '../common/problems/rejected';
+import { configs } from '../configs/configs.table';
+import type { ApplyContext, AuditNote } from '../consensus/command';
+import type { StateView } from '../consensus/state/state';
+import type { WritableState } from '../consensus/state/transaction';
+import { checkProjectRole } from '../projects/projects.permissions';
+import type { RoleName } from '../roles/role.entity';
+import { includesRole } from '../roles/role.rules';
+import { changeRequestItems } from './change-request-items.table';
+
+export interface ChangeRequestInput extends RequestedChange {
+  readonly requestId: string;
+  /** The time zone in which the times were entered, such as Europe/Berlin. */
+  readonly timeZone: string | null;
+  /** The user IDs of co-authors, in addition to the user who opens the change request. */
+  readonly authors: readonly string[];
+  /** The origin, such as a Git branch. A new change request replaces the author's open one from the same source. */
+  readonly source: string | null;
+}
+
+/** Stored with the command's outcome for retries, so it holds only what the audit record needs. */
+export interface ChangeRequestResult {
+  readonly id: string;
+  readonly title: string;
+  /** Null if the change request affects several projects. */
+  readonly projectId: string | null;
+}
+
+type RequestedItem = RequestedChange['items'][number];
+
+/** Returns the role needed to make this change directly. */
+function roleFor(state: StateView, item: RequestedItem): RoleName {
+  const current = state.of(configs).get(item.projectId, item.key);
+  const changesSchema = item.operation === 'update' && current !== undefined && current.schemaId !== item.schemaId;
+  return changesSchema || commandByOperation[item.operation].requires.argument === 'admin' ? 'admin' : 'editor';
+}
+
+function requiredRolesFor(
+  state: StateView,
+  items: readonly RequestedItem[],
+): readonly [RequiredRole, ...RequiredRole[]] {
+  const roles = new Map<string, RoleName>();
+  for (const item of items) {
+    const [current, needed] = [roles.get(item.projectId), roleFor(state, item)];
+    roles.set(item.projectId, current && includesRole(current, needed) ? current : needed);
+  }
+  const [first, ...others] = Array.from(roles, ([projectId, role]) => ({ projectId, role }));
+  return first ? [first, ...others] : reject('validation-failed', 'A request changes at least one config.');
+}
+
+/** Validates and stores a change request. Shared by opening and editing. */
+export function writeChangeRequest(
+  state: WritableState,
+  { requestId: id, authors, source, ...input }: ChangeRequestInput,
+  current: ChangeRequestEntity | undefined,
+  context: ApplyContext,
+): ChangeRequestEntity {
+  const { title, publishAt, until, timeZone, items } = input;
+  const { index, at } = context;
+  tryEach(items, (item) => checkProjectRole(state, context, { ...item }, roleFor(state, item)));
+  tryEach(items, (item) => requireExpectedVersion(state, item));
+  if (publishAt !== null && publishAt <= at) reject('validation-failed', '/publishAt: must be in the future.');
+  if (until !== null && until <= (publishAt ?? at))
+    reject('validation-failed', `/until: must be after ${publishAt === null ? 'now' : 'publishAt'}.`);
+  const [{ projectId, role }, ...others] = requiredRolesFor(state, items);
+  const previousProjectIds = new Set(current && requiredRolesOf(state, current).map((entry) => entry.projectId));
+  for (const entry of [{ projectId }, ...others])
+    if (!previousProjectIds.has(entry.projectId)) enforceChangeRequestLimit(state, entry.projectId);
+  const { openedIndex, createdAt, createdBy, tokenId } = current ?? {
+    openedIndex: index,
+    createdAt: at,
+    createdBy: context.actorId,
+    tokenId: context.token?.tokenId ?? null,
+  };
+  const identity = { id, projectId, role, title, hash: hashChangeRequest(input), state: 'open' } as const;
+  // Authors are never removed. Otherwise one of them could edit themselves out and then approve their own change.
+  const coAuthors = new Set([...authors, ...(current ? authorsOf(current) : [])]);
+  coAuthors.delete(createdBy ?? '');
+  const people = { approvals: '', authors: joinIds(coAuthors), tokenId, source, emergency: null, problem: null };
+  const stamp = { openedIndex, contentIndex: index, createdAt, createdBy, modIndex: index };
+  const changeRequest = state.of(changeRequests).put({ ...identity, ...people, publishAt, until, timeZone, ...stamp });
+  for (const row of state.of(changeRequestProjects).list('byRequest', [id]))
+    state.of(changeRequestProjects).delete(row.projectId, id);
+  for (const entry of others) state.of(changeRequestProjects).put({ ...entry, requestId: id, modIndex: index });
+  setTimer(state, id, publishAt, context);
+  for (const [entry, item] of items.entries())
+    state.append(changeRequestItems, { index, place: entry, ...toItemRow(item) });
+  return changeRequest;
+}
+
+function toItemRow({ projectId, key, operation, expectedVersion, baseVersion, ...item }: RequestedItem) {
+  return {
+    projectId,
+    key,
+    operation,
+    expectedVersion: expectedVersion ?? 0,
+    baseVersion: baseVersion === undefined ? null : (baseVersion ?? 0),
+    content: 'content' in item ? item.content : null,
+    schemaId: 'schemaId' in item ? item.schemaId : null,
+    targetVersion: ('targetVersion' in item && item.targetVersion) || null,
+  };
+}
+
+function enforceChangeRequestLimit(state: StateView, projectId: string): void {
+  let current = 0;
+  for (const { emergency } of changeRequestsOf(state, projectId)) if (emergency === null) current += 1;
+  if (current >= maxChangeRequests)
+    reject('too-many-requests', `At most ${maxChangeRequests} requests wait in a project.`);
+}
+
+/** Rejects if the change request is already published, or has been edited since the caller read it. */
+export function requireUnchangedHash(changeRequest: ChangeRequestEntity, hash: string): void {
+  if (changeRequest.state === 'published') reject('request-closed', 'It is published.');
+  if (changeRequest.hash !== hash) reject('request-changed');
+}
+
+export function requireAuthor(changeRequest: ChangeRequestEntity, { actorId }: Caller): void {
+  if (actorId === null || !authorsOf(changeRequest).has(actorId))
+    reject('forbidden', 'Only its author edits a request.');
+}
+
+export const resultOf = (state: StateView, changeRequest: ChangeRequestEntity): ChangeRequestResult => ({
+  id: changeRequest.id,
+  title: changeRequest.title,
+  projectId: requiredRolesOf(state, changeRequest).length === 1 ? changeRequest.projectId : null,
+});
+
+export const changeRequestAuditNote = (
+  verb: string,
+  requestId: string,
+  result: ChangeRequestResult | null,
+): AuditNote => ({
+  subject: { type: 'request', id: requestId, projectId: result?.projectId ?? null },
+  summary: result ? `${verb} request ${JSON.stringify(result.title)}` : `${verb} request`,
+});

@@ -1,0 +1,106 @@
+import { StrictValidationPipe } from '../common/http/strict-validation.pipe';
+import type { JsonText, JsonValue } from '@config-guardian/values';
+import { Rejected } from '../common/problems/rejected';
+import type { InputError } from '../common/problems/rejected';
+import { reject } from '../common/problems/rejected';
+import { TimeSlicer } from '../common/time-slicer';
+import type { ConfigName } from '../configs/change-validator';
+import type { BaseVersionField } from '../configs/config-base.rules';
+import type { RevisionOperation } from '../configs/config-revision.entity';
+import { enforceChangesetLimits } from './changeset-size';
+import { ChangesetItemRequestDto } from './changesets.dto';
+
+/** Content from the database or a file stays canonical JSON text and is parsed only during validation. */
+export type ContentInput = JsonValue | JsonText;
+
+/** A requested change to one config, before validation. */
+export type ChangeInput = ConfigName &
+  BaseVersionField &
+  (
+    | {
+        readonly operation: 'create';
+        readonly schemaId: string;
+        readonly content: ContentInput;
+        /** If set, the key must have been deleted at this version and not recreated since. */
+        readonly expectedVersion?: number;
+      }
+    | {
+        readonly operation: 'update';
+        readonly schemaId?: string;
+        readonly content: ContentInput;
+        readonly expectedVersion: number;
+      }
+    | { readonly operation: 'rollback'; readonly targetVersion: number; readonly expectedVersion: number }
+    | { readonly operation: 'delete'; readonly expectedVersion?: number }
+  );
+
+type ItemField = 'content' | 'schemaId' | 'targetVersion' | 'expectedVersion' | 'baseVersion';
+
+const fieldsByOperation: Readonly<
+  Record<RevisionOperation, { readonly required: readonly ItemField[]; readonly optional: readonly ItemField[] }>
+> = {
+  create: { required: ['schemaId', 'content'], optional: ['expectedVersion', 'baseVersion'] },
+  update: { required: ['content', 'expectedVersion'], optional: ['schemaId', 'baseVersion'] },
+  rollback: { required: ['targetVersion', 'expectedVersion'], optional: [] },
+  delete: { required: [], optional: ['expectedVersion', 'baseVersion'] },
+};
+
+const allFields: readonly ItemField[] = ['content', 'schemaId', 'targetVersion', 'expectedVersion', 'baseVersion'];
+
+const pipe = new StrictValidationPipe();
+
+/** Parses the items of a request. Rejects with all errors, including duplicate configs. */
+export async function parseChangeInputs(items: readonly unknown[]): Promise<readonly ChangeInput[]> {
+  enforceChangesetLimits(items.length, 0);
+  const errors: InputError[] = [];
+  const positionByConfig = new Map<string, number>();
+  const slices = new TimeSlicer();
+  for (const [position, item] of items.entries()) {
+    const pointer = `/items/${position}`;
+    errors.push(...validateItem(item).map((error) => ({ ...error, pointer: `${pointer}${error.pointer ?? ''}` })));
+    const { projectId, key } = (item ?? {}) as Partial<ConfigName>;
+    const name = JSON.stringify([projectId, key]);
+    const other = positionByConfig.get(name);
+    const isNamed = typeof projectId === 'string' && typeof key === 'string';
+    if (isNamed && other === undefined) positionByConfig.set(name, position);
+    else if (isNamed && other !== undefined)
+      errors.push(
+        ...[other, position].map((at) => ({ pointer: `/items/${at}`, message: duplicateMessage(other, position) })),
+      );
+    await slices.next();
+  }
+  const isVersionMissing = errors.every(
+    ({ pointer, keyword }) => keyword === 'required' && pointer?.endsWith('/expectedVersion'),
+  );
+  if (errors.length > 0) reject(isVersionMissing ? 'version-required' : 'validation-failed', { errors });
+  return items as readonly ChangeInput[];
+}
+
+const duplicateMessage = (one: number, other: number): string => `items ${one} and ${other} refer to the same config`;
+
+function validateItem(item: unknown): readonly InputError[] {
+  try {
+    const { operation, ...fields } = pipe.transform(item, {
+      type: 'body',
+      metatype: ChangesetItemRequestDto,
+    }) as ChangesetItemRequestDto;
+    const { required, optional } = fieldsByOperation[operation];
+    const isPresent = (name: ItemField): boolean =>
+      fields[name] !== undefined && (name === 'content' || fields[name] !== null);
+    return [
+      ...required
+        .filter((name) => !isPresent(name))
+        .map((name) => ({ pointer: `/${name}`, keyword: 'required', message: `is required to ${operation} a config` })),
+      ...allFields
+        .filter((name) => isPresent(name) && !required.includes(name) && !optional.includes(name))
+        .map((name) => ({
+          pointer: `/${name}`,
+          keyword: 'unknown',
+          message: `is not allowed for the ${operation} operation`,
+        })),
+    ];
+  } catch (error) {
+    if (error instanceof Rejected && error.detail.errors) return error.detail.errors;
+    throw error;
+  }
+}

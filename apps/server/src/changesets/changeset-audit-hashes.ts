@@ -1,0 +1,91 @@
+import type { EntityManager } from 'typeorm';
+import { In } from 'typeorm';
+import type { IndexBounds } from '../consensus/record-lists';
+import type { HashedHistory } from '../consensus/hashed-history';
+import { ChangesetItemEntity } from './changeset-item.entity';
+import { ChangesetEntity } from './changeset.entity';
+import { hashProjectIds, hashChangeset, projectsOf, extractSummaryHash } from './changeset.rules';
+import { applyChangeset } from './commands/apply-changeset.command';
+import { RefusedChangesetEntity } from './refused-changeset.entity';
+import { visibleTo } from './visible-projects';
+
+/** Changesets hashed per batch, so that other requests are not blocked. */
+const batchSize = 20;
+
+const indexesSql = `SELECT index FROM changesets WHERE index > $1 AND index < $2
+  UNION SELECT index FROM changeset_items WHERE index > $1 AND index < $2
+  UNION SELECT index FROM refused_changesets WHERE index > $1 AND index < $2 ORDER BY index`;
+
+const projectsAt = `SELECT DISTINCT index, project_id AS "projectId" FROM changeset_items WHERE index = ANY ($1)
+  UNION SELECT index, project_id FROM refused_changesets WHERE index = ANY ($1) ORDER BY index, "projectId"`;
+
+const toNumbers = (rows: readonly { readonly index: string }[]): readonly number[] =>
+  rows.map(({ index }) => Number(index));
+
+async function addHashes(
+  transaction: EntityManager,
+  indexes: readonly number[],
+  hashes: Map<number, string>,
+): Promise<void> {
+  const where = { index: In(indexes) };
+  const changesets = await transaction.findBy(ChangesetEntity, where);
+  const items = await transaction.find(ChangesetItemEntity, { where, order: { place: 'ASC' } });
+  const rejected = await transaction.findBy(RefusedChangesetEntity, where);
+  for (const index of indexes) {
+    const hasIndex = (row: { readonly index: number }): boolean => row.index === index;
+    hashes.set(index, hashOf(changesets.find(hasIndex), items.filter(hasIndex), rejected.filter(hasIndex)));
+  }
+}
+
+function hashOf(
+  changeset: ChangesetEntity | undefined,
+  items: readonly ChangesetItemEntity[],
+  rejected: readonly RefusedChangesetEntity[],
+): string {
+  if (rejected.length === 0) return changeset ? hashChangeset(changeset, items) : 'items without a changeset';
+  return changeset || items.length > 0 ? 'both applied and refused' : hashProjectIds(projectsOf(rejected));
+}
+
+/** Links changesets to the audit log. One audit record holds the hash of all items, across projects. */
+export const changesetAuditHashes: HashedHistory = {
+  embeddedHashOf: ({ command, summary }) =>
+    command.startsWith(`${applyChangeset.type}@`) ? (extractSummaryHash(summary) ?? 'none') : undefined,
+
+  async hashesIn(transaction, { after, below }: IndexBounds) {
+    const indexes = toNumbers(await transaction.query(indexesSql, [after, below]));
+    const hashes = new Map<number, string>();
+    for (let offset = 0; offset < indexes.length; offset += batchSize)
+      await addHashes(transaction, indexes.slice(offset, offset + batchSize), hashes);
+    return hashes;
+  },
+
+  async projectsAt(transaction, state, actorId, indexes) {
+    const visible = visibleTo(state, { actorId });
+    const projectsByIndex = new Map<number, readonly string[]>();
+    const rows = await transaction.query<{ index: string; projectId: string }[]>(projectsAt, [indexes]);
+    for (const { index, projectId } of rows)
+      if (visible?.has(projectId) ?? true)
+        projectsByIndex.set(Number(index), [...(projectsByIndex.get(Number(index)) ?? []), projectId]);
+    return projectsByIndex;
+  },
+
+  listsOf(state, { projectId, actorId }) {
+    const visible = visibleTo(state, { actorId });
+    return [
+      { table: 'changeset_items', column: 'index', where: (bind) => `project_id = ${bind(projectId)}` },
+      // Show a rejected changeset only to callers who can see all of its projects. Otherwise it would reveal that other
+      // projects exist.
+      {
+        table: 'refused_changesets AS own',
+        column: 'index',
+        where: (bind) =>
+          `project_id = ${bind(projectId)}${
+            visible
+              ? ` AND NOT EXISTS (SELECT FROM refused_changesets other
+                    WHERE other.index = own.index AND other.project_id <> ALL (${bind([...visible])}))`
+              : ''
+          }`,
+      },
+    ];
+  },
+};

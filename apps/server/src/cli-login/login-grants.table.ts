@@ -1,0 +1,21 @@
+import type { ReferenceDefinition } from '../consensus/state/table-definition';
+import { defineTable } from '../consensus/state/table-definition';
+import type { UserEntity } from '../users/user.entity';
+import { users } from '../users/users.table';
+import { LoginGrantEntity } from './login-grant.entity';
+
+export const loginGrants = defineTable<LoginGrantEntity>()({
+  name: 'login_grants',
+  entity: LoginGrantEntity,
+  firstColumns: ['code', 'userId', 'answerHash', 'expiresAt', 'modIndex'],
+  key: ['code'],
+  indexes: { byUser: ['userId'] },
+});
+
+export const grantOfUser: ReferenceDefinition<LoginGrantEntity, UserEntity> = {
+  from: loginGrants,
+  index: 'byUser',
+  to: users,
+  onDelete: 'cascade',
+  deletesImmediately: true,
+};

@@ -1,0 +1,111 @@
+import { Injectable } from '@nestjs/common';
+import type { Caller } from '../common/caller';
+import type { RequestContext } from '../common/http/request-context';
+import { JsonText } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { reject } from '../common/problems/rejected';
+import { TimeSlicer } from '../common/time-slicer';
+import { ConsensusService } from '../consensus/consensus.service';
+import { environmentOf } from '../projects/environment.rules';
+import { projectRole } from '../roles/roles.permissions';
+import { schemaName } from '../schemas/named-schema';
+import { SchemaChecks } from '../schemas/schema-checks';
+import { SecretValidation, withRedactedErrors } from '../secrets/core/secret-validation';
+import { secretVersionsOf } from '../secrets/core/secret.rules';
+import type { TruncatedResult } from '../schemas/truncate-result';
+import { truncateResult } from '../schemas/truncate-result';
+import { ConfigHistory } from './config-history';
+import { enforceReferenceLimits } from './secret-usage';
+import type { ValidatedContent } from './config.rules';
+import { requireConfig } from './config.rules';
+
+export interface ConfigName {
+  readonly projectId: string;
+  readonly key: string;
+}
+
+/** A content (parsed or `JsonText`) with its canonical JSON, which is computed once and reused across revalidations. */
+export interface SerializedContent {
+  readonly value: JsonValue;
+  readonly text: string;
+}
+
+/** Validates config changes and builds their command payloads, including the schema versions used for validation. */
+@Injectable()
+export class ChangeValidator {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly checks: SchemaChecks,
+    private readonly history: ConfigHistory,
+    private readonly secrets: SecretValidation,
+  ) {}
+
+  /** Rejects if the content is too large. */
+  serialize(value: JsonValue): SerializedContent {
+    return { value, text: this.checks.contentText(value) };
+  }
+
+  /** Validates content against the config's schema without storing anything. */
+  async validate({ projectId, key }: ConfigName, content: JsonValue): Promise<TruncatedResult> {
+    const { schemaId } = requireConfig(this.consensus.state, projectId, key);
+    const verdict = await this.secrets.validateWithPlaceholders(projectId, this.checks.contentText(content), (text) =>
+      this.checks.validate(schemaId, text),
+    );
+    return truncateResult(verdict);
+  }
+
+  async prepareCreate({ projectId, key }: ConfigName, schemaId: string, content: SerializedContent) {
+    return { projectId, key, ...(await this.#validateContent({ projectId, key }, schemaId, content)) };
+  }
+
+  async prepareUpdate(
+    { projectId, key }: ConfigName,
+    content: SerializedContent,
+    requestedSchemaId: string | undefined,
+    caller: Caller,
+  ) {
+    const config = requireConfig(this.consensus.state, projectId, key);
+    const schemaId = requestedSchemaId ?? config.schemaId;
+    if (schemaId !== config.schemaId) this.consensus.checkPermission(projectRole('admin'), caller, { projectId });
+    const validated = await this.#validateContent({ projectId, key }, schemaId, content);
+    return { projectId, key, ...validated, namesSchema: requestedSchemaId !== undefined };
+  }
+
+  /** In an environment, this also restores `baseVersion`. */
+  async prepareRollback(
+    { projectId, key }: ConfigName,
+    targetVersion: number,
+    context: RequestContext,
+    { withSchema = false }: { readonly withSchema?: boolean } = {},
+  ) {
+    requireConfig(this.consensus.state, projectId, key);
+    const target = await this.history.withContent(projectId, key, targetVersion, context);
+    const { content: text, baseVersion } = target;
+    // Read after the history query, because the config's schema may have changed in the meantime.
+    const { schemaId } = withSchema ? target : requireConfig(this.consensus.state, projectId, key);
+    if (schemaName(this.consensus.state, schemaId) === null)
+      reject('schema-not-found', `The schema used by version ${targetVersion} has been deleted.`);
+    const validated = await this.#validateContent({ projectId, key }, schemaId, { value: new JsonText(text), text });
+    const isInEnvironment = environmentOf(this.consensus.state, projectId) !== undefined;
+    return { projectId, key, targetVersion, ...validated, ...(isInEnvironment && { baseVersion }) };
+  }
+
+  async #validateContent(
+    configName: ConfigName,
+    schemaId: string,
+    { value, text }: SerializedContent,
+  ): Promise<ValidatedContent> {
+    const slices = new TimeSlicer();
+    const resolved = this.secrets.resolve(configName.projectId, text);
+    if (!resolved) return { schemaId, content: text, closure: await this.checks.requireValid(schemaId, value) };
+    await slices.next();
+    await enforceReferenceLimits(
+      this.consensus.state,
+      configName,
+      Object.keys(secretVersionsOf(resolved)),
+      text.length,
+    );
+    const validation = this.checks.requireValid(schemaId, new JsonText(resolved.text));
+    return { schemaId, content: text, closure: await withRedactedErrors(text, validation), secrets: resolved.secrets };
+  }
+}

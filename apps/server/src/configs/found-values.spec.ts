@@ -1,7 +1,0 @@
-import { valuesWith } from './found-values';
-
-it('does not split a surrogate pair in a search excerpt', async () => {
-  const emoji = '😀'.repeat(200);
-  const [found] = await valuesWith(JSON.stringify(`${emoji} word ${emoji}`), ['word']);
-  expect(found?.text).toMatch(/^…😀+ word 😀+…$/u);
-});

@@ -1,0 +1,64 @@
+import type { Caller } from '../common/caller';
+import type { StateView } from '../consensus/state/state';
+import type { RoleName } from '../roles/role.entity';
+import { roleOf } from '../roles/roles.permissions';
+import { requireActor } from '../users/users.permissions';
+import type { ConfigEntity } from './config.entity';
+import { configs } from './configs.table';
+
+/**
+ * Controls what the author of a schema change may learn about the configs that use the schema. Every validation result
+ * leaks something about a config's values, so project admins get results only for configs that they can read.
+ */
+export interface ImpactVisibility {
+  /** The number of configs that are not validated even though the change might break them. */
+  readonly hidden: number;
+  readonly mayValidate: (config: ConfigEntity) => boolean;
+  /** Whether errors may name the config. If not, it is only counted. */
+  readonly mayBeNamed: (config: ConfigEntity) => boolean;
+}
+
+const always = (): boolean => true;
+export const fullVisibility: ImpactVisibility = { hidden: 0, mayValidate: always, mayBeNamed: always };
+
+/**
+ * Returns a cached lookup of the caller's role per project, including soft-deleted projects. System administrators are
+ * `admin` everywhere.
+ */
+export function roleFinder(state: StateView, caller: Caller): (projectId: string) => RoleName | null {
+  if (requireActor(state, caller).isAdmin) return () => 'admin';
+  const { clusterVersion } = state;
+  const withDeleted: StateView['withDeleted'] = (table) => state.withDeleted(table);
+  const stateWithDeleted = { clusterVersion, of: withDeleted, withDeleted };
+  const cache = new Map<string, RoleName | null>();
+  return (projectId) => {
+    let role = cache.get(projectId);
+    if (role === undefined) cache.set(projectId, (role = roleOf(stateWithDeleted, caller, projectId)));
+    return role;
+  };
+}
+
+/**
+ * `isWider` reports whether the new schema accepts everything the old one did. If so, no config can break and all of
+ * them may be validated.
+ */
+export function impactVisibilityFor(
+  state: StateView,
+  caller: Caller,
+  schemaIds: readonly string[],
+  isWider: () => boolean,
+): ImpactVisibility {
+  if (requireActor(state, caller).isAdmin) return fullVisibility;
+  const roleIn = roleFinder(state, caller);
+  // Resolved secrets are visible only to project admins, who can create the API keys that read them.
+  const mayRead = ({ projectId, secrets }: ConfigEntity): boolean =>
+    secrets ? roleIn(projectId) === 'admin' : roleIn(projectId) !== null;
+  let unreadableCount = 0;
+  for (const schemaId of schemaIds)
+    for (const config of state.withDeleted(configs).list('bySchema', [schemaId]))
+      if (!mayRead(config)) unreadableCount += 1;
+  if (unreadableCount === 0) return fullVisibility;
+  return isWider()
+    ? { hidden: 0, mayValidate: always, mayBeNamed: mayRead }
+    : { hidden: unreadableCount, mayValidate: mayRead, mayBeNamed: mayRead };
+}

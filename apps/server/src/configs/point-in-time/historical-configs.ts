@@ -1,0 +1,143 @@
+import { Injectable } from '@nestjs/common';
+import type { RequestContext } from '../../common/http/request-context';
+import { ConsensusService } from '../../consensus/consensus.service';
+import { History } from '../../consensus/history';
+import { baseVersionOf } from '../config-base.rules';
+import type { ConfigSummary } from '../config.rules';
+import { configSummary } from '../config.rules';
+import type { HistoricalKey, ProjectAtTime } from './historical-keys';
+import type { PointInTime } from './point-in-time';
+
+/** A config's metadata at a point in time. Contents can be large and are read in batches through `ConfigVersions`. */
+export interface HistoricalConfig extends ConfigSummary {
+  readonly baseVersion: number | null;
+  /** The size of the content. */
+  readonly bytes: number;
+}
+
+interface Row extends Omit<HistoricalConfig, 'projectId' | 'modIndex' | 'createdAt' | 'updatedAt'> {
+  readonly operation: string;
+  readonly modIndex: string;
+  readonly createdAt: Date | string | null;
+  readonly updatedAt: Date | string;
+}
+
+/** A version shortly before the one being searched for. */
+interface LowerBound {
+  readonly key: string;
+  readonly version: number;
+}
+
+/** The last few versions are scanned sequentially, which is faster than continuing the binary search. */
+const scanWindow = 32;
+
+/**
+ * Binary search for the last version at or before a log index, because scanning all versions of a config could take
+ * seconds. Versions have no gaps and their log indexes increase. `step` starts at the largest power of two that does
+ * not exceed the newest version. The search stops fewer than `scanWindow` versions before the target.
+ */
+const lowerBoundsSql = `
+  SELECT wanted.key, near.version FROM unnest($2::text[], $3::integer[]) AS wanted(key, step), LATERAL (
+    WITH RECURSIVE halving(version, step) AS (
+      SELECT 0, wanted.step
+      UNION ALL
+      SELECT version + CASE WHEN $4 >= (
+          SELECT mod_index FROM config_revisions
+            WHERE project_id = $1 AND key = wanted.key AND version = halving.version + halving.step
+        ) THEN step ELSE 0 END, step / 2
+        FROM halving WHERE step >= ${scanWindow}
+    )
+    SELECT version FROM halving WHERE step < ${scanWindow}
+  ) AS near`;
+
+/** The creator is looked up only if the in-memory state does not have it. */
+const revisionsAtIndexSql = `
+  SELECT wanted.key, revision.*, creation.* FROM unnest($2::text[], $3::integer[], $4::boolean[]) AS wanted(key, near, lived_before),
+  LATERAL (
+    SELECT operation, version, schema_id AS "schemaId", schema_version AS "schemaVersion", base_version AS "baseVersion",
+        mod_index AS "modIndex", created_at AS "updatedAt", created_by AS "updatedBy", octet_length(content) AS bytes
+      FROM config_revisions
+      WHERE project_id = $1 AND key = wanted.key AND version >= near AND version < near + ${scanWindow} AND mod_index <= $5
+      ORDER BY version DESC LIMIT 1
+  ) AS revision
+  LEFT JOIN LATERAL (
+    SELECT created_at AS "createdAt", created_by AS "createdBy" FROM config_revisions
+      WHERE wanted.lived_before AND project_id = $1 AND key = wanted.key AND version <= revision.version AND operation = 'create'
+      ORDER BY version DESC LIMIT 1
+  ) AS creation ON true
+  WHERE revision.operation <> 'delete'`;
+
+const initialStep = (newestVersion: number): number => 2 ** (31 - Math.clz32(newestVersion));
+
+const toIsoString = (time: Date | string): string => new Date(time).toISOString();
+
+/** Loads the configs that a project had at a point in time. */
+@Injectable()
+export class HistoricalConfigs {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+  ) {}
+
+  /** Returns the configs by key, omitting keys that had no config at that time. */
+  async find(
+    { projectId, pointInTime }: ProjectAtTime,
+    keys: readonly HistoricalKey[],
+    context: Pick<RequestContext, 'deadline'>,
+  ): Promise<ReadonlyMap<string, HistoricalConfig>> {
+    const { state } = this.consensus;
+    const found = new Map<string, HistoricalConfig>();
+    const needHistory: Exclude<HistoricalKey, { config: unknown }>[] = [];
+    for (const entry of keys) {
+      if (!('config' in entry)) needHistory.push(entry);
+      else {
+        const { config } = entry;
+        const bytes = Buffer.byteLength(config.content);
+        found.set(entry.key, { ...configSummary(config), baseVersion: baseVersionOf(state, config), bytes });
+      }
+    }
+    if (!pointInTime || needHistory.length === 0) return found;
+    const changed = new Map(
+      needHistory.flatMap((entry) => ('changed' in entry ? [[entry.key, entry.changed] as const] : [])),
+    );
+    for (const { operation: _operation, createdAt, createdBy, ...row } of await this.#lookUp(
+      projectId,
+      pointInTime,
+      needHistory,
+      context,
+    )) {
+      const current = changed.get(row.key);
+      const creation = current ?? { createdAt: toIsoString(createdAt ?? row.updatedAt), createdBy };
+      found.set(row.key, {
+        projectId,
+        ...row,
+        modIndex: Number(row.modIndex),
+        updatedAt: toIsoString(row.updatedAt),
+        createdAt: creation.createdAt,
+        createdBy: creation.createdBy,
+      });
+    }
+    return found;
+  }
+
+  #lookUp(
+    projectId: string,
+    { index }: PointInTime,
+    keys: readonly Exclude<HistoricalKey, { config: unknown }>[],
+    { deadline }: Pick<RequestContext, 'deadline'>,
+  ): Promise<readonly Row[]> {
+    const newestVersionOf = (entry: (typeof keys)[number]): number =>
+      'changed' in entry ? entry.changed.version : entry.newestVersion;
+    const longHistories = keys.filter((entry) => newestVersionOf(entry) >= scanWindow);
+    const steps = longHistories.map((entry) => initialStep(newestVersionOf(entry)));
+    const needsCreator = keys.map((entry) => !('changed' in entry));
+    return this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
+      const searchParameters = [projectId, longHistories.map(({ key }) => key), steps, index];
+      const found =
+        longHistories.length === 0 ? [] : await transaction.query<LowerBound[]>(lowerBoundsSql, searchParameters);
+      const lowerBounds = new Map(found.map(({ key, version }) => [key, version]));
+      const columns = [keys.map(({ key }) => key), keys.map(({ key }) => lowerBounds.get(key) ?? 0), needsCreator];
+      return transaction.query<Row[]>(revisionsAtIndexSql, [projectId, ...columns, index]);
+    });
+  }
+}

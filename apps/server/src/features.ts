@@ -1,0 +1,53 @@
+import { ssoFeature } from './sso/sso.feature';
+import { changeRequestCoreFeature } from './change-requests/core/change-request-core.feature';
+import { authFeature } from './auth/auth.feature';
+import { changesetsFeature } from './changesets/changesets.feature';
+import { cliLoginFeature } from './cli-login/cli-login.feature';
+import { clusterFeature } from './cluster/cluster.feature';
+import { configsFeature } from './configs/configs.feature';
+import type { Type } from '@nestjs/common';
+import type { Feature } from './consensus/command.registry';
+import { CommandRegistry } from './consensus/command.registry';
+import { environmentsFeature } from './environments/environments.feature';
+import { projectsFeature } from './projects/projects.feature';
+import { changeRequestsFeature } from './change-requests/change-requests.feature';
+import { rolesFeature } from './roles/roles.feature';
+import { schemasFeature } from './schemas/schemas.feature';
+import { secretsCoreFeature } from './secrets/core/secrets-core.feature';
+import { secretsFeature } from './secrets/secrets.feature';
+import { tokensFeature } from './tokens/tokens.feature';
+import { usersFeature } from './users/users.feature';
+import { webhooksFeature } from './webhooks/webhooks.feature';
+
+/** All features with tables or commands, in dependency order. A test checks that no `*.feature.ts` is missing. */
+const features: readonly Feature[] = [
+  usersFeature,
+  authFeature,
+  rolesFeature,
+  projectsFeature,
+  tokensFeature,
+  ssoFeature,
+  cliLoginFeature,
+  schemasFeature,
+  changeRequestCoreFeature,
+  secretsCoreFeature,
+  configsFeature,
+  secretsFeature,
+  changesetsFeature,
+  environmentsFeature,
+  changeRequestsFeature,
+  webhooksFeature,
+  clusterFeature,
+];
+
+/** The OpenAPI tags of all features, with their descriptions. */
+export const featureTags: Readonly<Record<string, string>> = Object.assign({}, ...features.map(({ tags }) => tags));
+
+export const createRegistry = (): CommandRegistry => new CommandRegistry(...features);
+
+/**
+ * Reversed, because Express matches routes in order: configs get the most requests, so they come before projects, roles
+ * and users.
+ */
+export const loadFeatureModules = (): Promise<readonly Type[]> =>
+  Promise.all(features.toReversed().flatMap(({ module }) => (module ? [module()] : [])));

@@ -1,0 +1,117 @@
+import { Injectable } from '@nestjs/common';
+import { LRUCache } from 'lru-cache';
+import { toUnpooled, unpooledFromString } from '../common/unpooled-buffer';
+import type { ConfigEntity } from '../configs/config.entity';
+import { CompressedBodies } from './compression/compressed-bodies';
+import { Compressor } from './compression/compressor';
+import { LargeResponse } from './large-response';
+import { toConfigJson, projectChunks } from './project-json';
+import type { ProjectHead } from './project-json';
+
+/** A cached response: the uncompressed body with its ETag, and compressed forms that are built on demand. */
+export interface CachedResponse {
+  readonly etag: string;
+  readonly body: Buffer;
+  readonly compressed: CompressedBodies;
+}
+
+/** The fields of a config that appear in responses. */
+export type ServedConfig = Pick<ConfigEntity, 'key' | 'version' | 'content' | 'modIndex'>;
+
+export type Representation = 'plain' | 'raw';
+
+const mebibyte = 1024 ** 2;
+const cacheBytes = 64 * mebibyte;
+/** Limit on the total content size. Larger projects are streamed in chunks, without a Content-Length. */
+const maxBufferedContent = 8 * mebibyte;
+const entryOverhead = 300;
+const emptyBody = Buffer.alloc(0);
+
+/** An LRU cache with a size limit in bytes, including compressed bodies. */
+class BoundedCache<Key extends object> {
+  readonly #entries = new LRUCache<Key, CachedResponse>({
+    maxSize: cacheBytes,
+    sizeCalculation: ({ body, compressed }) => body.length + compressed.bytes + entryOverhead,
+  });
+
+  constructor(private readonly compressor: Compressor) {}
+
+  get(key: Key): CachedResponse | undefined {
+    return this.#entries.get(key);
+  }
+
+  add(key: Key, etag: string, body: Buffer): CachedResponse {
+    const onGrown = (): void => {
+      // lru-cache recomputes the size only when it is given a new object.
+      if (this.#entries.peek(key)?.body === body) this.#entries.set(key, { ...response });
+    };
+    const response = { etag, body, compressed: new CompressedBodies(body, this.compressor, onGrown) };
+    this.#entries.set(key, response);
+    return response;
+  }
+}
+
+/**
+ * Caches responses by the object identity of their row or revision. Those are immutable (a new version is a new
+ * object), so entries never go stale. Entries for deleted objects are evicted when the cache is full.
+ */
+@Injectable()
+export class ResponseCache {
+  readonly #compressor = new Compressor();
+
+  readonly #configs: Readonly<Record<Representation, BoundedCache<ServedConfig>>> = {
+    plain: new BoundedCache(this.#compressor),
+    raw: new BoundedCache(this.#compressor),
+  };
+
+  readonly #projects = new BoundedCache<object>(this.#compressor);
+  readonly #largeResponses = new LRUCache<object, { readonly answer: LargeResponse }>({
+    maxSize: cacheBytes,
+    sizeCalculation: ({ answer: response }) => response.memoryBytes,
+  });
+
+  readonly #emptyCompressed = new CompressedBodies(emptyBody, this.#compressor, () => undefined);
+
+  config(row: ServedConfig, representation: Representation): CachedResponse {
+    const cache = this.#configs[representation];
+    const cached = cache.get(row);
+    if (cached) return cached;
+    return representation === 'raw'
+      ? cache.add(row, `"${row.modIndex}-raw"`, unpooledFromString(row.content))
+      : cache.add(row, `"${row.modIndex}"`, unpooledFromString(toConfigJson(row)));
+  }
+
+  /** Returns the response with all configs of a revision, if it is cached. */
+  preparedProject(revision: object): CachedResponse | undefined {
+    return this.#projects.get(revision);
+  }
+
+  /** Returns the response with all configs of a revision. Calls `rows` only on a cache miss. */
+  project(
+    revision: object,
+    etag: string,
+    head: ProjectHead,
+    rows: () => readonly ConfigEntity[],
+  ): CachedResponse | LargeResponse {
+    const cached = this.#projects.get(revision) ?? this.#largeResponses.get(revision)?.answer;
+    if (cached) return cached;
+    const all = rows();
+    // Stop at the limit, because reading `content` resolves its secret references.
+    let characters = 0;
+    if (all.every(({ content }) => (characters += content.length) <= maxBufferedContent))
+      return this.#projects.add(revision, etag, toUnpooled(Buffer.concat([...projectChunks(head, all)])));
+    const onGrown = (): void => {
+      // lru-cache recomputes the size only when it is given a new object.
+      if (this.#largeResponses.peek(revision)?.answer === response)
+        this.#largeResponses.set(revision, { answer: response });
+    };
+    const response = new LargeResponse(etag, head, all, onGrown);
+    this.#largeResponses.set(revision, { answer: response });
+    return response;
+  }
+
+  /** Returns a response with no body, for a client whose ETag matches. */
+  withoutBody(etag: string): CachedResponse {
+    return { etag, body: emptyBody, compressed: this.#emptyCompressed };
+  }
+}

@@ -1,8 +1,0 @@
-import { defineHistory } from '../consensus/state/table-definition';
-import { RequestItemEntity } from './request-item.entity';
-
-export const requestItems = defineHistory<RequestItemEntity>({
-  name: 'request_items',
-  entity: RequestItemEntity,
-  key: ['index', 'place'],
-});

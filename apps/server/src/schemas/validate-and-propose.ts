@@ -1,0 +1,45 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { RequestContext } from '../common/http/request-context';
+import { linearizable } from '../common/http/request-context';
+import { reject, Rejected } from '../common/problems/rejected';
+import type { CommandDefinition, CommandResult } from '../consensus/command';
+import type { ConsensusService, Executed } from '../consensus/consensus.service';
+
+/** A schema is very unlikely to change this often during one request. Beyond this, the client is asked to retry. */
+const maxAttempts = 20;
+const retryDelayMs = 5;
+const contentionDetail = {
+  detail: 'The schemas or configs used for validation kept changing concurrently. Nothing was changed. Try again.',
+  retryAfterSeconds: 1,
+};
+
+/**
+ * Validates against the current state and proposes the result, starting over if a schema changed in between. `apply`
+ * only compares versions, so content is never validated twice or by a node with a different validator.
+ * A retried request gets its original outcome without being validated again. If the local state may be stale, a
+ * rejection is rechecked after a read barrier, because the client may know of a change that this node has not applied
+ * yet.
+ */
+export async function validateAndPropose<Payload extends object, Result extends CommandResult>(
+  consensus: Pick<ConsensusService, 'barrier' | 'execute' | 'findRepeated'>,
+  command: CommandDefinition<Payload, Result>,
+  prepare: () => Promise<Payload>,
+  context: RequestContext,
+): Promise<Executed<Result>> {
+  for (let attempt = 1; ; attempt++) {
+    const repeated = consensus.findRepeated<Result>(context);
+    if (repeated) return repeated;
+    try {
+      return await consensus.execute(command, await prepare(), context);
+    } catch (error) {
+      if (!(error instanceof Rejected)) throw error;
+      const mayRetry = attempt < maxAttempts && !context.deadline.isExpired;
+      if (context.isUnconfirmed && !context.deadline.hasProposed) {
+        context.isUnconfirmed = false;
+        await consensus.barrier(linearizable, context.deadline);
+      } else if (error.code !== 'schema-changed') throw error;
+      else if (mayRetry) await delay(retryDelayMs);
+      else reject('schema-changed', contentionDetail);
+    }
+  }
+}

@@ -1,0 +1,200 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { LRUCache } from 'lru-cache';
+import { reject, Rejected } from '../../common/problems/rejected';
+import { kidOf } from '../../common/string-cipher';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { ConsensusService } from '../../consensus/consensus.service';
+import { DomainEvents } from '../../consensus/domain-events';
+import type { StateView } from '../../consensus/state/state';
+import { Keyring } from '../../encryption/keyring';
+import { purposeOf } from './encrypted-secrets';
+import type { SecretIdentity } from './encrypted-secrets';
+import { referencesIn, secretNamesIn, resolveReferences } from './secret-references';
+import type { SecretEntity } from './secret.entity';
+import { secretPut } from './secret.events';
+import type { SecretVersionsField } from './secret.rules';
+import { secretOf, secretVersionsOf } from './secret.rules';
+import { secrets } from './secrets.table';
+
+/** The parts of a config version needed to resolve its secret references. */
+interface ConfigWithSecrets extends SecretVersionsField {
+  readonly projectId: string;
+  readonly content: string;
+}
+
+/** Large enough for the log entries of one batch. */
+const recentCacheBytes = 32 * 1024 ** 2;
+
+/** Encrypts secret values and resolves secret references in configs. Only services receive resolved configs. */
+@Injectable()
+export class SecretValues {
+  readonly #maxContentBytes: number;
+  /** Rows are immutable, so they can be cache keys: a rotation creates a new row object. */
+  readonly #decrypted = new WeakMap<SecretEntity, string | undefined>();
+  readonly #resolved = new WeakMap<ConfigWithSecrets, ConfigWithSecrets>();
+  /**
+   * Recent secret versions, for readers that hold an older config row, and for listeners that handle an event after the
+   * state has moved on.
+   */
+  readonly #recent = new LRUCache<string, SecretEntity>({
+    maxSize: recentCacheBytes,
+    sizeCalculation: ({ sealed }) => 300 + (sealed?.length ?? 0),
+  });
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    events: DomainEvents,
+    private readonly keyring: Keyring,
+    @Inject(SETTINGS) { maxContentBytes }: Pick<Settings, 'maxContentBytes'>,
+  ) {
+    this.#maxContentBytes = maxContentBytes;
+    events.on(secretPut, ({ payload: { secret, before } }) => {
+      for (const row of [before, secret]) if (row?.sealed) this.#recent.set(purposeOf(row), row);
+    });
+  }
+
+  encrypt(secret: SecretIdentity, value: string): string {
+    return this.keyring.encrypt(value, purposeOf(secret));
+  }
+
+  /** Rejects if any of the configs references a secret that this node cannot decrypt. */
+  requireKeys(projectId: string, listConfigs: () => Iterable<SecretVersionsField>): void {
+    const undecryptable: SecretEntity[] = [];
+    for (const { row } of this.consensus.state.of(secrets).walk('byProject', [projectId]))
+      if (row.sealed !== null && this.tryDecrypt(row) === undefined) undecryptable.push(row);
+    if (undecryptable.length === 0) return;
+    for (const config of listConfigs()) {
+      const used = secretVersionsOf(config);
+      const needed = undecryptable.find(({ name }) => Object.hasOwn(used, name));
+      if (needed) this.#rejectUndecryptable(needed);
+    }
+  }
+
+  decrypt(secret: SecretEntity): string {
+    return this.tryDecrypt(secret) ?? this.#rejectUndecryptable(secret);
+  }
+
+  /** Returns undefined if this node lacks the encryption key. */
+  tryDecrypt(secret: SecretEntity): string | undefined {
+    if (!this.#decrypted.has(secret))
+      this.#decrypted.set(secret, this.keyring.decrypt(secret.sealed ?? '', purposeOf(secret)));
+    return this.#decrypted.get(secret);
+  }
+
+  /**
+   * Returns the config with its references resolved to the secret versions that it was stored with. Returns the same
+   * row if it has no references. Rejects if an encryption key is missing.
+   */
+  resolve<Row extends ConfigWithSecrets>(row: Row): Row {
+    if (!row.secrets) return row;
+    const cached = this.#resolved.get(row);
+    if (cached) return cached as Row;
+    const versions = secretVersionsOf(row);
+    const values = new Map(
+      secretNamesIn(row.content).map((name) => [
+        name,
+        this.decrypt(this.#findVersion(row.projectId, name, versions[name] ?? 0)),
+      ]),
+    );
+    const resolved = {
+      ...row,
+      // Computed on each access and never cached: a config of a few hundred bytes can expand to a megabyte.
+      get content(): string {
+        return resolveReferences(row.content, (name) => values.get(name) ?? '');
+      },
+    };
+    this.#resolved.set(row, resolved);
+    return resolved;
+  }
+
+  /**
+   * Like `resolve`, but returns undefined if an encryption key is missing, so that the route can report the error.
+   * Callers that cache the result pass `maxGrowth`, and also get undefined if the values would add more characters than
+   * that.
+   */
+  tryResolve<Row extends ConfigWithSecrets>(row: Row, maxGrowth?: number): Row | undefined {
+    if (!row.secrets) return row;
+    try {
+      return maxGrowth !== undefined && this.#growsBeyond(row, maxGrowth) ? undefined : this.resolve(row);
+    } catch (error) {
+      if (error instanceof Rejected) return undefined;
+      throw error;
+    }
+  }
+
+  #growsBeyond(row: ConfigWithSecrets, maxGrowth: number): boolean {
+    const versions = secretVersionsOf(row);
+    let growth = 0;
+    for (const name of referencesIn(row.content)) {
+      growth += this.decrypt(this.#findVersion(row.projectId, name, versions[name] ?? 0)).length;
+      if (growth > maxGrowth) return true;
+    }
+    return false;
+  }
+
+  /**
+   * Resolves references, substituting an empty string for each secret that this node cannot decrypt. `undecryptable`
+   * lists those secrets.
+   */
+  resolvePartially(row: ConfigWithSecrets): { readonly content: string; readonly lost: ReadonlySet<string> } {
+    const versions = secretVersionsOf(row);
+    const undecryptable = new Set<string>();
+    const content = resolveReferences(row.content, (name) => {
+      const value = this.tryDecrypt(this.#findVersion(row.projectId, name, versions[name] ?? 0));
+      if (value === undefined) undecryptable.add(name);
+      return value ?? '';
+    });
+    return { content, lost: undecryptable };
+  }
+
+  #findVersion(projectId: string, name: string, version: number): SecretEntity {
+    // Include soft-deleted projects: their configs must stay valid, because they can be restored.
+    const current = this.consensus.state.withDeleted(secrets).get(projectId, name);
+    const secret = current?.version === version ? current : this.#recent.get(purposeOf({ projectId, name, version }));
+    return secret ?? reject('secret-not-found', `Version ${version} of the secret ${name} is no longer available.`);
+  }
+
+  /**
+   * Resolves references with the current values, or with `pending` values that are about to be stored. Rejects a result
+   * over the content size limit, because a few references can expand to gigabytes.
+   */
+  resolveText(
+    state: StateView,
+    projectId: string,
+    content: string,
+    pending: Readonly<Record<string, string>> = {},
+  ): string {
+    let characters = 0;
+    const values = new Map(Object.entries(pending));
+    const text = resolveReferences(content, (name) => {
+      const value = values.get(name) ?? this.#currentValue(state, projectId, name);
+      values.set(name, value);
+      characters += value.length;
+      if (characters > this.#maxContentBytes) this.#rejectTooLarge();
+      return value;
+    });
+    return Buffer.byteLength(text) > this.#maxContentBytes ? this.#rejectTooLarge() : text;
+  }
+
+  #currentValue(state: StateView, projectId: string, name: string): string {
+    const secret = secretOf(state, projectId, name);
+    return secret
+      ? this.decrypt(secret)
+      : reject('secret-not-found', `The secret ${JSON.stringify(name)} does not exist in this project.`);
+  }
+
+  #rejectUndecryptable({ name, sealed }: SecretEntity): never {
+    const kid = kidOf(sealed ?? '');
+    const cause = this.keyring.keyIds.some((key) => key.kid === kid)
+      ? 'which has a different value in SECRETS_KEYS on this node'
+      : 'which is missing from SECRETS_KEYS on this node';
+    const detail = `The secret ${name} is encrypted with the key ${JSON.stringify(kid)}, ${cause}.`;
+    return reject('secrets-key-missing', { detail, retryAfterSeconds: 30 });
+  }
+
+  #rejectTooLarge(): never {
+    const limitText = `MAX_CONTENT_BYTES allows ${this.#maxContentBytes} bytes`;
+    return reject('payload-too-large', `The content is too large after resolving its secrets: ${limitText}.`);
+  }
+}

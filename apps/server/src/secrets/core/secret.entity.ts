@@ -1,0 +1,23 @@
+import { Column, Entity, ForeignKey, PrimaryColumn } from 'typeorm';
+import { StampedEntity } from '../../database/stamped.entity';
+import { ProjectEntity } from '../../projects/project.entity';
+
+@Entity({ name: 'secrets', comment: 'Texts that only services get. A deleted one keeps its version.' })
+export class SecretEntity extends StampedEntity {
+  @PrimaryColumn({ name: 'project_id', type: 'text' })
+  @ForeignKey(() => ProjectEntity, {
+    name: 'secrets_project_fk',
+    onDelete: 'CASCADE',
+    deferrable: 'INITIALLY DEFERRED',
+  })
+  readonly projectId: string;
+
+  @PrimaryColumn({ type: 'text', collation: 'C' })
+  readonly name: string;
+
+  @Column({ type: 'integer' })
+  readonly version: number;
+
+  @Column({ type: 'text', nullable: true, comment: 'The value, encrypted; null if it was deleted.' })
+  readonly sealed: string | null;
+}

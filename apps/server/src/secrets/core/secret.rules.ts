@@ -1,0 +1,61 @@
+import { reject } from '../../common/problems/rejected';
+import type { StateView } from '../../consensus/state/state';
+import { environmentOf, environmentsOf } from '../../projects/environment.rules';
+import { mayReferenceSecrets } from './secret-references';
+import type { SecretEntity } from './secret.entity';
+import { secrets } from './secrets.table';
+
+/** The same format as a config key. */
+export const secretNamePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
+
+/** The version of each secret that a config references, by name. Stored as JSON in the config's row. */
+export type SecretVersions = Readonly<Record<string, number>>;
+
+export interface SecretVersionsField {
+  readonly secrets?: string | null;
+}
+
+export const secretVersionsOf = ({ secrets: used }: SecretVersionsField): SecretVersions =>
+  used ? (JSON.parse(used) as SecretVersions) : {};
+
+/**
+ * Searches the text instead of parsing it, because a config can use a thousand secrets. Valid names need no escaping.
+ */
+export const usesSecret = (row: SecretVersionsField, name: string): boolean =>
+  secretNamePattern.test(name) && (row.secrets?.includes(`"${name}":`) ?? false);
+
+/** Returns undefined if the secret does not exist or was deleted. */
+export function secretOf(state: StateView, projectId: string, name: string): SecretEntity | undefined {
+  const row = state.of(secrets).get(projectId, name);
+  return row?.sealed === null ? undefined : row;
+}
+
+/**
+ * Returns whether `{"$secret": "name"}` is treated as a reference in this project. That starts with the first secret in
+ * the base project or any of its environments. Until then it is plain content, for backward compatibility.
+ */
+export function secretsEnabled(state: StateView, projectId: string): boolean {
+  const parentId = environmentOf(state, projectId)?.parentId ?? projectId;
+  if (hasAny(state, parentId)) return true;
+  for (const environment of environmentsOf(state, parentId)) if (hasAny(state, environment.projectId)) return true;
+  return false;
+}
+
+function hasAny(state: StateView, projectId: string): boolean {
+  for (const _entry of state.of(secrets).walk('byProject', [projectId])) return true;
+  return false;
+}
+
+/**
+ * Called from `apply`. Rejects if a referenced secret has changed since validation, because two changes that are each
+ * valid could together violate the schema. `secrets` may be omitted only if the content has no references.
+ */
+export function requireCurrentSecrets(
+  state: StateView,
+  projectId: string,
+  { content, secrets: used }: { readonly content: string; readonly secrets?: string },
+): void {
+  if (used === undefined && mayReferenceSecrets(content) && secretsEnabled(state, projectId)) reject('schema-changed');
+  for (const [name, version] of Object.entries(secretVersionsOf({ secrets: used ?? null })))
+    if (secretOf(state, projectId, name)?.version !== version) reject('schema-changed');
+}

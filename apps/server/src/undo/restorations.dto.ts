@@ -1,0 +1,31 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsString, Matches, ValidateIf } from 'class-validator';
+import { IsTimestamp } from '../audit/is-timestamp';
+import { keyPattern } from '../configs/config.rules';
+
+const maxKeys = 1_000;
+
+export class RestoreDto {
+  @ApiProperty({
+    format: 'date-time',
+    example: '2026-01-31T12:00:00Z',
+    description: 'The point in time to restore to.',
+  })
+  @IsTimestamp()
+  readonly at: string;
+
+  @ApiPropertyOptional({
+    type: [String],
+    minItems: 1,
+    maxItems: maxKeys,
+    example: ['database.primary'],
+    description: 'The keys to restore. Defaults to all configs that have changed since.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsArray()
+  @ArrayNotEmpty({ message: 'must not be empty; omit it to restore all configs' })
+  @ArrayMaxSize(maxKeys)
+  @IsString({ each: true })
+  @Matches(keyPattern, { each: true, message: 'must contain only valid config keys' })
+  readonly keys?: readonly string[];
+}

@@ -1,0 +1,146 @@
+import { Injectable } from '@nestjs/common';
+import { JsonText } from '@config-guardian/values';
+import { lastVersionOf } from '../changesets/changeset.rules';
+import type { Proposal } from '../changesets/proposed-changes';
+import { ProposedChanges } from '../changesets/proposed-changes';
+import type { ChangeInput } from '../changesets/change-input';
+import { inBatches } from '../common/batches';
+import type { RequestContext } from '../common/http/request-context';
+import { reject } from '../common/problems/rejected';
+import { baseVersionOf } from '../configs/config-base.rules';
+import { ConfigVersions } from '../configs/config-versions';
+import type { ConfigEntity } from '../configs/config.entity';
+import { configs, configTombstones } from '../configs/configs.table';
+import type { HistoricalConfig } from '../configs/point-in-time/historical-configs';
+import { HistoricalConfigs } from '../configs/point-in-time/historical-configs';
+import type { HistoricalKey, ProjectAtTime } from '../configs/point-in-time/historical-keys';
+import { take, listKeysAt, classifyKeyAt, joinByKey } from '../configs/point-in-time/historical-keys';
+import type { PointInTime } from '../configs/point-in-time/point-in-time';
+import { PointInTimeResolver } from '../configs/point-in-time/point-in-time';
+import { ConsensusService } from '../consensus/consensus.service';
+import type { StateView } from '../consensus/state/state';
+import type { RestoreDto } from './restorations.dto';
+
+const keysPerBatch = 500;
+/** Limits how many contents are held in memory at a time. */
+const batchLimits = { items: 50, size: 4 * 1024 ** 2 } as const;
+
+/** A key whose config may have changed since the point in time. */
+interface ChangedKey {
+  readonly key: string;
+  readonly past: HistoricalKey | undefined;
+}
+
+/** Computes the changes that restore a project to an earlier point in time. */
+@Injectable()
+export class RestorationsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly pointsInTime: PointInTimeResolver,
+    private readonly historicalConfigs: HistoricalConfigs,
+    private readonly versions: ConfigVersions,
+    private readonly proposals: ProposedChanges,
+  ) {}
+
+  async propose(projectId: string, { at, keys }: RestoreDto, context: RequestContext): Promise<Proposal> {
+    const pointInTime = await this.pointsInTime.find({ projectId }, at, { pointer: '/at' }, context);
+    const project = { projectId, pointInTime };
+    const changed = keys
+      ? [this.#requestedKeys(projectId, pointInTime, [...new Set(keys)])]
+      : this.#changedKeys(project, context);
+    return this.proposals.propose(this.#changes(project, changed, context), context);
+  }
+
+  #requestedKeys(projectId: string, pointInTime: PointInTime, keys: readonly string[]): readonly ChangedKey[] {
+    const { state } = this.consensus;
+    const errors = keys.flatMap((key, target) =>
+      lastVersionOf(state, { projectId, key }) === 0
+        ? [{ pointer: `/keys/${target}`, message: `config ${key} has never existed` }]
+        : [],
+    );
+    if (errors.length > 0) reject('config-not-found', { errors });
+    return keys.map((key) => {
+      const [config, tombstone] = [
+        state.of(configs).get(projectId, key),
+        state.of(configTombstones).get(projectId, key),
+      ];
+      return { key, past: classifyKeyAt(pointInTime, config, tombstone) };
+    });
+  }
+
+  *#changedKeys(project: ProjectAtTime, { deadline }: RequestContext): Generator<readonly ChangedKey[], void> {
+    for (let after: string | undefined; ;) {
+      if (deadline.isExpired) reject('timeout');
+      const { state } = this.consensus;
+      const range = { prefix: '', after };
+      const current = listKeysAt(state, { projectId: project.projectId }, range);
+      const keys = take(joinByKey(listKeysAt(state, project, range), current), keysPerBatch);
+      const changed = keys.map(([past, present]) => ({ key: (past ?? present)?.key ?? '', past }));
+      yield changed.filter(({ past }) => !past || !('config' in past));
+      if (keys.length < keysPerBatch) return;
+      after = changed.at(-1)?.key;
+    }
+  }
+
+  async *#changes(
+    project: ProjectAtTime,
+    changed: Iterable<readonly ChangedKey[]>,
+    context: RequestContext,
+  ): AsyncGenerator<ChangeInput, void> {
+    const { projectId } = project;
+    for (const keys of changed) {
+      const found = await this.historicalConfigs.find(
+        project,
+        keys.flatMap(({ past }) => past ?? []),
+        context,
+      );
+      for (const group of inBatches(keys, batchLimits, ({ key }) => found.get(key)?.bytes ?? 0)) {
+        const pastConfigs = group.flatMap(({ key }) => found.get(key) ?? []);
+        const contents = await this.versions.read(
+          projectId,
+          pastConfigs.map(({ key, version }) => [key, version]),
+        );
+        for (const { key } of group) {
+          const past = found.get(key);
+          const content = past && contents(key, past.version)?.content;
+          const change = toRestoreChange(this.consensus.state, { projectId, key }, past, content ?? null);
+          if (change) yield change;
+        }
+      }
+    }
+  }
+}
+
+/** Returns the change that restores one config, including its base version, or undefined if it is unchanged. */
+function toRestoreChange(
+  state: StateView,
+  target: Pick<ConfigEntity, 'projectId' | 'key'>,
+  past: HistoricalConfig | undefined,
+  text: string | null,
+): ChangeInput | undefined {
+  const current = state.of(configs).get(target.projectId, target.key);
+  if (!past || text === null) return current && { ...target, operation: 'delete', expectedVersion: current.version };
+  const { schemaId, baseVersion } = past;
+  const baseVersionField = baseVersion === baseVersionOf(state, target) ? {} : { baseVersion };
+  const content = new JsonText(text);
+  if (!current)
+    return {
+      ...target,
+      operation: 'create',
+      schemaId,
+      content,
+      expectedVersion: lastVersionOf(state, target),
+      ...baseVersionField,
+    };
+  const schemaDiffers = current.schemaId !== schemaId;
+  if (current.content === text && !schemaDiffers) return undefined;
+  const expectedVersion = current.version;
+  return {
+    ...target,
+    operation: 'update',
+    content,
+    ...(schemaDiffers && { schemaId }),
+    expectedVersion,
+    ...baseVersionField,
+  };
+}

@@ -1,0 +1,231 @@
+import type { WebhookProgress } from './commands/record-webhook-progress.command';
+import { delayAfter, disableAfterMs, isAccepted, isGone } from './retries.rules';
+import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
+import type { EventBatch } from './project-events';
+import type { WebhookEvent } from './webhook-message';
+import type { WebhookSenderEntity } from './webhook-sender.entity';
+import type { WebhookEntity } from './webhook.entity';
+import type { AttemptResult } from './webhook-requests';
+import { isWaiting, maxRetainedDeliveries, maxPendingDeliveries } from './webhook.rules';
+
+type Delivery = WebhookProgress['deliveries'][number];
+
+/** The dependencies that a queue gets from the sender. */
+export interface DeliveryContext {
+  /** False once another node is the leader, or the webhook has been disabled or deleted. */
+  isActive(): boolean;
+  /** Returns the variant of the event that the webhook subscribes to, if any. */
+  eventFor(event: WebhookEvent): WebhookEvent | undefined;
+  post(event: WebhookEvent): Promise<AttemptResult>;
+  /** Reads an event again in the form in which it was delivered. */
+  find(delivery: Pick<Delivery, 'index' | 'type'>): Promise<WebhookEvent | undefined>;
+  /** Called when the queue can take more events. */
+  onRoom(): void;
+  /** Milliseconds since the epoch. */
+  now(): number;
+  /** A random number between 0 and 1. */
+  random(): number;
+}
+
+/** How far the recorded position may lag while there is nothing to send. A new leader rereads that range. */
+const maxUnrecordedEntries = 10_000;
+
+/** A shorter pause is not worth recording, because a leader change takes about as long. */
+const shortPauseMs = 2_000;
+
+/**
+ * Delivers one webhook's events on the leader. First attempts are made sequentially, in log order. Failed deliveries
+ * wait separately for their retry. Only one batch of events is held in memory, however far behind the receiver is.
+ * Nothing is sent during a Retry-After pause. Afterwards, deliveries that were throttled or became due during the pause
+ * go first, which preserves the order.
+ */
+export class DeliveryQueue {
+  #changeIndex: number;
+  #position: number;
+  #failingSince: string | null;
+  #pausedUntil: string | null;
+  #disableReason: 'gone' | 'failing' | undefined;
+  #queue: WebhookEvent[] = [];
+  /** The index up to which the history has been read. */
+  #cursor: number;
+  #hasMore = false;
+  readonly #waiting = new Map<number, Delivery>();
+  /** Attempts not yet recorded in the log. Only the most recent first-attempt successes are kept. */
+  readonly #retried = new Map<number, Delivery>();
+  #delivered: Delivery[] = [];
+  #recorded: Pick<WebhookProgress, 'position' | 'failingSince' | 'pausedUntil'>;
+  readonly #busy = { first: false, again: false };
+
+  constructor(
+    private readonly webhook: Pick<WebhookEntity, 'id' | 'modIndex'>,
+    {
+      position,
+      failingSince,
+      pausedUntil = null,
+    }: Pick<WebhookSenderEntity, 'position' | 'failingSince' | 'pausedUntil'>,
+    deliveries: readonly WebhookDeliveryEntity[],
+    private readonly context: DeliveryContext,
+  ) {
+    this.#changeIndex = webhook.modIndex;
+    this.#recorded = { position, failingSince, pausedUntil };
+    this.#position = this.#cursor = position;
+    this.#failingSince = failingSince;
+    this.#pausedUntil = pausedUntil;
+    for (const delivery of deliveries) if (isWaiting(delivery)) this.schedule(delivery);
+  }
+
+  /** Why the webhook must be disabled, if it must. */
+  get disableReason(): 'gone' | 'failing' | undefined {
+    return this.#disableReason;
+  }
+
+  get isFailing(): boolean {
+    return this.#failingSince !== null;
+  }
+
+  /** Whether there is an unrecorded pause that the next leader needs to know about. */
+  get hasNewPause(): boolean {
+    const { pausedUntil } = this.#recorded;
+    return this.#pausedUntil !== pausedUntil && this.#pauseEndsAt - this.context.now() > shortPauseMs;
+  }
+
+  /** The index after which to read more events, or undefined if the queue has enough. */
+  get nextReadIndex(): number | undefined {
+    return this.#queue.length === 0 && this.#waiting.size < maxPendingDeliveries ? this.#cursor : undefined;
+  }
+
+  receive({ events, upTo }: EventBatch, newest: number): void {
+    this.#queue = [...events];
+    this.#cursor = upTo;
+    this.#hasMore = upTo < newest;
+    this.work();
+  }
+
+  /** Schedules a delivery that a user requested, or that was pending when this node became the leader. */
+  schedule({ index, type, attempts, lastAttemptAt, lastResult, nextAttemptAt }: WebhookDeliveryEntity): void {
+    this.#waiting.set(index, { index, type, attempts, lastAttemptAt, lastResult, nextAttemptAt });
+  }
+
+  /** Resets the failure state if the webhook was updated, because the update may have fixed it. */
+  resetIfUpdated(changeIndex: number): void {
+    if (changeIndex === this.#changeIndex) return;
+    this.#changeIndex = changeIndex;
+    this.#failingSince = null;
+    this.#disableReason = undefined;
+    this.#endPause();
+  }
+
+  /** Starts the deliveries that are due. */
+  work(): void {
+    if (!this.#busy.first) void this.#sendNext();
+    if (!this.#busy.again) void this.#sendRetries();
+  }
+
+  /** Returns the progress to record in the log, or undefined if that can wait. */
+  progress(): WebhookProgress | undefined {
+    const deliveries = [...this.#delivered, ...this.#retried.values()];
+    const [position, failingSince, pausedUntil] = [this.#position, this.#failingSince, this.#pausedUntil];
+    const isUnchanged = failingSince === this.#recorded.failingSince && pausedUntil === this.#recorded.pausedUntil;
+    if (isUnchanged && deliveries.length === 0 && position - this.#recorded.position < maxUnrecordedEntries)
+      return undefined;
+    return { webhookId: this.webhook.id, position, failingSince, pausedUntil, deliveries };
+  }
+
+  /** Called after the progress has been recorded in the log. */
+  markRecorded({ position, failingSince, pausedUntil, deliveries }: WebhookProgress): void {
+    this.#recorded = { position, failingSince, pausedUntil };
+    const recorded = new Set(deliveries);
+    this.#delivered = this.#delivered.filter((delivery) => !recorded.has(delivery));
+    for (const delivery of deliveries)
+      if (this.#retried.get(delivery.index) === delivery) this.#retried.delete(delivery.index);
+  }
+
+  get #canSend(): boolean {
+    return this.#disableReason === undefined && this.context.now() >= this.#pauseEndsAt && this.context.isActive();
+  }
+
+  get #pauseEndsAt(): number {
+    return this.#pausedUntil === null ? -Infinity : Date.parse(this.#pausedUntil);
+  }
+
+  /** Whether any delivery that was held back by the pause is still unsent. */
+  get #isCatchingUp(): boolean {
+    const end = this.#pausedUntil;
+    return end !== null && [...this.#waiting.values()].some(({ nextAttemptAt }) => (nextAttemptAt ?? '') <= end);
+  }
+
+  /** Ends the pause early. Deliveries that it held back become due now and still go first. */
+  #endPause(): void {
+    const [end, now] = [this.#pausedUntil, new Date(this.context.now()).toISOString()];
+    if (end === null || end <= now) return;
+    for (const [index, delivery] of this.#waiting)
+      if ((delivery.nextAttemptAt ?? '') <= end) this.#waiting.set(index, { ...delivery, nextAttemptAt: now });
+    this.#pausedUntil = now;
+  }
+
+  get #hasRoom(): boolean {
+    return this.#waiting.size < maxPendingDeliveries && !this.#isCatchingUp;
+  }
+
+  async #sendNext(): Promise<void> {
+    this.#busy.first = true;
+    for (let [event] = this.#queue; event && this.#canSend && this.#hasRoom; [event] = this.#queue) {
+      const subscribed = this.context.eventFor(event);
+      if (subscribed) {
+        const { index, type } = subscribed;
+        const delivery = this.#recordAttempt({ index, type, attempts: 0 }, await this.context.post(subscribed));
+        if (isWaiting(delivery)) this.#retried.set(index, delivery);
+        else this.#delivered = [...this.#delivered, delivery].slice(-maxRetainedDeliveries);
+      }
+      this.#queue.shift();
+      this.#position = event.index;
+    }
+    this.#busy.first = false;
+    if (this.#queue.length > 0) return;
+    this.#position = this.#cursor;
+    if (this.#hasMore) this.context.onRoom();
+  }
+
+  async #sendRetries(): Promise<void> {
+    this.#busy.again = true;
+    for (let due = this.#nextDue(); due && this.#canSend; due = this.#nextDue()) {
+      const event = await this.context.find(due).catch(() => undefined);
+      // The database is unavailable. The next round retries.
+      if (!event) break;
+      this.#retried.set(due.index, this.#recordAttempt(due, await this.context.post(event)));
+    }
+    this.#busy.again = false;
+  }
+
+  #nextDue(): Delivery | undefined {
+    const now = new Date(this.context.now()).toISOString();
+    let first: Delivery | undefined;
+    for (const delivery of this.#waiting.values())
+      if ((delivery.nextAttemptAt ?? '') <= now && (!first || delivery.index < first.index)) first = delivery;
+    return first;
+  }
+
+  /** Updates the failure state and retry schedule from the result of an attempt. */
+  #recordAttempt(
+    { index, type, attempts: before }: Pick<Delivery, 'index' | 'type' | 'attempts'>,
+    { result, pauseMs, durationMs }: AttemptResult,
+  ): Delivery {
+    const now = this.context.now();
+    const [attempts, lastAttemptAt] = [before + 1, new Date(now).toISOString()];
+    const duration = durationMs === undefined ? {} : { lastDurationMs: durationMs };
+    const attempt = { index, type, attempts, lastAttemptAt, lastResult: result, ...duration };
+    if (isAccepted(result)) {
+      this.#failingSince = null;
+      this.#waiting.delete(index);
+      return { ...attempt, nextAttemptAt: null };
+    }
+    this.#failingSince ??= lastAttemptAt;
+    if (isGone(result)) this.#disableReason = 'gone';
+    else if (now - Date.parse(this.#failingSince) >= disableAfterMs) this.#disableReason = 'failing';
+    if (pauseMs !== undefined) this.#pausedUntil = new Date(Math.max(this.#pauseEndsAt, now + pauseMs)).toISOString();
+    const backoffAt = new Date(now + delayAfter(attempts, this.context.random())).toISOString();
+    const delivery = { ...attempt, nextAttemptAt: pauseMs === undefined ? backoffAt : this.#pausedUntil };
+    this.#waiting.set(index, delivery);
+    return delivery;
+  }
+}

@@ -1,0 +1,182 @@
+import type { EntityManager } from 'typeorm';
+import type { RequestEventType } from '../change-requests/core/request-event.entity';
+import { visibleNote } from '../change-requests/event-notes';
+import type { EventChangeRequest, WebhookEvent } from './webhook-message';
+import type { EventType } from './webhook.rules';
+
+/** A range of log indexes in one project. */
+export interface EventRange {
+  readonly projectId: string;
+  readonly after: number;
+  readonly upTo: number;
+  /** Also include versions that changed nothing, which earlier releases sent events for. */
+  readonly withUnchanged?: boolean;
+  /** All projects that the webhook covers. Defaults to this project only. */
+  readonly visible?: ReadonlySet<string>;
+}
+
+export interface EventBatch {
+  /** One event per log entry, in log order. */
+  readonly events: readonly WebhookEvent[];
+  /** The events are complete up to this index. */
+  readonly upTo: number;
+}
+
+/** The row limit of each query for one batch. */
+const batchSize = 50;
+
+/** Maps audited command types (without version) to webhook event types. */
+const eventTypeByCommand: Readonly<Record<string, EventType>> = {
+  'api-key.regenerate': 'project.api-key-regenerated',
+  'protection.set': 'protection.changed',
+  'protection.lift': 'protection.lifted',
+  'secret.put': 'secret.rotated',
+  'webhook.disable': 'webhook.disabled',
+  'webhook.test': 'webhook.test',
+};
+
+/** An edited change request needs approval again, so it counts as opened. */
+const eventTypeByRequestEvent: Readonly<Partial<Record<RequestEventType, EventType>>> = {
+  opened: 'request.opened',
+  edited: 'request.opened',
+  approved: 'request.approved',
+  rejected: 'request.rejected',
+  published: 'request.published',
+  failed: 'request.failed',
+  ended: 'request.ended',
+  emergency: 'config.emergency',
+};
+
+/**
+ * Returns one row per log entry that changed configs in the project. Versions with the same content and schema as their
+ * predecessor are omitted unless $4 is true.
+ */
+const configChangesSql = `
+  SELECT r.mod_index, min(r.created_at) AS at, min(r.created_by) AS actor_id, json_agg(
+    json_build_object('key', r.key, 'operation', r.operation, 'version', r.version) ORDER BY r.key, r.version
+  ) AS changes
+  FROM config_revisions r
+  LEFT JOIN config_revisions b ON b.project_id = r.project_id AND b.key = r.key AND b.version = r.version - 1
+  WHERE r.project_id = $1 AND r.mod_index > $2 AND r.mod_index <= $3
+    AND ($4 OR b.version IS NULL OR b.schema_id <> r.schema_id OR b.content IS DISTINCT FROM r.content)
+  GROUP BY r.mod_index ORDER BY r.mod_index LIMIT ${batchSize}`;
+
+/** Creating a secret is not a rotation, and lifting protection is an event only if the project was protected. */
+const auditedCommandsSql = `
+  SELECT index, at, actor_id, split_part(command, '@', 1) AS command, subject_id, summary, version_after
+  FROM audit_records a WHERE project_id = $1 AND index > $2 AND index <= $3
+    AND outcome = 'applied' AND split_part(command, '@', 1) = ANY ($4)
+    AND (subject_type <> 'secret' OR version_before IS NOT NULL)
+    AND (command NOT LIKE 'protection.lift@%' OR (
+      SELECT b.command FROM audit_records b
+      WHERE b.project_id = a.project_id AND b.index < a.index AND b.outcome = 'applied' AND b.command LIKE 'protection.%'
+      ORDER BY b.index DESC LIMIT 1
+    ) LIKE 'protection.set@%')
+  ORDER BY index LIMIT ${batchSize}`;
+
+/** Returns change request events, with the changes that the change request proposed at that time. */
+const requestEventsSql = `
+  SELECT e.index, e.at, e.actor_id, e.type, e.request_id, e.title, e.state, e.note, (
+    SELECT json_agg(
+      json_build_object('key', i.key, 'operation', i.operation, 'version', i.expected_version + 1) ORDER BY i.place
+    ) FROM request_items i WHERE i.project_id = e.project_id AND i.index = (
+      SELECT max(w.index) FROM request_events w
+      WHERE w.request_id = e.request_id AND w.index <= e.index AND w.type IN ('opened', 'edited')
+    )
+  ) AS wanted
+  FROM request_events e WHERE e.project_id = $1 AND e.index > $2 AND e.index <= $3 AND e.type = ANY ($4)
+  ORDER BY e.index LIMIT ${batchSize}`;
+
+interface ChangedRow {
+  readonly mod_index: string;
+  readonly at: Date;
+  readonly actor_id: string | null;
+  readonly changes: WebhookEvent['changes'];
+}
+interface AuditedRow {
+  readonly index: string;
+  readonly at: Date;
+  readonly actor_id: string | null;
+  readonly command: string;
+  readonly subject_id: string;
+  readonly summary: string;
+  readonly version_after: number | null;
+}
+interface RequestRow extends EventChangeRequest {
+  readonly index: string;
+  readonly at: Date;
+  readonly actor_id: string | null;
+  readonly type: RequestEventType;
+  readonly request_id: string;
+  readonly wanted: WebhookEvent['changes'] | null;
+}
+
+/** Reads the next batch of a project's events. */
+export async function readProjectEvents(
+  transaction: EntityManager,
+  { projectId, after, upTo, withUnchanged = false, visible = new Set([projectId]) }: EventRange,
+): Promise<EventBatch> {
+  let end = upTo;
+  /** If a query hits its limit, the following queries must not read past its last index. */
+  const read = async <Row>(
+    query: string,
+    indexOf: (row: Row) => string,
+    argument: unknown,
+  ): Promise<readonly Row[]> => {
+    const rows = await transaction.query<Row[]>(query, [projectId, after, end, argument]);
+    const last = rows.at(-1);
+    if (last && rows.length === batchSize) end = Number(indexOf(last));
+    return rows;
+  };
+  const changed = await read<ChangedRow>(configChangesSql, (row) => row.mod_index, withUnchanged);
+  const auditedRows = await read<AuditedRow>(auditedCommandsSql, (row) => row.index, Object.keys(eventTypeByCommand));
+  const requests = await read<RequestRow>(requestEventsSql, (row) => row.index, Object.keys(eventTypeByRequestEvent));
+  const events = new Map<number, WebhookEvent>();
+  for (const { mod_index, at, actor_id, changes } of changed) {
+    const base = { type: 'config.changed', index: Number(mod_index), at: at.toISOString() } as const;
+    events.set(base.index, { ...base, actorId: actor_id, projectId, changes });
+  }
+  for (const row of auditedRows) {
+    const { index, at, actor_id, command } = row;
+    const type = eventTypeByCommand[command] as EventType;
+    const base = { type, index: Number(index), at: at.toISOString(), actorId: actor_id, projectId };
+    events.set(base.index, { ...base, ...detailsOf(type, row) });
+  }
+  for (const row of requests) {
+    const index = Number(row.index);
+    const note = await visibleNote(transaction, { ...row, requestId: row.request_id, index }, visible);
+    events.set(index, toRequestEvent({ ...row, note }, projectId, events.get(index)));
+  }
+  const complete = [...events.values()].filter(({ index }) => index <= end);
+  return { events: complete.sort((a, b) => a.index - b.index), upTo: end };
+}
+
+/**
+ * The audit summary is the only history of protection settings. It is part of the hash chain, so its format is frozen.
+ */
+const protectionSummary = /^protect project: (\d+) approvals, undo for (\d+) hours, emergencies by (\w+)$/;
+
+function detailsOf(type: EventType, row: AuditedRow): Pick<WebhookEvent, 'webhookId' | 'protection' | 'secret'> {
+  if (type.startsWith('webhook.')) return { webhookId: row.subject_id };
+  if (type === 'secret.rotated') return { secret: { name: row.subject_id, version: Number(row.version_after) } };
+  const [, approvals, undoHours, emergency] = protectionSummary.exec(row.summary) ?? [];
+  if (emergency === undefined) return {};
+  return { protection: { approvals: Number(approvals), undoHours: Number(undoHours), emergency } };
+}
+
+/** Webhooks that do not subscribe to change request events get the plain `config.changed` event instead. */
+function toRequestEvent(row: RequestRow, projectId: string, changed: WebhookEvent | undefined): WebhookEvent {
+  const { index, at, actor_id: actorId, request_id: id, title, state, note, wanted: proposedChanges } = row;
+  const type = eventTypeByRequestEvent[row.type] as EventType;
+  const isDone = row.type === 'published' || row.type === 'ended' || row.type === 'emergency';
+  return {
+    type,
+    index: Number(index),
+    at: at.toISOString(),
+    actorId,
+    projectId,
+    changes: (isDone ? changed?.changes : proposedChanges) ?? [],
+    request: { id, title, state, note },
+    ...(changed && { fallback: changed }),
+  };
+}

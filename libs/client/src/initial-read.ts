@@ -1,0 +1,91 @@
+import type { ApiKey } from './api-key';
+import type { Backoff } from './backoff';
+import type { Clock } from './clock';
+import type { PartialValues, ProjectValues } from './live-values';
+import { isKeyMissing, NodeResponseError } from './node-requests';
+import type { Nodes } from './nodes';
+import { sleep } from './sleep';
+import type { ProjectReads } from './project-reads';
+
+export interface InitialValues extends ProjectValues {
+  /** Whether a quorum confirmed the values. Otherwise they are one node's local state. */
+  readonly isConfirmed: boolean;
+}
+
+interface Round {
+  readonly newest: InitialValues | undefined;
+  /** The number of nodes that rejected the API key. */
+  readonly refusals: number;
+}
+
+/** Tries the nodes in turn until one returns all values. */
+export class InitialRead {
+  /** The last error of each node. */
+  readonly problems: Map<string, string> = new Map();
+  /**
+   * The configs that a node could serve although it cannot decrypt all of them. Used if no node serves all configs in
+   * time.
+   */
+  partial: PartialValues | undefined;
+
+  constructor(
+    private readonly reads: ProjectReads,
+    private readonly nodes: Nodes,
+    private readonly apiKey: ApiKey,
+    private readonly backoff: Backoff,
+    private readonly clock: Clock,
+    private readonly acceptsPartial: boolean,
+  ) {}
+
+  /** Returns undefined if the signal is aborted or all nodes reject the API key. */
+  async run(waitMs: number, signal: AbortSignal): Promise<InitialValues | undefined> {
+    const deadline = this.clock.now() + waitMs;
+    for (let wasRejected = false; !signal.aborted;) {
+      const { newest, refusals } = await this.#round(deadline, signal);
+      if (newest) return newest;
+      const hasNewKey = refusals > 0 && (await this.apiKey.renew());
+      const isRejected = refusals === this.nodes.count;
+      if (isRejected && (wasRejected || !hasNewKey)) return undefined;
+      wasRejected = isRejected;
+      // If a rejected key has just been replaced, retry immediately.
+      if (!isRejected) await sleep(this.clock, this.backoff.next(), signal);
+    }
+    return undefined;
+  }
+
+  /** Tries each node once. Without a quorum, returns the newest values that any node has. */
+  async #round(deadline: number, signal: AbortSignal): Promise<Round> {
+    let newest: InitialValues | undefined;
+    let refusals = 0;
+    for (let remaining = this.nodes.count; remaining > 0 && !signal.aborted; remaining -= 1) {
+      const node = this.nodes.current;
+      // Split the remaining time, so that an unresponsive node leaves enough for the other nodes and for a local read.
+      const request = { timeoutMs: Math.max(1, (deadline - this.clock.now()) / (2 * remaining)), signal };
+      try {
+        const values = await this.reads.all(node, { ...request, consistency: 'linearizable' });
+        return { newest: { ...values, isConfirmed: true }, refusals };
+      } catch (error) {
+        if (signal.aborted) break;
+        this.#recordError(node, error);
+        // A node of another cluster does not know the key, so try the others too.
+        if (error instanceof NodeResponseError && error.status === 401) refusals += 1;
+        else if (isKeyMissing(error) && this.acceptsPartial) {
+          const read = await this.reads
+            .partial(node, { ...request, consistency: 'linearizable' })
+            .catch(() => undefined);
+          if (read?.unavailable.length === 0) return { newest: { ...read, isConfirmed: true }, refusals };
+          this.partial = read ?? this.partial;
+        } else {
+          const local = await this.reads.all(node, { ...request, consistency: 'local' }).catch(() => undefined);
+          if (local && local.index >= (newest?.index ?? 0)) newest = { ...local, isConfirmed: false };
+        }
+      }
+      this.nodes.advance();
+    }
+    return { newest, refusals };
+  }
+
+  #recordError(node: URL, error: unknown): void {
+    this.problems.set(node.origin, error instanceof Error ? error.message : String(error));
+  }
+}

@@ -1,0 +1,40 @@
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { ScriptedNode } from './scripted-node';
+import { ScriptedProxy } from './scripted-proxy';
+
+let node: ScriptedNode;
+let proxy: ScriptedProxy;
+beforeAll(
+  async () => void ([node, proxy] = await Promise.all([ScriptedNode.start({ app: 1 }), ScriptedProxy.start()])),
+);
+afterAll(() => Promise.all([node.close(), proxy.close()]));
+
+/** Runs a service that reads one value and then only watches, and expects it to exit. */
+async function runReader(url: string, addresses: string, environment: NodeJS.ProcessEnv): Promise<unknown> {
+  const env = { ...process.env, ...environment, ADDRESSES: addresses };
+  const reader = fork(join(__dirname, 'reader-program.cjs'), [url], { env });
+  const [streaming, exited] = [node.nextStream(), once(reader, 'exit')];
+  const [value] = (await once(reader, 'message')) as [unknown];
+  await streaming;
+  // After this, only the watch stream could keep the process alive.
+  reader.disconnect();
+  expect(await exited).toEqual([0, null]);
+  return value;
+}
+
+describe('a process that only reads configs exits by itself', () => {
+  it.each([
+    ['with a single address', '127.0.0.1', {}],
+    ['when localhost resolves to IPv6 first', '::1,127.0.0.1', {}],
+    ['when the first addresses refuse the connection', '127.0.0.3,127.0.0.2,127.0.0.1', {}],
+  ])('%s', async (_description, addresses, environment) => {
+    expect(await runReader(`http://localhost:${node.port}`, addresses, environment)).toBe(1);
+  });
+
+  it('behind a proxy with several addresses', async () => {
+    const environment = { HTTP_PROXY: `http://proxy.test:${proxy.host.split(':')[1]}` };
+    expect(await runReader(`http://cg.test:${node.port}`, '127.0.0.2,127.0.0.1', environment)).toBe(1);
+  });
+});

@@ -1,0 +1,25 @@
+/**
+ * Decides how long to wait between two statements of the same kind. When idle, there is no wait. Under load, statements
+ * compete with requests for CPU time, both here and in the database, so a pause lets more requests share one statement.
+ */
+export class Throttle {
+  #last = performance.eventLoopUtilization();
+  #isBusy = false;
+
+  /** Statements pause for `busyMs` while event loop utilization is above `busyThreshold`. */
+  constructor(
+    private readonly busyMs: number,
+    private readonly busyThreshold: number,
+  ) {}
+
+  /** Call this periodically, at intervals much longer than a statement. */
+  tick(): void {
+    const now = performance.eventLoopUtilization();
+    this.#isBusy = performance.eventLoopUtilization(now, this.#last).utilization > this.busyThreshold;
+    this.#last = now;
+  }
+
+  get ms(): number {
+    return this.#isBusy ? this.busyMs : 0;
+  }
+}

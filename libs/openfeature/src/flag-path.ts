@@ -1,0 +1,38 @@
+/** A parsed flag name: a config key and a JSON Pointer (RFC 6901) into it. An empty pointer means the whole config. */
+export interface FlagPath {
+  readonly key: string;
+  readonly members: readonly string[];
+}
+
+/**
+ * `checkout` or `checkout#/port`, followed by `checkout/port`, the form that providers for other languages send to the
+ * agent.
+ */
+const forms = [/^([^#]+)(?:#((?:\/(?:[^~/]|~[01])*)*))?$/s, /^([^#/]+)((?:\/(?:[^~/]|~[01])*)+)$/s];
+
+/** Returns the possible readings of a flag name, most likely first. Empty if the name is invalid. */
+export const parseFlag = (flag: string): readonly FlagPath[] =>
+  forms.flatMap((form) => {
+    const [, key, pointer = ''] = form.exec(flag) ?? [];
+    if (key === undefined) return [];
+    const tokens = pointer.split('/').slice(1);
+    return [{ key, members: tokens.map((token) => token.replaceAll('~1', '/').replaceAll('~0', '~')) }];
+  });
+
+/** Escapes a field name for use in a JSON Pointer. */
+export const escapeToken = (token: string): string => token.replaceAll('~', '~0').replaceAll('/', '~1');
+
+/** Returns undefined if there is no value at this path. */
+export function valueAt(content: unknown, tokens: readonly string[]): unknown {
+  let value = content;
+  for (const token of tokens) {
+    // An array's `length` is an own property, but not part of the JSON value.
+    if (!isContainer(value) || !Object.prototype.propertyIsEnumerable.call(value, token)) return undefined;
+    value = value[token];
+  }
+  return value;
+}
+
+/** Whether the value is an object or an array. */
+export const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null;

@@ -1,0 +1,67 @@
+import type { MemberId, RawNode, Refused } from '@config-guardian/raft';
+import { nodeOf } from '@config-guardian/raft';
+import { LogError } from '../replicated-log';
+import type { LeaderView } from './leader-view';
+
+interface PendingTransfer {
+  readonly deadlineMs: number;
+  readonly resolve: () => void;
+  readonly reject: (error: LogError) => void;
+}
+
+/** Transfers leadership from this node to another. */
+export class LeadershipTransfers {
+  private waiting: PendingTransfer[] = [];
+
+  constructor(
+    private readonly node: RawNode,
+    private readonly view: LeaderView,
+    private readonly wake: () => void,
+  ) {}
+
+  /** Asks the specified node, or the most up-to-date voter, to take over. */
+  begin(to: string | null): { readonly ok: true } | Refused {
+    const member = this.target(to);
+    if (member === undefined) return { ok: false, reason: 'not-a-voter' };
+    const result = this.node.transferLeadership(member);
+    this.wake();
+    return result;
+  }
+
+  transfer(to: string | null, deadlineMs: number): Promise<void> {
+    const result = this.begin(to);
+    if (!result.ok) {
+      return Promise.reject(new LogError('refused', `Cannot transfer leadership: ${result.reason}.`, result.reason));
+    }
+    return new Promise((resolve, reject) => this.waiting.push({ deadlineMs, resolve, reject }));
+  }
+
+  onLeaderChange(): void {
+    if (this.view.leads || this.view.leader === null) return;
+    for (const { resolve } of this.waiting.splice(0)) resolve();
+  }
+
+  /** The core aborts a transfer by itself after an election timeout. */
+  expire(now: number): void {
+    if (this.waiting.length === 0) return;
+    const isAborted = this.view.leads && this.node.status().transferee === null;
+    this.waiting = this.waiting.filter(({ deadlineMs, reject }) => {
+      if (!isAborted && now < deadlineMs) return true;
+      reject(new LogError('refused', 'No node took over leadership in time.', 'not-a-voter'));
+      return false;
+    });
+  }
+
+  end(error: LogError): void {
+    for (const { reject } of this.waiting.splice(0)) reject(error);
+  }
+
+  private target(to: string | null): MemberId | undefined {
+    const { id, configuration, progress } = this.node.status();
+    if (to !== null) return configuration.voters.find((member) => nodeOf(member) === to);
+    const candidates = progress.filter(
+      ({ member, recentActive }) => member !== id && recentActive && configuration.voters.includes(member),
+    );
+    return candidates.sort((a, b) => b.match - a.match)[0]?.member;
+  }
+}

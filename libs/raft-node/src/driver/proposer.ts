@@ -1,0 +1,274 @@
+import type { Entry, Position, Proposal, RawNode, RefusalReason } from '@config-guardian/raft';
+import { nodeOf } from '@config-guardian/raft';
+import type { Clock } from '../clock';
+import type { Proposed } from '../replicated-log';
+import { LogError } from '../replicated-log';
+import type { Transport } from '../transport/transport';
+import { PeerError } from '../transport/transport';
+import { MAX_BATCH_WAIT_MS } from './batch-gate';
+import { HEADER_BYTES, stamp } from './command-header';
+import { decodeForwarded, decodePosition, encodeForwarded, encodePosition } from './forwarded-proposals';
+import type { LeaderView } from './leader-view';
+import { DEFAULT_TIMEOUT_MS } from './limits';
+import type { LogLimits } from './limits';
+import type { LogCache } from './log-cache';
+import type { Pending } from './pending-proposals';
+import { mayBeWritten, PendingProposals } from './pending-proposals';
+
+export interface ProposerOptions {
+  readonly node: RawNode;
+  readonly cache: LogCache;
+  readonly view: LeaderView;
+  readonly limits: LogLimits;
+  readonly clock: Clock;
+  readonly random: () => number;
+  /** Undefined in a single-node cluster. */
+  readonly link: Pick<Transport, 'request'> | undefined;
+  /** False while this leader's wall clock is unreliable. */
+  readonly mayStamp: () => boolean;
+  readonly wake: () => void;
+}
+
+interface Forwarded {
+  readonly commands: readonly Buffer[];
+  readonly resolve: (position: Uint8Array) => void;
+  readonly reject: (error: PeerError) => void;
+}
+
+/** A leader responds as soon as it has appended, so this much silence means that it or the connection is down. */
+const FORWARD_TIMEOUT_MS = 2_000;
+const MAX_FORWARD_BYTES = 1 << 20;
+const INITIAL_BACKOFF_MS = 10;
+const MAX_BACKOFF_MS = 200;
+
+/** Rejections after which the entry was definitely not appended. */
+const definiteRejections = new Set<string>([
+  'unreachable',
+  'not-leader',
+  'transferring',
+  'removed',
+  'overloaded',
+  'not-a-member',
+]);
+
+/**
+ * Gets this node's proposals into the leader's log, locally or over the network, and retries until one attempt is
+ * applied here or the deadline passes. On the leader, it also accepts proposals forwarded by followers.
+ */
+export class Proposer<Result> {
+  readonly pending: PendingProposals<Result>;
+  private waiting: Pending<Result>[] = [];
+  private forwarded: Forwarded[] = [];
+  private lastStamp = 0;
+  private requests = { inFlight: 0, since: 0 };
+  private appliedTerm = 0;
+
+  constructor(private readonly parts: ProposerOptions) {
+    this.pending = new PendingProposals(parts.limits, parts.random);
+  }
+
+  propose(data: Uint8Array, deadlineMs = this.parts.clock.monotonic() + DEFAULT_TIMEOUT_MS): Promise<Proposed<Result>> {
+    const error = this.pending.checkLimits(data.byteLength);
+    if (error !== undefined) return Promise.reject(error);
+    return new Promise((resolve, reject) => {
+      this.waiting.push(this.pending.add(data, deadlineMs, { resolve, reject }));
+      this.parts.wake();
+    });
+  }
+
+  /**
+   * Accepts another node's proposals. Resolves with the position of the first one once all are in this leader's log.
+   */
+  acceptForwarded(body: Uint8Array): Promise<Uint8Array> {
+    const commands = decodeForwarded(body, HEADER_BYTES, HEADER_BYTES + this.parts.limits.maxEntryBytes);
+    return new Promise((resolve, reject) => {
+      this.forwarded.push({ commands, resolve, reject });
+      this.parts.wake();
+    });
+  }
+
+  get isWaiting(): boolean {
+    return this.waiting.length > 0 || this.forwarded.length > 0;
+  }
+
+  /** Passes waiting proposals to the core, or forwards them to the leader. */
+  gather(): void {
+    if (!this.isWaiting) return;
+    const { view, mayStamp, link } = this.parts;
+    if (view.leads && mayStamp()) {
+      this.appendOwn(this.takeDue());
+      for (const forwarded of this.forwarded.splice(0)) this.appendForwarded(forwarded);
+      return;
+    }
+    for (const { reject } of this.forwarded.splice(0)) reject(toPeerError('not-leader'));
+    if (view.leads || view.leader === null || link === undefined || this.isWaitingForRequest()) return;
+    for (const batch of splitBySize(this.takeDue())) this.forward(batch, view.leader);
+  }
+
+  onApplied(entries: readonly Entry[], results: readonly Result[]): void {
+    for (const [position, entry] of entries.entries()) this.pending.settle(entry, results[position]!);
+    this.onTermReached(entries.at(-1)!.term);
+  }
+
+  /** The snapshot may already include this node's proposals. Proposing them again returns their original outcome. */
+  onInstalled({ index, term }: Position): void {
+    for (const pending of this.pending.values()) {
+      const { attempt } = pending;
+      if (attempt.state === 'appended' && attempt.index <= index) this.retry(pending, true);
+    }
+    this.onTermReached(term);
+  }
+
+  /** Resends to the new leader any proposals that the old leader has not acknowledged. */
+  onLeaderChange(): void {
+    const { view } = this.parts;
+    for (const pending of this.pending.values()) {
+      if (pending.attempt.state === 'sent' && pending.attempt.to !== view.leader) this.retry(pending, true);
+    }
+    this.parts.wake();
+  }
+
+  expire(now: number): void {
+    this.pending.expire(now, (pending) => this.timeoutError(pending));
+    if (this.waiting.length > 0) this.parts.wake();
+  }
+
+  end(error: LogError): void {
+    this.pending.rejectAll((pending) =>
+      mayBeWritten(pending) ? new LogError('outcome-unknown', error.message) : error,
+    );
+    this.waiting = [];
+    for (const { reject } of this.forwarded.splice(0)) reject(new PeerError('disconnected', error.message));
+  }
+
+  /** Proposals that arrive while a request is in flight are sent with the next one. */
+  private isWaitingForRequest(): boolean {
+    const { inFlight, since } = this.requests;
+    return inFlight > 0 && this.parts.clock.monotonic() - since <= MAX_BATCH_WAIT_MS;
+  }
+
+  private onRequestEnd(): void {
+    this.requests.inFlight -= 1;
+    if (this.waiting.length > 0) this.parts.wake();
+  }
+
+  private timeoutError(pending: Pending<Result>): LogError {
+    if (mayBeWritten(pending))
+      return new LogError('outcome-unknown', 'The proposal was not confirmed as committed before the deadline.');
+    return new LogError('no-leader', 'No leader accepted the proposal in time.');
+  }
+
+  /** Terms never decrease in a log, so a proposal from an earlier term that has not been applied by now is lost. */
+  private onTermReached(term: number): void {
+    if (term <= this.appliedTerm) return;
+    this.appliedTerm = term;
+    for (const pending of this.pending.values()) {
+      if (pending.attempt.state === 'appended' && pending.attempt.term < term) this.retry(pending, pending.mayBeLogged);
+    }
+  }
+
+  private retry(pending: Pending<Result>, mayBeLogged: boolean): void {
+    const pause = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** Math.min(pending.attempts, 10));
+    pending.attempt = { state: 'waiting', notBefore: this.parts.clock.monotonic() + pause };
+    pending.mayBeLogged = mayBeLogged;
+    this.waiting.push(pending);
+  }
+
+  private takeDue(): Pending<Result>[] {
+    const now = this.parts.clock.monotonic();
+    const due: Pending<Result>[] = [];
+    const later: Pending<Result>[] = [];
+    for (const pending of this.waiting) {
+      if (!this.pending.has(pending) || pending.attempt.state !== 'waiting') continue;
+      (pending.attempt.notBefore <= now ? due : later).push(pending);
+    }
+    this.waiting = later;
+    return due;
+  }
+
+  private appendOwn(batch: readonly Pending<Result>[]): void {
+    if (batch.length === 0) return;
+    const proposal = this.append(batch.map(commandOf));
+    if (proposal.ok) {
+      for (const [position, pending] of batch.entries()) {
+        pending.attempt = { state: 'appended', index: proposal.index + position, term: proposal.term };
+      }
+    } else if (proposal.reason === 'overloaded' && batch.length > 1)
+      for (const single of batch) this.appendOwn([single]);
+    else for (const pending of batch) this.onRejection(pending, proposal.reason);
+  }
+
+  private appendForwarded({ commands, resolve, reject }: Forwarded): void {
+    const proposal = this.append(commands);
+    if (proposal.ok) resolve(encodePosition(proposal.index, proposal.term));
+    else reject(toPeerError(proposal.reason));
+  }
+
+  private append(commands: readonly Buffer[]): Proposal {
+    const { node, cache, clock, limits } = this.parts;
+    if (cache.unappliedBytes > limits.maxUnappliedBytes) return { ok: false, reason: 'overloaded' };
+    this.lastStamp = Math.max(this.lastStamp, Math.floor(clock.stamp?.() ?? clock.wall()));
+    for (const command of commands) stamp(command, this.lastStamp);
+    return node.propose(commands);
+  }
+
+  private onRejection(pending: Pending<Result>, reason: RefusalReason | (string & {})): void {
+    if (reason === 'overloaded' && !pending.mayBeLogged) {
+      this.pending.reject(pending, new LogError('overloaded', 'The leader is overloaded. Try again later.'));
+    } else this.retry(pending, pending.mayBeLogged);
+  }
+
+  private forward(batch: readonly Pending<Result>[], to: string): void {
+    const { link, clock } = this.parts;
+    const now = clock.monotonic();
+    const attempt = { state: 'sent', to } as const;
+    const commands = batch.map(commandOf);
+    for (const pending of batch) pending.attempt = attempt;
+    this.requests = { inFlight: this.requests.inFlight + 1, since: now };
+    const maxRemainingMs = Math.max(...batch.map(({ deadlineMs }) => deadlineMs - now));
+    const timeoutMs = Math.max(1, Math.min(FORWARD_TIMEOUT_MS, maxRemainingMs));
+    const isCurrent = (pending: Pending<Result>): boolean => this.pending.has(pending) && pending.attempt === attempt;
+    link!.request(nodeOf(to), 'propose', encodeForwarded(commands), { timeoutMs }).then(
+      (body) => {
+        this.onRequestEnd();
+        const { index, term } = decodePosition(body);
+        for (const [position, pending] of batch.entries()) {
+          if (!isCurrent(pending)) continue;
+          pending.attempt = { state: 'appended', index: index + position, term };
+          if (term < this.appliedTerm) this.retry(pending, true);
+        }
+      },
+      (error: unknown) => {
+        this.onRequestEnd();
+        const code = error instanceof PeerError ? error.code : 'disconnected';
+        for (const pending of batch) {
+          if (!isCurrent(pending)) continue;
+          if (definiteRejections.has(code)) this.onRejection(pending, code);
+          else this.retry(pending, true);
+        }
+      },
+    );
+  }
+}
+
+/** Copies the command for a retry, because an earlier attempt's entry may still be in the log and must not change. */
+function commandOf<Result>(pending: Pending<Result>): Buffer {
+  pending.attempts += 1;
+  return pending.attempts === 1 ? pending.command : Buffer.from(pending.command);
+}
+
+function toPeerError(reason: RefusalReason): PeerError {
+  return new PeerError(reason, `The proposal was rejected: ${reason}.`);
+}
+
+function* splitBySize<Result>(batch: readonly Pending<Result>[]): Generator<readonly Pending<Result>[]> {
+  let [from, bytes] = [0, 0];
+  for (const [position, { command }] of batch.entries()) {
+    if (position > from && bytes + command.byteLength > MAX_FORWARD_BYTES) {
+      yield batch.slice(from, position);
+      [from, bytes] = [position, 0];
+    }
+    bytes += command.byteLength;
+  }
+  if (from < batch.length) yield batch.slice(from);
+}

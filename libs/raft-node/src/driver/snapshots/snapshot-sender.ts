@@ -1,0 +1,220 @@
+import type { Configuration, MemberId, Snapshot, SnapshotMessage } from '@config-guardian/raft';
+import { randomBytes } from 'node:crypto';
+import { mkdir, open, readdir, rm, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { Clock } from '../../clock';
+import type { StateSnapshots } from '../../state-snapshots';
+import { PeerError } from '../../transport/transport';
+import { encodeManifest } from './manifest';
+import type { ManifestFile } from './manifest';
+import type { ChunkRequest, HistoryRequest, Outcome } from './parts';
+import { CHUNK_BYTES, encodePart, sha256Of } from './parts';
+
+export interface SnapshotSenderOptions {
+  readonly directory: string;
+  readonly nodeId: string;
+  readonly snapshots: StateSnapshots;
+  readonly clock: Clock;
+  /** Returns the log's first index. A snapshot must include everything before it. */
+  readonly firstLogIndex: () => number;
+  readonly configurationAt: (index: number) => Configuration | undefined;
+  /** Reports the outcome of a snapshot transfer. */
+  readonly report: (member: MemberId, outcome: 'sent' | 'failed', index: number) => void;
+  readonly warn: (message: string) => void;
+}
+
+interface PreparedSnapshot {
+  readonly id: string;
+  readonly directory: string;
+  readonly snapshot: Snapshot;
+  readonly files: readonly ManifestFile[];
+  usedAt: number;
+  verifiedAt: number;
+}
+
+/** A transfer is abandoned after this long without a request from the member. */
+const IDLE_TIMEOUT_MS = 30_000;
+/** How long an unused snapshot is kept, so that a member can resume after a restart. */
+const RETENTION_MS = 120_000;
+const RETRY_MS = 5_000;
+/** The maximum pause after a part. A part that took longer was waiting for the disk, which did not delay other work. */
+const MAX_PAUSE_MS = 100;
+
+/** Takes a snapshot when a member needs one, and serves its content to the members that pull it. */
+export class SnapshotSender {
+  private prepared: PreparedSnapshot | undefined;
+  private taking: { readonly from: number } | undefined;
+  private failedAt = -Infinity;
+  private readonly receivers = new Map<MemberId, { readonly id: string; readonly index: number; heardAt: number }>();
+  private ended = false;
+
+  constructor(private readonly parts: SnapshotSenderOptions) {}
+
+  /** Deletes snapshots from before the restart, which no member can request any more. */
+  async begin(): Promise<void> {
+    await mkdir(this.parts.directory, { recursive: true });
+    for (const name of await readdir(this.parts.directory)) {
+      if (name.startsWith('out-')) await rm(join(this.parts.directory, name), { recursive: true, force: true });
+    }
+  }
+
+  /** Returns a snapshot, or null if none is ready yet, in which case the core asks again. */
+  getOrPrepare(): Snapshot | null {
+    const { clock, firstLogIndex } = this.parts;
+    const { prepared } = this;
+    if (prepared !== undefined && prepared.snapshot.index >= firstLogIndex() - 1) {
+      prepared.usedAt = clock.monotonic();
+      return prepared.snapshot;
+    }
+    if (this.taking === undefined && !this.ended && clock.monotonic() - this.failedAt >= RETRY_MS)
+      void this.takeSnapshot();
+    return null;
+  }
+
+  /** The index after which the log must be retained for a member that is receiving the snapshot. */
+  get retainedIndex(): number | undefined {
+    return this.taking?.from ?? this.prepared?.snapshot.index;
+  }
+
+  /** Called when the core has announced the snapshot to a member. */
+  onSent({ to, snapshot }: SnapshotMessage): void {
+    const { prepared } = this;
+    if (prepared?.snapshot.index !== snapshot.index) return this.parts.report(to, 'failed', snapshot.index);
+    this.receivers.set(to, { id: prepared.id, index: snapshot.index, heardAt: this.parts.clock.monotonic() });
+  }
+
+  async serve(method: string, body: Uint8Array, from: MemberId): Promise<Uint8Array> {
+    const request = JSON.parse(Buffer.from(body).toString()) as { readonly id: string };
+    if (method === 'snapshot/done') return this.done(from, request as { id: string; outcome: Outcome });
+    const { prepared } = this;
+    if (prepared === undefined || prepared.id !== request.id) {
+      throw new PeerError('snapshot-gone', 'This snapshot is no longer available.');
+    }
+    const now = this.parts.clock.monotonic();
+    prepared.usedAt = now;
+    const receiver = this.receivers.get(from);
+    if (receiver !== undefined) receiver.heardAt = now;
+    const part = await this.part(prepared, method, request);
+    // Spend at most half of this node's time on the transfer, leaving the rest for clients.
+    const pauseMs = Math.min(MAX_PAUSE_MS, this.parts.clock.monotonic() - now);
+    if (pauseMs >= 1) await new Promise<void>((resolve) => this.parts.clock.after(pauseMs, resolve));
+    return part;
+  }
+
+  private part(prepared: PreparedSnapshot, method: string, request: object): Promise<Uint8Array> | Uint8Array {
+    switch (method) {
+      case 'snapshot/chunk':
+        return this.chunk(prepared, request as ChunkRequest);
+      case 'snapshot/history':
+        return this.history(prepared, request as HistoryRequest);
+      case 'snapshot/alive':
+        return emptyResponse;
+      default:
+        throw new PeerError('unknown-method', `This node does not support ${method}.`);
+    }
+  }
+
+  tick(now: number): void {
+    for (const [member, { heardAt, index }] of this.receivers) {
+      if (now - heardAt < IDLE_TIMEOUT_MS) continue;
+      this.receivers.delete(member);
+      this.parts.report(member, 'failed', index);
+    }
+    const { prepared } = this;
+    if (prepared !== undefined && this.receivers.size === 0 && now - prepared.usedAt >= RETENTION_MS)
+      this.drop(prepared);
+  }
+
+  end(): void {
+    this.ended = true;
+    if (this.prepared !== undefined) this.drop(this.prepared);
+  }
+
+  private async takeSnapshot(): Promise<void> {
+    const { directory: parent, snapshots, firstLogIndex, clock, nodeId, configurationAt, warn } = this.parts;
+    this.taking = { from: firstLogIndex() - 1 };
+    if (this.prepared !== undefined) this.drop(this.prepared);
+    const id = randomBytes(16).toString('hex');
+    const directory = join(parent, `out-${id}`);
+    try {
+      await mkdir(directory, { recursive: true });
+      const { index, term } = await snapshots.take(directory);
+      const files = await filesIn(directory);
+      const configuration = configurationAt(index);
+      if (configuration === undefined) throw new Error(`the membership at index ${index} is no longer known`);
+      const snapshot = { index, term, configuration, data: encodeManifest({ id, nodeId, files }) };
+      if (this.ended) throw new Error('the node is shutting down');
+      this.prepared = { id, directory, snapshot, files, usedAt: clock.monotonic(), verifiedAt: -Infinity };
+    } catch (error) {
+      this.failedAt = clock.monotonic();
+      if (!this.ended) warn(`Failed to take a snapshot: ${error instanceof Error ? error.message : String(error)}`);
+      await rm(directory, { recursive: true, force: true }).catch(() => undefined);
+    } finally {
+      this.taking = undefined;
+    }
+  }
+
+  private done(from: MemberId, { id, outcome }: { readonly id: string; readonly outcome: Outcome }): Uint8Array {
+    const receiver = this.receivers.get(from);
+    if (receiver?.id !== id) return emptyResponse;
+    this.receivers.delete(from);
+    this.parts.report(from, outcome === 'failed' ? 'failed' : 'sent', receiver.index);
+    if (outcome === 'failed' && this.prepared?.id === id) void this.verify(this.prepared);
+    return emptyResponse;
+  }
+
+  /**
+   * Verifies the files after a member could not use them, because if they are corrupt on this node's disk, every retry
+   * would fail too. This is rate-limited: it costs as much as taking a snapshot, and a member with a full disk fails
+   * repeatedly.
+   */
+  private async verify(prepared: PreparedSnapshot): Promise<void> {
+    const now = this.parts.clock.monotonic();
+    if (now - prepared.verifiedAt < RETENTION_MS) return;
+    prepared.verifiedAt = now;
+    const actual = await filesIn(prepared.directory).catch(() => []);
+    if (this.prepared !== prepared || isDeepStrictEqual(actual, prepared.files)) return;
+    this.parts.warn("The snapshot for lagging members is corrupt on this node's disk. Taking a new one.");
+    this.drop(prepared);
+  }
+
+  private async chunk(prepared: PreparedSnapshot, { file, offset }: ChunkRequest): Promise<Uint8Array> {
+    const manifestFile = prepared.files.find(({ name }) => name === file);
+    if (manifestFile === undefined || !Number.isSafeInteger(offset) || offset < 0 || offset > manifestFile.size) {
+      throw new PeerError('malformed', 'The snapshot has no such part.');
+    }
+    const handle = await open(join(prepared.directory, manifestFile.name), 'r');
+    try {
+      const buffer = Buffer.alloc(Math.min(CHUNK_BYTES, manifestFile.size - offset));
+      const { bytesRead } = await handle.read(buffer, 0, buffer.length, offset);
+      return encodePart(buffer.subarray(0, bytesRead));
+    } finally {
+      await handle.close();
+    }
+  }
+
+  private async history({ snapshot }: PreparedSnapshot, { after, cursor }: HistoryRequest): Promise<Uint8Array> {
+    if (!Number.isSafeInteger(after) || (cursor !== null && typeof cursor !== 'string')) {
+      throw new PeerError('malformed', 'The history has no such part.');
+    }
+    const { chunk, next } = await this.parts.snapshots.history(after, snapshot.index, cursor);
+    return encodePart(chunk, next);
+  }
+
+  private drop(prepared: PreparedSnapshot): void {
+    this.prepared = undefined;
+    rm(prepared.directory, { recursive: true, force: true }).catch(() => undefined);
+  }
+}
+
+const emptyResponse = new Uint8Array(0);
+
+async function filesIn(directory: string): Promise<ManifestFile[]> {
+  const files: ManifestFile[] = [];
+  for (const name of (await readdir(directory)).sort()) {
+    const path = join(directory, name);
+    files.push({ name, size: (await stat(path)).size, sha256: await sha256Of(path) });
+  }
+  return files;
+}

@@ -1,0 +1,123 @@
+import type { LookupFunction, Socket } from 'node:net';
+import type { Address } from './address';
+import { parseAddress } from './address';
+import { checkCertificateDates } from './certificate-time';
+import { DialledSession } from './dialled-session';
+import type { FrameSocket } from './frame-socket';
+import type { Party } from './handshake';
+import { DiallerHandshake } from './handshake';
+import type { ConnectionLane } from './hello';
+import type { TransportTls } from './network';
+import { openSocket } from './network';
+import type { OpenSockets } from './open-sockets';
+import { ConnectionRejection } from './connection-rejection';
+import { runHandshake } from './run-handshake';
+import type { TransportCounters } from './transport-counters';
+import type { TransportLimits } from './transport-limits';
+import type { PeerErrorCode } from './transport';
+import { PeerError } from './transport';
+
+/** The dependencies shared by all outbound connections. */
+export interface DialContext {
+  readonly party: () => Party;
+  readonly limits: TransportLimits;
+  readonly counters: TransportCounters;
+  readonly tls: () => TransportTls | undefined;
+  readonly lookup: LookupFunction | undefined;
+  readonly sockets: OpenSockets;
+}
+
+export interface Target {
+  readonly address: string;
+  readonly lane: ConnectionLane;
+  /** The ID of the node expected at this address, or null to accept any. */
+  readonly expected: string | null;
+}
+
+/** One attempt to connect, including the handshake. */
+export class DialAttempt {
+  /** Rejects with a PeerError: `unreachable` if no connection was established, or `refused` if the handshake failed. */
+  readonly session: Promise<DialledSession>;
+  private readonly socket: Socket;
+  private readonly deadline: NodeJS.Timeout;
+  private frames: FrameSocket | null = null;
+  private isConnected = false;
+  private failure = 'the connection was closed';
+  private resolve: (session: DialledSession) => void;
+  private reject: (error: PeerError) => void;
+
+  /** Throws a PeerError if the address is malformed. */
+  constructor(
+    private readonly context: DialContext,
+    private readonly target: Target,
+  ) {
+    const address = addressOf(target);
+    this.session = new Promise((resolve, reject) => {
+      this.resolve = resolve;
+      this.reject = reject;
+    });
+    this.deadline = setTimeout(() => this.onHandshakeTimeout(), context.limits.handshakeMs);
+    const { tls, lookup } = context;
+    this.socket = openSocket(address, tls(), lookup, () => this.onConnect());
+    context.sockets.add(this.socket);
+    this.socket.once('connect', () => (this.isConnected = true));
+    this.socket.on('error', (error) => (this.failure = error.message));
+    this.socket.on('close', () => this.onClose());
+  }
+
+  /** Also destroys the session, if it has already been established. */
+  abort(): void {
+    this.failure = 'closed by this node';
+    this.frames?.destroy(this.failure);
+    this.socket.destroy();
+  }
+
+  private onConnect(): void {
+    const { context, target, socket } = this;
+    const handshake = new DiallerHandshake(context.party(), target.lane, target.expected);
+    this.frames = runHandshake(socket, handshake, context.counters, target.address, {
+      onAgreement: (frames, agreement) => {
+        clearTimeout(this.deadline);
+        this.resolve(new DialledSession(frames, agreement, context.limits, context.counters));
+      },
+      onFailure: (reason, rejection) =>
+        this.fail('refused', rejection?.message ?? describeHandshakeFailure(reason, context.tls())),
+    });
+  }
+
+  private onHandshakeTimeout(): void {
+    const rejection = new ConnectionRejection('slow', `no handshake within ${this.context.limits.handshakeMs} ms`);
+    if (this.frames !== null) return this.frames.reject(rejection);
+    this.failure = rejection.message;
+    this.socket.destroy();
+  }
+
+  private onClose(): void {
+    if (this.frames !== null) return;
+    if (!this.isConnected) return this.fail('unreachable', this.failure);
+    this.context.counters.recordRejection(new ConnectionRejection('tls', this.failure), this.target.address);
+    this.fail('refused', this.failure);
+  }
+
+  private fail(code: PeerErrorCode, reason: string): void {
+    clearTimeout(this.deadline);
+    this.reject(new PeerError(code, `${this.target.address}: ${reason}`));
+  }
+}
+
+/** The address may come from a peer, so it may be malformed. */
+function addressOf({ address }: Target): Address {
+  try {
+    return parseAddress(address);
+  } catch (error) {
+    throw new PeerError('unreachable', (error as RangeError).message);
+  }
+}
+
+function describeHandshakeFailure(reason: string, tls: TransportTls | undefined): string {
+  const dateProblem = tls && checkCertificateDates(tls.cert);
+  const cause = dateProblem
+    ? `this node's certificate ${dateProblem}`
+    : 'the peer may have a different cluster secret, or require a certificate';
+  return `${reason}, during the handshake: ${cause}`;
+}

@@ -1,0 +1,40 @@
+import fc from 'fast-check';
+import { myersDiff } from './myers-diff';
+
+/** The textbook dynamic programming solution. */
+function longestCommon(before: readonly number[], after: readonly number[]): number {
+  let row = after.map(() => 0).concat(0);
+  for (const item of before) {
+    const next = [0];
+    after.forEach((other, index) =>
+      next.push(item === other ? (row[index] ?? 0) + 1 : Math.max(row[index + 1] ?? 0, next[index] ?? 0)),
+    );
+    row = next;
+  }
+  return Math.max(...row);
+}
+
+describe('myersDiff', () => {
+  const sequences = fc.array(fc.nat(5), { maxLength: 25 });
+
+  it('finds a longest common subsequence', () => {
+    const property = fc.property(sequences, sequences, (before, after) => {
+      const { pairs = [] } = myersDiff(before, after, 100_000);
+      expect(pairs).toHaveLength(longestCommon(before, after));
+      let last = { old: -1, now: -1 };
+      for (const pair of pairs) {
+        expect(before[pair.old]).toBe(after[pair.now]);
+        expect(pair.old > last.old && pair.now > last.now).toBe(true);
+        last = pair;
+      }
+    });
+    fc.assert(property, { numRuns: 2000 });
+  });
+
+  it('gives up before exceeding its work limit', () => {
+    const property = fc.property(sequences, sequences, fc.nat(60), (before, after, maxWork) => {
+      expect(myersDiff(before, after, maxWork).work).toBeLessThanOrEqual(maxWork);
+    });
+    fc.assert(property, { numRuns: 1000 });
+  });
+});

@@ -1,0 +1,52 @@
+import { YAMLException } from 'js-yaml';
+import { specialSpaceInName } from '../text/special-spaces';
+import { YamlSyntaxError } from './yaml-syntax-error';
+
+/** Clearer wording for library errors that mean little to a file's author. */
+const rewordings: readonly (readonly [RegExp, string])[] = [
+  [/^unexpected end of the \w+ within a flow collection/, 'An earlier { or [ is not closed'],
+  [/^unexpected end of the \w+ within a \w+ quoted scalar/, 'An earlier quoted string is not closed'],
+  [/^deficient indentation/, 'This line must be indented further than the key it belongs to'],
+  [/^tab characters must not be used in indentation/, 'YAML must be indented with spaces, not tabs'],
+  [/^nesting exceeded/, 'The value is nested too deeply'],
+];
+
+/** Problems with the text as a whole, which take precedence over the library's error position. */
+const markers: readonly (readonly [RegExp, string])[] = [
+  [/^(?:<{7}|={7}|>{7})(?: |$)/m, 'This is a merge conflict marker: resolve the conflict'],
+  [/^```/m, 'A Markdown fence (```) is not YAML: keep only the content between the fences'],
+];
+/** A special space outside quotes, at the start of a line or after a colon or dash. */
+const misplacedSpace = /^(?:[ \t]*|[^"'\r\n]*[:-])(?:[^\P{Zs} ]|[\u200b\u2060\ufeff])/mu;
+
+/** Converts the library's errors to `YamlSyntaxError`, and returns other errors unchanged. */
+export function toYamlError(error: unknown, text: string): unknown {
+  if (error instanceof RangeError) return new YamlSyntaxError('The value is nested too deeply', 1, 1);
+  if (!(error instanceof YAMLException)) return error;
+  for (const [pattern, message] of markers) {
+    const found = pattern.exec(text);
+    if (found) return yamlErrorAt(text, found.index, message);
+  }
+  const space = misplacedSpace.exec(text);
+  if (space) {
+    const offset = space.index + space[0].length - 1;
+    return yamlErrorAt(text, offset, `Found the special space ${specialSpaceInName(space[0])}: use a regular space`);
+  }
+  const offset = error.mark?.position ?? 0;
+  const message = rewordings.find(([original]) => original.test(error.reason))?.[1] ?? strayBracketIn(text, offset);
+  return yamlErrorAt(text, offset, message ?? capitalised(error.reason));
+}
+
+function strayBracketIn(text: string, offset: number): string | undefined {
+  const pattern = text.charAt(offset);
+  return /[,\]}]/.test(pattern)
+    ? `A value cannot start with ${pattern}: remove it, or quote the value if it is intended`
+    : undefined;
+}
+
+export function yamlErrorAt(text: string, offset: number, message: string): YamlSyntaxError {
+  const lines = text.slice(0, offset).split(/\r\n|\n|\r/);
+  return new YamlSyntaxError(message, lines.length, (lines.at(-1) ?? '').length + 1);
+}
+
+const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

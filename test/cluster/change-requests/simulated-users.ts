@@ -1,0 +1,177 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import type { Random } from '../../sim/random';
+import type { Administrator } from '../clients/administrator';
+import type { TestedProject, Target } from '../clients/config-client';
+import type { NodeResponse, Reply } from '../clients/request';
+import { send } from '../clients/request';
+import type { ClusterNode } from '../processes/cluster-node';
+import type { ProtectionHistory } from './protection-checker';
+
+interface SimulatedUser {
+  readonly userId: string;
+  readonly token: string;
+}
+
+interface RequestVersion {
+  readonly id: string;
+  readonly hash: string;
+}
+
+const password = 'a password that is long enough';
+const userCount = 3;
+
+/**
+ * Simulated users who open, edit, approve and publish change requests for a protected project in random order, and try
+ * every way to bypass protection. Each occasionally loses their role.
+ */
+export class SimulatedUsers {
+  readonly faults: string[] = [];
+  readonly #hashes: RequestVersion[] = [];
+  #members: readonly SimulatedUser[] = [];
+  #isStopped = false;
+  #running: Promise<unknown> = Promise.resolve();
+  #written = 0;
+
+  constructor(
+    private readonly place: TestedProject,
+    private readonly targets: () => readonly Target[],
+    private readonly admin: Administrator,
+    private readonly chance: Random,
+  ) {}
+
+  /** Creates the configs and users, and then protects the project. */
+  async start(): Promise<void> {
+    const { projectId, schemaId, keys } = this.place;
+    for (const key of keys)
+      await this.admin.do('POST', `/v1/projects/${projectId}/configs`, { key, schemaId, content: { n: 0 } });
+    const members: SimulatedUser[] = [];
+    for (let n = 0; n < userCount; n++) {
+      const email = `person-${n}@example.com`;
+      const userId = String((await this.admin.do('POST', '/v1/users', { email, password }))['id']);
+      const { accessToken } = await this.admin.do('POST', '/v1/auth/login', { email, password });
+      members.push({ userId, token: String(accessToken) });
+      await this.admin.do('POST', `/v1/projects/${projectId}/roles`, { userId, role: 'admin' });
+    }
+    this.#members = members;
+    await this.admin.do('PUT', `/v1/projects/${projectId}/protection`, { approvals: 1 });
+    this.#running = Promise.all([...members.map((member) => this.#work(member)), this.#changeRoles()]);
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await this.#running;
+  }
+
+  async #work(user: SimulatedUser): Promise<void> {
+    while (!this.#isStopped) {
+      const kind = this.chance.next();
+      if (kind < 0.3) await this.#openRequest(user);
+      else if (kind < 0.85) await this.#decide(user);
+      else await this.#tryDirectChange(user);
+      await wait(this.chance.below(10));
+    }
+  }
+
+  async #changeRoles(): Promise<void> {
+    while (!this.#isStopped) {
+      await wait(100 + this.chance.below(300));
+      const { userId } = this.chance.pick(this.#members) as SimulatedUser;
+      const path = `/v1/projects/${this.place.projectId}/roles`;
+      await this.admin.do('DELETE', `${path}/${userId}`);
+      await wait(this.chance.below(100));
+      await this.admin.do('POST', path, { userId, role: 'admin' });
+    }
+  }
+
+  /** Builds a change for a random config, based on its current version. */
+  async #anItem(user: SimulatedUser): Promise<object | undefined> {
+    const key = this.chance.pick(this.place.keys) ?? '';
+    const path = `/v1/projects/${this.place.projectId}/configs/${key}`;
+    const found = await this.#send(user, 'GET', path);
+    const { projectId, schemaId } = this.place;
+    if (found?.status === 404)
+      return { projectId, key, operation: 'create', schemaId, content: { n: ++this.#written } };
+    if (found?.status !== 200) return undefined;
+    const expectedVersion = found.body['version'];
+    if (this.chance.happens(0.15)) return { projectId, key, operation: 'delete', expectedVersion };
+    return { projectId, key, operation: 'update', expectedVersion, content: { n: ++this.#written } };
+  }
+
+  async #openRequest(user: SimulatedUser): Promise<void> {
+    const item = await this.#anItem(user);
+    if (item) this.#remember(await this.#send(user, 'POST', '/v1/requests', { title: 'one more', items: [item] }));
+  }
+
+  /** Acts on a change request using a previously seen hash, which may be outdated. */
+  async #decide(user: SimulatedUser): Promise<void> {
+    const seen = this.chance.pick(this.#hashes.slice(-12));
+    if (!seen) return;
+    const path = `/v1/requests/${seen.id}`;
+    const kind = this.chance.next();
+    if (kind < 0.2) {
+      const item = await this.#anItem(user);
+      if (item) this.#remember(await this.#send(user, 'PUT', path, { title: 'edited', items: [item] }));
+      return;
+    }
+    const decision = kind < 0.6 ? 'approve' : kind < 0.95 ? 'publish' : 'reject';
+    // Publishing always uses a freshly read hash.
+    const current = decision === 'publish' ? this.#remember(await this.#send(user, 'GET', path)) : seen;
+    if (current) await this.#send(user, 'POST', `${path}/${decision}`, { hash: current.hash });
+  }
+
+  async #tryDirectChange(user: SimulatedUser): Promise<void> {
+    const item = (await this.#anItem(user)) as Readonly<Record<string, unknown>> | undefined;
+    if (!item) return;
+    const { key, operation, expectedVersion, content, schemaId } = item;
+    const configs = `/v1/projects/${this.place.projectId}/configs`;
+    const emergency = this.chance.happens(0.1) ? { emergency: 'Production is down.' } : {};
+    const last = Number(expectedVersion) - 1;
+    if (this.chance.happens(0.3)) await this.#send(user, 'POST', '/v1/changesets', { title: 'alone', items: [item] });
+    else if (operation === 'create') await this.#send(user, 'POST', configs, { key, schemaId, content, ...emergency });
+    else if (operation === 'delete') await this.#send(user, 'DELETE', `${configs}/${String(key)}`);
+    else if (this.chance.happens(0.5) && last > 0)
+      await this.#send(user, 'POST', `${configs}/${String(key)}/rollback`, { targetVersion: last, expectedVersion });
+    else await this.#send(user, 'PUT', `${configs}/${String(key)}`, { content, expectedVersion, ...emergency });
+  }
+
+  #remember(response: NodeResponse | undefined): RequestVersion | undefined {
+    const { id, hash } = response?.body ?? {};
+    if (typeof id !== 'string' || typeof hash !== 'string') return undefined;
+    this.#hashes.push({ id, hash });
+    return { id, hash };
+  }
+
+  async #send(
+    { token }: SimulatedUser,
+    method: string,
+    path: string,
+    body?: object,
+  ): Promise<NodeResponse | undefined> {
+    const url = this.chance.pick(this.targets())?.url ?? '';
+    const headers = { authorization: `Bearer ${token}` };
+    const reply: Reply = await send(url, { method, path, body, headers, timeoutMs: 5_000 });
+    if (reply.type !== 'answer') return undefined;
+    if (reply.status === 500) this.faults.push(`${method} ${path}: ${JSON.stringify(reply.body)}`);
+    return reply;
+  }
+}
+
+/** Reads the stored history of the protected project. */
+export async function readProtectionHistory(node: ClusterNode, projectId: string): Promise<ProtectionHistory> {
+  const [protection] = await node.query(
+    `SELECT min(index)::float8 AS index FROM audit_records WHERE command = 'protection.set@1' AND project_id = '${projectId}'`,
+  );
+  const versions = await node.query(
+    `SELECT key, version, CASE WHEN content IS NULL THEN NULL ELSE schema_id || content END AS value, mod_index::float8 AS index
+      FROM config_revisions WHERE project_id = '${projectId}' ORDER BY mod_index`,
+  );
+  const events = await node.query(
+    `SELECT request_id AS "requestId", type, actor_id AS "actorId", index::float8 AS index
+      FROM request_events WHERE project_id = '${projectId}' ORDER BY index`,
+  );
+  const roles = await node.query(
+    `SELECT subject_id AS "userId", command LIKE 'role.grant@%' AS "isMember", index::float8 AS index FROM audit_records
+      WHERE project_id = '${projectId}' AND command LIKE 'role.%' AND outcome = 'applied' ORDER BY index`,
+  );
+  return { since: Number(protection?.['index']), versions, events, roles } as unknown as ProtectionHistory;
+}

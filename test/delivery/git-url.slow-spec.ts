@@ -1,0 +1,27 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { normalised, runSession, sessionOf } from '../support/documented-session';
+import { InstalledPackage } from '../support/installed-package';
+import { describeUnless, withoutTools } from '../support/skip-reasons';
+
+const root = join(__dirname, '..', '..');
+
+describeUnless(withoutTools('bash', 'curl', 'git', 'npm'), 'the package, installed from a git URL', () => {
+  const installed = new InstalledPackage();
+  afterAll(async () => {
+    await installed.stop();
+    installed.remove();
+  });
+
+  it('is built by npm, and starts a node on which the HTTP tutorial works', async () => {
+    // Clone the committed state: npm cannot install from a worktree or a shallow clone.
+    const repository = join(installed.folder, 'repository');
+    execFileSync('git', ['clone', '--quiet', '--bare', root, repository]);
+    await installed.run(`npm install git+file://${repository}`);
+    await installed.start('npx config-guardian start');
+    const steps = sessionOf(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
+    const outputs = await runSession(steps, { cwd: installed.folder, url: installed.url });
+    expect(normalised(outputs)).toEqual(normalised(steps.map(({ output }) => output)));
+  }, 900_000);
+});

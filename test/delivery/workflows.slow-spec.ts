@@ -1,0 +1,147 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { parse } from 'yaml';
+
+interface Job {
+  /** A reusable workflow that the job calls instead of running steps. */
+  readonly uses?: string;
+  readonly needs?: string | readonly string[];
+  readonly environment?: string;
+  readonly 'timeout-minutes'?: number;
+  readonly strategy?: { readonly matrix: Readonly<Record<string, unknown>> };
+  readonly permissions?: Readonly<Record<string, string>>;
+  readonly steps?: readonly { readonly uses?: string; readonly run?: string }[];
+}
+
+interface Workflow {
+  readonly permissions?: Readonly<Record<string, string>>;
+  readonly jobs: Readonly<Record<string, Job>>;
+}
+
+const directory = join('.github', 'workflows');
+/** The example workflow in the GitOps guide must follow the same rules. */
+const documented = join(mkdtempSync(join(tmpdir(), 'workflow-')), 'configs.yml');
+const [, exampleWorkflow = ''] =
+  /^```yaml\n(.*?)^```/ms.exec(readFileSync(join('docs', 'guides', 'gitops.md'), 'utf8')) ?? [];
+writeFileSync(documented, exampleWorkflow);
+afterAll(() => rmSync(dirname(documented), { recursive: true }));
+const files = [...readdirSync(directory).map((name) => join(directory, name)), documented];
+const workflow = (file: string): Workflow => parse(readFileSync(file, 'utf8')) as Workflow;
+const jobsOf = (file: string): readonly (readonly [string, Job])[] => Object.entries(workflow(file).jobs);
+const release = () => workflow(join(directory, 'release.yml')).jobs as Readonly<Record<string, Job>>;
+
+const lint = (path: string) =>
+  spawnSync(join('node_modules', '.bin', 'action-validator'), [path], { encoding: 'utf8' });
+
+describe.each(files)('%s', (file) => {
+  it('is a valid GitHub Actions workflow', () => {
+    const { status, stdout } = lint(file);
+    expect([status, stdout]).toEqual([0, '']);
+  });
+
+  it('has read-only default permissions', () => {
+    expect(workflow(file).permissions).toEqual({ contents: 'read' });
+  });
+
+  it('sets a timeout on every job, and pins the version of every action', () => {
+    for (const [name, { steps, uses: called, ...job }] of jobsOf(file)) {
+      if (called !== undefined) {
+        expect([called, existsSync(called)]).toEqual([called, true]);
+        continue;
+      }
+      expect([name, job['timeout-minutes']]).toEqual([name, expect.any(Number)]);
+      for (const { uses } of steps ?? []) expect(uses ?? 'x/y@v0').toMatch(/^[\w.-]+\/[\w./-]+@v\d+/);
+    }
+  });
+
+  it('runs only scripts that exist', () => {
+    const scripts = (JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> }).scripts;
+    for (const [, { steps }] of jobsOf(file))
+      for (const { run = '' } of steps ?? []) {
+        for (const [, script = ''] of run.matchAll(/npm run (?:--silent )?([\w:]+)/g))
+          expect(scripts).toHaveProperty([script]);
+        for (const [path] of run.matchAll(/\.(?:ci|github)\/[\w./-]+/g)) {
+          expect([path, existsSync(path)]).toEqual([path, true]);
+          expect(statSync(path).mode & 0o111).not.toBe(0);
+        }
+      }
+  });
+});
+
+it('installs the required tools before the cluster and deployment tests', () => {
+  const runs = files.flatMap((file) => jobsOf(file).flatMap(([, { steps = [] }]) => steps.map(({ run = '' }) => run)));
+  const withClusters = runs.filter((run) => /npm run test:(cluster|nightly)/.test(run));
+  expect(withClusters.length).toBeGreaterThan(1);
+  for (const run of withClusters) expect(run).toMatch(/^\.ci\/install( deploy)? && npm ci/);
+  expect(readFileSync(join('.ci', 'run'), 'utf8')).toContain('.ci/install deploy');
+});
+
+it('runs every part of the nightly tests, with a timeout', () => {
+  const { jobs } = workflow(join(directory, 'nightly.yml'));
+  const [, parts = ''] = /^all=\((.*)\)$/m.exec(readFileSync(join('.ci', 'nightly'), 'utf8')) ?? [];
+  expect(jobs['part']?.strategy?.matrix['part']).toEqual(parts.split(' '));
+  expect(jobs['part']?.['timeout-minutes']).toBeLessThanOrEqual(130);
+});
+
+describe('a release', () => {
+  it('pushes an image with an SBOM and provenance when a release is merged', () => {
+    const { image } = release();
+    expect(image).toMatchObject({ needs: 'version', if: "needs.version.outputs.released == 'true'" });
+    const push = image?.steps?.find(({ uses }) => uses?.startsWith('docker/build-push-action@'));
+    expect(push).toMatchObject({ with: { push: true, sbom: true, provenance: 'mode=max' } });
+  });
+
+  it('uploads the npm package under its documented name, and only documented files', () => {
+    const runs = release()['image']?.steps?.map(({ run = '' }) => run) ?? [];
+    const attached = runs.filter((run) => run.includes('gh release upload')).join('\n');
+    expect(attached).toMatch(
+      /npm pack && mv \S+ config-guardian\.tgz\n(?:.*\n)*gh release upload .* config-guardian\.tgz /,
+    );
+    const [readme, installation] = ['README.md', join('docs', 'operate', 'install.md')].map((path) =>
+      readFileSync(path, 'utf8'),
+    );
+    for (const guide of [readme, installation]) expect(guide).toContain('npm install ./config-guardian.tgz');
+    const files = [...attached.matchAll(/(?<=gh release upload .*)[\w.$-]+\.(?:tgz|json|gz|sha256)(?= |"|$)/gm)].map(
+      ([name]) => name,
+    );
+    expect(files.length).toBeGreaterThan(10);
+    for (const file of files) expect(installation).toContain(`\`${file.replace('$VERSION', 'VERSION')}\``);
+  });
+
+  it('runs the pull request checks first', () => {
+    const { test, version } = release();
+    expect([test?.uses, version?.needs]).toEqual(['./.github/workflows/ci.yml', 'test']);
+    const { on } = parse(readFileSync(join(directory, 'ci.yml'), 'utf8')) as { on: Readonly<Record<string, unknown>> };
+    expect(Object.keys(on)).toEqual(['pull_request', 'workflow_call']);
+  });
+
+  it('does not deploy to production unless the environment requires reviewers', () => {
+    const [first] = release()['production']?.steps?.filter(({ run }) => run !== undefined) ?? [];
+    expect(first?.run).toMatch(/environments\/production.*\n(?:.*\n)*.*== \*required_reviewers\*/);
+  });
+
+  it('deploys to staging before production, each as a GitHub environment', () => {
+    const { staging, production } = release();
+    expect(staging).toMatchObject({ environment: 'staging', needs: expect.arrayContaining(['image']) as unknown });
+    expect(production).toMatchObject({
+      environment: 'production',
+      needs: expect.arrayContaining(['staging']) as unknown,
+    });
+    for (const environment of ['staging', 'production'])
+      expect(existsSync(join('helm', 'config-guardian', 'ci', `${environment}.yaml`))).toBe(true);
+  });
+
+  it('deploys the image under the lowercase name that it was pushed with', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'deploy-'));
+    writeFileSync(join(folder, 'helm'), '#!/bin/sh\necho "$@"\n', { mode: 0o755 });
+    const env = { PATH: `${folder}:${process.env['PATH']}`, KUBECONFIG_TEXT: 'a cluster' };
+    const args = ['staging', 'ghcr.io/Our-Company/Config-Guardian', 'sha256:0'];
+    const { stdout } = spawnSync(join('.github', 'deploy.sh'), args, { env, encoding: 'utf8' });
+    rmSync(folder, { recursive: true });
+    expect(stdout).toMatch(
+      /^upgrade .*image\.repository=ghcr\.io\/our-company\/config-guardian .*image\.digest=sha256:0 /,
+    );
+  });
+});

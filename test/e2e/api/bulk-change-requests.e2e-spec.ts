@@ -1,0 +1,91 @@
+import { update } from '../../support/changesets';
+import { sharedWorld } from '../../support/shared-node';
+import { expectProblem } from '../../support/problem';
+import { ChangeRequests, expectChangeRequest } from '../../support/change-requests';
+import type { TestProject, World } from '../../support/world';
+
+let world: World;
+let requests: ChangeRequests;
+let shop: TestProject;
+beforeAll(async () => {
+  world = await sharedWorld();
+  requests = new ChangeRequests(world, await world.aSchema());
+});
+beforeEach(async () => {
+  shop = await world.aProject();
+});
+
+it('closes a temporary change when it is reverted, which allows a new one', async () => {
+  const key = await requests.aConfig(shop);
+  const until = new Date(Date.now() + 3_600_000).toISOString();
+  const { id } = (await requests.open(world.admin, [update(shop, key, 2)], { until }).expect(201)).body;
+  await world.asAdmin('post', `/v1/changesets/${id}/revert`).send({}).expect(201);
+  expect((await requests.get(id)).body).toMatchObject({ state: 'ended', problem: null });
+  expect((await requests.configOf(shop, key)).body).not.toHaveProperty('until');
+  await requests.open(world.admin, [update(shop, key, 3, 3)], { until }).expect(201);
+});
+
+describe('promotions and imports', () => {
+  it('can open change requests', async () => {
+    const key = await requests.aConfig(shop);
+    const owner = await world.aMember(shop, 'admin');
+    const live = await world.asAdmin('post', `/v1/projects/${shop.id}/environments`).send({ name: 'live' }).expect(201);
+    const environment = { id: live.body.id } as TestProject;
+    await requests.protect(environment).expect(200);
+    const promotion = { projectId: environment.id };
+    const opened = await world.asAdmin('post', '/v1/requests').send({ title: 'Go live', promotion }).expect(201);
+    expect(opened.body).toMatchObject({ state: 'open', items: [{ key, operation: 'create', expectedVersion: 0 }] });
+    const items = [{ ...requests.create(environment, key, 8080) }];
+    await world.asAdmin('put', `/v1/requests/${opened.body.id}`).send({ title: 'Go live today', items }).expect(200);
+    expectChangeRequest(await requests.decide(opened.body.id, 'approve', owner));
+    expect((await requests.configOf(environment, key)).status).toBe(404);
+    expectChangeRequest(await requests.decide(opened.body.id, 'publish', world.admin));
+    expect((await requests.configOf(environment, key)).body).toMatchObject({ content: { port: 8080 }, baseVersion: 1 });
+
+    const file = (await world.asAdmin('get', `/v1/projects/${environment.id}/export`).expect(200)).body;
+    file.configs[key].content.port = 7;
+    const importUrl = `/v1/projects/${environment.id}/import?onConflict=replace`;
+    expectProblem(await world.asAdmin('post', importUrl).send(file), 403, 'approval-required');
+    const requested = await world.asAdmin('post', `${importUrl}&request=true`).send(file).expect(200);
+    expect(requested.body).toMatchObject({ changesets: [], requests: [expect.any(String)] });
+    expect((await requests.get(requested.body.requests[0])).body).toMatchObject({ state: 'open', items: [{ key }] });
+    file.schemas['a new one'] = {};
+    file.configs[key].schema = 'a new one';
+    expectProblem(await world.asAdmin('post', `${importUrl}&request=true`).send(file), 404, 'schema-not-found');
+    // A rejected import does not create schemas either.
+    const dryRun = await world.asAdmin('post', `${importUrl}&dryRun=true`).send(file).expect(200);
+    expect(dryRun.body).toMatchObject({ valid: false, schemas: ['a new one'] });
+    expectProblem(await world.asAdmin('post', importUrl).send(file), 403, 'approval-required');
+    expect((await world.asAdmin('get', '/v1/schemas?q=a%20new%20one').expect(200)).body.items).toEqual([]);
+    const emergency = await world.asAdmin('post', `${importUrl}&emergency=Now`).send(file).expect(200);
+    expect(emergency.body).toMatchObject({ schemas: ['a new one'], changesets: [{}] });
+  });
+
+  it('flag temporary source values in a dry run', async () => {
+    const key = await requests.aConfig(shop);
+    const live = await world.asAdmin('post', `/v1/projects/${shop.id}/environments`).send({ name: 'live' }).expect(201);
+    const until = new Date(Date.now() + 3_600_000).toISOString();
+    const { id } = (await requests.open(world.admin, [update(shop, key, 2)], { until }).expect(201)).body;
+    expect((await requests.configOf(shop, key)).body).toMatchObject({ until, untilBy: id });
+    // A config can have only one temporary change, so the second change request is rejected and not left open.
+    const second = requests.open(world.admin, [update(shop, key, 3, 2)], { until });
+    expect(expectProblem(await second, 409, 'request-not-ready').detail).toContain(id);
+    const stillOpen = await world.asAdmin('get', `/v1/requests?projectId=${shop.id}&state=open`).expect(200);
+    expect(stillOpen.body.items).toEqual([]);
+    const promoted = await world.asAdmin('post', `/v1/projects/${live.body.id}/promotions`).send({ dryRun: true });
+    expect(promoted.body.changesets[0].items).toMatchObject([{ key, sourceUntil: until }]);
+  });
+});
+
+it('accepts a change request as large as a changeset', async () => {
+  const schema = await world.aSchema({});
+  const items = ['one', 'two', 'three'].map((key) => ({
+    projectId: shop.id,
+    key,
+    operation: 'create',
+    schemaId: schema.id,
+    content: 'x'.repeat(900_000),
+  }));
+  const { body } = await requests.open(world.admin, items).expect(201);
+  expect(body).toMatchObject({ state: 'published', items: [{}, {}, {}] });
+});

@@ -1,0 +1,192 @@
+import { request } from 'node:http';
+import type { IncomingMessage } from 'node:http';
+import type { Response } from 'supertest';
+import { History } from '../../../apps/server/src/consensus/history';
+import { SchemaValidator } from '../../../apps/server/src/schemas/validation/schema-validator';
+import { PasswordHasher } from '../../../apps/server/src/users/password-hasher';
+import { eventually } from '../../support/eventually';
+import { sharedWorld } from '../../support/shared-node';
+import { expectProblem } from '../../support/problem';
+import type { Session, TestProject, TestSchema, World } from '../../support/world';
+import { portSchema, unique } from '../../support/world';
+
+let world: World;
+let project: TestProject;
+let schema: TestSchema;
+let user: Session;
+
+beforeAll(async () => {
+  // Queued requests must wait until the test releases them, not time out.
+  world = await sharedWorld();
+  project = await world.aProject();
+  schema = await world.aSchema();
+  await world.aConfig(project, schema, 'app');
+  user = await world.aUser();
+});
+afterEach(() => jest.restoreAllMocks());
+
+/** Blocks callers until it is opened. */
+class Gate {
+  #open: () => void = () => undefined;
+  readonly #opened = new Promise<void>((resolve) => (this.#open = resolve));
+  arrived = 0;
+
+  async untilOpen(): Promise<void> {
+    this.arrived++;
+    await this.#opened;
+  }
+
+  open(): void {
+    this.#open();
+  }
+}
+
+const sendMany = (count: number, send: () => PromiseLike<Response>) => {
+  const responses: Response[] = [];
+  const all = Array.from({ length: count }, async () => responses.push(await send()));
+  return { answers: responses, all: Promise.all(all) };
+};
+
+/** Asserts that service and user reads succeed. Expensive requests must never delay them. */
+async function expectReadsToSucceed(): Promise<void> {
+  for (let round = 0; round < 5; round++) {
+    const reads = [
+      ...['/v1/read', '/v1/read/app', '/v1/read/app?raw=true&minIndex=1'].map((path) =>
+        world.http('get', path).set('X-API-Key', project.apiKey),
+      ),
+      ...['/v1/auth/me', '/v1/projects', `/v1/projects/${project.id}/configs/app`, '/v1/cluster'].map((path) =>
+        world.asAdmin('get', path),
+      ),
+      world.http('get', '/health'),
+    ];
+    for (const { status } of await Promise.all(reads)) expect(status).toBe(200);
+  }
+}
+
+interface ExpensiveRequest {
+  readonly send: () => PromiseLike<Response>;
+  /** Installs a mock that blocks the running requests at the gate. */
+  readonly hold: (gate: Gate) => void;
+  /** The bulkhead's limits on running and queued requests. */
+  readonly running: number;
+  readonly waiting: number;
+  readonly success: number;
+}
+
+const login = () => world.http('post', '/v1/auth/login').send({ email: user.email, password: user.password });
+const kinds: Readonly<Record<string, ExpensiveRequest>> = {
+  logins: {
+    send: login,
+    hold: (gate) => {
+      const matches = jest.spyOn(PasswordHasher.prototype, 'matches');
+      matches.mockImplementation(async () => (await gate.untilOpen(), true));
+    },
+    running: 2,
+    waiting: 64,
+    success: 200,
+  },
+  'schema impact checks': {
+    send: () => world.asAdmin('post', `/v1/schemas/${schema.id}/impact`).send({ content: portSchema }),
+    hold: (gate) => {
+      const validateMany = jest.spyOn(SchemaValidator.prototype, 'validateMany');
+      validateMany.mockImplementation(async (_bundle, contents) => {
+        await gate.untilOpen();
+        return contents.map(() => ({ valid: true, errors: [] }));
+      });
+    },
+    running: 2,
+    waiting: 16,
+    success: 200,
+  },
+  'audit log verifications': {
+    send: () => world.asAdmin('get', '/v1/audit/verify'),
+    hold: (gate) => {
+      const history = world.app.get(History, { strict: false });
+      const at = history.at.bind(history);
+      jest
+        .spyOn(history, 'at')
+        .mockImplementation(async (...parameters) => (await gate.untilOpen(), at(...parameters)));
+    },
+    running: 1,
+    waiting: 8,
+    success: 200,
+  },
+};
+
+describe.each(Object.entries(kinds))('%s', (_name, { send, hold, running, waiting, success }) => {
+  it('are queued up to a limit and then rejected with 503, while reads are still served', async () => {
+    const [gate, excess] = [new Gate(), 7];
+    hold(gate);
+    const { answers: responses, all } = sendMany(running + waiting + excess, send);
+    try {
+      await eventually('the running requests are blocked', () =>
+        Promise.resolve(gate.arrived === running || undefined),
+      );
+      await eventually('the excess requests are rejected', () =>
+        Promise.resolve(responses.length >= excess || undefined),
+      );
+      for (const response of responses) expectProblem(response, 503, 'overloaded');
+      await expectReadsToSucceed();
+      expect([gate.arrived, responses.length]).toEqual([running, excess]);
+    } finally {
+      gate.open();
+    }
+    await all;
+    expect(responses.slice(excess).map(({ status }) => status)).toEqual(Array(running + waiting).fill(success));
+  });
+});
+
+describe('backups', () => {
+  it('run one at a time, and a stalled download does not block reads', async () => {
+    const { key } = await world.aConfig(project, await world.aSchema({}), unique('large'), { text: noise() });
+    const path = `/v1/projects/${project.id}/configs/${key}`;
+    // Produce more data than the socket buffers can hold.
+    for (let version = 1; version < 12; version++)
+      await world
+        .asAdmin('put', path)
+        .send({ content: { text: noise() }, expectedVersion: version })
+        .expect(200);
+    const unread = await new Promise<IncomingMessage>((resolve, reject) => {
+      const headers = { Authorization: `Bearer ${world.admin.accessToken}` };
+      request(`${world.url}/v1/cluster/backup`, { headers, agent: false }, resolve).on('error', reject).end();
+    });
+    unread.on('error', () => undefined);
+    expectProblem(await world.asAdmin('get', '/v1/cluster/backup'), 503, 'overloaded');
+    await expectReadsToSucceed();
+    expectProblem(await world.asAdmin('get', '/v1/cluster/backup'), 503, 'overloaded');
+    unread.destroy();
+    await eventually(
+      'the next backup succeeds',
+      async () => (await world.asAdmin('get', '/v1/cluster/backup')).status === 200,
+    );
+  });
+});
+
+describe('a mix of real expensive requests', () => {
+  it('does not block reads, and each request either succeeds or returns 503', async () => {
+    process.env['TEST_PASSWORDS'] = 'real';
+    user = await world.aUser();
+    // The verifications exceed their queue limit. There are only a few logins, because each takes 200 ms of CPU time.
+    const heavy = [
+      sendMany(20, login),
+      sendMany(10, () =>
+        world.asAdmin('post', '/v1/users').send({ email: `${unique('user')}@example.com`, password: user.password }),
+      ),
+      sendMany(30, kinds['schema impact checks']!.send),
+      sendMany(20, kinds['audit log verifications']!.send),
+    ];
+    const done = Promise.all(heavy.map(({ all }) => all));
+    await expectReadsToSucceed();
+    await done;
+    for (const response of heavy.flatMap(({ answers: responses }) => responses))
+      if (response.status >= 400) expectProblem(response, 503, 'overloaded');
+  });
+  afterAll(() => delete process.env['TEST_PASSWORDS']);
+});
+
+/** Returns incompressible text. */
+function noise(): string {
+  return Array.from({ length: 30_000 }, () => Math.random().toString(36).slice(2))
+    .join('')
+    .slice(0, 300_000);
+}

@@ -1,0 +1,87 @@
+import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
+import { sharedWorld } from '../../support/shared-node';
+import { expectProblem } from '../../support/problem';
+import type { TestProject, TestSchema, World } from '../../support/world';
+import { unique } from '../../support/world';
+
+let world: World;
+let shop: TestProject;
+let schema: TestSchema;
+beforeAll(async () => {
+  world = await sharedWorld();
+  [shop, schema] = [await world.aProject(), await world.aSchema()];
+});
+
+describe('a note', () => {
+  it('is stored with every config and schema change, and in the audit log', async () => {
+    const key = unique('noted');
+    const configsUrl = `/v1/projects/${shop.id}/configs`;
+    const content = { port: 1 };
+    await world.asAdmin('post', configsUrl).send({ key, schemaId: schema.id, content, note: 'one' }).expect(201);
+    await world.asAdmin('put', `${configsUrl}/${key}`).send({ content, expectedVersion: 1, note: 'two' }).expect(200);
+    await world
+      .asAdmin('post', `${configsUrl}/${key}/rollback`)
+      .send({ targetVersion: 1, expectedVersion: 2, note: 'three' })
+      .expect(200);
+    await world.asAdmin('put', `${configsUrl}/${key}`).send({ content, expectedVersion: 3 }).expect(200);
+    await world.asAdmin('delete', `${configsUrl}/${key}?note=five`).expect(204);
+    const { body } = await world.asAdmin('get', `${configsUrl}/${key}/revisions`).expect(200);
+    expect(body.items.map(({ note }: { note: string }) => note)).toEqual(['five', null, 'three', 'two', 'one']);
+    const audit = await world.asAdmin('get', `/v1/audit?projectId=${shop.id}&limit=5`).expect(200);
+    expect(audit.body.items.map(({ command, summary }: Record<string, string>) => `${command} ${summary}`)).toEqual([
+      `config.delete@2 delete config ${key}: five`,
+      `config.update@1 update config ${key}`,
+      `config.rollback@2 roll config ${key} back to version 1: three`,
+      `config.update@2 update config ${key}: two`,
+      `config.create@2 create config ${key}: one`,
+    ]);
+    const { id } = (
+      await world.asAdmin('post', '/v1/schemas').send({ name: key, content: {}, note: 'new' }).expect(201)
+    ).body;
+    await world
+      .asAdmin('put', `/v1/schemas/${id}`)
+      .send({ content: true, expectedVersion: 1, note: 'better' })
+      .expect(200);
+    const versions = await world.asAdmin('get', `/v1/schemas/${id}/versions`).expect(200);
+    expect(versions.body.items.map(({ note }: { note: string }) => note)).toEqual(['better', 'new']);
+    await world.asAdmin('delete', `/v1/schemas/${id}`).send({ note: 'unused' }).expect(204);
+    expectProblem(
+      await world.asAdmin('delete', `${configsUrl}/${key}?note=${'x'.repeat(501)}`),
+      400,
+      'validation-failed',
+    );
+  });
+});
+
+describe('a cluster with a node on an older release', () => {
+  it('returns 503 only for features that need the newer release', async () => {
+    const configsUrl = `/v1/projects/${shop.id}/configs`;
+    const config = { key: unique('early'), schemaId: schema.id, content: { port: 1 } };
+    const { state } = world.app.get(ConsensusService);
+    const version = jest.spyOn(state, 'clusterVersion', 'get').mockReturnValue(1);
+    try {
+      expectProblem(await world.asAdmin('post', configsUrl).send({ ...config, note: 'why' }), 503, 'cluster-upgrading');
+      const project = `/v1/projects/${shop.id}`;
+      for (const [method, path, body = {}] of [
+        ['get', '/v1/changesets'],
+        ['get', '/v1/changesets/any'],
+        ['post', '/v1/changesets', { title: 'early', items: [{}] }],
+        ['post', '/v1/changesets/any/revert'],
+        ['get', `${project}/environments`],
+        ['post', `${project}/environments`, { name: 'early' }],
+        ['post', `${project}/promotions`],
+        ['get', `${configsUrl}/any/overrides`],
+        ['get', `${project}/export`],
+        ['post', `${project}/import`, { format: 1 }],
+        ['get', `${project}/webhooks`],
+        ['post', `${project}/webhooks`, { url: 'nothing' }],
+      ] as const) {
+        const request = world.asAdmin(method, path);
+        expectProblem(await (method === 'get' ? request : request.send(body)), 503, 'cluster-upgrading');
+      }
+      await world.asAdmin('post', configsUrl).send(config).expect(201);
+    } finally {
+      version.mockRestore();
+    }
+  });
+});

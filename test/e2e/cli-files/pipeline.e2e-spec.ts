@@ -1,0 +1,135 @@
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import { CommandLine, like } from '../../support/command-line';
+import { sharedWorld } from '../../support/shared-node';
+import type { TestProject, World } from '../../support/world';
+import { unique } from '../../support/world';
+
+let world: World;
+let project: TestProject;
+let shell: CommandLine;
+
+beforeAll(async () => void (world = await sharedWorld()));
+/** Each test starts with a new repository that holds the pulled configs of a project. */
+beforeEach(async () => {
+  project = await world.aProject();
+  const schema = await world.aSchema(undefined, unique('service'));
+  for (const key of ['web', 'mail', 'old']) await world.aConfig(project, schema, key, { port: 1 });
+  shell = CommandLine.in(world, project);
+  expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 0 });
+  await shell.git('init', '--quiet');
+});
+afterEach(() => shell.remove());
+
+const portOf = async (key: string): Promise<string> => (await shell.cg('get', `${key}#/port`)).out.trim();
+
+describe('apply --base, in a pipeline', () => {
+  const commit = async (): Promise<string> => {
+    await shell.git('add', '.');
+    await shell.git('commit', '--quiet', '-m', 'configs');
+    return shell.git('rev-parse', 'HEAD');
+  };
+  /** A fresh checkout has no record of the last pull. */
+  const applySince = (base: string) => {
+    rmSync(join(shell.folder, 'configs', '.cg'), { recursive: true, force: true });
+    return shell.cg('apply', 'configs', '--base', base);
+  };
+
+  it('applies two consecutive merges, and keeps changes made on the server', async () => {
+    const first = await commit();
+    shell.write('configs/web.json', '{"port": 2}');
+    const second = await commit();
+    expect(await applySince(first)).toMatchObject({ code: 0, out: '~ web\n    /port 1 → 2\n' });
+    shell.write('configs/web.json', '{"port": 3}');
+    shell.write('configs/mail.json', '{"port": 3}');
+    await shell.cg('set', 'old#/port', '9');
+    const third = await commit();
+    const both = '~ mail\n    /port 1 → 3\n~ web\n    /port 2 → 3\n';
+    expect(await applySince(second)).toMatchObject({
+      code: 0,
+      out: both,
+      err: like(/Skipped old: it was only changed on the server/),
+    });
+    expect([await portOf('web'), await portOf('mail'), await portOf('old')]).toEqual(['3', '3', '9']);
+    // Rerun the job.
+    expect(await applySince(second)).toMatchObject({ code: 0, out: '' });
+    shell.write('configs/old.json', '{"port": 4}');
+    await commit();
+    expect(await applySince(third)).toMatchObject({
+      code: 1,
+      err: like(/matches neither the base nor the files/),
+    });
+    expect(await portOf('old')).toBe('9');
+    expect(await applySince('0123456')).toMatchObject({ code: 2, err: like(/fetch-depth: 0/) });
+  });
+
+  it('previews a pull request and applies the merge with the workflow from the GitOps guide', async () => {
+    const [, workflowYaml = ''] =
+      /^```yaml\n(.*?)^```/ms.exec(readFileSync(join('docs', 'guides', 'gitops.md'), 'utf8')) ?? [];
+    const { jobs } = parse(workflowYaml) as { jobs: Record<string, { steps: readonly { run?: string }[] }> };
+    const lastScript = (job: string): string => jobs[job]?.steps.at(-1)?.run ?? '';
+    const largeConfig = (value: number) =>
+      JSON.stringify(Object.fromEntries(Array.from({ length: 2_000 }, (_, index) => [`member-${index}`, value])));
+    await world.aConfig(project, await world.aSchema(true), 'many', JSON.parse(largeConfig(1)));
+    expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 0 });
+    const first = await commit();
+    const token = await aToken();
+    // Mock of `gh`: prints a new comment, remembers its URL, and returns the commit of the last successful run.
+    const gh = {
+      gh: `case "$*" in
+        "pr comment 1 --body-file comment.md") cat comment.md; echo https://api.example.com/comments/7 > known;;
+        "api --paginate repos/shop/configs/issues/1/comments --jq "*'startswith("<!-- configs -->")'*) cat known || :;;
+        "api --silent -X PATCH https://api.example.com/comments/7 -F body=@comment.md") echo edited;;
+        "run list --workflow configs.yml --branch main --event push --status success --limit 1 "*) cat succeeded || :;;
+      esac 2> /dev/null`,
+    };
+    const run = { GITHUB_SERVER_URL: 'https://example.com', GITHUB_REPOSITORY: 'shop/configs', GITHUB_RUN_ID: '5' };
+    const summary = { GITHUB_WORKFLOW: 'configs', GITHUB_STEP_SUMMARY: join(shell.folder, 'summary') };
+    const show = () => shell.bash(lastScript('show'), { ...run, ...summary, CG_TOKEN: token, PULL_REQUEST: '1' }, gh);
+    const apply = async (before: string) => {
+      const head = await shell.git('rev-parse', 'HEAD');
+      const result = await shell.bash(lastScript('apply'), { CG_TOKEN: token, BEFORE: before, GITHUB_SHA: head }, gh);
+      if (result.code === 0) shell.write('succeeded', `${head}\n`);
+      return result;
+    };
+
+    shell.write('configs/web.json', '{"port": 2}');
+    const second = await commit();
+    const diff = `~~~diff\n~ web\n    /port 1 → 2\nDry run: the changes are valid for ${project.name}.\n\n~~~\n`;
+    const link = '[Full diff](https://example.com/shop/configs/actions/runs/5)\n';
+    expect(await show()).toEqual({ code: 0, out: `<!-- configs -->\n${diff}${link}`, err: '' });
+    expect(shell.read('summary')).toBe(diff);
+    expect(await portOf('web')).toBe('1');
+    expect(await apply(first)).toMatchObject({ code: 0, out: '~ web\n    /port 1 → 2\n' });
+    expect((await shell.cg('history', 'web')).out).toContain(`Commit ${second}`);
+
+    shell.write('configs/web.json', '{"port": 0}');
+    const invalidCommit = await commit();
+    expect(await show()).toMatchObject({ code: 1, out: 'edited\n' });
+    expect(shell.read('comment.md')).toMatch(/web\.json:1: \/port/);
+    expect(await apply(second)).toMatchObject({ code: 1, err: like(/web\.json:1: \/port/) });
+    // The next merge fixes the value, and also applies what the failed run skipped.
+    shell.write('configs/web.json', '{"port": 3}');
+    shell.write('configs/mail.json', '{"port": 3}');
+    rmSync(join(shell.folder, 'configs', 'old.json'));
+    await commit();
+    const all = '~ mail\n    /port 1 → 3\n- old  (file removed)\n    - {"port":1}\n~ web\n    /port 2 → 3\n';
+    expect(await apply(invalidCommit)).toMatchObject({ code: 0, out: all });
+    // A diff that is too long for a comment is complete in the job summary.
+    shell.write('configs/many.json', largeConfig(2));
+    await commit();
+    expect(await show()).toEqual({ code: 0, out: 'edited\n', err: '' });
+    expect(shell.read('comment.md').length).toBeLessThan(65_536);
+    expect(shell.read('summary')).toMatch(/\/member-1999 1 → 2\n/);
+  });
+
+  /** Creates the token that the guide asks for: owned by a project admin, and limited to that project. */
+  const aToken = async (): Promise<string> => {
+    const ada = await world.aMember(project, 'admin');
+    const request = { name: 'merges', projectId: project.id, role: 'admin' };
+    const { body } = await world.as(ada, 'post', `/v1/users/${ada.userId}/tokens`).send(request).expect(201);
+    expect(body.token).toMatch(/^cgt_/);
+    return body.token;
+  };
+});

@@ -1,0 +1,105 @@
+import { CommandLine, like } from '../../support/command-line';
+import { eventually } from '../../support/eventually';
+import { sharedWorld } from '../../support/shared-node';
+import type { TestProject, World } from '../../support/world';
+import { unique } from '../../support/world';
+
+let world: World;
+let project: TestProject;
+let schema: string;
+let shell: CommandLine;
+
+beforeAll(async () => void (world = await sharedWorld()));
+beforeEach(async () => {
+  project = await world.aProject();
+  schema = unique('service');
+  await world.aSchema(undefined, schema);
+  shell = CommandLine.in(world, project);
+});
+afterEach(() => shell.remove());
+
+const createConfig = (key: string, content: unknown): Promise<unknown> =>
+  shell.cg('set', key, JSON.stringify(content), '--schema', schema);
+
+it('activity lists who changed what, and undo reverts one change', async () => {
+  await createConfig('app', { port: 1, host: 'a' });
+  await shell.cg('set', 'app#/port', '2', '--note', 'Was taken.');
+  await shell.cg('set', 'app#/host', '"b"');
+  const { out, err } = await shell.cg('activity');
+  expect(out).toMatch(
+    new RegExp(
+      `^\\d+ {2}\\S+Z {2}\\S+@\\S+ {2}${project.name}\\n    app/host "a" → "b"\\n\\d+ .*\\n    Was taken.\\n    app/port 1 → 2\\n`,
+    ),
+  );
+  expect(err).toBe('To undo a change, run: cg undo NUMBER\n');
+  const [, number = ''] = /^(\d+) .*\n {4}Was taken/m.exec(out) ?? [];
+  expect(await shell.cg('undo', number)).toEqual({
+    code: 0,
+    out: '~ app\n    /port 2 → 1\n',
+    err: 'Changed 1 config.\n',
+  });
+  expect((await shell.cg('get', 'app', '--raw')).out).toBe('{"port":1,"host":"b"}\n');
+  expect(await shell.cg('undo', number)).toEqual({ code: 0, out: '', err: like(/^Nothing to undo/) });
+  expect(await shell.cg('undo', '9999999')).toMatchObject({
+    code: 2,
+    err: like(/^No config change has this index/),
+  });
+  const mine = JSON.parse((await shell.cg('activity', '--mine', '-n', '2', '-o', 'json')).out);
+  expect(mine).toMatchObject([{ title: 'Undo: app' }, { items: [{ key: 'app' }] }]);
+  await shell.cg('undo', `${mine[0].index}`);
+  expect((await shell.cg('activity', '-n', '2')).out).toMatch(/    Undo: app\n    \(undone\)\n/);
+  expect(await shell.cg('activity', '--since', 'soon')).toMatchObject({
+    code: 2,
+    err: like(/--since "soon" is not a valid time/),
+  });
+});
+
+it('replace previews the changes, and applies them with --yes', async () => {
+  await createConfig('app', { port: 1, host: 'old.example.com' });
+  await createConfig('web', { port: 1, host: 'db.old.example.com' });
+  const diff =
+    '~ app\n    /host "old.example.com" → "new.example.com"\n~ web\n    /host "db.old.example.com" → "db.new.example.com"\n';
+  const command = ['replace', 'old.example', 'new.example'];
+  const first = await shell.cg(...command);
+  expect(first).toMatchObject({
+    code: 0,
+    out: diff,
+    err: like(/^Nothing was changed\. Add --yes to change 2 configs\.\n$/),
+  });
+  expect(await shell.cg(...command, '--yes')).toEqual({ code: 0, out: diff, err: 'Changed 2 configs.\n' });
+  expect((await shell.cg('get', 'web#/host')).out).toBe('"db.new.example.com"\n');
+  const refused = await shell.cg('replace', '1', '0', '--yes');
+  expect(refused).toMatchObject({ code: 1, out: like(/\/port must be/), err: like(/^2 configs could not be changed/) });
+});
+
+it('rollback --as-of rolls back one config or the whole project', async () => {
+  await createConfig('app', { port: 1 });
+  await createConfig('web', { port: 1 });
+  const then = new Date().toISOString();
+  await eventually('the clock has advanced', () => new Date().toISOString() > then);
+  for (const key of ['app', 'web']) await shell.cg('set', `${key}#/port`, '2');
+  await createConfig('new', { port: 3 });
+  const single = await shell.cg('rollback', 'app', '--as-of', then);
+  expect(single).toEqual({ code: 0, out: '~ app\n    /port 2 → 1\n', err: 'Changed 1 config.\n' });
+  const command = await shell.cg('rollback', '--as-of', then);
+  expect(command).toMatchObject({
+    code: 2,
+    out: like(/^- new\n.*\n~ web\n.*2 → 1\n$/),
+    err: like(/Nothing was changed\. Add --yes/),
+  });
+  expect(await shell.cg('rollback', '--as-of', then, '--yes')).toMatchObject({ code: 0, err: 'Changed 2 configs.\n' });
+  expect(await shell.cg('compare', '--as-of', then)).toMatchObject({ code: 0 });
+  expect(await shell.cg('rollback', 'app', '1', '--as-of', then)).toMatchObject({ code: 2, err: like(/not both/) });
+  expect(await shell.cg('rollback')).toMatchObject({ code: 2, err: like(/--as-of TIME/) });
+});
+
+it('set infers the type of a value, and warns about a capitalized boolean', async () => {
+  await world.aConfig(project, await world.aSchema({ type: 'object' }), 'app', {});
+  for (const [name, typed] of Object.entries({ debug: 'false', port: '3000' }))
+    expect(await shell.cg('set', `app#/${name}`, typed)).toMatchObject({ code: 0, err: '' });
+  expect(await shell.cg('set', 'app#/trace', 'False')).toMatchObject({
+    code: 0,
+    err: 'False is treated as the string "False". For a boolean, use false.\n',
+  });
+  expect(JSON.parse((await shell.cg('get', 'app')).out)).toEqual({ debug: false, port: 3000, trace: 'False' });
+});

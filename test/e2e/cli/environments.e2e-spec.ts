@@ -1,0 +1,134 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { CommandLine, like } from '../../support/command-line';
+import { sharedWorld } from '../../support/shared-node';
+import type { TestProject, World } from '../../support/world';
+import { unique } from '../../support/world';
+
+let world: World;
+let project: TestProject;
+let schema: string;
+let shell: CommandLine;
+
+beforeAll(async () => void (world = await sharedWorld()));
+beforeEach(async () => {
+  project = await world.aProject();
+  schema = unique('service');
+  await world.aSchema(undefined, schema);
+  shell = CommandLine.in(world, project);
+});
+afterEach(() => shell.remove());
+
+const success = { code: 0, err: '' };
+const createConfig = (key: string, content: unknown): Promise<unknown> =>
+  shell.cg('set', key, JSON.stringify(content), '--schema', schema);
+
+describe('environments', () => {
+  it('env create and promote preview and apply changes, and keep overrides', async () => {
+    await createConfig('app', { port: 1 });
+    const created = await shell.cg('env', 'create', 'production');
+    expect(created).toMatchObject({ code: 0, out: like(/^cfg_.{43}\n$/) });
+    expect((await shell.cg('env', 'list')).out).toMatch(/^NAME .*\nproduction .*\n$/);
+    const dryRun = await shell.cg('promote', 'production', '--dry-run');
+    expect(dryRun).toMatchObject({ code: 0, out: 'create app 1\n    + {"port":1}\n' });
+    expect(await shell.cg('promote', 'production', '--note', 'go')).toMatchObject({ code: 0, out: 'create app 1\n' });
+    const inProduction = ['-p', `${project.name}/production`];
+    const other = unique('other');
+    await world.aSchema({}, other);
+    await shell.cg('set', 'app', '{"port":1}', '--schema', other);
+    const schemaChange = await shell.cg('promote', 'production', '--dry-run');
+    expect(schemaChange).toMatchObject({
+      code: 0,
+      out: like(new RegExp(`^update app 2\\n    schema .* 1 → ${other} 1\\n$`)),
+    });
+    expect(await shell.cg('promote', 'production')).toMatchObject({ code: 0 });
+    expect(await shell.cg('set', 'app#/port', '9', ...inProduction)).toMatchObject(success);
+    await shell.cg('set', 'app#/port', '2');
+    const kept = await shell.cg('promote', 'production', 'app');
+    expect(kept).toMatchObject({ code: 0, err: like(/keeps its override of app\/port: 9, not 2/) });
+    expect((await shell.cg('get', 'app', '--raw', ...inProduction)).out).toBe('{"port":9}\n');
+    const differing = { code: 1, out: '~ app\n    /port 9 → 2\n', err: '' };
+    expect(await shell.cg('compare', 'production')).toEqual(differing);
+    expect(await shell.cg('promote', 'prod')).toMatchObject({
+      code: 2,
+      err: like(/Available environments: production/),
+    });
+  });
+
+  it('opens a change request for a promotion whose body exceeds 64 KiB', async () => {
+    await createConfig('app', { port: 1 });
+    const created = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'production' });
+    const promotion = { projectId: created.body.id, keys: Array(12_000).fill('app') };
+    const { status, body } = await world.asAdmin('post', '/v1/requests').send({ title: 'Promote', promotion });
+    expect({ status, body }).toMatchObject({ status: 201, body: { items: [{ key: 'app' }] } });
+  });
+
+  it("promote --from promotes another environment's versions, not later ones", async () => {
+    await createConfig('app', { port: 1 });
+    for (const name of ['staging', 'production']) await shell.cg('env', 'create', name);
+    expect(await shell.cg('promote', 'staging')).toMatchObject({ code: 0, out: 'create app 1\n' });
+    await shell.cg('set', 'app#/port', '2');
+    const fromStaging = ['promote', 'production', '--from', 'staging'];
+    expect(await shell.cg(...fromStaging, '--dry-run')).toMatchObject({
+      code: 0,
+      out: 'create app 1\n    + {"port":1}\n',
+      err: 'Dry run: the promotion to production is valid.\n',
+    });
+    expect(await shell.cg(...fromStaging)).toMatchObject({ code: 0, out: 'create app 1\n' });
+    expect((await shell.cg('get', 'app', '--raw', '-p', `${project.name}/production`)).out).toBe('{"port":1}\n');
+    const unknown = await shell.cg('promote', 'production', '--from', 'stagin');
+    expect(unknown).toMatchObject({ code: 2, out: '', err: like(/stagin/) });
+  });
+
+  it('suggests the next command for unpromoted, untested and deleted configs', async () => {
+    await createConfig('app', { port: 1 });
+    for (const name of ['staging', 'production']) await shell.cg('env', 'create', name);
+    expect(await shell.cg('set', 'app#/port', '2')).toMatchObject({
+      code: 0,
+      err: like(new RegExp(`^Not yet promoted to any environment .*: cg promote \\w+ app -p ${project.name}\\n$`)),
+    });
+    expect(await shell.cg('promote', 'production')).toMatchObject({
+      code: 0,
+      err: like(/versions in staging, use --from staging/),
+    });
+    await shell.cg('delete', 'app', '--yes');
+    const { err } = await shell.cg('promote', 'production');
+    const [, undo = ''] = /^Deleted app from production\. To restore it, run: (.*)$/m.exec(err) ?? [];
+    expect(await shell.bash(undo, {})).toMatchObject({ code: 0 });
+    expect((await shell.cg('get', 'app', '--raw', '-p', `${project.name}/production`)).out).toBe('{"port":2}\n');
+  });
+
+  it('promote works for a member of the environment who can only view the base project', async () => {
+    await createConfig('app', { port: 1 });
+    await shell.cg('env', 'create', 'staging');
+    const ada = await world.aUser();
+    const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/environments`).expect(200);
+    for (const [id, role] of [
+      [project.id, 'viewer'],
+      [body.items[0].id, 'admin'],
+    ])
+      await world.asAdmin('post', `/v1/projects/${id}/roles`).send({ userId: ada.userId, role }).expect(201);
+    const promoted = await shell.with({ CG_TOKEN: ada.accessToken }, '', 'promote', 'staging');
+    expect(promoted).toMatchObject({ code: 0, out: 'create app 1\n' });
+  });
+});
+
+it('the commands suggested for a conflict in production target production, not the base project', async () => {
+  await createConfig('web', { port: 1 });
+  await createConfig('mail', { port: 1 });
+  await shell.cg('env', 'create', 'production');
+  await shell.cg('promote', 'production');
+  const inProduction = ['-p', `${project.name}/production`];
+  await shell.cg('pull', 'configs', ...inProduction);
+  for (const path of ['web#/port', 'mail#/port']) await shell.cg('set', path, '5', ...inProduction);
+  shell.write('configs/web.json', '{"port": 7}');
+  rmSync(join(shell.folder, 'configs', 'mail.json'));
+  const { code, err } = await shell.cg('apply', 'configs', '--prune', ...inProduction);
+  const proposed = err.match(/cg (?:set|delete) .*$/gm) ?? [];
+  expect([code, proposed.length]).toEqual([1, 2]);
+  for (const command of proposed) expect(await shell.bash(command, {})).toMatchObject({ code: 0 });
+  expect(await shell.cg('get', 'web#/port', ...inProduction)).toMatchObject({ out: '7\n' });
+  expect(await shell.cg('get', 'mail', ...inProduction)).toMatchObject({ code: 2 });
+  for (const path of ['web#/port', 'mail#/port'])
+    expect(await shell.cg('get', path)).toMatchObject({ code: 0, out: '1\n' });
+});

@@ -1,0 +1,127 @@
+import { once } from 'node:events';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { CommandLine, like } from '../../support/command-line';
+import { itUnless, withoutTools } from '../../support/skip-reasons';
+import { sharedWorld } from '../../support/shared-node';
+import type { Session, World } from '../../support/world';
+
+let world: World;
+let ada: Session;
+let shell: CommandLine;
+
+beforeAll(async () => void (world = await sharedWorld()));
+beforeEach(async () => {
+  ada = await world.aUser();
+  shell = new CommandLine();
+});
+afterEach(() => shell.remove());
+
+const file = (): string => join(shell.folder, '.config', 'config-guardian', 'logins.json');
+const logIn = (...args: readonly string[]) =>
+  shell.with({}, `${ada.password}\n`, 'login', world.url, '--email', ada.email, '--password-stdin', ...args);
+
+describe('a session', () => {
+  it('lasts until logout, in a file that only its owner can read', async () => {
+    expect(await shell.cg('whoami')).toMatchObject({ code: 4, out: '', err: like(/^Log in first: cg login/) });
+    expect(await logIn()).toEqual({ code: 0, out: '', err: `Logged in to ${world.url} as ${ada.email}.\n` });
+    expect(statSync(file()).mode & 0o777).toBe(0o600);
+    expect(readFileSync(file(), 'utf8')).not.toContain(ada.password);
+    expect(await shell.cg('whoami')).toEqual({ code: 0, out: `${ada.email} on ${world.url}\n`, err: '' });
+    const { refreshToken } = JSON.parse(readFileSync(file(), 'utf8')).default;
+    expect(await shell.cg('logout')).toMatchObject({ code: 0, err: like(/^Logged out/) });
+    expect((await shell.cg('whoami')).code).toBe(4);
+    await world.http('post', '/v1/auth/refresh').send({ refreshToken }).expect(401);
+  });
+
+  it('is revoked on the server even if its file cannot be written', async () => {
+    await logIn();
+    const { refreshToken } = JSON.parse(readFileSync(file(), 'utf8')).default;
+    const err = like(/^Logged out of .* The tokens are revoked/);
+    expect(await shell.bash('ulimit -f 0; cg logout', {})).toMatchObject({ code: 2, err });
+    await world.http('post', '/v1/auth/refresh').send({ refreshToken }).expect(401);
+  });
+
+  it('survives concurrent refreshes by several commands', async () => {
+    await logIn();
+    const before = JSON.parse(readFileSync(file(), 'utf8'));
+    writeFileSync(file(), JSON.stringify({ default: { ...before.default, expiresAt: 0 } }));
+    const results = await Promise.all(Array.from({ length: 5 }, () => shell.cg('whoami')));
+    expect(results.map(({ code, err }) => [code, err])).toEqual(results.map(() => [0, '']));
+    const after = JSON.parse(readFileSync(file(), 'utf8'));
+    expect(after.default.refreshToken).not.toBe(before.default.refreshToken);
+    writeFileSync(file(), JSON.stringify({ default: { ...after.default, accessToken: 'x.y.z' } }));
+    expect(await shell.cg('whoami')).toMatchObject({ code: 0 });
+  });
+
+  it('asks for a new login with exit code 4 once it has expired', async () => {
+    await logIn();
+    const session = JSON.parse(readFileSync(file(), 'utf8')).default;
+    await world.http('post', '/v1/auth/logout').send({ refreshToken: session.refreshToken }).expect(204);
+    writeFileSync(file(), JSON.stringify({ default: { ...session, expiresAt: 0 } }));
+    const err = `Your session has expired. Log in again: cg login ${world.url}\n`;
+    expect(await shell.cg('whoami')).toEqual({ code: 4, out: '', err });
+  });
+
+  it('can have a profile name and a default project', async () => {
+    const [one, other] = [await world.aProject(), await world.aProject()];
+    for (const project of [one, other])
+      await world.asAdmin('post', `/v1/projects/${project.id}/roles`).send({ userId: ada.userId, role: 'viewer' });
+    await logIn('--profile', 'work', '-p', one.name);
+    expect((await shell.cg('list')).code).toBe(4);
+    expect(await shell.cg('list', '--profile', 'work')).toMatchObject({
+      code: 0,
+      err: `${one.name} has no configs.\n`,
+    });
+    await logIn();
+    expect(await shell.cg('list')).toMatchObject({ code: 2, err: like(/^Specify a project.*Available projects: /) });
+    const chosen = await shell.with({ CG_PROJECT: other.id }, '', 'list');
+    expect(chosen).toMatchObject({ code: 0, err: `${other.name} has no configs.\n` });
+  });
+
+  it('is rejected for a wrong password, and its token is never sent to another server', async () => {
+    const wrong = await shell.with({}, 'guess', 'login', world.url, '--email', ada.email, '--password-stdin');
+    expect(wrong).toMatchObject({ code: 4, out: '' });
+    const address = world.url.replace('http://', '');
+    expect(await shell.cg('login', address)).toMatchObject({ code: 2, err: like(/Did you mean http:/) });
+    const copied = await shell.cg('login', `${world.url}/console/projects`);
+    expect(copied).toMatchObject({
+      code: 2,
+      err: like(/^That is the console's URL\..*: cg login http:[/\d.]+:\d+\n$/),
+    });
+    expect(await shell.with({ CG_TOKEN: 'x' }, '', 'list')).toMatchObject({
+      code: 2,
+      err: like(/CG_TOKEN requires CG_URL/),
+    });
+    const unknown = await shell.with({ CG_TOKEN: 'x', CG_URL: world.url }, '', 'list');
+    expect(unknown).toMatchObject({ code: 4, err: like(/rejected CG_TOKEN/) });
+    await logIn();
+    let requestCount = 0;
+    const other = createServer((_, response) => response.end(String((requestCount += 1))));
+    await once(other.listen(0, '127.0.0.1'), 'listening');
+    try {
+      const url = `http://127.0.0.1:${(other.address() as AddressInfo).port}`;
+      const err = like(/you are logged in to .* cg login .* --profile NAME/);
+      expect(await shell.with({ CG_URL: url }, '', 'list')).toMatchObject({ code: 4, err });
+      expect(requestCount).toBe(0);
+    } finally {
+      other.close();
+    }
+  });
+
+  itUnless(withoutTools('script'), 'prompts for the password on a terminal without echoing it', async () => {
+    const command = ['login', world.url, '--email', ada.email];
+    const { code, out } = await shell.onTerminal(command, [['Password:', `${ada.password}\r`]]);
+    expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining(`as ${ada.email}.\n`) });
+    expect(out).not.toContain(ada.password);
+    expect((await shell.cg('whoami')).code).toBe(0);
+    const interrupted = await shell.onTerminal(command, [['Password:', '\x03']]);
+    expect(interrupted).toMatchObject({ code: 130, out: like(/Nothing was changed/) });
+    const ended = await shell.onTerminal(command, [['Password:', '\x04']]);
+    expect(ended).toMatchObject({ code: 2, out: like(/Nothing was changed/) });
+    expect(await shell.onTerminal(['logout'])).toMatchObject({ code: 0, out: `Logged out of ${world.url}.\n` });
+    expect(await shell.onTerminal(['whoami'])).toMatchObject({ code: 4 });
+  });
+});

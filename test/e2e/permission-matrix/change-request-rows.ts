@@ -1,0 +1,104 @@
+import { unique } from '../../support/remote-world';
+import type { Session, TestProject } from '../../support/remote-world';
+import type { MatrixFixture } from './actors';
+import type { Call, Row } from './row';
+import { row } from './row';
+import * as may from './rules';
+
+/** Creates a fixture lazily and only once, because a project can have only a few environments. */
+function once<T>(make: (fixture: MatrixFixture) => Promise<T>): (fixture: MatrixFixture) => Promise<T> {
+  const cache = new WeakMap<MatrixFixture, Promise<T>>();
+  return (fixture) => {
+    const value = cache.get(fixture) ?? make(fixture);
+    cache.set(fixture, value);
+    return value;
+  };
+}
+
+/** The author of the change requests that the actors review: a project administrator who is not one of the actors. */
+const anAuthor = once(({ world, project }): Promise<Session> => world.aMember(project, 'admin'));
+
+/** An environment with the project's roles. Protecting the project itself would interfere with other rows. */
+const anEnvironment = once(async (fixture): Promise<TestProject> => {
+  await anAuthor(fixture);
+  const path = `/v1/projects/${fixture.project.id}/environments`;
+  const { body } = await fixture.world
+    .asAdmin('post', path)
+    .send({ name: unique('environment') })
+    .expect(201);
+  return body;
+});
+
+const protect = ({ world }: MatrixFixture, { id }: TestProject) =>
+  world.asAdmin('put', `/v1/projects/${id}/protection`).send({ approvals: 1 }).expect(200);
+
+/** A change scheduled for tomorrow. */
+async function aChange({ world, project, schema }: MatrixFixture): Promise<object> {
+  const { key } = await world.aConfig(project, schema);
+  const item = { projectId: project.id, key, operation: 'update', content: { port: 2 }, expectedVersion: 1 };
+  return { title: 'Tomorrow', items: [item], publishAt: new Date(Date.now() + 86_400_000).toISOString() };
+}
+
+async function aRequest(fixture: MatrixFixture, author?: Session): Promise<Call> {
+  const { world } = fixture;
+  const path = '/v1/requests';
+  const input = await aChange(fixture);
+  const { body } = await world
+    .as(author ?? world.admin, 'post', path)
+    .send(input)
+    .expect(201);
+  return { parameters: { requestId: body.id }, body: { hash: body.hash } };
+}
+
+const aRequestToReview = async (fixture: MatrixFixture): Promise<Call> => aRequest(fixture, await anAuthor(fixture));
+
+async function anApprovedRequest(fixture: MatrixFixture): Promise<Call> {
+  const { world, schema } = fixture;
+  const [author, environment] = [await anAuthor(fixture), await anEnvironment(fixture)];
+  await protect(fixture, environment);
+  const create = { projectId: environment.id, key: unique('config'), operation: 'create', schemaId: schema.id };
+  const items = [{ ...create, content: { port: 2 } }];
+  const opened = await world.as(author, 'post', '/v1/requests').send({ title: 'Now', items }).expect(201);
+  const { id: requestId, hash } = opened.body;
+  await world.asAdmin('post', `/v1/requests/${requestId}/approve`).send({ hash }).expect(200);
+  return { parameters: { requestId }, body: { hash } };
+}
+
+async function anEmergency(fixture: MatrixFixture): Promise<Call> {
+  const { world, schema } = fixture;
+  const [author, environment] = [await anAuthor(fixture), await anEnvironment(fixture)];
+  await protect(fixture, environment);
+  const input = { key: unique('config'), schemaId: schema.id, content: { port: 1 }, emergency: 'Checkout is down.' };
+  await world.as(author, 'post', `/v1/projects/${environment.id}/configs`).send(input).expect(201);
+  const { body } = await world.asAdmin('get', `/v1/requests?projectId=${environment.id}`).expect(200);
+  return { parameters: { requestId: body.items[0].id } };
+}
+
+const inEnvironment = async (fixture: MatrixFixture, body: object = {}): Promise<Call> => ({
+  parameters: { projectId: (await anEnvironment(fixture)).id },
+  body,
+});
+
+/** A user who may make a change may also open a change request for it, and review one opened by someone else. */
+export const requestsWithApiTokens: Readonly<Record<string, Row>> = {
+  getProtection: row(may.members),
+  listRequests: row(may.anyUser),
+  'listRequests of a project': row(may.members, ({ project }) => ({ query: `?projectId=${project.id}` })),
+  openRequest: row(may.editors, async (fixture) => ({ body: await aChange(fixture) }), 201),
+  getRequest: row(may.membersOfRequest, (fixture) => aRequest(fixture)),
+  editRequest: row(may.authorOfRequest, async (fixture) => ({
+    ...(await aRequest(fixture)),
+    body: await aChange(fixture),
+  })),
+  updateRequest: row(may.authorOfRequest, (fixture) => aRequest(fixture)),
+  withdrawRequest: row(may.adminsOfRequest, async (fixture) => ({ ...(await aRequestToReview(fixture)), body: {} })),
+  publishRequest: row(may.adminsOfRequest, anApprovedRequest),
+};
+
+export const requests: Readonly<Record<string, Row>> = {
+  setProtection: row(may.projectAdmins, (fixture) => inEnvironment(fixture, { approvals: 1 })),
+  liftProtection: row(may.systemAdminOfProject, (fixture) => inEnvironment(fixture), 204),
+  approveRequest: row(may.editorsOfRequest, aRequestToReview),
+  rejectRequest: row(may.editorsOfRequest, aRequestToReview),
+  confirmEmergency: row(may.editorsOfRequest, anEmergency),
+};

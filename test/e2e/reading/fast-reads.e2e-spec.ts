@@ -1,0 +1,232 @@
+import type { Server } from 'node:http';
+import { SampledReads } from '../../../apps/server/src/read/fast/sampled-reads';
+import { Readiness } from '../../../apps/server/src/common/readiness';
+import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
+import { EventStream } from '../../support/event-stream';
+import { eventually } from '../../support/eventually';
+import type { FastPathFixture } from '../../support/fast-read-cases';
+import { pathAssertions, fastReadCases, toComparable } from '../../support/fast-read-cases';
+import { sharedWorld } from '../../support/shared-node';
+import type { TestProject, World } from '../../support/world';
+import { aWorld } from '../../support/world';
+
+let world: World;
+let project: TestProject;
+let fastReadSpy: jest.SpyInstance;
+
+beforeAll(async () => {
+  world = await sharedWorld();
+  project = await world.aProject();
+  await world.aConfig(project, await world.aSchema(true), 'app', { port: 8080, text: 'ü😀' });
+});
+beforeEach(() => (fastReadSpy = jest.spyOn(world.app.get(SampledReads, { strict: false }), 'onAnswer')));
+afterEach(() => fastReadSpy.mockRestore());
+
+const fastPath: FastPathFixture = {
+  world: () => world,
+  project: () => project,
+  servedCount: () => Promise.resolve(fastReadSpy.mock.calls.length),
+  servedOneMore: (from) => Promise.resolve(fastReadSpy.mock.calls.length === from + 1),
+  servedNoMore: (from) => Promise.resolve(expect(fastReadSpy.mock.calls.length).toBe(from)),
+};
+const { fast, slow } = pathAssertions(fastPath);
+
+const path = (query = ''): string => `/v1/read/${project.apiKey}/app${query}`;
+
+describe('a read on the fast path', () => {
+  it('is not also passed to Express', () => {
+    const server = world.app.getHttpServer() as Server;
+    expect(server.listeners('request')).not.toContain(world.app.getHttpAdapter().getInstance());
+  });
+
+  fastReadCases(fastPath);
+
+  it.each(['gzip', 'br', 'gzip;q=0.5, br;q=0.4', '*'])(
+    "matches the route's response for Accept-Encoding %s",
+    async (codings) => {
+      const key = `large-${codings.replace(/[^a-z]/g, '.')}x`;
+      await world.aConfig(project, await world.aSchema(true), key, { text: 'ü😀'.repeat(1_000) });
+      const read = (method: 'get' | 'head', query: string, headers: object = {}) =>
+        world.http(method, `/v1/read/${project.apiKey}/${key}${query}`).set({ 'Accept-Encoding': codings, ...headers });
+      const first = await fast(() => read('get', ''));
+      expect(first.headers['content-encoding']).toBeUndefined();
+      let response = first;
+      while (response.headers['content-encoding'] === undefined) response = await fast(() => read('get', ''));
+      expect(response.text).toBe(first.text);
+      expect(response.headers['etag']).toMatch(/^"\d+-(gzip|br)"$/);
+      for (const method of ['get', 'head'] as const)
+        expect(toComparable(await fast(() => read(method, '')))).toEqual(
+          toComparable(await slow(() => read(method, '?raw=false'))),
+        );
+      for (const etag of [first.headers['etag'], response.headers['etag'], `${first.headers['etag']}, *`, '*']) {
+        const notModified = await fast(() => read('get', '', { 'If-None-Match': etag }));
+        expect(notModified.status).toBe(304);
+        expect(toComparable(notModified)).toEqual(
+          toComparable(await slow(() => read('get', '?raw=false', { 'If-None-Match': etag }))),
+        );
+      }
+    },
+  );
+
+  it('falls through to the route if the client rejects identity and no compressed body is ready', async () => {
+    const response = await slow(() => world.http('get', path()).set('Accept-Encoding', 'gzip, identity;q=0'));
+    expect(response.headers['content-encoding']).toBe('gzip');
+    await fast(() => world.http('get', path()).set('Accept-Encoding', 'gzip, identity;q=0').expect(200, response.text));
+  });
+
+  it('is rejected while the node is not ready', async () => {
+    const readiness = world.app.get(Readiness, { strict: false });
+    readiness.wait('for the test');
+    try {
+      expect((await slow(() => world.http('get', path()))).status).toBe(503);
+    } finally {
+      readiness.open();
+    }
+    await fast(() => world.http('get', path()).expect(200));
+  });
+});
+
+describe('reading all configs of a project', () => {
+  it.each(['get', 'head'] as const)('serves %s on the fast path once the response is cached', async (method) => {
+    const own = await world.aProject();
+    const schema = await world.aSchema(true);
+    await world.aConfig(own, schema, 'one', { port: 1 });
+    const read = (query = '') => world.http(method, `/v1/read/${own.apiKey}${query}`);
+    const byHeader = () => world.http(method, '/v1/read').set('X-API-Key', own.apiKey);
+    const first = await slow(() => read());
+    const { body } = await fast(() => read());
+    if (method === 'get') expect(body).toMatchObject({ items: [{ key: 'one' }] });
+    expect(toComparable(await fast(() => read()))).toEqual(toComparable(first));
+    expect(toComparable(await fast(() => byHeader()))).toEqual(toComparable(first));
+    expect(toComparable(await fast(() => read('?consistency=local')))).toMatchObject({ hasAge: true });
+    await fast(() => read().set('If-None-Match', String(first.headers['etag'])).expect(304));
+    await world.aConfig(own, schema, 'two', { port: 2 });
+    const later = await slow(() => read());
+    expect(later.headers['etag']).not.toBe(first.headers['etag']);
+    expect(toComparable(await fast(() => read()))).toEqual(toComparable(later));
+  });
+});
+
+describe('reading a project that is too large for a single buffer', () => {
+  it('returns 304 on the fast path if the ETag matches', async () => {
+    const own = await world.aProject();
+    const schema = await world.aSchema(true);
+    for (let n = 0; n < 5; n++) await world.aConfig(own, schema, `large-${n}`, 'x'.repeat(1.9 * 1024 ** 2));
+    const read = (method: 'get' | 'head', query = '') => world.http(method, `/v1/read/${own.apiKey}${query}`);
+    const { headers } = await slow(() => read('head').expect(200));
+    for (const method of ['get', 'head'] as const) {
+      const notModified = (query?: string) =>
+        read(method, query).set('If-None-Match', String(headers['etag'])).expect(304);
+      expect(toComparable(await fast(() => notModified()))).toEqual(
+        toComparable(await slow(() => notModified('?consistency=linearizabl%65'))),
+      );
+    }
+    const { headers: later } = await world.asAdmin(
+      'delete',
+      `/v1/projects/${own.id}/configs/large-0?expectedVersion=1`,
+    );
+    await fast(() => read('get').set('If-None-Match', `"${later['x-config-index']}-gzip"`).expect(304));
+  });
+});
+
+describe('a read with a minIndex that has not been reached', () => {
+  it('falls through to the route, which waits for it', async () => {
+    const { headers } = await fast(() => world.http('get', path()));
+    const next = Number(headers['x-config-index']) + 1;
+    const barrier = jest.spyOn(world.app.get(ConsensusService, { strict: false }), 'barrier');
+    const waiting = slow(() => world.http('get', path(`?minIndex=${next}`)));
+    await eventually('the route waits', () => barrier.mock.calls.some(([read]) => read.minIndex === next));
+    barrier.mockRestore();
+    await world.aProject();
+    expect(Number((await waiting).headers['x-config-index'])).toBeGreaterThanOrEqual(next);
+    await fast(() => world.http('get', path(`?minIndex=${next}`)).expect(200));
+  });
+});
+
+async function aNodeWith(
+  variables: Readonly<Record<string, string>>,
+  check: (node: World, key: string) => Promise<void>,
+) {
+  const node = await aWorld(variables);
+  try {
+    const own = await node.aProject();
+    await node.aConfig(own, await node.aSchema(true), 'app');
+    await check(node, own.apiKey);
+  } finally {
+    await node.close();
+  }
+}
+const spyOnFastReads = (node: World) => jest.spyOn(node.app.get(SampledReads, { strict: false }), 'onAnswer');
+
+describe('a node with a read rate limit', () => {
+  it('counts fast and routed reads together, and rejects on the route', () =>
+    aNodeWith({ RATE_LIMIT_READ: '6' }, async (node, apiKey) => {
+      const fastReadSpy = spyOnFastReads(node);
+      const read = (query = '') => node.http('get', `/v1/read/${apiKey}/app${query}`);
+      const remaining: (string | undefined)[] = [];
+      for (const query of ['', '?raw=false', '', '', '?raw=false']) {
+        const { headers } = await read(query).expect(200);
+        expect(headers['ratelimit-limit']).toBe('6');
+        expect(Number(headers['ratelimit-reset'])).toBeGreaterThan(0);
+        remaining.push(headers['ratelimit-remaining'] as string | undefined);
+      }
+      expect(remaining).toEqual(['5', '4', '3', '2', '1']);
+      expect(fastReadSpy).toHaveBeenCalledTimes(3);
+      const stream = await EventStream.open(`${node.url}/v1/watch/${apiKey}`);
+      expect([stream.status, stream.response.headers['ratelimit-remaining']]).toEqual([200, '0']);
+      stream.close();
+      expect((await read()).body).toMatchObject({ code: 'rate-limited' });
+      expect(fastReadSpy).toHaveBeenCalledTimes(3);
+    }));
+});
+
+describe('a cross-origin read', () => {
+  it.each([
+    ['*', '*', 'X-API-Key, Accept-Encoding'],
+    [undefined, undefined, 'X-API-Key, Accept-Encoding'],
+  ])("matches the route's response with CORS_ORIGINS=%s", async (origins, allowOrigin, vary) => {
+    await aNodeWith(origins === undefined ? {} : { CORS_ORIGINS: origins }, async (node, apiKey) => {
+      const fastReadSpy = spyOnFastReads(node);
+      for (const headers of [{ Origin: 'https://console.example.com' }, {}]) {
+        const read = (query: string) => node.http('get', `/v1/read/${apiKey}/app${query}`).set(headers).expect(200);
+        const [fastResponse, routeResponse] = [await read(''), await read('?raw=false')];
+        expect([fastResponse.headers['access-control-allow-origin'], fastResponse.headers['vary']]).toEqual([
+          allowOrigin,
+          vary,
+        ]);
+        expect(toComparable(fastResponse)).toEqual(toComparable(routeResponse));
+      }
+      expect(fastReadSpy).toHaveBeenCalledTimes(2);
+    });
+  });
+});
+
+describe('a node behind a proxy', () => {
+  const hstsHeader = 'strict-transport-security';
+
+  it('trusts X-Forwarded-Proto from a trusted proxy', () =>
+    aNodeWith({ TRUST_PROXY: 'loopback' }, async (node, apiKey) => {
+      const fastReadSpy = spyOnFastReads(node);
+      for (const [proto, isSecure] of [
+        ['https', true],
+        ['https, http', true],
+        ['http', false],
+        [undefined, false],
+      ] as const) {
+        const read = (query: string) => {
+          const request = node.http('get', `/v1/read/${apiKey}/app${query}`);
+          return proto === undefined ? request : request.set('X-Forwarded-Proto', proto);
+        };
+        const [fastResponse, routeResponse] = [await read(''), await read('?raw=false')];
+        expect(hstsHeader in fastResponse.headers).toBe(isSecure);
+        expect(toComparable(fastResponse)).toEqual(toComparable(routeResponse));
+      }
+      expect(fastReadSpy).toHaveBeenCalledTimes(4);
+    }));
+
+  it('ignores X-Forwarded-Proto from any other address', () =>
+    aNodeWith({ TRUST_PROXY: '192.0.2.1' }, async (node, apiKey) => {
+      const { headers } = await node.http('get', `/v1/read/${apiKey}/app`).set('X-Forwarded-Proto', 'https');
+      expect(hstsHeader in headers).toBe(false);
+    }));
+});

@@ -1,0 +1,74 @@
+import { connect } from '../../../libs/client/src';
+import type { InstancesDto } from '../../../apps/server/src/instances/instances.dto';
+import { EventStream } from '../../support/event-stream';
+import { eventually } from '../../support/eventually';
+import { sharedWorld } from '../../support/shared-node';
+import { WatchFixture } from '../../support/watch-fixture';
+import type { World } from '../../support/world';
+
+let world: World;
+let fixture: WatchFixture;
+
+beforeAll(async () => void (world = await sharedWorld()));
+beforeEach(async () => void (fixture = await WatchFixture.forWorld(world)));
+afterEach(() => fixture.close());
+
+const instances = async (): Promise<InstancesDto> =>
+  (await world.asAdmin('get', fixture.path('instances')).expect(200)).body as InstancesDto;
+
+describe('GET /v1/projects/{id}/instances', () => {
+  it('reports what each instance has applied within two seconds of a change, and removes instances that shut down cleanly', async () => {
+    await fixture.create('app', 1);
+    const { modIndex: unwatched } = await fixture.create('other', 1);
+    const options = { urls: world.url, apiKey: fixture.project.apiKey, app: 'shop', keys: ['app'], waitMs: 60_000 };
+    const clients = await Promise.all(['b', 'a'].map((instance) => connect({ ...options, instance })));
+    const connected = await eventually('both are listed', async () => {
+      const { items } = await instances();
+      return items.length === 2 ? items : undefined;
+    });
+    const sdk = expect.stringMatching(/^config-guardian-client\/\d+\.\d+\.\d+ node\//);
+    const common = { app: 'shop', sdk, node: expect.any(String), connectedSince: expect.any(String), lost: false };
+    expect(connected).toEqual(
+      ['a', 'b'].map((instance) => ({ ...common, instance, appliedIndex: expect.any(Number) })),
+    );
+    expect(Math.min(...connected.map(({ appliedIndex }) => appliedIndex))).toBeGreaterThanOrEqual(unwatched);
+    const { modIndex } = await fixture.update('app', 2);
+    await eventually('both have applied the change', async () =>
+      (await instances()).items.every(({ appliedIndex }) => appliedIndex >= modIndex),
+    );
+    // A change to an unwatched config counts as applied without a report.
+    const { modIndex: foreign } = await fixture.update('other', 2);
+    await eventually('both are past that index', async () =>
+      (await instances()).items.every(({ appliedIndex }) => appliedIndex >= foreign),
+    );
+    await Promise.all(clients.map((client) => client.close()));
+    const empty = { items: [], index: expect.any(Number), unreachableNodes: [], startingNodes: expect.any(Array) };
+    expect(await instances()).toEqual(empty);
+  });
+
+  it('shows only reported progress, and marks an instance that disconnects abruptly as lost', async () => {
+    await fixture.create('app', 1);
+    const headers = { 'X-Config-App': 'caf%C3%A9', 'X-Config-Instance': 'one', 'User-Agent': 'curl' };
+    const stream = await EventStream.open(`${world.url}/v1/watch/${fixture.project.apiKey}`, {
+      headers,
+      lastEventId: '0',
+    });
+    await stream.first(1);
+    const only = async () => (await instances()).items[0];
+    expect(await only()).toMatchObject({ app: 'café', instance: 'one', sdk: 'curl', appliedIndex: 0, lost: false });
+    const report = { app: 'café', instance: 'one', index: fixture.appliedIndex };
+    const send = (body: object, apiKey = fixture.project.apiKey) =>
+      world.http('post', '/v1/watch/applied').set('X-API-Key', apiKey).send(body);
+    await send(report).expect(204);
+    expect(await only()).toMatchObject({ appliedIndex: fixture.appliedIndex });
+    const { modIndex } = await fixture.update('app', 2);
+    await stream.first(2);
+    expect((await only())?.appliedIndex).toBeLessThan(modIndex);
+    stream.close();
+    await eventually('it is lost', async () => (await only())?.lost || undefined);
+    await send({ ...report, leaving: true }).expect(204);
+    expect(await only()).toBeUndefined();
+    await send(report, 'cfg_unknown').expect(401);
+    await send({ ...report, app: '' }).expect(400);
+  });
+});

@@ -1,0 +1,131 @@
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { providerSessions } from '../../apps/server/src/sso/provider-sessions.table';
+import { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
+import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
+import { RaftMetaEntity } from '../../apps/server/src/consensus/raft-meta.entity';
+import { takeSnapshot } from '../../apps/server/src/consensus/snapshots/take-snapshot';
+import { createDataSource } from '../../apps/server/src/database/data-source';
+import type { ConsoleSession } from '../support/sso-setup';
+import { SsoSetup } from '../support/sso-setup';
+import { createRegistry } from '../support/every-feature';
+import { eventually } from '../support/eventually';
+import { queryOnce, temporaryDirectory } from '../support/postgres-directory';
+import { takeBackup } from '../support/backup-fixture';
+import type { TestProject, World } from '../support/world';
+import { aWorld, unique } from '../support/world';
+
+let sso: SsoSetup;
+let world: World;
+const directory = temporaryDirectory();
+beforeAll(async () => {
+  sso = await SsoSetup.start();
+  world = await aWorld({ ...sso.variables, DATA_DIR: join(directory.path, 'data') });
+  sso.serve(world);
+});
+afterAll(async () => {
+  await world?.close();
+  await sso?.close();
+  directory.remove();
+});
+
+const minutes = 60_000;
+
+/** Advances the log clock, as an entry from a leader with a fast clock would. */
+function moveClock(ms: number): void {
+  const { clock } = world.app.get(ConsensusNode);
+  clock.follow(clock.now + ms);
+}
+
+const askedAt = ({ user }: ConsoleSession): string | undefined =>
+  world.app
+    .get(ConsensusService)
+    .state.of(providerSessions)
+    .get(user?.id ?? '')?.askedAt;
+
+/** Advances the clock and waits until the provider has confirmed the user again. */
+async function waitForCheck(session: ConsoleSession): Promise<void> {
+  const before = askedAt(session);
+  moveClock(10 * minutes);
+  await eventually('the account has been checked again', () => askedAt(session) !== before);
+}
+
+const hasAccess = async (session: Pick<ConsoleSession, 'accessToken'>): Promise<boolean> =>
+  (await world.as(session, 'get', '/v1/auth/me')).status === 200;
+
+async function aProjectOf(group: string): Promise<TestProject> {
+  const project = await world.aProject();
+  await world.asAdmin('post', `/v1/projects/${project.id}/group-roles`).send({ group, role: 'viewer' }).expect(201);
+  return project;
+}
+
+describe('an SSO session', () => {
+  it("follows the user's current groups at the provider", async () => {
+    const [before, after] = [unique('group'), unique('group')];
+    const [old, next] = [await aProjectOf(before), await aProjectOf(after)];
+    const { login, email } = sso.anAccount({ groups: [before] });
+    const session = await sso.newSession(login);
+    const projects = async (): Promise<readonly string[]> =>
+      (await world.as(session, 'get', '/v1/projects').expect(200)).body.items.map(({ id }: TestProject) => id);
+    expect(await projects()).toEqual([old.id]);
+    sso.provider.accounts.set(login, { email, groups: [after] });
+    await waitForCheck(session);
+    await eventually('the groups have been updated', async (seen) => seen(await projects())[0] === next.id);
+  });
+
+  it('stays valid while the provider is unavailable', async () => {
+    const session = await sso.newSession(sso.anAccount().login);
+    const { provider } = sso;
+    provider.failure = 503;
+    const { requestCount } = provider;
+    moveClock(16 * minutes);
+    await eventually('the provider has been contacted', () => provider.requestCount > requestCount);
+    expect(await hasAccess(session)).toBe(true);
+    provider.failure = null;
+    await waitForCheck(session);
+    expect(await hasAccess(session)).toBe(true);
+  });
+});
+
+describe("the provider's refresh token", () => {
+  const readAllFiles = (path: string): readonly string[] =>
+    readdirSync(path, { recursive: true, withFileTypes: true }).flatMap((entry) =>
+      entry.isFile() ? [readFileSync(join(entry.parentPath, entry.name), 'latin1')] : [],
+    );
+
+  it('is never stored in plaintext in the log, PostgreSQL, a snapshot or a backup', async () => {
+    const { login, email } = sso.anAccount();
+    const session = await sso.newSession(login);
+    await waitForCheck(session);
+    const snapshot = join(directory.path, 'snapshot');
+    mkdirSync(snapshot);
+    const { tables } = createRegistry();
+    const limits = { poolMax: 2, connectTimeoutMs: 60_000, statementTimeoutMs: 60_000 };
+    const entities = [RaftMetaEntity, ...tables.map(({ entity }) => entity)];
+    const database = await createDataSource({ url: world.databaseUrl, ...limits }, entities).initialize();
+    await eventually('PostgreSQL has the result of the check', async () => {
+      await takeSnapshot(database, tables, 0, snapshot);
+      return readAllFiles(snapshot)
+        .join()
+        .includes(askedAt(session) ?? 'never');
+    });
+    await database.destroy();
+    const [dump] = await queryOnce(world.databaseUrl, `SELECT database_to_xml(true, false, '')::text AS text`);
+    const stores = {
+      log: readAllFiles(join(directory.path, 'data')).join(),
+      postgres: String(dump?.['text']),
+      snapshot: readAllFiles(snapshot).join(),
+      backup: gunzipSync((await takeBackup(world)).bytes).toString('utf8'),
+    };
+    const { refreshTokens } = sso.provider;
+    expect(refreshTokens.length).toBeGreaterThan(0);
+    for (const [store, text] of Object.entries(stores)) {
+      // Sanity check: non-secret data is found in each store.
+      expect([store, text.includes(email)]).toEqual([store, true]);
+      expect([store, refreshTokens.filter((token) => text.includes(token))]).toEqual([store, []]);
+    }
+    // Backups omit the table, so that a copy of the cluster does not use the same refresh tokens.
+    expect([stores.snapshot, stores.backup].map((text) => text.includes('provider_sessions'))).toEqual([true, false]);
+  });
+});

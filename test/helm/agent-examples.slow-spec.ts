@@ -1,0 +1,100 @@
+import { SecretStore } from '@kubernetes-models/external-secrets/external-secrets.io/v1beta1/SecretStore';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import { agentOptions } from '../../apps/cli/src/agent/settings/agent-options';
+import { agentExamples, objectsIn, root } from './chart';
+import { validateObject } from './exact-types';
+
+interface Pod {
+  readonly shareProcessNamespace?: boolean;
+  readonly securityContext: { readonly runAsUser: number };
+  readonly initContainers: readonly Container[];
+  readonly containers: readonly Container[];
+  readonly volumes: readonly { readonly name: string }[];
+}
+interface Container {
+  readonly name: string;
+  readonly restartPolicy?: string;
+  readonly command?: readonly string[];
+  readonly args?: readonly string[];
+  readonly startupProbe?: { readonly exec: { readonly command: readonly string[] } };
+  readonly securityContext: { readonly runAsUser?: number };
+  readonly volumeMounts: readonly { readonly name: string; readonly mountPath: string }[];
+}
+
+/** Finds the pod spec in an object of any kind. */
+function findPod(value: unknown): Pod | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  if ('containers' in value) return value as Pod;
+  return Object.values(value)
+    .map(findPod)
+    .find((pod) => pod !== undefined);
+}
+const flags: readonly string[] = Object.values(agentOptions).map(({ flag }) => flag.replace(/ .*/, ''));
+
+describe.each(agentExamples.map((object) => [object.kind, object] as const))('the agent in a %s', (_, object) => {
+  const pod = findPod(object)!;
+  const [agent] = pod.initContainers as readonly [Container];
+  const args = [...(agent.command ?? []), ...(agent.args ?? [])];
+
+  it('is a valid Kubernetes object', () => {
+    expect(() => validateObject(object)).not.toThrow();
+  });
+
+  it('uses only existing options', () => {
+    expect(args.slice(0, 2)).toEqual(['cg', 'agent']);
+    expect(args).toContain('--safe-env');
+    const usedFlags = args.slice(2).map((word) => word.replace(/=.*/s, ''));
+    expect(usedFlags.filter((word) => !flags.includes(word))).toEqual([]);
+  });
+
+  it('shares the config volume with the service, but not the API key', () => {
+    const [service] = pod.containers as readonly [Container];
+    const names = pod.volumes.map(({ name }) => name);
+    const mounts = ({ volumeMounts }: Container) => volumeMounts.map(({ name }) => name).sort();
+    expect([mounts(agent), mounts(service)]).toEqual([[...names].sort(), ['configs']]);
+    const [configMount] = service.volumeMounts;
+    expect(args.some((word) => word.includes(`=${configMount?.mountPath}`))).toBe(true);
+  });
+
+  it('is either a sidecar with a startup probe, or an init container with --once', () => {
+    const isSidecar = agent.restartPolicy === 'Always';
+    expect(args.includes('--once')).toBe(!isSidecar);
+    expect(agent.startupProbe !== undefined).toBe(isSidecar);
+  });
+
+  it('shares the process namespace and user if it sends signals', () => {
+    if (!args.some((word) => word.startsWith('--signal'))) return;
+    expect(pod.shareProcessNamespace).toBe(true);
+    const userIds = [...pod.initContainers, ...pod.containers].map(({ securityContext }) => securityContext.runAsUser);
+    expect(new Set(userIds)).toEqual(new Set([undefined]));
+  });
+});
+
+describe('a config as a Secret', () => {
+  const [store, secret] = objectsIn(join(root, 'helm', 'examples', 'service-secret.yaml'));
+  interface Webhook {
+    readonly url: string;
+    readonly headers: Readonly<Record<string, string>>;
+    readonly secrets: readonly { readonly name: string }[];
+  }
+  const { webhook } = (store!.spec as { provider: { webhook: Webhook } }).provider;
+
+  it('has a SecretStore that is valid under the v1beta1 schema', () => {
+    type StoreInput = ConstructorParameters<typeof SecretStore>[0];
+    const asV1beta1 = (spec: unknown) =>
+      new SecretStore({ ...store, apiVersion: 'external-secrets.io/v1beta1', spec } as unknown as StoreInput);
+    expect(() => asV1beta1(store?.spec).validate()).not.toThrow();
+    expect(() => asV1beta1({ provider: { webhook: { ...webhook, url: 1 } } }).validate()).toThrow();
+  });
+
+  it("reads an existing route with the project's API key", () => {
+    const { paths } = parse(readFileSync(join(root, 'openapi', 'openapi.yaml'), 'utf8')) as { paths: object };
+    const { pathname, search } = new URL(webhook.url.replace('{{ .remoteRef.key }}', 'KEY'));
+    expect(paths).toHaveProperty([pathname.replace('KEY', '{apiKeyOrKey}'), 'get']);
+    expect(search).toBe('?raw=true');
+    expect(webhook.headers).toEqual({ 'X-API-Key': `{{ index .${webhook.secrets[0]?.name} "api-key" }}` });
+    expect(secret?.spec).toMatchObject({ secretStoreRef: { kind: store?.kind, name: store?.metadata.name } });
+  });
+});

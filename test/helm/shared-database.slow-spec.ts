@@ -1,0 +1,59 @@
+import { parseSettings } from '../../apps/server/src/common/settings/settings';
+import type { KubernetesObject } from './chart';
+import { isShared, objectsOf, podSetsOf, podsOf, valueSets, valuesOf } from './chart';
+import { configOf, podEnvironment } from './settings';
+
+const shared = valueSets.filter(isShared);
+
+it('at least one value set uses a shared database', () => {
+  expect(shared).toContain('shared-database');
+});
+
+describe.each(shared)('nodes that share a database (%s)', (set) => {
+  const objects = objectsOf(set);
+  const { kind, spec } = podsOf(objects, 'member')!;
+  const [container, ...others] = spec.template.spec.containers;
+
+  it('run as a Deployment without volume claims or sidecars', () => {
+    expect(podSetsOf(objects)).toHaveLength(1);
+    expect(kind).toBe('Deployment');
+    expect(JSON.stringify(objects)).not.toContain('PersistentVolumeClaim');
+    expect(spec.volumeClaimTemplates).toBeUndefined();
+    expect([...others, ...(spec.template.spec.initContainers ?? [])]).toEqual([]);
+  });
+
+  it('have valid settings and no peers', () => {
+    const environment = parseSettings({
+      ...configOf(objects),
+      ...podEnvironment(container!, 'config-guardian-7d9f-x2x4q'),
+    });
+    expect(environment).toMatchObject({
+      consensus: 'database',
+      nodeId: 'config-guardian-7d9f-x2x4q',
+      clusterPeers: null,
+      clusterJoin: null,
+      clusterSecrets: null,
+    });
+    // They use the image's default command.
+    expect(container).not.toHaveProperty('command');
+  });
+
+  it('expose only the API port', () => {
+    const ports = (JSON.stringify(objects).match(/"port":"?\w+/g) ?? []).filter((port) => port.includes('raft'));
+    expect([ports, JSON.stringify(objects).includes('7400')]).toEqual([[], false]);
+  });
+
+  it('can be updated without a spare machine under hard anti-affinity', () => {
+    const { antiAffinity = 'soft' } = valuesOf(set) as { antiAffinity?: string };
+    const { strategy } = spec as unknown as { strategy: { rollingUpdate: { maxUnavailable: number } } };
+    expect(strategy.rollingUpdate.maxUnavailable).toBe(antiAffinity === 'hard' ? 1 : 0);
+  });
+
+  it('have one service for clients and one for Prometheus discovery', () => {
+    const services = objects.filter((each: KubernetesObject) => each.kind === 'Service');
+    expect(services.map(({ metadata }) => metadata.labels['app.kubernetes.io/component']).sort()).toEqual([
+      'clients',
+      'peers',
+    ]);
+  });
+});

@@ -1,0 +1,226 @@
+import type { Response } from 'supertest';
+import { eventually } from '../../support/eventually';
+import { sharedWorld } from '../../support/shared-node';
+import { expectProblem } from '../../support/problem';
+import type { Session, TestProject, TestSchema, World } from '../../support/world';
+
+let world: World;
+let anySchema: TestSchema;
+let project: TestProject;
+beforeAll(async () => {
+  world = await sharedWorld();
+  anySchema = await world.aSchema({});
+});
+beforeEach(async () => void (project = await world.aProject()));
+
+type Caller = Pick<Session, 'accessToken'>;
+const post = (path: string, body: object, session: Caller = world.admin): PromiseLike<Response> =>
+  world.as(session, 'post', path).send(body);
+const ok = async (request: PromiseLike<Response>, status = 200) => {
+  const { status: actual, body } = await request;
+  expect({ got: actual, body }).toMatchObject({ got: status });
+  return body;
+};
+const create = ({ id }: TestProject, key: string, content: unknown) =>
+  ok(post(`/v1/projects/${id}/configs`, { key, schemaId: anySchema.id, content }), 201);
+const update = ({ id }: TestProject, key: string, body: object, session: Caller = world.admin) =>
+  ok(world.as(session, 'put', `/v1/projects/${id}/configs/${key}`).send(body));
+const contentOf = async ({ id }: TestProject, key: string): Promise<unknown> =>
+  (await world.asAdmin('get', `/v1/projects/${id}/configs/${key}`).expect(200)).body.content;
+
+interface Entry {
+  readonly index: number;
+  readonly items: readonly { readonly key: string; readonly changes: readonly object[] }[];
+  readonly isUndone: boolean;
+  readonly undo: { readonly isExact: boolean; readonly needsApproval: boolean } | null;
+}
+
+const list = async (query: string, session: Caller = world.admin): Promise<readonly Entry[]> =>
+  (await ok(world.as(session, 'get', `/v1/activity?${query}`))).items;
+const projectActivity = (rest = '', session?: Caller) => list(`projectId=${project.id}${rest}`, session);
+
+describe('the activity feed', () => {
+  it('lists changes and changesets newest first, with values, notes and environments', async () => {
+    const live = await ok(post(`/v1/projects/${project.id}/environments`, { name: 'live' }), 201);
+    await create(project, 'app', { timeoutMs: 30_000, host: 'a' });
+    const ada = await world.aMember(project, 'editor');
+    const slow = { content: { timeoutMs: 150, host: 'a' }, expectedVersion: 1, note: 'Too slow.' };
+    await update(project, 'app', slow, ada);
+    await ok(post(`/v1/projects/${live.id}/promotions`, { note: 'Go.' }));
+    const [promotion, change, creation, ...others] = await projectActivity();
+    expect(others).toEqual([]);
+    expect(promotion).toMatchObject({
+      title: 'Promotion',
+      note: 'Go.',
+      changesetId: expect.any(String),
+      configs: 1,
+      revertedBy: null,
+      places: [{ projectId: live.id, projectName: project.name, environment: 'live' }],
+      items: [{ key: 'app', operation: 'create', version: 1, previousVersion: null, changes: [{ kind: 'added' }] }],
+    });
+    expect(change).toMatchObject({
+      actorId: ada.userId,
+      actorName: ada.email,
+      changesetId: null,
+      title: null,
+      note: 'Too slow.',
+      places: [{ projectId: project.id, projectName: project.name, environment: null }],
+      items: [{ key: 'app', changes: [{ pointer: '/timeoutMs', before: 30_000, after: 150, isCut: false }] }],
+      hasMore: false,
+      undo: { isExact: true, needsApproval: false },
+    });
+    expect(creation).toMatchObject({ items: [{ operation: 'create' }], undo: { isExact: false } });
+    expect(await list(`projectId=${live.id}`)).toEqual([promotion]);
+    expect(await projectActivity(`&actorId=${ada.userId}`)).toEqual([change]);
+    const pages = [await projectActivity('&limit=1')];
+    const { nextCursor } = await ok(world.asAdmin('get', `/v1/activity?projectId=${project.id}&limit=1`));
+    pages.push(await projectActivity(`&limit=2&cursor=${nextCursor}`));
+    expect(pages.flat()).toEqual([promotion, change, creation]);
+  });
+
+  it('shows at most five values, omits long ones, and filters by time', async () => {
+    await create(project, 'app', Object.fromEntries(Array.from({ length: 9 }, (_, n) => [`m${n}`, 1])));
+    const startedAt = new Date().toISOString();
+    await eventually('the clock has advanced', () => new Date().toISOString() > startedAt);
+    const content = Object.fromEntries(Array.from({ length: 9 }, (_, n) => [`m${n}`, n === 0 ? 'x'.repeat(2_000) : 2]));
+    const { updatedAt } = await update(project, 'app', { content, expectedVersion: 1 });
+    const [only, ...others] = await projectActivity(`&since=${updatedAt}`);
+    expect(others).toEqual([]);
+    const [item] = only?.items ?? [];
+    expect(only).toMatchObject({ hasMore: true });
+    expect(item?.changes).toHaveLength(5);
+    expect(item?.changes[0]).toEqual({ pointer: '/m0', kind: 'changed', before: 1, isCut: true });
+    expect(await projectActivity('&since=2999-01-01T00:00:00Z')).toEqual([]);
+    expect(await projectActivity()).toHaveLength(2);
+  });
+
+  it('shows only visible projects, and offers undo only to users with the required roles', async () => {
+    const other = await world.aProject();
+    const member = await world.aMember(project, 'viewer');
+    const creation = (projectId: string) => ({
+      projectId,
+      key: 'app',
+      operation: 'create',
+      schemaId: anySchema.id,
+      content: 1,
+    });
+    await ok(post('/v1/changesets', { title: 'Both', items: [creation(other.id), creation(project.id)] }), 201);
+    await create(other, 'more', 1);
+    const [visible, ...others] = await list('', member);
+    expect(others).toEqual([]);
+    expect(visible).toMatchObject({ configs: 1, items: [{ projectId: project.id }], undo: null });
+    expect((await projectActivity())[0]).toMatchObject({
+      configs: 2,
+      items: [{ projectId: project.id }, { projectId: other.id }],
+    });
+    expectProblem(await world.as(member, 'get', `/v1/activity?projectId=${other.id}`), 404, 'project-not-found');
+    expectProblem(await world.asAdmin('get', `/v1/activity?projectId=${other.name}`), 404, 'project-not-found');
+  });
+});
+
+describe('undoing a change', () => {
+  const undo = async ({ index }: Pick<Entry, 'index'>) => {
+    const { items, preview } = await ok(post(`/v1/activity/${index}/undo`, {}));
+    expect(preview).toHaveLength(items.length);
+    if (items.length > 0) await ok(post('/v1/changesets', { title: 'Undo', items }), 201);
+    return items;
+  };
+
+  it('restores the previous values, except those that were modified later', async () => {
+    await create(project, 'app', { a: 1, b: 1 });
+    await update(project, 'app', { content: { a: 2, b: 2 }, expectedVersion: 1 });
+    await update(project, 'app', { content: { a: 2, b: 3 }, expectedVersion: 2 });
+    const [newest, older] = (await projectActivity()) as [Entry, Entry];
+    expect([newest.undo?.isExact, older.undo?.isExact]).toEqual([true, false]);
+    expect(await undo(older)).toMatchObject([{ operation: 'update', content: { a: 1, b: 3 }, expectedVersion: 3 }]);
+    expect(await contentOf(project, 'app')).toEqual({ a: 1, b: 3 });
+    expect(await undo(older)).toEqual([]);
+  });
+
+  it('deletes created configs and recreates deleted ones, for single changes and changesets', async () => {
+    await create(project, 'a', 1);
+    await world.asAdmin('delete', `/v1/projects/${project.id}/configs/a`).expect(204);
+    expect(await undo((await projectActivity())[0] as Entry)).toMatchObject([{ operation: 'create', content: 1 }]);
+    const item = (key: string, fields: object) => ({ projectId: project.id, key, ...fields });
+    const items = [
+      item('a', { operation: 'update', content: 2, expectedVersion: 3 }),
+      item('b', { operation: 'create', schemaId: anySchema.id, content: 2 }),
+    ];
+    await ok(post('/v1/changesets', { title: 'Both', items }), 201);
+    const undone = await undo((await projectActivity())[0] as Entry);
+    expect(undone).toMatchObject([
+      { key: 'a', operation: 'update', content: 1 },
+      { key: 'b', operation: 'delete' },
+    ]);
+    expect(await contentOf(project, 'a')).toBe(1);
+  });
+
+  it('marks the change as undone, by whatever means, and does not offer it again', async () => {
+    const undoStates = async () =>
+      (await projectActivity()).map(({ isUndone, undo: undoInfo }) => (isUndone && undoInfo === null) || undoInfo);
+    const possible = (isExact: boolean) => ({ isExact, needsApproval: false });
+    const other = await world.aSchema({});
+    await create(project, 'app', 1);
+    await update(project, 'app', { content: 2, expectedVersion: 1 });
+    await update(project, 'app', { content: 3, expectedVersion: 2 });
+    await undo((await projectActivity())[0] as Entry);
+    expect(await undoStates()).toEqual([possible(true), true, possible(false), possible(false)]);
+    await update(project, 'app', { content: 2, schemaId: other.id, expectedVersion: 4 });
+    await update(project, 'app', { content: 2, schemaId: anySchema.id, expectedVersion: 5 });
+    expect((await undoStates()).slice(0, 3)).toEqual([possible(true), true, possible(false)]);
+    await world.asAdmin('delete', `/v1/projects/${project.id}/configs/app`).expect(204);
+    await undo((await projectActivity())[0] as Entry);
+    expect((await undoStates()).slice(0, 3)).toEqual([possible(true), true, possible(false)]);
+  });
+
+  it('marks a changeset as undone once all of its configs are restored', async () => {
+    const change = (key: string) => ({
+      projectId: project.id,
+      key,
+      operation: 'update',
+      content: 2,
+      expectedVersion: 1,
+    });
+    for (const key of ['a', 'b']) await create(project, key, 1);
+    await ok(post('/v1/changesets', { title: 'Both', items: ['a', 'b'].map(change) }), 201);
+    const both = async () => (await projectActivity()).at(-3);
+    await update(project, 'a', { content: 1, expectedVersion: 2 });
+    expect(await both()).toMatchObject({ title: 'Both', isUndone: false, undo: { isExact: false } });
+    await update(project, 'b', { content: 1, expectedVersion: 2 });
+    expect(await both()).toMatchObject({ title: 'Both', isUndone: true, undo: null });
+  });
+
+  it('requires approval for a change that was made before the project was protected', async () => {
+    await create(project, 'app', 1);
+    await update(project, 'app', { content: 2, expectedVersion: 1 });
+    const protection = { approvals: 1, undoHours: 24, emergency: 'nobody' };
+    await ok(world.asAdmin('put', `/v1/projects/${project.id}/protection`).send(protection));
+    const [change] = await projectActivity();
+    expect(change?.undo).toEqual({ isExact: true, needsApproval: true });
+  });
+
+  it('requires no approval within the current undo window', async () => {
+    const protect = (undoHours: number) =>
+      ok(
+        world
+          .asAdmin('put', `/v1/projects/${project.id}/protection`)
+          .send({ approvals: 1, undoHours, emergency: 'admin' }),
+      );
+    const needsApproval = async () => (await projectActivity())[0]?.undo?.needsApproval;
+    await create(project, 'app', 1);
+    await protect(24);
+    await update(project, 'app', { content: 2, expectedVersion: 1, emergency: 'The shop is down' });
+    expect(await needsApproval()).toBe(false);
+    await protect(0);
+    expect(await needsApproval()).toBe(true);
+  });
+
+  it('returns 404 for an index that is not a config change or not visible', async () => {
+    const stranger = await world.aUser();
+    await create(project, 'app', 1);
+    const [{ index }] = (await projectActivity()) as [Entry];
+    expectProblem(await post(`/v1/activity/${index}/undo`, {}, stranger), 404, 'changeset-not-found');
+    expectProblem(await post('/v1/activity/1/undo', {}), 404, 'changeset-not-found');
+    expectProblem(await post('/v1/activity/x/undo', {}), 400, 'validation-failed');
+  });
+});

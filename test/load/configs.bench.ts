@@ -1,0 +1,42 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
+import { NodeProcess } from '../support/node-process';
+import { password } from './http-target';
+import { LargeProject } from './large-project';
+import { printTable } from './load-run';
+import { memoryMb } from './process-memory';
+
+/**
+ * Measures the memory of a node and its PostgreSQL: empty, after importing configs of 400 bytes, and after a restart
+ * with them. `npm run bench -- configs [-- configs]`
+ */
+const [count = '100000'] = process.argv.slice(2);
+/** Long enough for pending writes from the start or the import to finish. */
+const settledMs = 15_000;
+
+async function main(): Promise<void> {
+  const directory = mkdtempSync(join(tmpdir(), 'configs-bench-'));
+  const node = await NodeProcess.on(join(directory, 'node'), { ADMIN_PASSWORD: password });
+  const rows: string[][] = [];
+  const noteMemory = async (when: string): Promise<void> => {
+    await wait(settledMs);
+    rows.push([when, memoryMb([node.pid]).toFixed(0)]);
+  };
+  try {
+    await node.start();
+    await noteMemory('empty');
+    await LargeProject.create(node.url, Number(count));
+    await noteMemory(`after importing ${count} configs`);
+    await node.stop();
+    await node.start();
+    await noteMemory('after a restart');
+    printTable(['a node and its PostgreSQL', 'MB'], rows);
+  } finally {
+    await node.stop();
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+void main();

@@ -1,0 +1,33 @@
+import fc from 'fast-check';
+import { StateMachine } from '../../apps/server/src/consensus/state-machine';
+import { bytesOf, goldenLines, isEntry } from '../golden/golden-log';
+import { cases } from '../support/cases';
+import { createRegistry } from '../support/every-feature';
+import type { Reason } from './protection-checker';
+import { ProtectionChecker } from './protection-checker';
+import { protectedRuns } from './protected-runs';
+
+/** Returns the reasons that never occurred. A run is meaningful only if it exercised all of them. */
+const missing = (reasons: Readonly<Record<Reason, number>>): readonly string[] =>
+  Object.entries(reasons).flatMap(([reason, count]) => (count === 0 ? [reason] : []));
+
+describe('the configs of a protected project', () => {
+  it('change only through an approved change request, an undo, an emergency or an expiry', async () => {
+    const { seed = Date.now() } = fc.readConfigureGlobal() ?? {};
+    const { reasons, fault } = await protectedRuns(cases(40), seed);
+    expect({ fault, missing: missing(reasons) }).toEqual({ fault: undefined, missing: [] });
+  });
+
+  it('follow the same rule in the golden log', () => {
+    const machine = new StateMachine(createRegistry());
+    const entries = goldenLines()
+      .filter(isEntry)
+      .map((entry) => ({ ...entry, data: bytesOf(entry) }));
+    const checker = new ProtectionChecker();
+    const faults = checker.follow(
+      entries,
+      entries.map((entry) => machine.apply(entry)),
+    );
+    expect({ faults, missing: missing(checker.reasons) }).toEqual({ faults: [], missing: [] });
+  });
+});

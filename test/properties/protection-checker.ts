@@ -1,0 +1,258 @@
+import type { CommittedEntry } from '@config-guardian/raft-node';
+import type { Envelope } from '../../apps/server/src/consensus/envelope';
+import { decodeEnvelope } from '../../apps/server/src/consensus/envelope';
+import type { Applied } from '../../apps/server/src/consensus/state-machine';
+import type { RowChange } from '../../apps/server/src/consensus/state/transaction';
+
+/** The legitimate reasons for a change to a protected project. */
+export type Reason = 'approved' | 'undone' | 'urgent' | 'ended';
+
+type Row = Readonly<Record<string, unknown>>;
+type Item = Row & { readonly projectId: string; readonly key: string; readonly operation: string };
+interface Command extends Omit<Envelope, 'payload'> {
+  readonly payload: Row & { readonly items?: readonly Item[] };
+  readonly at: number;
+}
+
+interface ChangeRequest {
+  /** `content` covers the changes. `approvalScope` adds the times, and is what an approval applies to. */
+  content: string;
+  approvalScope: string;
+  items: readonly Item[];
+  publishAt: number | null;
+  until: number | null;
+  isRejected: boolean;
+  stage: 'waiting' | 'published' | 'ended';
+  readonly createdBy: string | null;
+  readonly tokenId: string | null;
+  readonly authors: Set<string | null>;
+  readonly approvals: { readonly by: string | null; readonly approvalScope: string | undefined }[];
+}
+
+/** The last change of a config. It can be undone only if a change request or an emergency made it. */
+interface LastChange {
+  readonly replaced: string;
+  readonly undoableSince: number;
+}
+
+const json = JSON.stringify;
+const keyed = (...values: readonly unknown[]): string => values.join('\u0000');
+const ranks = ['viewer', 'editor', 'admin'];
+const valueOf = (row: Row | undefined): string => (row ? json([row['schemaId'], row['content']]) : 'none');
+const parseTime = (text: unknown): number | null => (typeof text === 'string' ? Date.parse(text) : null);
+/** Returns whether the changes include a record of an emergency. */
+const recordsEmergency = (changes: readonly RowChange[]): boolean =>
+  changes.some(
+    ({ table, after }) =>
+      table.name === 'change_requests' && typeof (after as Row | undefined)?.['emergency'] === 'string',
+  );
+const contentOf = ({ title, note, items = [] }: Command['payload']): string =>
+  json([
+    title,
+    note,
+    ...items.map((item) => [
+      item.projectId,
+      item.key,
+      item.operation,
+      item['schemaId'],
+      item['content'],
+      item['expectedVersion'] ?? 0,
+      item['targetVersion'],
+      item['baseVersion'],
+    ]),
+  ]);
+
+/**
+ * Follows the applied commands and reports every unauthorized change to a protected project. It is an independent
+ * oracle: it derives roles from the rows alone and shares no rules with the code under test.
+ */
+export class ProtectionChecker {
+  /** The number of changes to protected configs, by reason. */
+  readonly reasons: Record<Reason, number> = { approved: 0, undone: 0, urgent: 0, ended: 0 };
+  readonly faults: string[] = [];
+  readonly #rows = new Map<string, Map<string, Row>>();
+  readonly #requests = new Map<string, ChangeRequest>();
+  /** Maps each change request hash to the approval scope that it stood for. */
+  readonly #scopeByHash = new Map<string, string>();
+  readonly #last = new Map<string, LastChange>();
+  #checkedCount = 0;
+
+  /** Checks the entries that were applied since the last call. */
+  follow(log: readonly Pick<CommittedEntry, 'at' | 'data'>[], applied: readonly Applied[]): readonly string[] {
+    for (; this.#checkedCount < applied.length; this.#checkedCount++) {
+      const [entry, result] = [log[this.#checkedCount], applied[this.#checkedCount]];
+      if (entry?.data && result) this.#checkCommand({ ...decodeEnvelope(entry.data), at: entry.at } as Command, result);
+    }
+    return this.faults;
+  }
+
+  #checkCommand(command: Command, { index, outcome, duplicate, changes }: Applied): void {
+    if (duplicate || outcome?.status !== 'applied') return;
+    // Rotating a secret needs no approval, as long as the content and schema of each config stay the same.
+    const isRotation = ({ before, after }: RowChange): boolean =>
+      command.type === 'secret.put' && valueOf(before as Row | undefined) === valueOf(after as Row | undefined);
+    const configs = changes.filter((change) => change.table.name === 'configs' && !isRotation(change));
+    const isProtected = ({ before, after }: RowChange): boolean =>
+      this.#find('protections', (after ?? before) as Row) !== undefined;
+    const guarded = configs.filter(isProtected);
+    const scope = guarded.length > 0 ? this.#classifyChangeset(command, guarded, changes) : undefined;
+    for (const change of configs) {
+      const reason = guarded.includes(change) ? (scope ?? this.#classifyChange(command, change, changes)) : 'free';
+      if (reason in this.reasons) this.reasons[reason as Reason] += 1;
+      else if (reason !== 'free') this.faults.push(`${index}: ${command.type} changed ${change.key}: ${reason}`);
+      this.#remember(command, change, reason);
+    }
+    this.#trackChangeRequest(command, changes);
+    for (const { table, key, after } of changes) {
+      const rows = this.#rows.get(table.name) ?? new Map<string, Row>();
+      this.#rows.set(table.name, rows);
+      if (after) rows.set(key, after as Row);
+      else rows.delete(key);
+    }
+  }
+
+  /** Classifies a changeset that is authorized as a whole. Any result other than a `Reason` describes a violation. */
+  #classifyChangeset(
+    command: Command,
+    guarded: readonly RowChange[],
+    changes: readonly RowChange[],
+  ): string | undefined {
+    const { type, version, payload } = command;
+    if (type !== 'changeset.apply') return undefined;
+    if (version === 3) return this.#checkExpiry(command, guarded);
+    if (payload['request'] !== undefined) return this.#checkPublish(command);
+    return payload['emergency'] === undefined ? undefined : this.#checkEmergency(command, guarded, changes);
+  }
+
+  #classifyChange(command: Command, change: RowChange, changes: readonly RowChange[]): string {
+    // An emergency that qualifies as an undo is not recorded as an emergency.
+    if (command.payload['emergency'] !== undefined && recordsEmergency(changes))
+      return this.#checkEmergency(command, [change], changes);
+    const last = this.#last.get(change.key);
+    const hours = Number(this.#find('protections', (change.after ?? change.before) as Row)?.['undoHours']);
+    const isInTime = last !== undefined && last.undoableSince + hours * 3_600_000 > command.at;
+    if (isInTime && last.replaced === valueOf(change.after as Row)) return 'undone';
+    return command.payload['emergency'] === undefined
+      ? 'the change was not authorized'
+      : this.#checkEmergency(command, [change], changes);
+  }
+
+  #checkPublish({ payload, at }: Command): string {
+    const request = this.#requests.get(String(payload['changesetId']));
+    if (!request) return 'the change request does not exist';
+    const { items, createdBy, tokenId, publishAt, until, approvalScope: scope } = request;
+    if (request.stage !== 'waiting' || request.isRejected) return 'the change request was closed';
+    if (contentOf(payload) !== request.content) return 'the changes differ from the change request';
+    if ((publishAt ?? 0) > at || (until ?? Infinity) <= at) return 'it was published outside its schedule';
+    if (!this.#hasRolesFor(createdBy, items)) return 'its author no longer has the required roles';
+    if (tokenId !== null && !this.#rows.get('tokens')?.has(tokenId)) return 'its API token was revoked';
+    const approvers = new Set(
+      request.approvals
+        .filter((approval) => approval.approvalScope === scope && !request.authors.has(approval.by))
+        .flatMap(({ by }) => (this.#hasRolesFor(by, items) ? [by] : [])),
+    );
+    const needed = Math.max(...items.map((item) => Number(this.#find('protections', item)?.['approvals'] ?? 0)));
+    return approvers.size >= needed ? 'approved' : `it had only ${approvers.size} of ${needed} approvals`;
+  }
+
+  #checkExpiry({ payload, at }: Command, guarded: readonly RowChange[]): string {
+    const request = this.#requests.get(String(payload['ends']));
+    if (request?.stage !== 'published' || request.until === null || request.until > at)
+      return 'the change had not expired';
+    const changed = new Set(request.items.map(({ projectId, key }) => keyed(projectId, key)));
+    return guarded.every(({ key }) => changed.has(key))
+      ? 'ended'
+      : 'the expired change request did not include this config';
+  }
+
+  #checkEmergency(
+    { actor, token, payload }: Command,
+    guarded: readonly RowChange[],
+    changes: readonly RowChange[],
+  ): string {
+    if (token !== undefined) return 'an API token made an emergency change';
+    if (!recordsEmergency(changes) || !payload['emergency']) return 'the emergency was not recorded';
+    const isAllowed = guarded.every(({ before, after }) => {
+      const row = (after ?? before) as Row;
+      const role = String(this.#find('protections', row)?.['emergency']);
+      return role !== 'nobody' && this.#hasRole(actor, String(row['projectId']), role);
+    });
+    return isAllowed ? 'urgent' : 'the actor may not make emergency changes';
+  }
+
+  #remember({ at }: Command, { key, before }: RowChange, reason: string): void {
+    const undoableSince = reason === 'approved' || reason === 'urgent' ? at : -Infinity;
+    this.#last.set(key, { replaced: valueOf(before as Row | undefined), undoableSince });
+  }
+
+  #trackChangeRequest(command: Command, changes: readonly RowChange[]): void {
+    const { type, payload, actor, token } = command;
+    const id = String(payload['requestId'] ?? payload['ends'] ?? payload['changesetId']);
+    const request = this.#requests.get(id);
+    if (type === 'request.open' || type === 'request.edit') {
+      const next = {
+        content: contentOf(payload),
+        approvalScope: json([contentOf(payload), payload['publishAt'], payload['until']]),
+      };
+      const times = { publishAt: parseTime(payload['publishAt']), until: parseTime(payload['until']) };
+      const authors = new Set([...(request?.authors ?? []), actor, ...(payload['authors'] as readonly string[])]);
+      const existing = request ?? {
+        createdBy: actor,
+        tokenId: token ?? null,
+        approvals: [],
+        stage: 'waiting' as const,
+      };
+      this.#requests.set(id, {
+        ...existing,
+        ...next,
+        ...times,
+        authors,
+        items: payload.items ?? [],
+        isRejected: false,
+      });
+      this.#learnHash(id, next.approvalScope, changes);
+    }
+    if (!request) return;
+    if (type === 'request.approve')
+      request.approvals.push({ by: actor, approvalScope: this.#scopeByHash.get(String(payload['hash'])) });
+    if (type === 'request.reject') request.isRejected = true;
+    if (type === 'changeset.apply') request.stage = payload['ends'] === undefined ? 'published' : 'ended';
+  }
+
+  #learnHash(id: string, scope: string, changes: readonly RowChange[]): void {
+    const rows = changes.flatMap(({ table, after }) =>
+      table.name === 'change_requests' && after ? [after as Row] : [],
+    );
+    const hash = String(rows.find((row) => row['id'] === id)?.['hash']);
+    if ((this.#scopeByHash.get(hash) ?? scope) !== scope)
+      this.faults.push(`change request ${id}: two contents have the same hash`);
+    this.#scopeByHash.set(hash, scope);
+  }
+
+  #rowsOf(table: string): readonly Row[] {
+    return [...(this.#rows.get(table)?.values() ?? [])];
+  }
+
+  #find(table: string, { projectId }: Row): Row | undefined {
+    return this.#rows.get(table)?.get(String(projectId));
+  }
+
+  #hasRolesFor(userId: string | null, items: readonly Item[]): boolean {
+    return items.every(({ projectId, key, operation, schemaId }) => {
+      const existing = this.#rows.get('configs')?.get(keyed(projectId, key));
+      const isContentOnly = operation === 'update' && existing?.['schemaId'] === schemaId;
+      return this.#hasRole(userId, projectId, isContentOnly ? 'editor' : 'admin');
+    });
+  }
+
+  #hasRole(userId: string | null, projectId: string, needed: string): boolean {
+    const user = this.#rows.get('users')?.get(String(userId));
+    if (!user || this.#rows.get('deletions')?.has(String(userId))) return false;
+    const groups = this.#rowsOf('user_groups').filter((row) => row['userId'] === userId);
+    if (user['isAdmin'] === true || groups.some((row) => row['isAdmin'] === true)) return true;
+    const existing = [this.#rows.get('roles')?.get(keyed(projectId, userId))];
+    for (const row of this.#rowsOf('group_roles'))
+      if (row['projectId'] === projectId && groups.some(({ group }) => group === row['group'])) existing.push(row);
+    return existing.some((row) => ranks.indexOf(String(row?.['role'])) >= ranks.indexOf(needed));
+  }
+}

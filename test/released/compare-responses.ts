@@ -1,0 +1,123 @@
+import { parse } from 'yaml';
+import type { RecordedResponse, RecordedExchange } from './recorded-requests';
+
+export const chatWebhook = /"format":"slack"/;
+
+/** Response fields whose values are not compared, and why. Fields are matched by their path, without array indexes. */
+const ignoredFields: readonly {
+  readonly path: RegExp;
+  /** Limits the exception to responses whose recorded text matches. */
+  readonly text?: RegExp;
+  readonly members: RegExp;
+  readonly reason: string;
+}[] = [
+  {
+    path: /\/webhooks\b/,
+    text: chatWebhook,
+    members: /^(items\.)?modIndex$/,
+    reason: 'the URL of a chat webhook is encrypted after the upgrade',
+  },
+  { path: /./, members: /^requestId$/, reason: 'it is unique per request' },
+  { path: /./, members: /^nextCursor$/, reason: 'cursors are opaque' },
+  { path: /^\/problems/, members: /^items\.(title|explanation)$/, reason: 'it is human-readable text' },
+  { path: /^\/v1\/requests/, members: /^(items\.)?problem$/, reason: 'it is human-readable text' },
+  { path: /\/promotions$/, members: /^changesets\.items\.errors\.message$/, reason: 'it is human-readable text' },
+  { path: /^\/ready/, members: /^checks\.\w+\.detail$/, reason: 'it is human-readable text' },
+  {
+    path: /\/configs\/large\/diff/,
+    members: /^(patch|changes)$/,
+    reason: 'a busy node returns a coarser diff',
+  },
+  { path: /^\/v1\/auth\/sessions/, members: /^items\.isCurrent$/, reason: 'it depends on the calling session' },
+  {
+    path: /\/tokens$/,
+    members: /^items\.lastUsedOn$/,
+    reason: 'the recorded requests use the tokens, and a shared database has the current date',
+  },
+  { path: /^\/v1\/audit\/verify/, members: /^(checked|headIndex|headHash)$/, reason: 'the audit log keeps growing' },
+  { path: /\/(promotions|revert)$/, members: /^(changesets\.)?createdAt$/, reason: 'a dry run has the current time' },
+  { path: /\/instances$/, members: /^(index|startingNodes)$/, reason: 'it depends on when the node was started' },
+  {
+    path: /^\/v1\/cluster$/,
+    members:
+      /^(term|(commit|applied|flushed)Index|stateHash|clusterVersion|members\.(apiAddress|version|matchIndex|lastContactMs))$/,
+    reason: 'the log keeps growing, with a different build on a different port',
+  },
+];
+const problemTextFields = /^(title|detail)$/;
+
+/** Lists that gain items in later builds. Recorded items are matched by ID or code. */
+const growingLists = /^\/(problems|v1\/auth\/sessions|v1\/projects\/[^/]+\/permissions)(\?|$)/;
+
+/** Returns one line for each thing that the current response has lost or changed. New fields are allowed. */
+export function responseDifferences(released: RecordedExchange, current: RecordedResponse): readonly string[] {
+  const { path, status, type } = released;
+  if (current.status !== status || current.type !== type)
+    return [`was ${status} ${type} and is ${current.status} ${current.type}: ${current.text.slice(0, 500)}`];
+  if (current.text === released.text) return [];
+  if (path === '/metrics') return metricDifferences(released.text, current.text);
+  if (type === 'text/html') return [];
+  const isProblem = type === 'application/problem+json';
+  const isCompared = (field: string): boolean =>
+    !(isProblem && problemTextFields.test(field)) &&
+    !ignoredFields.some(
+      (rule) => rule.path.test(path) && rule.members.test(field) && (rule.text?.test(released.text) ?? true),
+    );
+  const read = type === 'application/yaml' ? (text: string): unknown => parse(text) : parseWithExactNumbers;
+  return differences(read(released.text), read(current.text), '', { isCompared, mayGrow: growingLists.test(path) });
+}
+
+interface Rules {
+  readonly isCompared: (field: string) => boolean;
+  readonly mayGrow: boolean;
+}
+
+function differences(released: unknown, current: unknown, fieldPath: string, rules: Rules): readonly string[] {
+  const pattern = fieldPath.replace(/\.\d+(?=\.|$)/g, '');
+  if (!rules.isCompared(pattern))
+    return typeof released === typeof current || released === null || current === null
+      ? []
+      : [`${fieldPath} changed its type`];
+  if (Array.isArray(released) && Array.isArray(current)) {
+    if (!rules.mayGrow && released.length !== current.length)
+      return [`${fieldPath} had ${released.length} items and has ${current.length}`];
+    return released.flatMap((item: unknown, index) =>
+      differences(
+        item,
+        rules.mayGrow ? current.find((candidate) => idOf(candidate) === idOf(item)) : current[index],
+        `${fieldPath}.${index}`,
+        rules,
+      ),
+    );
+  }
+  if (isObject(released) && isObject(current))
+    return Object.keys(released).flatMap((name) => {
+      const field = fieldPath === '' ? name : `${fieldPath}.${name}`;
+      return Object.hasOwn(current, name)
+        ? differences(released[name], current[name], field, rules)
+        : [`${field} was removed`];
+    });
+  return released === current ? [] : [`${fieldPath} was ${format(released)} and is ${format(current)}`];
+}
+
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const idOf = (item: unknown): unknown => (isObject(item) ? (item['id'] ?? item['code']) : item);
+
+const format = (value: unknown): string => (JSON.stringify(value) ?? 'nothing').slice(0, 200);
+
+/** Parses JSON with numbers kept as text, because not every client treats 1e21 and 1E+21 the same. */
+export const parseWithExactNumbers = (json: string): unknown =>
+  JSON.parse(
+    json.replace(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g, (token) => (token.startsWith('"') ? token : `"number ${token}"`)),
+  );
+
+/** Dashboards and alerts depend on metric names, types and labels. */
+function metricDifferences(released: string, current: string): readonly string[] {
+  const now = new Set(metricNames(current));
+  return metricNames(released).flatMap((name) => (now.has(name) ? [] : [`${name} was removed`]));
+}
+
+export const metricNames = (text: string): readonly string[] =>
+  [...text.matchAll(/^# TYPE (\S+ \w+)$/gm)].map(([, name = '']) => name);

@@ -1,0 +1,183 @@
+import { waitTimeoutMs } from '../support/eventually';
+import type { Person } from './people';
+import { logIn, people } from './people';
+import type { Scenario } from './story';
+import type { PendingChange } from './story/change-requests';
+import { changeRequestStates } from './story/change-requests';
+import type { ScenarioApiKey } from './story/basics';
+import type { SsoCredentials } from './story/sso';
+import type { SeededWebhook } from './story/webhooks';
+
+/** A read-only request that was recorded against a release, and is replayed against every later build. */
+export interface RecordedRequest {
+  readonly path: string;
+  /** If set, the request is a POST: a validation, a dry run or an idempotent retry. It writes nothing. */
+  readonly body?: unknown;
+  /** The user to log in as. Undefined if the credential is in the path or in `headers`. */
+  readonly as?: Person;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+export interface RecordedResponse {
+  readonly status: number;
+  readonly type: string;
+  readonly etag: string | null;
+  readonly text: string;
+}
+
+export type RecordedExchange = RecordedRequest & RecordedResponse;
+
+/** The content of `answers.json.br`. */
+export interface Recording {
+  /** The node's clock at the time of the recording. */
+  readonly askedAt: string;
+  readonly answers: readonly RecordedExchange[];
+  /** Present for releases that have webhooks. */
+  readonly webhooks?: readonly SeededWebhook[];
+  /** Releases from 0.3.0 on have the following fields. */
+  readonly secretsKeys?: string;
+  readonly pendingChanges?: readonly PendingChange[];
+  readonly sso?: SsoCredentials;
+}
+
+export type Tokens = Readonly<Record<Person, string>>;
+
+/** Yields requests for every read route. `until` is the end of the scenario, and excludes later audit records. */
+export function* requestsFor(story: Scenario, until: string): Generator<RecordedRequest> {
+  for (const path of ['/health', '/ready', '/metrics', '/problems', '/problems/version-conflict']) yield { path };
+  for (const as of Object.keys(people) as Person[]) {
+    for (const request of requestsForEveryUser(story, until)) yield { ...request, as };
+    // All of these need the same permission, so they are requested as only one user.
+    if (as === 'admin') for (const request of requestsForAdmin(story, until)) yield { ...request, as };
+  }
+  for (const token of story.tokens)
+    for (const request of requestsForApiTokens(story))
+      yield { ...request, headers: { ...request.headers, authorization: `Bearer ${token}` } };
+  for (const apiKey of story.apiKeys) yield* requestsForApiKey(apiKey);
+}
+
+function* requestsForEveryUser(story: Scenario, until: string): Generator<RecordedRequest> {
+  const { users, projects, schemas, changesets, webhooks, changeRequests } = story;
+  const get = function* (base: string, suffixes: readonly string[]): Generator<RecordedRequest> {
+    for (const suffix of suffixes) yield { path: `${base}${suffix}` };
+  };
+  yield* get('/v1/auth', ['/me', '/sessions?limit=200']);
+  yield* get('/v1/users?limit=200', ['', '&q=example.com', '&q=%C3%9Cmit']);
+  for (const id of users) yield* get(`/v1/users/${id}`, ['', '/roles', '/tokens']);
+  yield* get('/v1/projects?limit=200', ['', '&q=SHOP', '&q=%F0%9F%9B%92', '&include=environments']);
+  for (const { id } of projects) {
+    const project = `/v1/projects/${id}`;
+    yield* get(project, ['', '/permissions', '/roles', '/environments', '/instances', '/webhooks']);
+    yield* get(project, ['/protection', '/secrets', '/group-roles']);
+    yield* get(`${project}/configs`, ['', '?include=content&limit=200']);
+    yield* get(`${project}/configs`, ['?prefix=a.&limit=1', '?q=%D0%9A%D0%B0', '?q=443']);
+    yield* get(`${project}/export`, ['', '?format=yaml']);
+    yield { path: `${project}/watch`, headers: resyncHeaders };
+    yield* get('', [`/v1/audit?projectId=${id}&until=${until}`, `/v1/changesets?projectId=${id}&limit=200`]);
+  }
+  for (const { id, projectId, deliveryId } of webhooks) {
+    const webhook = `/v1/projects/${projectId}/webhooks/${id}`;
+    yield* get(webhook, ['', '/deliveries?limit=200']);
+    if (deliveryId !== undefined) yield { path: `${webhook}/deliveries/${deliveryId}` };
+  }
+  const filters = ['', '&waitingFor=me', ...changeRequestStates.map((state) => `&state=${state}`)];
+  yield* get('/v1/requests?limit=200', filters);
+  for (const id of changeRequests) yield { path: `/v1/requests/${id}` };
+  yield* get('/v1', ['/activity?limit=200', `/people?ids=${users.join(',')}`]);
+  yield* get('/v1/changesets', ['?limit=200', ...changesets.map((id) => `/${id}`)]);
+  yield* get('/v1/configs', ['?q=443&limit=200', '?q=e&in=key&limit=200']);
+  yield { path: `/v1/configs/last-changes?projectIds=${projects.map(({ id }) => id).join(',')}` };
+  yield* get('/v1/schemas?limit=200', ['', '&q=DRAFT']);
+  for (const { id, versions } of schemas) {
+    const numbers = Array.from({ length: versions }, (_, i) => `/versions/${i + 1}`);
+    yield* get(`/v1/schemas/${id}`, ['', '/versions', ...numbers]);
+    yield { path: `/v1/schemas/${id}/validate`, body: { content: { host: 'a.example', port: 0, leaves: 'none' } } };
+  }
+  yield* get(`/v1/audit?until=${until}`, ['&limit=200', '&command=config.rollback', `&actorId=${users[0]}&limit=3`]);
+  yield* get('/v1', ['/audit/verify', '/cluster', '/cluster/mirror']);
+}
+
+function* requestsForAdmin(
+  { projects, schemas, changesets, activity, repeats }: Scenario,
+  until: string,
+): Generator<RecordedRequest> {
+  for (const { id, configs } of projects) {
+    const project = `/v1/projects/${id}`;
+    for (const [key, newest] of Object.entries(configs)) {
+      const config = `${project}/configs/${key}`;
+      const versions = Array.from({ length: newest }, (_, i) => i + 1);
+      for (const suffix of ['', '/overrides', '/revisions?limit=200']) yield { path: `${config}${suffix}` };
+      for (const version of versions) yield { path: `${config}/revisions/${version}` };
+      for (const version of versions.slice(1)) yield { path: `${config}/diff?from=${version - 1}&to=${version}` };
+      yield { path: `${config}/validate`, body: { content: 8 } };
+    }
+    yield { path: `${project}/promotions`, body: { dryRun: true } };
+    yield { path: `${project}/restorations`, body: { at: until } };
+    yield { path: `/v1/compare?left=${id}@${until}&right=${id}` };
+  }
+  yield { path: '/v1/replacements', body: { find: 'db.live', replace: 'db2.live' } };
+  for (const { id } of schemas) yield { path: `/v1/schemas/${id}/impact`, body: { content: { type: 'null' } } };
+  for (const id of changesets) yield { path: `/v1/changesets/${id}/revert`, body: { dryRun: true } };
+  for (const index of activity) yield { path: `/v1/activity/${index}/undo`, body: {} };
+  yield* repeats;
+}
+
+function* requestsForApiTokens({ projects, schemas, changesets }: Scenario): Generator<RecordedRequest> {
+  const globalPaths = ['/auth/me', '/projects?include=environments&limit=200', '/schemas?limit=200', '/changesets'];
+  for (const path of [...globalPaths, '/configs?q=443', '/users', '/cluster', '/audit']) yield { path: `/v1${path}` };
+  for (const { id } of projects)
+    for (const suffix of ['', '/permissions', '/configs?include=content', '/export', '/environments', '/webhooks'])
+      yield { path: `/v1/projects/${id}${suffix}` };
+  yield { path: `/v1/schemas/${schemas[0]?.id}` };
+  for (const id of changesets.slice(-3)) yield { path: `/v1/changesets/${id}` };
+}
+
+function* requestsForApiKey({ apiKey, configs }: ScenarioApiKey): Generator<RecordedRequest> {
+  const headers = { 'x-api-key': apiKey };
+  yield* [{ path: `/v1/read/${apiKey}` }, { path: '/v1/read', headers }];
+  yield* [
+    { path: `/v1/watch/${apiKey}`, headers: resyncHeaders },
+    { path: '/v1/watch', headers: { ...headers, ...resyncHeaders } },
+  ];
+  for (const key of configs)
+    yield* [`/v1/read/${apiKey}/${key}`, `/v1/read/${apiKey}/${key}?raw=true`].map((path) => ({ path }));
+  yield { path: '/v1/read/web', headers };
+}
+
+/** Makes a stream start with a resync of everything that it watches. */
+const resyncHeaders = { 'last-event-id': '0' };
+
+export const logInAll = async (url: string): Promise<Tokens> => ({
+  admin: await logIn(url, 'admin'),
+  olga: await logIn(url, 'olga'),
+});
+
+export async function sendRequest(
+  url: string,
+  { path, as, headers = {}, body }: RecordedRequest,
+  tokens: Tokens,
+): Promise<RecordedResponse> {
+  const abort = new AbortController();
+  const bodyHeaders = body !== undefined && { 'content-type': 'application/json' };
+  const response = await fetch(`${url}${path}`, {
+    headers: { ...headers, ...bodyHeaders, ...(as && { authorization: tokens[as] }) },
+    ...(bodyHeaders && { method: 'POST', body: JSON.stringify(body) }),
+    signal: AbortSignal.any([abort.signal, AbortSignal.timeout(waitTimeoutMs)]),
+  });
+  const [type = ''] = (response.headers.get('content-type') ?? '').split(';');
+  const text = type === 'text/event-stream' ? await firstEvent(response) : await response.text();
+  abort.abort();
+  return { status: response.status, type, etag: response.headers.get('etag'), text };
+}
+
+/** Returns the data of the first event of an open-ended stream. */
+async function firstEvent(response: Response): Promise<string> {
+  const decoder = new TextDecoder();
+  let text = '';
+  for await (const bytes of response.body ?? []) {
+    text += decoder.decode(bytes as Uint8Array, { stream: true });
+    const event = /^event: \w+\ndata: ([^\n]*)\n\n/m.exec(text);
+    if (event?.[1] !== undefined) return event[1];
+  }
+  throw new Error(`the stream ended before its first event: ${text}`);
+}

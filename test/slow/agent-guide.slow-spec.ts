@@ -1,0 +1,69 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { sessionOf } from '../support/documented-session';
+import { freePort } from '../support/free-port';
+import { GuideReader, readGuide, shellStep } from '../support/guide-reader';
+import { describeUnless, withoutTools } from '../support/skip-reasons';
+import { NodeProcess } from '../support/node-process';
+
+const guide = 'docs/clients/agent.md';
+const steps = sessionOf(readGuide(guide));
+const login = sessionOf(readGuide('docs/quickstart.md')).slice(0, 1);
+
+const languages = new Set(steps.flatMap(({ needs }) => needs ?? []).filter((tag) => tag !== 'setup'));
+const missingTools = [...languages].filter((tool) => withoutTools(tool) !== undefined);
+for (const tool of missingTools) process.stderr.write(`NOT CHECKED: the ${tool} example: ${withoutTools(tool)}\n`);
+
+/** The commands that start the example services, each of which reads orders from stdin. */
+const services = steps
+  .filter(({ needs = '' }) => !missingTools.includes(needs))
+  .flatMap(({ commands }) => /^echo order-1 \| (.*)\n$/.exec(commands)?.[1] ?? []);
+
+/** Sends a running service one order before a config change, and one after it. */
+const ordersAroundChange = (service: string): string => `
+  cg set 'checkout#/currency' EUR > /dev/null 2>&1
+  cg wait checkout 2> /dev/null
+  mkfifo orders
+  ${service} < orders > receipts &
+  exec 3> orders
+  echo first >&3
+  until [ -s receipts ]; do sleep 0.1; done
+  cg set 'checkout#/currency' SEK > /dev/null 2>&1
+  cg wait checkout 2> /dev/null
+  echo second >&3
+  exec 3>&-
+  wait $!
+  cat receipts
+  rm orders receipts
+`;
+
+describeUnless(withoutTools('bash', 'curl', 'mkfifo', 'npm'), guide, () => {
+  const directory = mkdtempSync(join(tmpdir(), 'from-any-language-'));
+  let node: NodeProcess;
+  let reader: GuideReader;
+
+  beforeAll(async () => {
+    node = await NodeProcess.onTestServer(join(directory, 'data'));
+    await node.start();
+    reader = new GuideReader(directory, node.url);
+    reader.installCli();
+  });
+  afterAll(async () => {
+    await node.stop();
+    rmSync(directory, { recursive: true, force: true });
+  });
+
+  it('shows the actual output, and its example services pick up a change without a restart', async () => {
+    expect([...languages].sort()).toEqual(['go', 'java', 'python3']);
+    expect(services).toHaveLength(4 - missingTools.length);
+    const { actual, documented, afterOutput } = await reader.follow(guide, {
+      before: login,
+      after: services.map((service) => shellStep(ordersAroundChange(service))),
+      missingTools,
+      ports: { 8016: await freePort() },
+    });
+    expect(actual).toEqual(documented);
+    expect(afterOutput).toEqual(services.map(() => 'first EUR\nsecond SEK\n'));
+  });
+});

@@ -1,0 +1,74 @@
+import { join } from 'node:path';
+import type { Browser } from 'playwright-core';
+import { SsoSetup } from '../support/sso-setup';
+import { ConsoleUser } from '../support/console-page';
+import { describeConsole } from '../support/console-suite';
+import { launchChromium } from '../support/documentation-page';
+import { NodeProcess } from '../support/node-process';
+import { temporaryDirectory } from '../support/postgres-directory';
+import { signInAtProvider, blockExternalRequests } from '../support/provider-pages';
+import { adminEmail, adminPassword } from '../support/remote-world';
+import { SharedReplicas } from '../support/shared-replicas';
+
+describeConsole('console SSO across several nodes', () => {
+  let sso: SsoSetup;
+  let browser: Browser;
+  beforeAll(async () => {
+    [sso, browser] = await Promise.all([SsoSetup.start(), launchChromium()]);
+  });
+  afterAll(async () => {
+    await browser?.close();
+    await sso?.close();
+  });
+
+  /** Opens the page, signs in, and waits for the heading. */
+  async function signIn(login: string, heading: string, path: string, beforeCallback?: () => void): Promise<void> {
+    const user = await ConsoleUser.with(browser, sso.url);
+    await blockExternalRequests(user.page);
+    await user.open(path);
+    await signInAtProvider(user.page, login, beforeCallback);
+    await user.page.getByText(heading, { exact: true }).first().waitFor();
+    await user.close();
+  }
+
+  it("completes on a different node, and maps the user's current groups to roles", async () => {
+    const replicas = await SharedReplicas.start(2, sso.variables);
+    try {
+      const [one, other] = replicas.nodes as [NodeProcess, NodeProcess];
+      const [client] = replicas.clients as [(typeof replicas.clients)[number]];
+      const { id } = await client.call<{ id: string }>('POST', '/v1/projects', { name: 'shop' });
+      await client.call('POST', `/v1/projects/${id}/group-roles`, { group: 'developers', role: 'editor' });
+      const { login, email } = sso.anAccount({ groups: ['developers'] });
+      sso.serve(one);
+      await signIn(login, 'shop', `/projects/${id}/members`, () => sso.serve(other));
+      sso.provider.accounts.set(login, { email, groups: ['others'] });
+      await signIn(login, 'Project not found', `/projects/${id}/members`, () => sso.serve(one));
+      sso.provider.accounts.set(login, { email, groups: ['developers'] });
+      await signIn(login, 'shop', `/projects/${id}/members`);
+    } finally {
+      await replicas.close();
+    }
+  });
+
+  it.each([-5, 5])("works when the node's clock is %i minutes ahead", async (minutes) => {
+    const directory = temporaryDirectory();
+    const node = await NodeProcess.onTestServer(
+      join(directory.path, 'data'),
+      {
+        ...sso.variables,
+        ADMIN_EMAIL: adminEmail,
+        ADMIN_PASSWORD: adminPassword,
+        CLOCK_AHEAD_MS: String(minutes * 60_000),
+      },
+      join(__dirname, '..', 'support', 'clock-ahead.cjs'),
+    );
+    try {
+      await node.start();
+      sso.serve(node);
+      await signIn(sso.anAccount().login, 'Projects', '/projects');
+    } finally {
+      await node.kill();
+      directory.remove();
+    }
+  });
+});

@@ -1,0 +1,220 @@
+import { once } from 'node:events';
+import { createServer, request } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { Browser, Page } from 'playwright-core';
+import { ConsoleUser, field, publish } from '../support/console-page';
+import { describeConsole } from '../support/console-suite';
+import { launchChromium } from '../support/documentation-page';
+import { storedSchemas } from '../support/schemas-to-try';
+import type { TestProject, World } from '../support/world';
+import { accessTokenMs, aWorld, unique } from '../support/world';
+
+const jsonSchema = {
+  type: 'object',
+  properties: {
+    port: { type: 'integer', maximum: 65535 },
+    host: { type: 'string' },
+    list: { type: 'array' },
+  },
+};
+/** JavaScript would print both numbers differently. */
+const exact = '"id":9223372036854775807,"rate":1.0';
+const content = `{${exact},"port":8080,"host":"a","list":[1,2,3]}`;
+
+describeConsole("the console's editor", () => {
+  let world: World;
+  let browser: Browser;
+  let user: ConsoleUser;
+  let page: Page;
+  let project: TestProject;
+  let key: string;
+  let path: string;
+  let api: string;
+
+  const create = (name: string, schemaId: string, text: string) =>
+    world
+      .asAdmin('post', `/v1/projects/${project.id}/configs`)
+      .type('application/json')
+      .send(`{"key":"${name}","schemaId":"${schemaId}","content":${text}}`)
+      .expect(201);
+  const stored = async (name = key): Promise<string> => {
+    const { text } = await world.http('get', `/v1/read/${project.apiKey}/${name}?raw=true`).expect(200);
+    return text;
+  };
+  const inFocus = () => page.evaluate(`document.activeElement?.getAttribute('aria-label')`);
+
+  beforeAll(async () => {
+    [world, browser] = await Promise.all([aWorld(), launchChromium()]);
+    project = await world.aProject();
+    user = await ConsoleUser.signedIn(browser, world);
+    page = user.page;
+  });
+  afterAll(async () => {
+    await browser?.close();
+    await world?.close();
+  });
+  beforeEach(async () => {
+    key = unique('config');
+    await create(key, (await world.aSchema(jsonSchema)).id, content);
+    path = `/projects/${project.id}/configs/${key}`;
+    api = `/v1${path}`;
+  });
+
+  it('preserves neighbouring numbers when a field is edited as JSON', async () => {
+    await user.open(`${path}?tab=json`);
+    await page.getByText('8080').dblclick();
+    await page.keyboard.type('9090');
+    expect(await user.a11yViolations()).toEqual([]);
+    await publish(page);
+    expect(await stored()).toBe(content.replace('8080', '9090'));
+    expect(user.browserErrors).toEqual([]);
+  });
+
+  it('marks the line with a validation error and shows the message there', async () => {
+    await user.open(`${path}?tab=json`);
+    await page.getByText('8080').dblclick();
+    await page.keyboard.type('99999');
+    const mark = page.locator('.cm-lintRange-error');
+    await page.locator('.cm-line', { has: mark, hasText: '"port": 99999,' }).waitFor();
+    await mark.hover();
+    await page.getByText('must be at most 65535, is 99999').waitFor();
+    await page.getByText('Fix the errors first').waitFor();
+    expect(user.browserErrors).toEqual([]);
+  });
+
+  it("loses no keystrokes typed into a schema before the user's permissions load", async () => {
+    const { id, name } = await world.aSchema(jsonSchema);
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await page.route('**/v1/auth/me', async (route) => {
+      await released;
+      await route.continue();
+    });
+    await user.open(`/schemas/${id}?tab=json`);
+    await page.getByText('65535').dblclick();
+    await page.keyboard.type('99');
+    release();
+    await page.getByRole('button', { name: 'Publish' }).waitFor();
+    await page.keyboard.type('88');
+    expect(await inFocus()).toBe(`Schema ${name}`);
+    expect(await page.getByRole('textbox', { name: `Schema ${name}` }).innerText()).toContain('"maximum": 9988');
+    await page.unroute('**/v1/auth/me');
+    await page.getByRole('button', { name: 'Discard' }).click();
+    expect(user.browserErrors).toEqual([]);
+  });
+
+  it('keeps incomplete input with its row when other rows are removed or moved', async () => {
+    await user.open(path);
+    await field(page, 'list 2').fill('-');
+    await page.getByText('Not a number. The value is still 2').waitFor();
+    await page.getByText('Some fields have incomplete input').waitFor();
+    expect(await page.getByText('No changes').count()).toBe(0);
+    await page.getByRole('button', { name: 'Remove list 1' }).press('Enter');
+    expect(await inFocus()).toBe('Remove list 1');
+    expect(await field(page, 'list 1').inputValue()).toBe('-');
+    await page.getByRole('button', { name: 'Move list 2 up' }).press('Enter');
+    expect(await inFocus()).toBe('Move list 1 up');
+    expect(await field(page, 'list 1').inputValue()).toBe('3');
+    await field(page, 'list 2').press('End');
+    await page.keyboard.type('5');
+    await publish(page);
+    expect(await stored()).toBe(content.replace('[1,2,3]', '[3,-5]'));
+  });
+
+  it('explains why publishing is disabled, and jumps to the error', async () => {
+    await user.open(path);
+    await field(page, 'port').fill('99999');
+    await page.getByText('Fix the errors first').waitFor();
+    await field(page, 'host').focus();
+    await page.getByRole('button', { name: '1 error' }).click();
+    await page.keyboard.press('End');
+    await page.keyboard.press('Backspace');
+    expect(await field(page, 'port').inputValue()).toBe('9999');
+    await publish(page);
+    expect(await stored()).toBe(content.replace('8080', '9999'));
+  });
+
+  it('publishes once when the response is cut off', async () => {
+    let isBroken = false;
+    const proxy = createServer((incoming, outgoing) => {
+      const { method, headers, url = '' } = incoming;
+      const upstream = request(world.url + url, { method, headers }, (released) => {
+        outgoing.writeHead(released.statusCode ?? 502, released.headers);
+        if (isBroken || method !== 'PUT' || !url.endsWith(key)) return void released.pipe(outgoing);
+        isBroken = true;
+        released.once('data', (part: Buffer) => outgoing.write(part.subarray(0, 20), () => outgoing.destroy()));
+      });
+      // Handle requests that the page aborts, and streams that end with it.
+      upstream.on('error', () => outgoing.destroy());
+      outgoing.on('close', () => upstream.destroy());
+      incoming.pipe(upstream);
+    });
+    proxy.listen(0, '127.0.0.1').unref();
+    await once(proxy, 'listening');
+    const visitor = await ConsoleUser.with(browser, `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`);
+    const { page: visitorPage } = visitor;
+    await visitor.signIn(world.admin, path);
+    await field(visitorPage, 'port').fill('9090');
+    await visitorPage.getByRole('button', { name: 'Review' }).click();
+    await visitorPage.getByRole('button', { name: 'Publish', exact: true }).click();
+    await visitorPage.getByText('Version 2 published').waitFor();
+    expect([isBroken, await stored()]).toEqual([true, content.replace('8080', '9090')]);
+    await visitor.close();
+    proxy.closeAllConnections();
+    proxy.close();
+  });
+
+  it('picks up a version published between loading the config and starting the watch', async () => {
+    await page.route(
+      '**/watch',
+      async (route) => {
+        await field(page, 'port').waitFor();
+        await world
+          .asAdmin('put', api)
+          .send({ content: { port: 1 }, expectedVersion: 1 })
+          .expect(200);
+        await route.continue();
+      },
+      { times: 1 },
+    );
+    await user.open(path);
+    await page.getByText('Version 2 by').waitFor();
+    expect(await field(page, 'port').inputValue()).toBe('1');
+  });
+
+  it('loses no keystrokes when the session expires while typing', async () => {
+    const visitor = await ConsoleUser.with(browser, world.url);
+    const { page: visitorPage, context } = visitor;
+    await visitorPage.clock.install();
+    await visitor.signIn(world.admin, path);
+    await field(visitorPage, 'host').fill('');
+    await context.clearCookies();
+    // Pause the page's clock, so that a busy machine cannot look like a pause in typing.
+    await visitorPage.clock.pauseAt(Date.now() + accessTokenMs);
+    for (const letter of 'slowly') {
+      await visitorPage.keyboard.type(letter);
+      // Long enough for each keystroke to trigger validation.
+      await visitorPage.clock.runFor(500);
+    }
+    expect(await field(visitorPage, 'host').inputValue()).toBe('slowly');
+    await visitorPage.clock.resume();
+    await visitorPage.getByText('Your session has expired').waitFor();
+    expect(await field(visitorPage, 'host').inputValue()).toBe('slowly');
+    await visitor.close();
+  });
+
+  it('opens a document for every schemastore.org schema without changing it', async () => {
+    for (const { name, text, documents } of storedSchemas()) {
+      const { body: schema } = await world
+        .asAdmin('post', '/v1/schemas')
+        .type('application/json')
+        .send(`{"name":"${name}","content":${text}}`)
+        .expect(201);
+      const [largest] = documents.toSorted((a, b) => b.text.length - a.text.length);
+      await create(name, schema.id, largest?.text ?? '{}');
+      await user.navigate(`/projects/${project.id}/configs/${name}`);
+      await page.getByText('No changes').waitFor();
+    }
+    expect(user.browserErrors).toEqual([]);
+  });
+});

@@ -1,0 +1,84 @@
+import type { Browser } from 'playwright-core';
+import { ConsoleUser } from '../../support/console-page';
+import { describeConsole, setUpConsole } from '../../support/console-suite';
+import type { World } from '../../support/world';
+import type { MarkupFixture } from './markup-fixture';
+import { markup, injectedElement, createMarkupFixture } from './markup-fixture';
+
+describeConsole('every screen of the console', () => {
+  let world: World;
+  let browser: Browser;
+  let user: ConsoleUser;
+  let fixture: MarkupFixture;
+
+  setUpConsole((place) => ({ world, browser, user } = place));
+  beforeAll(async () => {
+    fixture = await createMarkupFixture(world);
+  });
+
+  /** Each screen with a text that appears once it has loaded: user-provided text, if it shows any. */
+  const screens: readonly (readonly [name: string, path: (ids: MarkupFixture) => string, sign: string])[] = [
+    ['projects', () => '/', markup],
+    ['configs', ({ projectId }) => `/projects/${projectId}/configs`, markup],
+    ['a config as a form', ({ projectId, key }) => `/projects/${projectId}/configs/${key}`, markup],
+    ['a config as JSON', ({ projectId, key }) => `/projects/${projectId}/configs/${key}?tab=json`, markup],
+    ['its history', ({ projectId, key }) => `/projects/${projectId}/configs/${key}?tab=history`, markup],
+    ['two versions', ({ projectId, key }) => `/projects/${projectId}/configs/${key}?tab=history&from=1&to=2`, markup],
+    ['its services', ({ projectId, key }) => `/projects/${projectId}/configs/${key}?tab=used-by`, markup],
+    [
+      'a new config',
+      ({ projectId }) => `/projects/${projectId}/new-config`,
+      'The name that services use to read the config',
+    ],
+    ['activity', ({ projectId }) => `/projects/${projectId}/activity`, markup],
+    ['all activity', () => '/activity', markup],
+    ['a comparison', ({ projectId }) => `/projects/${projectId}/compare`, markup],
+    ['a search', ({ key }) => `/search?q=${key}`, 'Secrets are not searched'],
+    ['drafts', ({ projectId }) => `/projects/${projectId}/changes`, markup],
+    ['change requests', ({ projectId }) => `/projects/${projectId}/requests`, markup],
+    ['a change request', ({ projectId, requestId }) => `/projects/${projectId}/requests/${requestId}`, markup],
+    ['a change request being edited', ({ requestId }) => `/requests/${requestId}?edit=true`, markup],
+    ['all change requests', () => '/requests', markup],
+    ['protection', ({ projectId }) => `/projects/${projectId}/protection`, 'Required approvals'],
+    ['environments', ({ projectId }) => `/projects/${projectId}/environments`, 'override:'],
+    ['configs of an environment', ({ environmentId }) => `/projects/${environmentId}/configs`, markup],
+    ['secrets', ({ projectId }) => `/projects/${projectId}/secrets`, 'planted-secret'],
+    [
+      'secrets of an environment',
+      ({ environmentId }) => `/projects/${environmentId}/secrets`,
+      'Missing in this environment',
+    ],
+    ['members', ({ projectId }) => `/projects/${projectId}/members`, '<b data-planted>'],
+    ['API key', ({ projectId }) => `/projects/${projectId}/api-key`, 'Rotate key'],
+    ['webhooks', ({ projectId }) => `/projects/${projectId}/webhooks`, markup],
+    ['a webhook', ({ projectId, webhookId }) => `/projects/${projectId}/webhooks/${webhookId}`, 'No deliveries yet'],
+    ['the audit log', ({ projectId }) => `/projects/${projectId}/audit`, markup],
+    ['schemas', () => '/schemas', markup],
+    ['a schema', ({ schemaId }) => `/schemas/${schemaId}`, markup],
+    ['a new schema', () => '/new-schema', 'The port that the service listens on'],
+    ['users', () => '/users', markup],
+    ['the system audit log', () => '/audit', markup],
+    ['cluster', () => '/cluster', 'healthy'],
+    ['sessions and tokens', () => '/account', markup],
+    ['`cg login`', () => `/cg?machine=${encodeURIComponent(markup)}`, markup],
+    ['the sign-in tab', () => '/signed-in', 'You can close this tab'],
+    ['an unknown page', () => '/nowhere', 'Page not found'],
+  ];
+
+  it('sign-in: is accessible and fits a phone', async () => {
+    const stranger = await ConsoleUser.with(browser, world.url);
+    await stranger.open('/');
+    await stranger.page.getByLabel('Email').waitFor();
+    expect(await stranger.a11yViolationsOnAllDevices()).toEqual([]);
+    await stranger.close();
+  });
+
+  it.each(screens)('%s: is accessible, fits a phone, and escapes user-provided text', async (_, path, expectedText) => {
+    const { page } = user;
+    await user.open(path(fixture));
+    await page.getByRole('main').getByText(expectedText).first().waitFor();
+    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
+    expect(await page.locator(injectedElement).count()).toBe(0);
+    expect(user.browserErrors).toEqual([]);
+  });
+});

@@ -1,0 +1,56 @@
+import { existsSync } from 'node:fs';
+import { Release } from '../released/release';
+import { releaseNames } from '../released/release-names';
+import { EmbeddedServer } from '../support/embedded-server';
+import { itUnless } from '../support/skip-reasons';
+import { NodeProcess } from '../support/node-process';
+import { olderPostgres } from '../support/older-postgres';
+import { temporaryDirectory } from '../support/postgres-directory';
+
+/** Where `.ci/install` puts conda-forge's PostgreSQL, if available. */
+const condaForge = '/opt/config-guardian-tests/postgresql-18';
+const withoutCondaForge = existsSync(condaForge)
+  ? undefined
+  : `conda-forge's PostgreSQL 18 is not installed in ${condaForge}`;
+const older = olderPostgres();
+
+jest.setTimeout(240_000);
+
+describe('POSTGRES_DIR', () => {
+  const directory = temporaryDirectory();
+  let node: NodeProcess | undefined;
+  afterEach(() => node?.kill());
+  afterAll(() => directory.remove());
+
+  itUnless(
+    withoutCondaForge,
+    "opens a release's data from the npm build, and leaves it usable by that build",
+    async () => {
+      const release = new Release(releaseNames.at(-1) ?? '');
+      release.unpackTo(directory.path);
+      for (const postgresDir of [condaForge, '']) {
+        node = await NodeProcess.on(directory.path, {
+          ...release.variables,
+          POSTGRES_DIR: postgresDir,
+          LOG_LEVEL: 'info',
+        });
+        await node.start();
+        const [row] = await new EmbeddedServer(directory.path).query('SELECT version()');
+        expect(String(row?.['version']).includes('conda')).toBe(postgresDir !== '');
+        expect(await release.changedResponses(node.url)).toEqual({});
+        await node.stop();
+      }
+    },
+  );
+
+  itUnless(
+    older === undefined ? 'no older PostgreSQL is installed' : undefined,
+    'rejects a different major version with an explanation',
+    async () => {
+      node = await NodeProcess.on(`${directory.path}/refused`, { POSTGRES_DIR: older?.directory ?? '' });
+      await expect(node.start()).rejects.toThrow(
+        /POSTGRES_DIR: .*\/bin\/postgres is postgres \(PostgreSQL\) 1\d.*Expected a PostgreSQL 18/,
+      );
+    },
+  );
+});

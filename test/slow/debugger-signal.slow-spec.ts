@@ -1,0 +1,38 @@
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
+import { waitForExit } from '../support/command-line';
+
+const dist = join(__dirname, '..', '..', 'dist', 'apps');
+const signalAtBoot = join(__dirname, '..', 'support', 'signal-at-boot.cjs');
+
+/** The invalid PORT makes each program exit before it touches any data. */
+const run = async (nodeOptions: readonly string[], program: string): Promise<string> => {
+  const [entry = '', ...args] = program.split(' ');
+  const child = spawn(process.execPath, [...nodeOptions, join(dist, entry), ...args], { env: { PORT: 'wrong' } });
+  return (await waitForExit(child)).err;
+};
+
+describe('SIGUSR1', () => {
+  it.each([
+    'cli/cg.js --version',
+    'server/src/main.js',
+    'server/src/operator/cli.js recover',
+    'server/src/backup-command.js --help',
+    'server/src/restore.js --help',
+    'server/src/recover.js --help',
+    'server/src/reset-password.js',
+    'server/src/migration-command.js',
+    'server/src/read/workers/read-worker.js',
+  ])('leaves no debugger open in %s, whether it arrives while Node boots or later', async (program) => {
+    expect(await run(['--require', signalAtBoot], program)).toContain('The debugger is closed.');
+  });
+
+  it.each(['cli/cg.js --version', 'server/src/main.js'])(
+    'leaves the debugger of --inspect open in %s',
+    async (program) => {
+      expect(await run(['--inspect=127.0.0.1:0', '--require', signalAtBoot], program)).toContain(
+        'The debugger is open.',
+      );
+    },
+  );
+});

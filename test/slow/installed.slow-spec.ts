@@ -1,0 +1,122 @@
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { servedConsole } from '../support/console-files';
+import { normalised, runSession, sessionOf } from '../support/documented-session';
+import { InstalledPackage } from '../support/installed-package';
+import { describeUnless, withoutTools } from '../support/skip-reasons';
+
+const root = join(__dirname, '..', '..');
+const readme = readFileSync(join(root, 'README.md'), 'utf8');
+const [, install = '', start = ''] = /^```sh\n(npm install .*)\n(npx config-guardian start)\n```$/m.exec(readme) ?? [];
+
+/** Nest 12 depends on these. They declare a newer engine, but work on Node 20, where the tests cover them. */
+const knownOnNode20 = process.version.startsWith('v20.') ? ['file-type', 'nestjs-pino'] : [];
+const parseEngineWarnings = (installOutput: string): readonly string[] =>
+  [...installOutput.matchAll(/EBADENGINE +package: '(.*)@/g)].map(([, name = '']) => name).sort();
+
+interface Packed {
+  readonly filename: string;
+  readonly files: readonly { readonly path: string }[];
+}
+
+describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
+  const installed = new InstalledPackage();
+  let packed: Packed;
+
+  beforeAll(async () => {
+    const listed = await installed.run(`npm pack --silent --json --pack-destination . ${root}`);
+    [packed] = JSON.parse(listed) as [Packed];
+  });
+  afterAll(() => installed.remove());
+
+  it('contains the build, licences and documentation, and no test code', () => {
+    const paths = packed.files.map(({ path }) => path);
+    const required = ['LICENSE', 'NOTICE', 'README.md', 'openapi/openapi.yaml'];
+    required.push('dist/apps/server/src/main.js', 'dist/libs/client/src/index.d.ts', 'dist/console/index.html');
+    expect(paths).toEqual(expect.arrayContaining(required));
+    const allowedPaths =
+      /^(LICENSE|NOTICE|\.env\.example|package\.json|(.*\/)?[A-Z]+\.md|deploy\/systemd\/.*|deploy\/(alertmanager\.yml|haproxy\.cfg)|docs\/.*|helm\/.*|openapi\/.*|dist\/.*\.js|dist\/console\/.*|dist\/(libs\/client|apps\/cli)\/.*)$/;
+    expect(
+      paths.filter((path) => !allowedPaths.test(path) || /\bspec\b|\btest(ing|s)?[/.]|simulated/.test(path)),
+    ).toEqual([]);
+  });
+
+  it('contains every file that its documentation links to', () => {
+    const paths = packed.files.map(({ path }) => path);
+    const isPacked = (target: string): boolean =>
+      paths.some((path) => path === target || path.startsWith(`${target}/`));
+    const links = paths
+      .filter((path) => path.endsWith('.md'))
+      .flatMap((guide) =>
+        [
+          ...readFileSync(join(root, guide), 'utf8')
+            .replace(/^ *```[^]*?^ *```$/gm, '')
+            .matchAll(/\]\((?![a-z]+:|#)([^)\s#]+)/g),
+        ].map(([, target = '']) => ({ guide, target: join(dirname(guide), target) })),
+      );
+    expect(links.length).toBeGreaterThan(100);
+    expect(links.filter(({ target }) => !isPacked(target))).toEqual([]);
+  });
+
+  describe('installed in an empty folder', () => {
+    let installOutput = '';
+    beforeAll(async () => {
+      installOutput = await installed.run(`mv ${packed.filename} config-guardian.tgz\n${install}`);
+    }, 900_000);
+    afterAll(() => installed.stop());
+
+    it('installs without unexpected engine or deprecation warnings', () => {
+      expect(parseEngineWarnings(installOutput)).toEqual(knownOnNode20);
+      expect(installOutput).not.toMatch(/deprecated|config-guardian@/);
+    });
+
+    it('starts a node on which the HTTP tutorial works', async () => {
+      await installed.start(start);
+      const steps = sessionOf(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
+      const outputs = await runSession(steps, { cwd: installed.folder, url: installed.url });
+      expect(normalised(outputs)).toEqual(normalised(steps.map(({ output }) => output)));
+    });
+
+    it('serves the web console', async () => {
+      const served = await servedConsole(installed.url);
+      expect([served.length > 2, ...new Set(served)]).toEqual([true, 200]);
+    });
+
+    it('shuts down gracefully when npx gets SIGTERM', async () => {
+      await installed.stop();
+      expect(installed.output).toMatch(/shutdown completed in/);
+      expect(await installed.isReady()).toBe(false);
+    });
+
+    it('reverts a migration with the command from the upgrade guide', async () => {
+      const guide = readFileSync(join(root, 'docs', 'operate', 'upgrade.md'), 'utf8');
+      const [, command = ''] = /`(node node_modules\/config-guardian\/[^`]* revert)`/.exec(guide) ?? [];
+      expect(await installed.run(command)).toMatch(/^Reverted \w+\.$/m);
+    });
+
+    it('includes cg', async () => {
+      const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
+      expect(await installed.run('npx cg --version')).toBe(`${version}\n`);
+    });
+  });
+});
+
+describeUnless(withoutTools('bash', 'npm'), 'npm ci in a checkout', () => {
+  const checkout = new InstalledPackage();
+  afterAll(async () => {
+    await checkout.stop();
+    checkout.remove();
+  });
+
+  it('gives no unexpected engine warnings, including for dev dependencies', async () => {
+    const installOutput = await checkout.run(`cp ${root}/package.json ${root}/package-lock.json .\nnpm ci --dry-run`);
+    expect(installOutput).toMatch(/^add(ed)? /m);
+    expect(knownOnNode20).toEqual(expect.arrayContaining([...parseEngineWarnings(installOutput)]));
+  });
+
+  it('is all that npm start needs', async () => {
+    await checkout.start(`env DATA_DIR=${join(checkout.folder, 'data')} npm start --prefix ${root}`);
+    await checkout.stop();
+    expect(checkout.output).toMatch(/"node is ready to serve"[^]*shutdown completed in/);
+  });
+});

@@ -1,0 +1,199 @@
+import type { FileSystem, LogContinuation, OpenFile } from '@config-guardian/raft-node';
+import { DirectoryInUse, memberId, RealFileSystem, StoppedLog, writeContinuedLog } from '@config-guardian/raft-node';
+import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import 'reflect-metadata';
+import type { DataSource } from 'typeorm';
+import { aMigratedDatabase, identity, openedDataSource, PersistedNode } from '../support/persisted-node';
+import type { TestDatabase } from '../support/postgres';
+import { fastDirectory } from '../support/postgres-directory';
+import { recoverLogSwap, swapLog } from '../../apps/server/src/consensus/log-swap';
+
+const next = { clusterId: 'cluster-2', nodeId: 'node-1', incarnation: 'second' };
+const begin = (logIdentity: typeof identity, index: number): LogContinuation => ({
+  identity: logIdentity,
+  configuration: {
+    voters: [memberId(logIdentity.nodeId, logIdentity.incarnation)],
+    learners: [],
+    outgoing: [],
+    learnersNext: [],
+    autoLeave: false,
+  },
+  after: { index, term: 1 },
+  entries: [{ index: index + 1, term: 1, kind: 'no-op', data: new Uint8Array(0) }],
+});
+
+class Crash extends Error {}
+
+const isCrash = (error: unknown): boolean =>
+  error instanceof Crash || (error instanceof Error && error.cause instanceof Crash);
+
+/** A file system that crashes before its n-th operation and fails every later one. */
+class CrashInjector {
+  steps = 0;
+  constructor(private readonly dieBefore: number) {}
+
+  step(): void {
+    if (this.steps >= this.dieBefore) throw new Crash();
+    this.steps += 1;
+  }
+
+  get fileSystem(): FileSystem {
+    const real = new RealFileSystem();
+    const step = this.step.bind(this);
+    const before =
+      <Arguments extends unknown[], Result>(work: (...args: Arguments) => Result) =>
+      (...args: Arguments): Result => {
+        step();
+        return work(...args);
+      };
+    const file = (opened: OpenFile): OpenFile => ({
+      size: opened.size,
+      readAt: (position, length) => opened.readAt(position, length),
+      writeAt: before((position, bytes) => opened.writeAt(position, bytes)),
+      sync: before(() => opened.sync()),
+      close: () => opened.close(),
+    });
+    return {
+      makeDirectory: before((directory) => real.makeDirectory(directory)),
+      list: (directory) => real.list(directory),
+      create: before((path, size) => file(real.create(path, size))),
+      open: (path) => file(real.open(path)),
+      rename: before((from, to) => real.rename(from, to)),
+      remove: before((path) => real.remove(path)),
+      syncDirectory: before((directory) => real.syncDirectory(directory)),
+      lock: (directory) => real.lock(directory),
+    };
+  }
+}
+
+describe('swapping a log and a database together', () => {
+  let database: TestDatabase;
+  let source: DataSource;
+  let directory: string;
+  let template: string;
+  let log: string;
+
+  beforeAll(async () => {
+    template = mkdtempSync(join(fastDirectory(), 'config-guardian-swap-'));
+    writeContinuedLog(template, begin(identity, 0));
+    database = await aMigratedDatabase();
+    source = await openedDataSource(database.url);
+    const node = await PersistedNode.boot(source);
+    await node.persister.stop();
+  });
+  afterAll(async () => {
+    await source.destroy();
+    await database.drop();
+    rmSync(template, { recursive: true });
+  });
+
+  const assignDatabaseTo = ({ clusterId, nodeId, incarnation }: typeof identity) =>
+    source.query('UPDATE raft_meta SET cluster_id = $1, node_id = $2, incarnation = $3', [
+      clusterId,
+      nodeId,
+      incarnation,
+    ]);
+
+  beforeEach(async () => {
+    directory = mkdtempSync(join(fastDirectory(), 'config-guardian-swap-'));
+    log = join(directory, 'log');
+    await assignDatabaseTo(identity);
+  });
+  afterEach(() => rmSync(directory, { recursive: true }));
+
+  const reset = async (): Promise<void> => {
+    rmSync(directory, { recursive: true });
+    cpSync(template, log, { recursive: true });
+    await assignDatabaseTo(identity);
+  };
+
+  async function swap(injector: CrashInjector): Promise<'done' | 'crashed'> {
+    try {
+      await swapLog(
+        log,
+        begin(next, 500),
+        async () => {
+          injector.step();
+          await assignDatabaseTo(next);
+        },
+        injector.fileSystem,
+      );
+      return 'done';
+    } catch (error) {
+      if (isCrash(error)) return 'crashed';
+      throw error;
+    }
+  }
+
+  async function expectConsistent(): Promise<string> {
+    const [owner] = await source.query<{ cluster_id: string }[]>('SELECT cluster_id FROM raft_meta');
+    const opened = await StoppedLog.open(log);
+    const { clusterId } = opened.identity;
+    const { firstIndex, lastIndex } = opened;
+    opened.close();
+    expect(clusterId).toBe(owner?.cluster_id);
+    expect([firstIndex, lastIndex]).toEqual(clusterId === next.clusterId ? [501, 501] : [1, 1]);
+    expect(existsSync(`${log}.next`)).toBe(false);
+    return clusterId;
+  }
+
+  it('leaves both old or both new after a crash at any step', async () => {
+    const outcomes: string[] = [];
+    for (let steps = 0; ; steps += 1) {
+      await reset();
+      if ((await swap(new CrashInjector(steps))) === 'done') break;
+      await recoverLogSwap(log, source);
+      outcomes.push(await expectConsistent());
+    }
+    expect(await expectConsistent()).toBe(next.clusterId);
+    const commitPoint = outcomes.indexOf(next.clusterId);
+    expect(commitPoint).toBeGreaterThan(10);
+    expect(outcomes.length - commitPoint).toBeGreaterThanOrEqual(4);
+    expect(new Set(outcomes.slice(0, commitPoint))).toEqual(new Set([identity.clusterId]));
+    expect(new Set(outcomes.slice(commitPoint))).toEqual(new Set([next.clusterId]));
+    expect(readdirSync(directory).sort()).toEqual(['log', expect.stringMatching(/^log\.before-/)]);
+  });
+
+  it('stays consistent when recovery itself crashes', async () => {
+    await reset();
+    const total = new CrashInjector(Infinity);
+    await swap(total);
+    for (let stepsLeft = 1; stepsLeft <= 6; stepsLeft += 1) {
+      for (let steps = 0; ; steps += 1) {
+        await reset();
+        expect(await swap(new CrashInjector(total.steps - stepsLeft))).toBe('crashed');
+        const recovery = recoverLogSwap(log, source, new CrashInjector(steps).fileSystem).catch((error: unknown) => {
+          if (isCrash(error)) return 'crashed';
+          throw error;
+        });
+        if ((await recovery) !== 'crashed') break;
+        await recoverLogSwap(log, source);
+        await expectConsistent();
+      }
+    }
+  });
+
+  it('works when there was no previous log', async () => {
+    expect(await swap(new CrashInjector(Infinity))).toBe('done');
+    expect(await expectConsistent()).toBe(next.clusterId);
+    expect(readdirSync(directory)).toEqual(['log']);
+  });
+
+  it('changes nothing if the database matches neither log, because it may be the wrong database', async () => {
+    await reset();
+    await swap(new CrashInjector(Infinity));
+    cpSync(log, `${log}.next`, { recursive: true });
+    await assignDatabaseTo({ ...identity, clusterId: 'cluster-3' });
+    await expect(recoverLogSwap(log, source)).resolves.toBe('none');
+    expect(existsSync(`${log}.next`)).toBe(true);
+  });
+
+  it('is not recovered while another process is swapping', async () => {
+    await reset();
+    cpSync(template, `${log}.next`, { recursive: true });
+    const unlock = await new RealFileSystem().lock(directory);
+    await expect(recoverLogSwap(log, source)).rejects.toThrow(DirectoryInUse);
+    unlock();
+  });
+});

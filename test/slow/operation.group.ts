@@ -1,0 +1,3 @@
+import { runOnSharedNode } from '../support/shared-node';
+
+runOnSharedNode(__filename);

@@ -1,0 +1,57 @@
+import { join } from 'node:path';
+import { SsoSetup } from '../support/sso-setup';
+import { NodeProcess } from '../support/node-process';
+import { PlainBrowser } from '../support/plain-browser';
+import { temporaryDirectory } from '../support/postgres-directory';
+import { adminEmail, adminPassword } from '../support/remote-world';
+import { SharedReplicas } from '../support/shared-replicas';
+
+let sso: SsoSetup;
+beforeAll(async () => (sso = await SsoSetup.start()));
+afterAll(() => sso?.close());
+
+describe('SSO sign-in', () => {
+  it('can be completed by any node, and logs neither codes nor tokens', async () => {
+    const replicas = await SharedReplicas.start(2, { ...sso.variables, LOG_LEVEL: 'trace' });
+    try {
+      const [first, other] = replicas.nodes as [NodeProcess, NodeProcess];
+      const browser = new PlainBrowser();
+      const { login, email } = sso.anAccount();
+      sso.serve(first);
+      const callback = await sso.authenticate(browser, login);
+      sso.serve(other);
+      expect((await sso.openCallback(browser, callback)).href).toBe(`${sso.url}/console/`);
+      sso.serve(first);
+      const { user, accessToken } = await sso.sessionOf(browser);
+      expect(user).toMatchObject({ email });
+      const logs = replicas.nodes.map(({ output }) => output);
+      expect(logs[0]).toContain('/console/session/provider');
+      expect(logs[1]).toContain('/console/session/callback');
+      const { searchParams } = new URL(callback);
+      const secrets = [searchParams.get('code'), searchParams.get('state'), accessToken, ...sso.provider.refreshTokens];
+      expect(secrets.length).toBeGreaterThan(3);
+      expect(secrets.filter((secret) => !secret || logs.join('\n').includes(secret))).toEqual([]);
+    } finally {
+      await replicas.close();
+    }
+  });
+
+  it.each([-5, 5])("works when the node's clock is off by %i minutes", async (minutes) => {
+    const directory = temporaryDirectory();
+    const variables = { ...sso.variables, ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword };
+    const node = await NodeProcess.onTestServer(
+      join(directory.path, 'data'),
+      { ...variables, CLOCK_AHEAD_MS: String(minutes * 60_000) },
+      join(__dirname, '..', 'support', 'clock-ahead.cjs'),
+    );
+    try {
+      await node.start();
+      sso.serve(node);
+      const { login, email } = sso.anAccount();
+      expect((await sso.newSession(login)).user).toMatchObject({ email });
+    } finally {
+      await node.kill();
+      directory.remove();
+    }
+  });
+});

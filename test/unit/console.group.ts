@@ -1,0 +1,5 @@
+import { runGroup } from '../support/run-group';
+
+// React's development checks would take a third of the time in forms with many fields.
+process.env['NODE_ENV'] = 'production';
+runGroup(__filename);

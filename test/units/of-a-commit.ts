@@ -1,3 +1,0 @@
-import { runNamed } from './run-group';
-
-runNamed((process.env['SPECS'] ?? '').split('\n'));
