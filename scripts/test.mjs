@@ -31,4 +31,6 @@ if (selected.length === 0) fail(`No tests found for: ${args.join(' ')}`);
 
 // Each cluster test starts several nodes and needs the machine to itself.
 if (selected.includes('cluster')) options.push('--runInBand', '--forceExit');
+// Jest's own command sets this, and some libraries depend on it.
+process.env.NODE_ENV ??= 'test';
 await run([...options, '--selectProjects', ...selected]);

@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { clusterSize } from './arguments';
-import { readKnownSeeds, writeKnownSeeds } from './known-seeds';
-import type { KnownSeeds } from './known-seeds';
+import { readKnownSeeds, writeKnownSeeds } from './seed-records';
+import type { KnownSeeds } from './seed-records';
 import type { Mutant } from './mutants';
 import { MUTANTS } from './mutants';
 import { DEFAULT_DURATION_MS } from './node/arguments';

@@ -86,7 +86,7 @@ describe('a problem document', () => {
     for (const [file, codes] of Object.entries(coveredElsewhere)) {
       const text = readFileSync(join(__dirname, '..', '..', file), 'utf8');
       const isCovered = (code: string): boolean =>
-        new RegExp(`(expectProblem|code|formatOutcome).*['\`]${code}\\b`).test(text);
+        new RegExp(`(expectProblem|code|formatOutcome).*\\s*['\`]${code}\\b`).test(text);
       expect([file, codes.filter((code) => !isCovered(code))]).toEqual([file, []]);
     }
     const coveredBelow = ['malformed-request', 'headers-too-large'];
