@@ -15,7 +15,8 @@ import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 
-const snapshotLogLine = 'state replaced by a snapshot from the leader';
+/** The part of the log line that all releases share. */
+const snapshotLogLine = 'replaced by a snapshot';
 
 /** Starts the node and waits until it has the same data as the others. Returns whether it received a snapshot. */
 async function startsBySnapshot(cluster: ClusterOfProcesses, node: ClusterNode): Promise<boolean> {
