@@ -1,7 +1,7 @@
 import type { ResponseBudget } from '../common/http/response-budget';
 import { bytesOf } from '../common/http/response-budget';
 import { mapInSlices } from '../common/time-slicer';
-import { toBatches } from './merge/merge-reply';
+import { batchOverrides } from './merge/merge-reply';
 import type { OverrideText, OverrideView } from './merge/merge-texts';
 import { toOverrideView } from './merge/merge-texts';
 
@@ -32,7 +32,7 @@ export class OverrideReport {
     ];
     for (const format of formats) {
       let bytes = 0;
-      const batches = await mapInSlices(toBatches(overrides), (batch) => {
+      const batches = await mapInSlices(batchOverrides(overrides), (batch) => {
         const entries = batch.map(format);
         bytes += bytesOf(entries);
         return entries;

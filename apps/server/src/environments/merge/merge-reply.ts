@@ -1,3 +1,4 @@
+import { inBatches } from '../../common/batches';
 import { mapInSlices } from '../../common/time-slicer';
 import type { MergedTexts, OverrideText } from './merge-texts';
 
@@ -11,15 +12,12 @@ export interface MergeReply {
   readonly ended: readonly string[];
 }
 
-const batchSize = 1_000;
-
-export const toBatches = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
-  Array.from({ length: Math.ceil(items.length / batchSize) }, (_, index) =>
-    items.slice(index * batchSize, (index + 1) * batchSize),
-  );
+export const batchOverrides = (overrides: readonly OverrideText[]): readonly (readonly OverrideText[])[] => [
+  ...inBatches(overrides, { items: 1_000, size: Infinity }, () => 0),
+];
 
 const encode = (overrides: readonly OverrideText[]): readonly string[] =>
-  toBatches(overrides).map((batch) => JSON.stringify(batch));
+  batchOverrides(overrides).map((batch) => JSON.stringify(batch));
 
 const decode = async (batches: readonly string[]): Promise<readonly OverrideText[]> =>
   (await mapInSlices(batches, (batch) => JSON.parse(batch) as readonly OverrideText[])).flat();
