@@ -1,4 +1,4 @@
-// `npm run build` compiles what has changed. `node scripts/build.mjs OUT FOLDER...` compiles other folders into OUT.
+// `npm run build` compiles what has changed. `node scripts/build.mjs OUT` compiles the development tools into OUT.
 // Builds can run concurrently, be killed at any time, or run while a node starts: each output file depends only on its
 // own source, records that source's hash, and is replaced atomically, so the output is always loadable.
 import { createHash } from 'node:crypto';
@@ -148,8 +148,8 @@ export async function buildAll() {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const [out, ...folders] = process.argv.slice(2);
-  await (out === undefined ? buildAll() : build(out, folders.length > 0 ? folders : undefined)).catch((error) => {
+  const [out] = process.argv.slice(2);
+  await (out === undefined ? buildAll() : build(out, toolFolders)).catch((error) => {
     // Drop the compiler's internal backtrace.
     console.error(error.message.replace(/\n+Caused by:[^]*/, ''));
     process.exitCode = 1;
