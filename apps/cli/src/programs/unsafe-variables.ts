@@ -2,7 +2,7 @@ import { isJsonObject } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 
 /**
- * Variables that let whoever sets them run code through a loader, shell, runtime or common tool. `*` is a wildcard.
+ * Variables that allow code execution through a loader, shell, runtime or common tool. `*` is a wildcard.
  * Prefixes that applications also use are spelled out, because LD_SDK_KEY and GIT_COMMIT are ordinary settings.
  */
 const unsafeNames = {

@@ -8,7 +8,7 @@ import { ConfirmDialog } from './confirm-dialog';
 interface ConfirmButtonProps extends ButtonProps {
   /** The action, as shown on the button and in the dialog. */
   readonly label: string;
-  /** What the action applies to. Screen readers may announce the button without its row. */
+  /** The name of the affected item. Screen readers may announce the button without its row. */
   readonly target?: string;
   readonly question: ReactNode;
   /** False while the dialog's content is loading or failed to load, which disables confirming. */

@@ -6,7 +6,7 @@ interface ConfirmDialogProps {
   readonly onClose: () => void;
   /** The action, as shown in the title and on the button. */
   readonly label: string;
-  /** What the action applies to. */
+  /** The name of the affected item. */
   readonly target?: string | undefined;
   readonly isReady?: boolean;
   readonly onConfirm: () => void;
