@@ -11,7 +11,7 @@ import { printTable } from './load-run';
 
 /**
  * Measures how long /health stalls while a changeset of 200 items is applied on a node with 10,000 configs, and
- * compares the CPU cost with the same changes made one by one. `npm run bench -- changesets [-- runs]`
+ * compares the CPU cost with the same changes made one by one. `npm run bench -- changesets [runs]`
  */
 const [runs = '10'] = process.argv.slice(2);
 /** Long enough for the rows to reach the database and for one run's garbage to be collected. */

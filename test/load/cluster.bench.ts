@@ -12,7 +12,7 @@ import { BenchCluster } from './bench-cluster';
 /**
  * Compares durable HTTP updates on three fully enabled nodes with a three-member etcd cluster. Both use the same
  * documents, number of keep-alive connections and disk, and alternate within one run: once against the leader and once
- * spread over all nodes. Also measures a mixed admin load and the bare Raft log. `npm run bench -- cluster [-- rounds
+ * spread over all nodes. Also measures a mixed admin load and the bare Raft log. `npm run bench -- cluster [rounds
  * seconds [load name filters]]`
  */
 const [rounds = '5', seconds = '5', ...filters] = process.argv.slice(2);

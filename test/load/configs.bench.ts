@@ -10,7 +10,7 @@ import { memoryMb } from './process-memory';
 
 /**
  * Measures the memory of a node and its PostgreSQL: empty, after importing configs of 400 bytes, and after a restart
- * with them. `npm run bench -- configs [-- configs]`
+ * with them. `npm run bench -- configs [configs]`
  */
 const [count = '100000'] = process.argv.slice(2);
 /** Long enough for pending writes from the start or the import to finish. */

@@ -19,8 +19,8 @@ import type { SeededData } from './queries-seed';
 import { seedDatabase } from './queries-seed';
 
 /**
- * Measures every GET route and background job on a node with 10,000 configs and on one with ten times as many. `npm run
- * bench:growth [-- fewer more]`
+ * Measures every GET route and background job on a node with 10,000 configs and on one with ten times as many.
+ * `npm run bench -- growth [fewer more]`
  *
  * The figures are the combined CPU time of the node, its database and the client, so other load on the machine does not
  * affect them. A request may grow with its response size, and with the node's data only if its `scans` says why.

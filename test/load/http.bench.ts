@@ -10,8 +10,8 @@ import { captureResponse, startRawServer } from './raw-baseline';
 
 /**
  * Benchmarks a node over HTTP with everything enabled: authentication, validation, fsync, persistence and logging. The
- * baselines are the same Nest stack returning a constant, and raw node:http. All loads are interleaved in one run. `npm
- * run bench:http [-- rounds seconds [name filters]]`
+ * baselines are the same Nest stack returning a constant, and raw node:http. All loads are interleaved in one run.
+ * `npm run bench -- http [rounds seconds [name filters]]`
  */
 const [rounds = '10', seconds = '3', ...filters] = process.argv.slice(2);
 

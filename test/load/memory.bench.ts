@@ -9,7 +9,7 @@ import { BenchCluster } from './bench-cluster';
 
 /**
  * Measures the resident memory of three nodes under sustained updates, forcing garbage collection before each sample.
- * `npm run bench -- memory [-- steps seconds]`
+ * `npm run bench -- memory [steps seconds]`
  */
 const [steps = '12', seconds = '20'] = process.argv.slice(2);
 

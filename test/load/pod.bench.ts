@@ -12,7 +12,7 @@ import { memoryMb } from './process-memory';
 
 /**
  * Measures a node's memory under minutes of updates and streams, with the heap limits that Node uses in a pod of the
- * Helm chart. Run it with Node 24, as in the image: `npm run bench -- pod [-- updates streams]`
+ * Helm chart. Run it with Node 24, as in the image: `npm run bench -- pod [updates streams]`
  */
 const [updateCount = '130000', streams = '50'] = process.argv.slice(2);
 

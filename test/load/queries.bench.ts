@@ -14,8 +14,8 @@ import type { QueryKind } from './query-kinds';
 import { queryKinds } from './query-kinds';
 
 /**
- * Measures every kind of query on a large database, and reports which tables get sequential scans. `npm run
- * bench:queries [-- name filters]`. CONFIGS and REVISIONS set the data size; REQUESTS and CLIENTS set the load. DATA
+ * Measures every kind of query on a large database, and reports which tables get sequential scans.
+ * `npm run bench -- queries [name filters]`. CONFIGS and REVISIONS set the data size; REQUESTS and CLIENTS set the load. DATA
  * names a directory that the first run seeds and later runs reuse.
  */
 const configs = Number(process.env['CONFIGS'] ?? 100_000);

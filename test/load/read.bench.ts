@@ -13,7 +13,7 @@ import { groups, names, sizes } from './read-servers';
 /**
  * Benchmarks HTTP reads with everything enabled, interleaved in one run: this server on one and on three nodes, raw
  * node:http with the same bytes and with only the same body, and etcd with the same documents. Reports closed-loop
- * throughput and latency, then one node at a fixed rate. `npm run bench -- read [-- --rounds 3 --seconds 3 --connections
+ * throughput and latency, then one node at a fixed rate. `npm run bench -- read [--rounds 3 --seconds 3 --connections
  * 16,64,256 --sizes '400 B,16 kB' --json file name filters]`
  */
 const { values: options, positionals: filters } = parseArgs({

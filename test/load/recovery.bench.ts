@@ -12,7 +12,7 @@ import { RecoveryCluster, secondsUntil } from './recovery-nodes';
 
 /**
  * Measures the recovery time for each disaster in docs/operate/backup.md by causing it. Uses three nodes, each with its
- * own PostgreSQL, in the temporary directory. `npm run bench -- recovery [-- configs bytes]`
+ * own PostgreSQL, in the temporary directory. `npm run bench -- recovery [configs bytes]`
  */
 const [configs = 10_000, bytes = 1_000] = process.argv.slice(2).map(Number);
 const concurrency = 32;

@@ -13,7 +13,7 @@ import { printTable, quantilesOf } from './load-run';
 
 /**
  * Compares the cost of a request in the current build with the first release. The builds alternate in one run, so that
- * background load affects both equally. `npm run bench -- releases [-- rounds seconds]`
+ * background load affects both equally. `npm run bench -- releases [rounds seconds]`
  */
 const [rounds = 7, seconds = 3] = process.argv.slice(2).map(Number);
 

@@ -10,7 +10,7 @@ import { printStats, quantilesOf } from './load-run';
 
 /**
  * Measures the overhead of telemetry with two nodes, alternating in one run. One writes logs and exports traces (1%
- * sampled) and metrics (every second); the other has telemetry disabled. `npm run bench -- telemetry [-- rounds seconds]`
+ * sampled) and metrics (every second); the other has telemetry disabled. `npm run bench -- telemetry [rounds seconds]`
  */
 const [rounds = '5', seconds = '3'] = process.argv.slice(2);
 

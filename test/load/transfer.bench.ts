@@ -11,7 +11,7 @@ import { printTable } from './load-run';
 
 /**
  * Measures the cost of exporting and importing a large project, and of one large changeset: memory above idle, and the
- * latency of other requests. `npm run bench -- transfer [-- configs]`
+ * latency of other requests. `npm run bench -- transfer [configs]`
  * Each operation runs three times. The first run adds 500 /health requests per second, which create their own garbage;
  * the second runs alone. V8 collects garbage once the heap has grown by a fraction of its size, so the second run's
  * peak depends as much on earlier work as on the operation. The third run forces a collection after every 500 ms of CPU

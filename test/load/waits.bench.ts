@@ -14,7 +14,7 @@ import { waitsInTwoDimensions } from './two-dimensions';
 
 /**
  * Measures how long the largest possible requests block other requests: the slowest response from /health, which does
- * no work itself, while each one runs. `npm run bench -- waits [-- name filter]`
+ * no work itself, while each one runs. `npm run bench -- waits [name filter]`
  */
 const [filter = ''] = process.argv.slice(2);
 const [projectSize, importSize, configsPerSchema, fieldsPerObject, streams] = [50_000, 100_000, 30_000, 60_000, 9_000];

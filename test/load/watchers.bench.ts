@@ -14,7 +14,7 @@ import { BenchCluster } from './bench-cluster';
 /**
  * Measures the cost and latency of watch streams. Memory: the resident memory per idle stream on one node. Propagation:
  * the time from sending a write to the event at each client, on one node and on three. With three nodes, only clients
- * of the two nodes that did not receive the write are counted. `npm run bench -- watchers [-- idle watchers writes
+ * of the two nodes that did not receive the write are counted. `npm run bench -- watchers [idle watchers writes
  * readWorkers]`
  */
 const [idle = '5000', watcherCount = '1000', writes = '100', readWorkers = '0'] = process.argv.slice(2);

@@ -13,7 +13,7 @@ import { memoryMb } from './process-memory';
 /**
  * Compares the two consensus modes on three nodes, alternating in one run on the same disk: Raft, where each node has
  * its own log and PostgreSQL, and one shared PostgreSQL with a synchronous standby. Reports updates and reads spread
- * across the nodes, memory, and the CPU time of all processes including the databases. `npm run bench -- ways [-- rounds
+ * across the nodes, memory, and the CPU time of all processes including the databases. `npm run bench -- ways [rounds
  * seconds]`
  */
 const [rounds = '5', seconds = '5'] = process.argv.slice(2);
