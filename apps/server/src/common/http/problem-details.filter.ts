@@ -1,24 +1,44 @@
-import type { ArgumentsHost, ExceptionFilter } from '@nestjs/common';
-import { Catch, HttpException } from '@nestjs/common';
+import { shorten } from '@config-guardian/values';
+import { type ArgumentsHost, type ExceptionFilter, Catch, HttpException } from '@nestjs/common';
 import type { Request, Response } from 'express';
 import { PinoLogger } from 'nestjs-pino';
-import { shorten } from '@config-guardian/values';
 import { limitErrors } from '../problems/input-errors';
-import type { ProblemCode } from '../problems/problems';
-import { problems } from '../problems/problems';
-import { describeErrors, Rejected } from '../problems/rejected';
+import { type ProblemCode, problems } from '../problems/problems';
+import { describeErrors, Rejected, type RejectionDetail } from '../problems/rejected';
 import { inCurrentWording } from '../problems/released-messages';
-import type { RejectionDetail } from '../problems/rejected';
-import { requestLogFields } from './middleware/access-log.middleware';
-import { allowedMethods } from './allowed-methods';
 import { isPreflight } from './cors';
 import { isEventSource, sendEventSourceRetry } from './event-source';
+import { requestLogFields } from './middleware/access-log.middleware';
 import { describeMistake } from './mistake-hints';
 import { formatConfigAge } from './read-query';
 import { redactPath } from './redact-path';
 import type { ContextRequest } from './request-context';
 import { rememberProblem } from './sent-problem';
 import { uriReference } from './uri-reference';
+
+interface RouterLayer {
+  readonly route?: { readonly methods: Readonly<Record<string, boolean>> };
+  match(path: string): boolean;
+}
+
+/** The methods that controllers can declare. A layer that handles every method is middleware. */
+const routeMethods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
+
+/**
+ * Returns a path's methods for the Allow header of a 405, or an empty list for an unknown path. Reads them from the
+ * Express router, so there is no second route list to maintain. GET implies HEAD.
+ */
+function allowedMethods(request: Request): readonly string[] {
+  const { stack } = (request.app as unknown as { readonly router: { readonly stack: readonly RouterLayer[] } }).router;
+  const methods = new Set<string>();
+  for (const layer of stack) {
+    const declared = layer.route?.methods ?? {};
+    if ('options' in declared || !layer.match(request.path)) continue;
+    for (const method of routeMethods) if (declared[method.toLowerCase()]) methods.add(method);
+  }
+  if (methods.has('GET')) methods.add('HEAD');
+  return [...methods].sort();
+}
 
 /** An RFC 9457 problem document with this API's extension fields: `code`, `requestId` and the rejection's details. */
 export interface ProblemDocument {
