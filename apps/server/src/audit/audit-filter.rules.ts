@@ -30,8 +30,8 @@ export function requireKnownCommand(
   if (type === undefined || commands.some((command) => matchesType(type, command.type))) return;
   const [noun = ''] = type.split('.');
   const types = [...new Set(commands.map((command) => command.type))].sort();
-  const similar = types.filter((known) => known.startsWith(`${noun}.`));
-  const message = `is no command; there are ${(similar.length > 0 ? similar : types).join(', ')}`;
+  const similarTypes = types.filter((candidate) => candidate.startsWith(`${noun}.`));
+  const message = `is not a command; valid commands: ${(similarTypes.length > 0 ? similarTypes : types).join(', ')}`;
   reject('validation-failed', { errors: [{ parameter: 'command', message }] });
 }
 
@@ -43,22 +43,22 @@ export function requireKnownConfig(
   if (key === undefined || (projectId !== undefined && mayHaveRecords({ projectId, key }))) return;
   const message =
     projectId === undefined
-      ? 'needs projectId beside it: each project has its own keys'
-      : 'is no config of this project, and never was one';
+      ? 'requires projectId, because keys are per project'
+      : 'is not a current or former config of this project';
   reject('validation-failed', { errors: [{ parameter: 'configKey', message }] });
 }
 
 /**
- * The end of the year 9999. Bounds are clamped because PostgreSQL has no year 0 and JavaScript formats later years
- * differently. Records are never older than 1970.
+ * The end of the year 9999. Time filters are clamped to the range from just before 1970 to this time, because
+ * PostgreSQL has no year 0 and JavaScript formats years after 9999 differently. No record lies outside that range.
  */
 const maxEpochMs = 253_402_300_799_999;
 
 const toClampedIso = (epochMs: number): string => new Date(Math.min(Math.max(epochMs, -1), maxEpochMs)).toISOString();
 
-/** Rounds up to a whole millisecond. */
+/** Formats the inclusive start of a time range, rounded up to a whole millisecond. */
 export const notBefore = ({ epochMs, nanoseconds }: Instant): string =>
   toClampedIso(epochMs + (nanoseconds > 0 ? 1 : 0));
 
-/** Rounds down to a whole millisecond. */
+/** Formats the inclusive end of a time range, rounded down to a whole millisecond. */
 export const notAfter = ({ epochMs }: Instant): string => toClampedIso(epochMs);
