@@ -53,7 +53,8 @@ export async function createApp(options: AppOptions): Promise<NestExpressApplica
   for (const warning of options.settings.warnings) logger.warn(warning);
   configureApp(app, options, logger);
   const server = app.getHttpServer() as Server;
-  // So far, Express is the only listener.
+  // Express is the only request listener at this point. Each handler below wraps the previous one, so a request passes
+  // through the address limit, the fast read path and the fast watch path before it reaches Express.
   const [express] = server.listeners('request') as [RequestListener];
   await setUpTracing(options, app.get(Circuits, { strict: false }), logger);
   const requests = OpenRequests.of(server).delegateToHandlers();

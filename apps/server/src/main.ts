@@ -2,10 +2,10 @@
 import './common/no-debugger';
 import { start } from './operator/start';
 
-const ignored = process.argv.slice(2).join(' ');
-if (ignored !== '')
+const ignoredArguments = process.argv.slice(2).join(' ');
+if (ignoredArguments !== '')
   process.stderr.write(
-    `A node takes no arguments; ignoring ${ignored}. Use environment variables instead, such as PORT=9000 npm start.\n`,
+    `A node takes no arguments; ignoring ${ignoredArguments}. Use environment variables instead, such as PORT=9000 npm start.\n`,
   );
 
 void start();

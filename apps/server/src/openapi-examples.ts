@@ -7,7 +7,7 @@ const user = { email: 'ada@example.com', password: 'correct horse battery staple
  * Example bodies that work on /docs as they are, or after one obvious edit. Bodies generated from field examples would
  * contain nonexistent IDs and versions, and mutually exclusive fields.
  */
-const bodies: Readonly<Record<string, unknown>> = {
+const exampleBodies: Readonly<Record<string, unknown>> = {
   login: { email: 'admin@example.com', password: 'the contents of DATA_DIR/admin-password' },
   createUser: user,
   registerUser: user,
@@ -50,7 +50,7 @@ export function operationsOf(document: OpenAPIObject): readonly Operation[] {
 /** Adds the example bodies to their operations. Throws for an unknown operation, so that a rename is noticed. */
 export function addExampleBodies(document: OpenAPIObject): void {
   const operations = new Map(operationsOf(document).map((operation) => [operation.operationId, operation]));
-  for (const [operationId, example] of Object.entries(bodies)) {
+  for (const [operationId, example] of Object.entries(exampleBodies)) {
     const body = operations.get(operationId)?.requestBody;
     const media = body && 'content' in body ? body.content['application/json'] : undefined;
     if (!media) throw new Error(`${operationId} has an example body but does not accept JSON`);

@@ -10,12 +10,12 @@ const findOperations = browserFunction(
   'groups, phrase',
   `
   const words = phrase.toLowerCase().split(/\\s+/);
-  const textOf = (group, one) =>
-    [group, one.get('method'), one.get('path'), one.getIn(['operation', 'operationId']), one.getIn(['operation', 'summary'])]
+  const textOf = (group, operation) =>
+    [group, operation.get('method'), operation.get('path'), operation.getIn(['operation', 'operationId']), operation.getIn(['operation', 'summary'])]
       .join(' ').toLowerCase();
   return groups
     .map((group, name) =>
-      group.update('operations', (all) => all.filter((one) => words.every((word) => textOf(name, one).includes(word)))))
+      group.update('operations', (all) => all.filter((operation) => words.every((word) => textOf(name, operation).includes(word)))))
     .filter((group) => group.get('operations').size > 0);`,
 );
 
@@ -101,9 +101,9 @@ export function pageOptions(): Readonly<Record<string, unknown>> {
 }
 
 /**
- * Adapts the document for Swagger UI, which pre-fills parameters with their examples: every list would be filtered, and
- * every write would fail on the example If-Match. It would also render an example and a header table for each of the
- * dozen near-identical errors per operation.
+ * Adapts the document for Swagger UI. It removes parameter examples, because the UI pre-fills them: every list would
+ * be filtered, and every write would fail on the example If-Match. It also removes the body and headers of error
+ * responses, because the UI would render them for each of an operation's dozen near-identical errors.
  */
 export function documentForPage(document: OpenAPIObject): OpenAPIObject {
   const copy = structuredClone(document);

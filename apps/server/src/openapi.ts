@@ -56,10 +56,10 @@ function describeParameters(document: OpenAPIObject): void {
   for (const { parameters = [] } of operationsOf(document)) {
     for (const parameter of parameters) {
       if (!('in' in parameter) || parameter.in !== 'path') continue;
-      const described = pathParameters[parameter.name];
-      if (described)
+      const parameterDocs = pathParameters[parameter.name];
+      if (parameterDocs)
         Object.assign(parameter, {
-          ...described,
+          ...parameterDocs,
           ...(parameter.description && { description: parameter.description }),
         });
     }

@@ -58,8 +58,8 @@ export async function startNode(settings: Settings, signals: StopSignals): Promi
   if (signals.stopping) return;
   const { consensus, dataDir } = settings;
   if (consensus !== 'database') watchLogDirectory(resolve(dataDir, 'log'), exitImmediately);
-  const login = await app.get(LoginHint, { strict: false }).text();
-  if (!signals.stopping) printBanner(settings, port, login, isNew);
+  const loginHint = await app.get(LoginHint, { strict: false }).text();
+  if (!signals.stopping) printBanner(settings, port, loginHint, isNew);
 }
 
 /** Checks the port before starting the database, so that a mistake is reported immediately and changes nothing. */
@@ -107,8 +107,8 @@ function explainListenError(error: unknown, port: number, host: string): unknown
   const invalidPort = (expected: string) => new InvalidSettingError('PORT', JSON.stringify(String(port)), expected);
   if (code === 'EADDRINUSE') {
     const defaultNote = String(port) === settingDefinitions.port.fallback ? `${port} is the default; ` : '';
-    const other = port === 9000 ? 9001 : 9000;
-    return invalidPort(`a free port on ${host} (${defaultNote}try PORT=${other})`);
+    const suggestedPort = port === 9000 ? 9001 : 9000;
+    return invalidPort(`a free port on ${host} (${defaultNote}try PORT=${suggestedPort})`);
   }
   if (code === 'EACCES') return invalidPort('a port that this user is allowed to listen on');
   return invalidHostCodes.has(code)
@@ -116,7 +116,10 @@ function explainListenError(error: unknown, port: number, host: string): unknown
     : error;
 }
 
-/** Printed before startup continues, so that a later failure cannot swallow the only notice. */
+/**
+ * Reports a newly generated encryption key. It is printed before startup continues, because the key is announced only
+ * once and a later failure must not hide that notice.
+ */
 function announceKey(path: string): void {
   const advice = 'Back up this file: backups do not contain it, and their secrets cannot be decrypted without it.';
   printText(process.stdout, `Created the encryption key for secrets in ${path}\n${advice}\n`);

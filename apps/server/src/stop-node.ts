@@ -16,7 +16,7 @@ const transferTimeoutMs = 1_500;
  * under ten seconds.
  */
 const drainTimeoutMs = 3_000;
-const lastResponsesMs = 200;
+const finalResponsesTimeoutMs = 200;
 const shutdownTimeoutMs = 9_000;
 
 /**
@@ -56,7 +56,7 @@ export async function stopNode(
   process.exit(0);
 }
 
-/** Runs while this node is still serving, so that clients who are turned away find a cluster with a leader. */
+/** Transfers leadership while this node is still serving, so that clients that move to another node find a leader. */
 async function stepDown(node: ConsensusNode, logger: Logger): Promise<void> {
   if (!node.isStarted) return;
   const { role, voters } = node.log.status();
@@ -65,15 +65,18 @@ async function stepDown(node: ConsensusNode, logger: Logger): Promise<void> {
     logger.log(`transferred leadership to ${node.log.status().leaderId}`);
 }
 
-/** Stop the workers first: the requests that they forwarded are answered over connections that are closed next. */
+/**
+ * Stops the read workers. This must happen before the server closes, because requests that the workers forwarded to
+ * this node get their responses over the server's connections.
+ */
 async function stopWorkers(workers: ReadWorkers, requests: OpenRequests, logger: Logger): Promise<void> {
   if (workers.listeningCount === 0) return workers.kill();
-  const ended = workers.stop();
-  await Promise.race([ended, wait(drainTimeoutMs, undefined, { ref: false })]);
+  const workersStopped = workers.stop();
+  await Promise.race([workersStopped, wait(drainTimeoutMs, undefined, { ref: false })]);
   if (workers.listeningCount > 0) {
     logger.warn(`${requests.size} requests did not finish within ${drainTimeoutMs} ms; failing them`);
     requests.failRemaining();
-    await Promise.race([ended, wait(2 * lastResponsesMs, undefined, { ref: false })]);
+    await Promise.race([workersStopped, wait(2 * finalResponsesTimeoutMs, undefined, { ref: false })]);
   }
   workers.kill();
 }
@@ -88,6 +91,6 @@ async function drainRequests(server: Server, requests: OpenRequests, logger: Log
     requests.failRemaining();
   }
   // Wait for the last responses, then close the remaining connections.
-  await Promise.race([closed, wait(lastResponsesMs, undefined, { ref: false })]);
+  await Promise.race([closed, wait(finalResponsesTimeoutMs, undefined, { ref: false })]);
   server.closeAllConnections();
 }

@@ -1,6 +1,6 @@
 import { printText } from './common/print';
 
-type Stop = (signal: NodeJS.Signals) => Promise<never>;
+type StopHandler = (signal: NodeJS.Signals) => Promise<never>;
 
 /** By default, these would kill the process or open Node's inspector to every local user. */
 const ignoredSignals = ['SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const;
@@ -11,12 +11,12 @@ const ignoredSignals = ['SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const;
  */
 export class StopSignals {
   /** Before startup there is nothing to close. */
-  #stop: Stop = () => process.exit(0);
+  #stop: StopHandler = () => process.exit(0);
   #stopping: Promise<never> | undefined;
 
   constructor() {
-    for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => this.#begin(signal));
-    for (const signal of ignoredSignals) process.on(signal, () => this.#onSignal(signal));
+    for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => this.#beginStop(signal));
+    for (const signal of ignoredSignals) process.on(signal, () => this.#handleOtherSignal(signal));
   }
 
   /** Set once the process has been asked to stop. Further signals have no effect. */
@@ -24,17 +24,17 @@ export class StopSignals {
     return this.#stopping;
   }
 
-  onStop(stop: Stop): void {
+  onStop(stop: StopHandler): void {
     this.#stop = stop;
   }
 
-  #begin(signal: NodeJS.Signals): void {
+  #beginStop(signal: NodeJS.Signals): void {
     this.#stopping ??= this.#stop(signal);
   }
 
-  #onSignal(signal: NodeJS.Signals): void {
+  #handleOtherSignal(signal: NodeJS.Signals): void {
     // The terminal was closed.
-    if (signal === 'SIGHUP' && process.stdout.isTTY) return this.#begin(signal);
+    if (signal === 'SIGHUP' && process.stdout.isTTY) return this.#beginStop(signal);
     const msg = `ignoring ${signal}: certificates are reloaded automatically when their files change; use SIGTERM to stop the node`;
     printText(process.stdout, `${JSON.stringify({ level: 40, time: Date.now(), msg })}\n`);
   }

@@ -13,18 +13,18 @@ export interface BrokenLink {
  * order.
  */
 export class AuditChainCheck {
-  #last = firstAuditHead;
-  #checked = 0;
+  #lastVerified = firstAuditHead;
+  #checkedCount = 0;
 
-  /** `sealOf` returns the hash of the changeset rows that a record covers, if it covers any. */
+  /** `embeddedHashOf` returns the hash of changeset rows that is embedded in a record, if the record has one. */
   constructor(
     private readonly head: AuditHead,
-    private readonly sealOf: HashedHistory['embeddedHashOf'] = () => undefined,
+    private readonly embeddedHashOf: HashedHistory['embeddedHashOf'] = () => undefined,
   ) {}
 
   /** The number of records that were verified. */
   get checked(): number {
-    return this.#checked;
+    return this.#checkedCount;
   }
 
   /**
@@ -35,16 +35,16 @@ export class AuditChainCheck {
     records: Iterable<AuditRecordEntity>,
     hashes: ReadonlyMap<number, string> = new Map(),
   ): BrokenLink | null {
-    const unmatched = new Set(hashes.keys());
+    const unmatchedIndexes = new Set(hashes.keys());
     for (const record of records) {
-      const [orphanIndex = Infinity] = unmatched;
+      const [orphanIndex = Infinity] = unmatchedIndexes;
       if (orphanIndex < record.index)
         return { index: orphanIndex, reason: 'changeset rows have no audit record, so no command wrote them' };
-      unmatched.delete(record.index);
+      unmatchedIndexes.delete(record.index);
       const reason = this.#checkRecord(record) ?? this.#checkRows(record, hashes.get(record.index));
       if (reason !== null) return { index: record.index, reason };
-      this.#last = { index: record.index, hash: record.hash };
-      this.#checked += 1;
+      this.#lastVerified = { index: record.index, hash: record.hash };
+      this.#checkedCount += 1;
     }
     return null;
   }
@@ -53,25 +53,25 @@ export class AuditChainCheck {
    * Checks that the last record is the head. `indexBeyondHead` is the index of a stored record that has no log entry.
    */
   verifyEnd(indexBeyondHead: number | null): BrokenLink | null {
-    if (this.#last.index !== this.head.index) {
-      const reason = `the record is missing: it is the replicated head, but the last stored record before it is ${this.#last.index}`;
+    if (this.#lastVerified.index !== this.head.index) {
+      const reason = `the record is missing: it is the replicated head, but the last stored record before it is ${this.#lastVerified.index}`;
       return { index: this.head.index, reason };
     }
     if (indexBeyondHead === null) return null;
     return { index: indexBeyondHead, reason: 'the record is beyond the replicated head, so no command wrote it' };
   }
 
-  #checkRows(record: AuditRecordEntity, stored: string | undefined): string | null {
-    return this.sealOf(record) === stored
+  #checkRows(record: AuditRecordEntity, storedRowsHash: string | undefined): string | null {
+    return this.embeddedHashOf(record) === storedRowsHash
       ? null
       : 'the changeset rows do not match the hash in the record: a row was modified, added or removed';
   }
 
   #checkRecord(record: AuditRecordEntity): string | null {
-    if (record.previousHash !== this.#last.hash) {
-      return this.#last === firstAuditHead
+    if (record.previousHash !== this.#lastVerified.hash) {
+      return this.#lastVerified === firstAuditHead
         ? 'previousHash is not the initial hash: earlier records are missing, or the record was modified'
-        : `previousHash does not match the hash of record ${this.#last.index}: one of the two was modified, or a ` +
+        : `previousHash does not match the hash of record ${this.#lastVerified.index}: one of the two was modified, or a ` +
             'record between them was added or removed';
     }
     if (auditHash(record, record.previousHash) !== record.hash)

@@ -19,6 +19,7 @@ const chunkSize = 1_000;
 /** Lower than any index, so that a forged record before the first one is found too. */
 const minBigint = '-9223372036854775808';
 
+/** Verifies the audit log in this node's database against the head of the hash chain in the replicated state. */
 @Injectable()
 export class AuditVerification {
   readonly #queue = new BoundedQueue({
@@ -49,12 +50,12 @@ export class AuditVerification {
     const check = new AuditChainCheck(head, (record) => hashedHistory?.embeddedHashOf(record));
     const firstBroken = await this.history.at(head.index, deadline, async (transaction) => {
       const storedHead = await readStoredHead(transaction);
-      // The in-memory state is never behind the database, so its head is an upper bound that cannot be forged along
-      // with the rows.
-      const newest = Math.min(storedHead, this.consensus.auditHead.index);
+      // The stored head could be forged along with the rows. The in-memory head cannot, and it is never behind the
+      // database, so it caps the stored head.
+      const newestIndex = Math.min(storedHead, this.consensus.auditHead.index);
       return (
         (await verifyChain(transaction, head, check, isCallerWaiting, hashedHistory)) ??
-        check.verifyEnd(await findIndexBeyond(transaction, newest))
+        check.verifyEnd(await findIndexBeyond(transaction, newestIndex))
       );
     });
     const { index: headIndex, hash: headHash } = head;
@@ -74,17 +75,17 @@ async function verifyChain(
   const sql = `SELECT ${selectList(layout)} FROM audit_records WHERE index > $1 AND index <= $2 ORDER BY index LIMIT ${chunkSize}`;
   const chunkAfter = (index: string | number): Promise<Record<string, unknown>[]> =>
     transaction.query(sql, [index, head.index]);
-  let last = 0;
+  let lastVerifiedIndex = 0;
   for (let rows = await chunkAfter(minBigint); rows.length > 0;) {
     if (!isCallerWaiting()) reject('timeout');
     const records = rows.map(toRecord);
-    const isEnd = records.length < chunkSize;
-    const upTo = isEnd ? head.index : (records.at(-1)?.index ?? head.index);
-    const hashes = await hashedHistory?.hashesIn(transaction, { after: last, below: upTo + 1 });
+    const isLastChunk = records.length < chunkSize;
+    const chunkEndIndex = isLastChunk ? head.index : (records.at(-1)?.index ?? head.index);
+    const hashes = await hashedHistory?.hashesIn(transaction, { after: lastVerifiedIndex, below: chunkEndIndex + 1 });
     const broken = check.verifyBatch(records, hashes);
-    if (broken || isEnd) return broken;
-    rows = await chunkAfter(upTo);
-    last = upTo;
+    if (broken || isLastChunk) return broken;
+    rows = await chunkAfter(chunkEndIndex);
+    lastVerifiedIndex = chunkEndIndex;
   }
   return null;
 }
@@ -105,9 +106,9 @@ async function readStoredHead(transaction: EntityManager): Promise<number> {
   return Number(meta?.audit_head_index ?? 0);
 }
 
-/** Returns the index of the first record after `newest`, which no command can have written. */
-async function findIndexBeyond(transaction: EntityManager, newest: number): Promise<number | null> {
+/** Returns the index of the first record after `newestIndex`. No command can have written such a record. */
+async function findIndexBeyond(transaction: EntityManager, newestIndex: number): Promise<number | null> {
   const sql = 'SELECT index FROM audit_records WHERE index > $1 ORDER BY index LIMIT 1';
-  const [record] = await transaction.query<{ index: string }[]>(sql, [newest]);
+  const [record] = await transaction.query<{ index: string }[]>(sql, [newestIndex]);
   return record ? Number(record.index) : null;
 }

@@ -60,6 +60,7 @@ export class AuditQuery extends PageQuery {
   readonly until?: string;
 }
 
+/** A project or environment that a command affected. The API lists these under `places`. */
 export class AuditPlaceDto {
   @ApiProperty({ example: '5a4f9d4e-2f0b-4a2a-8a65-3b1f0d9a7c55' })
   readonly projectId: string;
@@ -120,6 +121,7 @@ export class AuditSubjectDto {
   readonly places: readonly AuditPlaceDto[];
 }
 
+/** The display text of a record, split around the name of its subject. */
 export class AuditSentenceDto {
   @ApiProperty({ example: 'update config ' })
   readonly beforeName: string;
@@ -128,7 +130,7 @@ export class AuditSentenceDto {
   readonly afterName: string;
 }
 
-const hash = {
+const hashSchema = {
   pattern: '^[0-9a-f]{64}$',
   example: '9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08',
 };
@@ -193,10 +195,10 @@ export class AuditDto {
   @ApiProperty({ type: 'integer', nullable: true, example: 4 })
   readonly versionAfter: number | null;
 
-  @ApiProperty({ ...hash, description: 'The hash of the previous record, or 64 zeros for the first record.' })
+  @ApiProperty({ ...hashSchema, description: 'The hash of the previous record, or 64 zeros for the first record.' })
   readonly previousHash: string;
 
-  @ApiProperty({ ...hash, description: 'The SHA-256 hash of `previousHash` and all other fields.' })
+  @ApiProperty({ ...hashSchema, description: 'The SHA-256 hash of `previousHash` and all other fields.' })
   readonly hash: string;
 }
 
@@ -222,7 +224,7 @@ export class AuditVerificationDto {
   })
   readonly headIndex: number;
 
-  @ApiProperty(hash)
+  @ApiProperty(hashSchema)
   readonly headHash: string;
 
   @ApiProperty({

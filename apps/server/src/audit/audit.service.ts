@@ -29,11 +29,11 @@ function toAuditDto(
   changedProjects: readonly string[] = [],
 ): AuditDto {
   const { index, at, actorId, requestId, command, subjectType: type, subjectId: id, projectId, ...outcome } = record;
-  const places = (projectId === null ? changedProjects : [projectId]).map((placeId) => {
-    const { projectName = null, environment: settings = null } = registry.scopeOfProject(state, placeId) ?? {};
-    return { projectId: placeId, projectName, environment: settings };
+  const affectedProjects = (projectId === null ? changedProjects : [projectId]).map((affectedId) => {
+    const { projectName = null, environment = null } = registry.scopeOfProject(state, affectedId) ?? {};
+    return { projectId: affectedId, projectName, environment };
   });
-  const { projectName, environment: settings } = (projectId !== null && places[0]) || {
+  const { projectName, environment } = (projectId !== null && affectedProjects[0]) || {
     projectName: null,
     environment: null,
   };
@@ -51,8 +51,8 @@ function toAuditDto(
       name,
       projectId,
       projectName,
-      environment: settings,
-      places,
+      environment,
+      places: affectedProjects,
     },
     ...outcome,
     sentence: sentenceOf(record, name),
@@ -82,9 +82,9 @@ export class AuditService {
     requireKnownConfig(query, ({ key }) =>
       projectIds.some((projectId = '') => this.configs.mayHaveRecords(this.consensus.state, { projectId, key })),
     );
-    const newest = Math.min(maxIndexForCursor(query.cursor), this.consensus.appliedIndex);
-    const { records, changedProjects } = await this.history.at(newest, context.deadline, async (transaction) => {
-      const range = await indexRange(transaction.getRepository(AuditRecordEntity), filter, newest);
+    const newestIndex = Math.min(maxIndexForCursor(query.cursor), this.consensus.appliedIndex);
+    const { records, changedProjects } = await this.history.at(newestIndex, context.deadline, async (transaction) => {
+      const range = await findIndexRange(transaction.getRepository(AuditRecordEntity), filter, newestIndex);
       const records = range ? await this.#find(transaction, { ...filter, projectIds }, range, context.actorId) : [];
       const indexes = records.flatMap(({ index, projectId }) => (projectId === null ? index : []));
       const { hashedHistory } = this.registry;
@@ -146,26 +146,26 @@ export class AuditService {
     const search = new RecordSearch(transaction, { after: first - 1, below: last + 1 }, limit + 1);
     const { state } = this.consensus;
     // Deduplicate, because one changeset may have changed several of these projects.
-    const found = new Set<number>();
+    const matchingIndexes = new Set<number>();
     for (const projectId of projectIds) {
       const filter = { projectId, configKey, actorId, commands };
       const changesetLists = changesetListsOf(this.registry.hashedHistory, state, filter, readerId);
-      for (const index of await search.find(filter, this.configs, changesetLists)) found.add(index);
+      for (const index of await search.find(filter, this.configs, changesetLists)) matchingIndexes.add(index);
     }
-    const indexes = [...found].sort((a, b) => b - a).slice(0, limit + 1);
+    const indexes = [...matchingIndexes].sort((a, b) => b - a).slice(0, limit + 1);
     const records = indexes.length === 0 ? [] : await transaction.findBy(AuditRecordEntity, { index: In(indexes) });
     return records.sort((a, b) => b.index - a.index);
   }
 }
 
 /**
- * Converts the time range to a range of log indexes, the sort key of every filter's database index. This works because
- * log timestamps never decrease.
+ * Converts the time range to a range of log indexes, because the database indexes for all filters are sorted by log
+ * index. This works because log timestamps never decrease.
  */
-async function indexRange(
+async function findIndexRange(
   records: Repository<AuditRecordEntity>,
   { since, until }: AuditQuery,
-  newest: number,
+  newestIndex: number,
 ): Promise<[number, number] | undefined> {
   const from = since === undefined ? undefined : parseRfc3339(since);
   const to = until === undefined ? undefined : parseRfc3339(until);
@@ -174,8 +174,8 @@ async function indexRange(
     return (await records.findOne({ select: { index: true }, where: { at }, order }))?.index;
   };
   const first = from ? await findBound(MoreThanOrEqual(notBefore(from)), 'ASC') : 0;
-  const last = to ? await findBound(LessThanOrEqual(notAfter(to)), 'DESC') : newest;
-  return first === undefined || last === undefined ? undefined : [first, Math.min(last, newest)];
+  const last = to ? await findBound(LessThanOrEqual(notAfter(to)), 'DESC') : newestIndex;
+  return first === undefined || last === undefined ? undefined : [first, Math.min(last, newestIndex)];
 }
 
 /** Returns the highest index that the page after this cursor can contain. */

@@ -9,7 +9,7 @@ export interface NamedConfig {
 
 /** Locates the audit records of one config. */
 export interface ConfigAuditSource {
-  /** Returns false only if the config is known to have no records. The configs of a deleted project are unknown. */
+  /** Returns false only if the config is known to have no records. For a deleted project this cannot be determined. */
   mayHaveRecords(state: StateView, config: NamedConfig): boolean;
   /** Returns the log indexes of the config's latest changes, newest first, including those made by changesets. */
   changesOf(
@@ -18,9 +18,9 @@ export interface ConfigAuditSource {
     range: IndexBounds,
     limit: number,
   ): Promise<readonly number[]>;
-  /** Returns the changes in the range that created the config's earliest versions. Their number is bounded. */
+  /** Returns the log indexes in the range at which the config's earliest versions were created. The result is small. */
   firstChangesOf(transaction: EntityManager, config: NamedConfig, range: IndexBounds): Promise<readonly number[]>;
-  /** Selects the changes that created all later versions. Few configs have any. */
+  /** Selects the changes that created the versions that `firstChangesOf` does not cover. Few configs have that many. */
   laterChangesOf(config: NamedConfig): RecordList;
 }
 

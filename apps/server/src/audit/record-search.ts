@@ -53,18 +53,19 @@ export class RecordSearch {
       (bind) =>
         `outcome = 'rejected' AND project_id = ${bind(projectId)} AND subject_type = 'config' AND subject_id = ${bind(key)}`,
     );
-    const found = await this.#findInAnyScope([[rejected]], filter);
+    const rejectedIndexes = await this.#findInAnyScope([[rejected]], filter);
     if (!filtersByActorOrCommand(filter))
-      return [...found, ...(await configs.changesOf(this.transaction, config, this.range, this.limit))];
-    const later = await this.#findInAnyScope([[configs.laterChangesOf(config)]], filter);
-    if (later.length >= this.limit) return [...found, ...later];
-    const first = await configs.firstChangesOf(this.transaction, config, this.range);
-    return [...found, ...later, ...(await this.#filterIndexes(first, filter))];
+      return [...rejectedIndexes, ...(await configs.changesOf(this.transaction, config, this.range, this.limit))];
+    const laterIndexes = await this.#findInAnyScope([[configs.laterChangesOf(config)]], filter);
+    if (laterIndexes.length >= this.limit) return [...rejectedIndexes, ...laterIndexes];
+    const earliestIndexes = await configs.firstChangesOf(this.transaction, config, this.range);
+    return [...rejectedIndexes, ...laterIndexes, ...(await this.#filterIndexes(earliestIndexes, filter))];
   }
 
   /**
-   * Returns the records that match every list of at least one scope. Each command name gets its own query, because the
-   * database index is in log order only within a single command.
+   * Returns the log indexes of the records that match the filter and lie in at least one scope. A scope is the
+   * intersection of several record lists. Each command name gets its own query, because the database index is in log
+   * order only within a single command.
    */
   async #findInAnyScope(
     scopes: readonly (readonly RecordList[])[],
@@ -74,8 +75,8 @@ export class RecordSearch {
     const byCommands = commands?.map((name) => [recordsWhere((bind) => `command = ${bind(name)}`)]) ?? [[]];
     const combinations = scopes.flatMap((lists) =>
       byCommands.map((byCommand) => {
-        const all = [...lists, ...byActor, ...byCommand];
-        return all.length > 0 ? all : [recordsWhere(() => 'true')];
+        const conditions = [...lists, ...byActor, ...byCommand];
+        return conditions.length > 0 ? conditions : [recordsWhere(() => 'true')];
       }),
     );
     return newestInCombinations(this.transaction, combinations, this.range, this.limit);
@@ -94,11 +95,11 @@ export class RecordSearch {
 
 /** A changeset has a single audit record, even if it changes several projects, so it needs separate lookups. */
 export const changesetListsOf = (
-  sealedHistory: HashedHistory | undefined,
+  hashedHistory: HashedHistory | undefined,
   state: StateView,
   { projectId, configKey }: RecordFilter,
   readerId: string | null,
 ): readonly RecordList[] =>
   projectId === undefined || configKey !== undefined
     ? []
-    : (sealedHistory?.listsOf(state, { projectId, actorId: readerId }) ?? []);
+    : (hashedHistory?.listsOf(state, { projectId, actorId: readerId }) ?? []);

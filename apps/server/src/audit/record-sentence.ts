@@ -14,8 +14,9 @@ const units = [
 
 /** Formats a duration in the largest unit that gives a whole number. */
 function formatDuration(seconds: number): string {
-  const [unit, length] = units.find(([, unitSeconds]) => seconds % unitSeconds === 0) ?? (['second', 1] as const);
-  return new Intl.NumberFormat('en', { style: 'unit', unit, unitDisplay: 'long' }).format(seconds / length);
+  const [unit, secondsPerUnit] =
+    units.find(([, unitSeconds]) => seconds % unitSeconds === 0) ?? (['second', 1] as const);
+  return new Intl.NumberFormat('en', { style: 'unit', unit, unitDisplay: 'long' }).format(seconds / secondsPerUnit);
 }
 
 type RecordSummary = Pick<AuditRecordEntity, 'summary' | 'subjectType' | 'subjectId'>;
@@ -35,10 +36,13 @@ export function sentenceOf(
       (_all, before: string, seconds: string, after: string) => before + formatDuration(Number(seconds)) + after,
     );
   if (!name) return { beforeName: text, afterName: '' };
-  const named = text.replace(id, () => name);
+  const textWithName = text.replace(id, () => name);
   // Search for the name after the type, because a config may be named "config".
-  const position = named.indexOf(name, named.includes(type) ? named.indexOf(type) + type.length : 0);
+  const position = textWithName.indexOf(
+    name,
+    textWithName.includes(type) ? textWithName.indexOf(type) + type.length : 0,
+  );
   // Some summaries, such as "change name of project", do not contain the subject. In that case the name goes last.
-  if (position < 0) return { beforeName: `${named} `, afterName: '' };
-  return { beforeName: named.slice(0, position), afterName: named.slice(position + name.length) };
+  if (position < 0) return { beforeName: `${textWithName} `, afterName: '' };
+  return { beforeName: textWithName.slice(0, position), afterName: textWithName.slice(position + name.length) };
 }

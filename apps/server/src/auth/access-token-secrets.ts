@@ -13,7 +13,7 @@ import { sharedSecrets } from '../common/settings/shared-secrets';
 @Injectable()
 export class AccessTokenSecrets {
   readonly signing: JwtSecret;
-  /** Uses keys derived from the same secrets, because every node has them. */
+  /** Fingerprints requests with keys derived from the same secrets, because every node has those secrets. */
   readonly marks: RequestFingerprinter;
   readonly #byKid: ReadonlyMap<string, KeyObject>;
 

@@ -20,16 +20,18 @@ import { RouteRulesCache } from './route-rules';
 import { UserLimitGuard } from './user-limit.guard';
 
 /**
- * The leader sends a heartbeat every 100 ms. If the state is older than this limit, the request waits for the barrier,
- * which reports a missing leader.
+ * The oldest local state that may authorize a write without a read barrier. The leader sends a heartbeat every 100 ms,
+ * so an older state suggests that the leader is gone, which the barrier then reports.
  */
 const maxStateAgeMs = 250;
 
 /**
- * The only guard of the admin API. A token without a valid signature is rejected immediately. Other requests wait for
- * the read barrier and are authorized against the state after it, so role changes take effect at once. A write that
- * `apply` authorizes again skips the barrier if the local state allows it, but no request is denied without the
- * barrier.
+ * Authenticates and authorizes every request to the admin API. A token without a valid signature is rejected
+ * immediately. Other requests wait for the read barrier and are authorized against the resulting state, so role
+ * changes take effect immediately.
+ *
+ * A write that `apply` authorizes again skips the barrier if the local state already permits the write. The guard
+ * never denies a permission without first waiting for the barrier.
  */
 @Injectable()
 export class AccessGuard implements CanActivate {

@@ -31,8 +31,8 @@ const isApiTokenCredential = (credential: Credential): credential is ApiTokenCre
 /** Authenticates requests to the admin API. */
 @Injectable()
 export class AdminAuthentication {
-  readonly #verified = new VerifiedTokenCache();
-  #tokenUsed: (tokenId: string) => void = () => undefined;
+  readonly #verifiedTokens = new VerifiedTokenCache();
+  #tokenUsedListener: (tokenId: string) => void = () => undefined;
 
   constructor(
     private readonly strategy: JwtStrategy,
@@ -42,7 +42,7 @@ export class AdminAuthentication {
 
   /** Calls the listener whenever an API token is accepted, possibly several times per request. */
   onTokenUsed(listener: (tokenId: string) => void): void {
-    this.#tokenUsed = listener;
+    this.#tokenUsedListener = listener;
   }
 
   /**
@@ -53,7 +53,7 @@ export class AdminAuthentication {
     const token = bearerToken(request);
     if (token !== null && isApiToken(token)) return { apiTokenHash: hashApiToken(token) };
     const { authorization = '' } = request.headers;
-    return this.#verified.find(authorization) ?? (await this.#verify(request, authorization));
+    return this.#verifiedTokens.find(authorization) ?? (await this.#verify(request, authorization));
   }
 
   /**
@@ -67,7 +67,7 @@ export class AdminAuthentication {
       return { actorId: id };
     }
     const caller = this.consensus.callerForToken(credential.apiTokenHash);
-    if (caller.token) this.#tokenUsed(caller.token.tokenId);
+    if (caller.token) this.#tokenUsedListener(caller.token.tokenId);
     return caller;
   }
 
@@ -109,7 +109,7 @@ export class AdminAuthentication {
 
   async #verify(request: Request, authorization: string): Promise<VerifiedToken> {
     const token = (await runStrategy(this.strategy, request, toRejection)) as VerifiedToken;
-    this.#verified.add(authorization, token);
+    this.#verifiedTokens.add(authorization, token);
     return token;
   }
 }

@@ -2,7 +2,7 @@ import { hash, randomBytes } from 'node:crypto';
 
 const pattern = /^cgt_[A-Za-z0-9_-]{43}$/;
 
-/** The token is shown once and never stored. Secret scanners recognize it by its prefix. */
+/** Creates an API token, which is shown once and never stored. Secret scanners recognize it by its prefix. */
 export const mintApiToken = (): string => `cgt_${randomBytes(32).toString('base64url')}`;
 
 export const isApiToken = (text: string): boolean => pattern.test(text);

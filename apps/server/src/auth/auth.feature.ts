@@ -4,7 +4,10 @@ import { endSession } from './commands/end-session.command';
 import { purgeExpiredSessions } from './commands/purge-expired-sessions.command';
 import { renewSession } from './commands/renew-session.command';
 
-/** The users feature registers the refresh families table, because changes to users end their sessions. */
+/**
+ * Sessions are stored in the `refreshFamilies` table. The users feature registers that table, because changes to users
+ * end their sessions.
+ */
 export const authFeature: Feature = {
   commands: [beginSession, renewSession, endSession, purgeExpiredSessions],
   tags: { Authentication: 'Log in, refresh tokens and log out.' },

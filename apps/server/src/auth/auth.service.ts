@@ -27,18 +27,19 @@ import { requireOwnCertificate } from './own-certificate';
 import type { RefreshToken } from './refresh-token';
 import { mintRefreshToken, parseRefreshToken } from './refresh-token';
 
+/** A refresh token sent by a client, and the stored session (token family) that it belongs to. */
 interface PresentedToken {
   readonly token: RefreshToken;
   readonly family: RefreshFamilyEntity;
 }
 
 /**
- * The guard runs no read barrier for public routes, so these methods run their own. Otherwise a user or session just
- * created on another node might be missing.
+ * Starts, renews and ends sessions. The access guard runs no read barrier for public routes, so these methods run
+ * their own. Otherwise a user or session just created on another node might be missing.
  */
 @Injectable()
 export class AuthService {
-  readonly #limit: RequestLimit | undefined;
+  readonly #loginLimit: RequestLimit | undefined;
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -52,7 +53,7 @@ export class AuthService {
       'refreshTokenTtlMs' | 'authRules' | 'rateLimitAdmin' | 'passwordLogin' | 'oidcName'
     >,
   ) {
-    this.#limit = limits.perMinute('login', settings.rateLimitAdmin);
+    this.#loginLimit = limits.perMinute('login', settings.rateLimitAdmin);
   }
 
   async login({ email, password }: LoginDto, context: RequestContext, isBound = false): Promise<LoggedInDto> {
@@ -68,7 +69,7 @@ export class AuthService {
     const ttlMs = sessionTtlMs(this.settings);
     const payload = { familyId, userId: user.id, tokenHash, checkedPasswordHash: user.passwordHash, ttlMs };
     await this.consensus.execute(beginSession, payload, context);
-    // For the access log.
+    // Record the user for the access log.
     context.actorId = user.id;
     return { ...this.#issueTokens(user.id, token, { ttlMs, isBound }), user: publicUser(user) };
   }
@@ -151,9 +152,9 @@ export class AuthService {
     return this.#issueTokens(userId, next, { ttlMs, isBound });
   }
 
-  /** Rate limited here, because each login writes a log entry and no guard limits requests without an access token. */
+  /** Logins are rate limited here, because each one writes a log entry and no guard limits public routes. */
   async #consumeRateLimit(userId: string): Promise<void> {
-    const allowance = await this.#limit?.consume(userId);
+    const allowance = await this.#loginLimit?.consume(userId);
     if (allowance && !allowance.isAllowed) throw rateLimited(allowance.resetMs);
   }
 
@@ -171,7 +172,8 @@ export class AuthService {
   }
 
   /**
-   * Returns the token only if its family exists. Otherwise anyone could fill the Raft log by sending made-up tokens.
+   * Returns the token only if its session (token family) exists. Without this check, anyone could fill the Raft log by
+   * sending made-up tokens.
    */
   async #findPresented(refreshToken: string, { deadline }: RequestContext): Promise<PresentedToken | undefined> {
     const token = parseRefreshToken(refreshToken);
@@ -203,12 +205,12 @@ type SessionSettings = Pick<Settings, 'refreshTokenTtlMs' | 'authRules'>;
  */
 export function sessionTtlMs(
   { refreshTokenTtlMs, authRules }: SessionSettings,
-  renewed?: { readonly createdAt: string; readonly now: number },
+  renewal?: { readonly createdAt: string; readonly now: number },
 ): number {
   if (authRules === 'standard') return refreshTokenTtlMs;
   const ttlMs = Math.min(refreshTokenTtlMs, strictIdleMs);
-  if (!renewed) return ttlMs;
-  const remainingMs = Date.parse(renewed.createdAt) + strictLifetimeMs - renewed.now;
+  if (!renewal) return ttlMs;
+  const remainingMs = Date.parse(renewal.createdAt) + strictLifetimeMs - renewal.now;
   return remainingMs > 0
     ? Math.min(ttlMs, remainingMs)
     : reject('token-expired', 'This session has reached its maximum lifetime. Log in again.');

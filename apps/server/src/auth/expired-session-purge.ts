@@ -14,6 +14,7 @@ import { TableWalk } from '../consensus/state/table-walk';
  */
 const batchSize = 500;
 
+/** Deletes expired sessions in batches. Runs on the leader. */
 @Injectable()
 export class ExpiredSessionPurge implements LeaderTask, OnModuleInit {
   readonly name = 'purge expired sessions';

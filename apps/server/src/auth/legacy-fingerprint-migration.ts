@@ -12,8 +12,8 @@ const batchSize = 2_000;
 
 const selectUnkeyedSql = `SELECT index, fingerprint FROM command_outcomes
   WHERE fingerprint <> command_id AND fingerprint ~ '^[A-Za-z0-9_-]{43}$' ORDER BY index LIMIT ${batchSize}`;
-const updateFingerprintsSql = `UPDATE command_outcomes SET fingerprint = marked.fingerprint
-  FROM unnest($1::bigint[], $2::text[]) AS marked (index, fingerprint) WHERE command_outcomes.index = marked.index`;
+const updateFingerprintsSql = `UPDATE command_outcomes SET fingerprint = keyed.fingerprint
+  FROM unnest($1::bigint[], $2::text[]) AS keyed (index, fingerprint) WHERE command_outcomes.index = keyed.index`;
 
 /**
  * Earlier releases stored an unkeyed hash of each request with an Idempotency-Key, which allows brute-forcing a weak
@@ -21,7 +21,7 @@ const updateFingerprintsSql = `UPDATE command_outcomes SET fingerprint = marked.
  */
 @Injectable()
 export class LegacyFingerprintMigration implements OnApplicationBootstrap, OnModuleDestroy {
-  readonly #marks: RequestFingerprinter;
+  readonly #fingerprinter: RequestFingerprinter;
   #timer: NodeJS.Timeout | undefined;
   /** Consecutive rounds that found nothing to replace. */
   #idleRounds = 0;
@@ -32,7 +32,7 @@ export class LegacyFingerprintMigration implements OnApplicationBootstrap, OnMod
     private readonly database: NodeDatabase,
     private readonly logger: PinoLogger,
   ) {
-    this.#marks = secrets.marks;
+    this.#fingerprinter = secrets.marks;
   }
 
   onApplicationBootstrap(): void {
@@ -47,8 +47,8 @@ export class LegacyFingerprintMigration implements OnApplicationBootstrap, OnMod
 
   async #runRound(): Promise<void> {
     try {
-      const found = await this.replace();
-      this.#idleRounds = found === 0 ? this.#idleRounds + 1 : 0;
+      const replacedCount = await this.replace();
+      this.#idleRounds = replacedCount === 0 ? this.#idleRounds + 1 : 0;
       if (this.#idleRounds > 1) clearInterval(this.#timer);
     } catch (error) {
       this.logger.warn({ err: error }, 'could not replace legacy request hashes, will retry');
@@ -61,15 +61,15 @@ export class LegacyFingerprintMigration implements OnApplicationBootstrap, OnMod
    */
   async replace(): Promise<number | undefined> {
     if (!this.node.isStarted || this.node.machine.state.clusterVersion < keyedFingerprintsSince) return undefined;
-    const toKeyed = (fingerprint: string): string => this.#marks.fromStoredHash(fingerprint);
-    let found = this.node.machine.window.replaceFingerprints(isPlainHash, toKeyed);
-    for (let rows = batchSize; rows === batchSize; found += rows) {
+    const toKeyed = (fingerprint: string): string => this.#fingerprinter.fromStoredHash(fingerprint);
+    let replacedCount = this.node.machine.window.replaceFingerprints(isPlainHash, toKeyed);
+    for (let rowCount = batchSize; rowCount === batchSize; replacedCount += rowCount) {
       const unkeyed = await this.database.dataSource.query<{ index: string; fingerprint: string }[]>(selectUnkeyedSql);
-      rows = unkeyed.length;
-      if (rows === 0) break;
+      rowCount = unkeyed.length;
+      if (rowCount === 0) break;
       const keyed = unkeyed.map(({ fingerprint }) => toKeyed(fingerprint));
       await this.database.dataSource.query(updateFingerprintsSql, [unkeyed.map(({ index }) => index), keyed]);
     }
-    return found;
+    return replacedCount;
   }
 }

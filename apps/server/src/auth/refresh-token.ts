@@ -1,12 +1,13 @@
 import { createHash, randomBytes } from 'node:crypto';
 
 /**
- * A token in the format `<family>.<secret>`, both random. The log and the database store only hashes. The family
- * survives rotation, so an old token still identifies its session.
+ * A refresh token in the format `<family>.<secret>`, both random. The log and the database store only hashes. All
+ * refresh tokens of one session share the family part, so even a used token identifies its session.
  */
 export interface RefreshToken {
   readonly text: string;
   readonly family: string;
+  /** The hash of `family`, which serves as the session ID. */
   readonly familyId: string;
   readonly tokenHash: string;
 }

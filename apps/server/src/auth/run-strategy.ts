@@ -30,7 +30,7 @@ export function runStrategy(
       error: reject,
       pass: () => reject(toError(undefined)),
     };
-    const attempt = Object.assign(Object.create(strategy) as RequestStrategy, callbacks);
-    attempt.authenticate(request, {});
+    const requestStrategy = Object.assign(Object.create(strategy) as RequestStrategy, callbacks);
+    requestStrategy.authenticate(request, {});
   });
 }

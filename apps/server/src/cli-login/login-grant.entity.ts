@@ -2,6 +2,7 @@ import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../database/columns';
 import { UserEntity } from '../users/user.entity';
 
+/** A user's short-lived approval for the CLI to start a session. */
 @Entity({
   name: 'login_grants',
   comment: 'Logins that somebody has allowed a program on their machine to begin, for a few minutes.',

@@ -45,6 +45,7 @@ export class GrantedLoginDto {
   readonly expiresAt: string;
 }
 
+/** The request to exchange a login grant for tokens. */
 export class TakeLoginDto {
   @ApiProperty({ pattern: '^[A-Za-z0-9_-]{43}$', example: 'bWFueSByYW5kb20gY2hhcmFjdGVycyBzdGFuZCBoZXI' })
   @IsString()

@@ -27,6 +27,7 @@ export class LoginGrantsService {
   ) {}
 
   async grant({ code, machine, isLocal }: GrantLoginDto, context: RequestContext): Promise<GrantedLoginDto> {
+    // `answer` is a confirmation value that the browser passes to the CLI, to prove that both run on one machine.
     const answer = isLocal ? randomBytes(16).toString('base64url') : null;
     const payload = { code, machine, answerHash: answer && sha256(answer) };
     const { expiresAt } = (await this.consensus.execute(grantLogin, payload, context)).result;
@@ -40,8 +41,8 @@ export class LoginGrantsService {
     if (!this.consensus.state.of(loginGrants).get(code)) reject('login-not-granted');
     const token = mintRefreshToken();
     const { familyId, tokenHash } = token;
-    const login = { familyId, tokenHash, ttlMs: sessionTtlMs(this.settings) };
-    const payload = { code, answerHash: answer === undefined ? null : sha256(answer), ...login };
+    const session = { familyId, tokenHash, ttlMs: sessionTtlMs(this.settings) };
+    const payload = { code, answerHash: answer === undefined ? null : sha256(answer), ...session };
     const { userId } = (await this.consensus.execute(redeemLoginGrant, payload, context)).result;
     return this.auth.toLoginResponse(userId, token, context, { isBound: false });
   }

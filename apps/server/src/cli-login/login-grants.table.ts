@@ -12,6 +12,7 @@ export const loginGrants = defineTable<LoginGrantEntity>()({
   indexes: { byUser: ['userId'] },
 });
 
+/** Deleting a user also deletes the user's login grants. */
 export const grantOfUser: ReferenceDefinition<LoginGrantEntity, UserEntity> = {
   from: loginGrants,
   index: 'byUser',

@@ -16,7 +16,7 @@ export class BoundedQueue {
   readonly #waiting = new Set<() => void>();
   #running = 0;
 
-  constructor(private readonly bounds: QueueLimits) {}
+  constructor(private readonly limits: QueueLimits) {}
 
   async run<T>(task: () => Promise<T>, deadline: Deadline): Promise<T> {
     await this.#acquire(deadline);
@@ -28,11 +28,11 @@ export class BoundedQueue {
   }
 
   async #acquire(deadline: Deadline): Promise<void> {
-    if (this.#running < this.bounds.running) {
+    if (this.#running < this.limits.running) {
       this.#running += 1;
       return;
     }
-    if (this.#waiting.size >= this.bounds.waiting) this.#rejectOverloaded();
+    if (this.#waiting.size >= this.limits.waiting) this.#rejectOverloaded();
     let startTask = (): void => undefined;
     const slot = new Promise<void>((resolve) => (startTask = resolve));
     this.#waiting.add(startTask);
@@ -55,6 +55,6 @@ export class BoundedQueue {
   }
 
   #rejectOverloaded(): never {
-    return reject('overloaded', { detail: this.bounds.detail, retryAfterSeconds: 1 });
+    return reject('overloaded', { detail: this.limits.detail, retryAfterSeconds: 1 });
   }
 }

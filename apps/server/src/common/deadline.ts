@@ -1,7 +1,8 @@
 /** A request's deadline. No new work may start for the request once it has passed. */
 export class Deadline {
-  #proposed = false;
+  #hasProposed = false;
 
+  /** `endsAt` is a `performance.now()` timestamp. */
   private constructor(readonly endsAt: number) {}
 
   static after(milliseconds: number): Deadline {
@@ -18,11 +19,11 @@ export class Deadline {
 
   /** Once a command is proposed it may still commit, so its outcome is unknown if the deadline passes. */
   markProposed(): void {
-    this.#proposed = true;
+    this.#hasProposed = true;
   }
 
   get hasProposed(): boolean {
-    return this.#proposed;
+    return this.#hasProposed;
   }
 }
 
@@ -31,8 +32,8 @@ export class Deadline {
  * underlying work.
  */
 export function beforeDeadline<T>(deadline: Deadline, promise: Promise<T>, onTimeout: () => never): Promise<T> {
-  // Called several times per request: this creates one promise and one timer, while `Promise.race` would create five
-  // promises and keep them.
+  // This runs several times per request, so it creates only one promise and one timer. `Promise.race` would create
+  // five promises and keep them in memory.
   return new Promise<T>((resolve, fail) => {
     const timer = setTimeout(() => {
       try {

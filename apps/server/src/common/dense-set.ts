@@ -17,7 +17,7 @@ export class DenseSet<T> {
   }
 
   add(item: T): Slot<T> {
-    const slot = { item, at: this.#slots.length };
+    const slot: Slot<T> = { item, at: this.#slots.length };
     this.#slots.push(slot);
     return slot;
   }

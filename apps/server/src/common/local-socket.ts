@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 
 /**
- * The directory of the Unix socket for local operator requests, which carries one string in each direction. The
- * directory's mode controls access, because a socket's own mode can only be set after it is already accepting
- * connections.
+ * The directory of the Unix socket through which an operator's commands reach a running node. Each connection carries
+ * one request string and one response string. The directory's mode controls access, because a socket's own mode can
+ * only be set after it is already accepting connections.
  */
 const socketDirectory = (dataDir: string): string => join(dataDir, 'operator');
 
@@ -24,7 +24,7 @@ export async function serveLocalSocket(
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   // Copies and restored backups often lose the mode.
   chmodSync(directory, 0o700);
-  const { path, close } = shortPath(directory);
+  const { path, close } = openShortSocketPath(directory);
   try {
     await removeStaleSocket(path);
     const server = createServer({ allowHalfOpen: true }, (connection) => void handleConnection(connection, handler));
@@ -40,7 +40,7 @@ export async function serveLocalSocket(
 
 /** Rejects with ENOENT or ECONNREFUSED if no node is listening, and with EACCES if this user lacks permission. */
 export async function callLocalSocket(dataDir: string, request: string): Promise<string> {
-  const { path, close } = shortPath(socketDirectory(dataDir));
+  const { path, close } = openShortSocketPath(socketDirectory(dataDir));
   try {
     const connection = connect({ path, allowHalfOpen: true });
     await once(connection, 'connect');
@@ -52,10 +52,10 @@ export async function callLocalSocket(dataDir: string, request: string): Promise
 }
 
 /** Socket paths are limited to about 100 bytes. Going through the directory's file descriptor keeps the path short. */
-function shortPath(directory: string): { readonly path: string; close(): void } {
+function openShortSocketPath(directory: string): { readonly path: string; close(): void } {
   const fd = openSync(directory, 'r');
-  const short = `/proc/self/fd/${fd}`;
-  return { path: join(existsSync(short) ? short : directory, 'socket'), close: () => closeSync(fd) };
+  const procPath = `/proc/self/fd/${fd}`;
+  return { path: join(existsSync(procPath) ? procPath : directory, 'socket'), close: () => closeSync(fd) };
 }
 
 /** A killed node leaves its socket behind. If the socket accepts a connection, its node is still running. */

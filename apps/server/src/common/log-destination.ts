@@ -6,8 +6,9 @@ import { printText } from './print';
  * Lines are buffered, because one write per line would cost 5% of a busy node's time. The buffer is flushed on exit.
  */
 const bufferOptions = { fd: 1, sync: false, minLength: 8_192, periodicFlush: 100 } as const;
-/** If the log reader stalls, this much is buffered and exit waits this long. Further lines are dropped. */
+/** If the log's reader stalls, up to this many bytes are buffered, and further lines are dropped. */
 const maxBufferedBytes = 16 * 1024 ** 2;
+/** How long an exiting process waits for the log to be flushed. */
 const flushTimeoutMs = 1_000;
 /** The minimum interval between warnings that the log cannot be written. */
 const warningIntervalMs = 60_000;
@@ -23,7 +24,8 @@ let activeDestination: LogDestination | undefined;
  */
 export function createLogDestination(): LogDestination {
   let stalledSince: number | undefined;
-  // A running process retries in later event loop iterations. An exiting process has none and would retry forever.
+  // Limit how long a write is retried within one event loop iteration. A running process can try again in a later
+  // iteration, but an exiting process never reaches one and would otherwise retry forever.
   const retryEAGAIN = (): boolean => {
     if (stalledSince === undefined) {
       stalledSince = performance.now();
@@ -31,11 +33,11 @@ export function createLogDestination(): LogDestination {
     }
     return performance.now() - stalledSince < flushTimeoutMs;
   };
-  const out = destination({ ...bufferOptions, maxLength: maxBufferedBytes, retryEAGAIN });
-  out.on('error', createErrorReporter());
-  const flush = out.flushSync.bind(out);
-  out.flushSync = () => flushWithTimeout(flush);
-  return (activeDestination = out);
+  const stream = destination({ ...bufferOptions, maxLength: maxBufferedBytes, retryEAGAIN });
+  stream.on('error', createErrorReporter());
+  const flush = stream.flushSync.bind(stream);
+  stream.flushSync = () => flushWithTimeout(flush);
+  return (activeDestination = stream);
 }
 
 /** Resolves when the log is flushed, or after a timeout. */

@@ -4,14 +4,14 @@ import { join, resolve } from 'node:path';
 import type { Settings } from './settings/settings';
 import { InvalidSettingError } from './settings/setting';
 
-const expected = "an existing node's data directory (default: ./data)";
+const expectedDirectory = "an existing node's data directory (default: ./data)";
 
 /** For commands that need an existing node in DATA_DIR. Creates nothing, and returns the absolute path. */
 export function requireNodeDirectory(dataDir: string): string {
   const directory = resolve(dataDir);
   const problem = findProblem(directory);
   if (problem !== undefined)
-    throw new InvalidSettingError('DATA_DIR', `${JSON.stringify(dataDir)}, but ${problem}`, expected);
+    throw new InvalidSettingError('DATA_DIR', `${JSON.stringify(dataDir)}, but ${problem}`, expectedDirectory);
   return directory;
 }
 
@@ -19,7 +19,7 @@ export function requireNodeDirectory(dataDir: string): string {
 export const containsNode = (dataDir: string): boolean =>
   ['log', 'log.next'].some((name) => logExists(join(dataDir, name)));
 
-/** Rejects a directory such as /var whose unrelated `log` would be replaced by a new node's log. */
+/** Rejects a data directory, such as /var, that has an unrelated `log` subdirectory, which a new node would replace. */
 export function requireUsableForNode(dataDir: string): void {
   if (containsNode(dataDir)) return;
   const log = resolve(dataDir, 'log');
@@ -32,8 +32,8 @@ export function requireUsableForNode(dataDir: string): void {
 }
 
 /**
- * An operator's shell usually lacks the service's variables. Without DATABASE_URL, the node would create a second, 48
- * MB database.
+ * Rejects a missing DATABASE_URL if the node has no embedded database. An operator's shell usually lacks the service's
+ * variables, and without this check the command would create a second database (48 MB).
  */
 export function requireExistingDatabase({ dataDir, databaseUrl }: Pick<Settings, 'dataDir' | 'databaseUrl'>): void {
   const embedded = resolve(dataDir, 'postgres');

@@ -19,6 +19,7 @@ export class Readiness {
     this.#notify();
   }
 
+  /** Marks startup as complete. */
   open(): void {
     this.#startupReason = null;
     this.#notify();

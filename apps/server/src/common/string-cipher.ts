@@ -11,8 +11,8 @@ interface Key {
 }
 
 /**
- * Encrypts strings that other nodes must be able to read. The first key encrypts and all keys decrypt; key IDs need not
- * be unique. `purpose` is authenticated with the ciphertext, so it cannot be reused in another context.
+ * Encrypts strings that other nodes must be able to read. The first key encrypts and all keys decrypt; key IDs need
+ * not be unique. `purpose` is authenticated with the ciphertext, so a ciphertext cannot be reused for another purpose.
  */
 export class StringCipher {
   readonly #keys: readonly Key[];

@@ -25,7 +25,9 @@ export interface Tracer {
   record(name: string, traceparent: string, startedAt: number, endedAt: number, attributes: SpanAttributes): void;
   /** Records a finished span as a child of this response's request span, if there is one. */
   recordForResponse(response: ServerResponse, name: string, startedAt: number, attributes: SpanAttributes): void;
+  /** Returns the IDs of the active span. */
   active(): TraceIds | undefined;
+  /** Returns the IDs of the span for this response's request. */
   of(response: ServerResponse): TraceIds | undefined;
   /** The W3C traceparent of the active span. */
   traceparent(): string | undefined;
@@ -35,7 +37,7 @@ export interface Tracer {
 
 let tracer: Tracer | undefined;
 
-/** Undefined if no endpoint is configured, in which case no tracing code is loaded. */
+/** Returns the tracer, or undefined if no endpoint is configured. In that case no tracing code is loaded. */
 export const tracing = (): Tracer | undefined => tracer;
 
 export function setTracer(next: Tracer | undefined): void {

@@ -49,13 +49,15 @@ const compressors: Readonly<Record<Coding, (text: Buffer) => Promise<Buffer>>> =
  * Serves the console's static files. They require no state, session or client certificate; only the API requests that
  * the console makes do. All other requests, including session routes, go to the next handler.
  */
-export function serveConsoleFiles(folder = consoleDir): RequestHandler {
+export function serveConsoleFiles(directory = consoleDir): RequestHandler {
   // Each asset is compressed once, because the content of a given file name never changes.
   const assets = new Map<string, Promise<Buffer>>();
   const loadAsset = (name: string, coding: Coding | undefined): Promise<Buffer> => {
     const cached = assets.get(`${coding} ${name}`);
     if (cached) return cached;
-    const loading = readFile(join(folder, 'assets', name)).then((text) => (coding ? compressors[coding](text) : text));
+    const loading = readFile(join(directory, 'assets', name)).then((text) =>
+      coding ? compressors[coding](text) : text,
+    );
     assets.set(`${coding} ${name}`, loading);
     // Do not cache a failure: the console may be built while the node is running.
     loading.catch(() => assets.delete(`${coding} ${name}`));
@@ -75,9 +77,10 @@ export function serveConsoleFiles(folder = consoleDir): RequestHandler {
       response.type(type ?? extname(name)).send(body);
       return;
     }
-    // All other paths are client-side routes. A missing asset must fail, so that a page from an older build notices.
+    // All other paths are client-side routes and get the page. A missing asset must fail instead, so that a page from
+    // an older build notices that it is outdated.
     if (path.startsWith('/assets')) throw new Error('no such file');
-    const page = withRelativeAssetUrls(await readFile(join(folder, 'index.html'), 'utf8'), path);
+    const page = withRelativeAssetUrls(await readFile(join(directory, 'index.html'), 'utf8'), path);
     response.setHeader('Cache-Control', 'no-cache');
     response.type('html').send(page);
   }

@@ -35,7 +35,7 @@ export interface ConsoleSession extends ShortSessions {
 export class ConsoleSessionService {
   constructor(
     private readonly auth: AuthService,
-    private readonly accounts: SsoService,
+    private readonly ssoService: SsoService,
     private readonly consensus: ConsensusService,
     @Inject(SETTINGS) private readonly settings: Pick<
       Settings,
@@ -47,7 +47,7 @@ export class ConsoleSessionService {
     requireSameOrigin(request);
     const refreshToken = this.#cookie(request).read();
     const tokens = refreshToken && (await this.auth.resume(refreshToken, request.context));
-    return tokens ? this.#toSession(tokens, request) : this.#signedOut;
+    return tokens ? this.#toSession(tokens, request) : this.#signedOutSession;
   }
 
   async begin(dto: LoginDto, request: ContextRequest, response: Response): Promise<ConsoleSession> {
@@ -78,7 +78,7 @@ export class ConsoleSessionService {
   async renew(request: ContextRequest, response: Response): Promise<ConsoleSession> {
     requireSameOrigin(request);
     const refreshToken = this.#cookie(request).read();
-    if (refreshToken === undefined) return this.#signedOut;
+    if (refreshToken === undefined) return this.#signedOutSession;
     try {
       const tokens = await this.auth.extend(refreshToken, request.context);
       this.#writeCookie(tokens, request, response);
@@ -86,7 +86,7 @@ export class ConsoleSessionService {
     } catch (error) {
       if (!(error instanceof Rejected) || !sessionEndedCodes.has(error.code)) throw error;
       this.#cookie(request).clear(response);
-      return this.#signedOut;
+      return this.#signedOutSession;
     }
   }
 
@@ -101,11 +101,11 @@ export class ConsoleSessionService {
     this.#cookie(request).write(response, refreshToken, sessionTtlMs(this.settings));
   }
 
-  get #signedOut(): ConsoleSession {
-    return { user: null, ...this.#provider };
+  get #signedOutSession(): ConsoleSession {
+    return { user: null, ...this.#providerFields };
   }
 
-  get #provider(): Pick<ConsoleSession, 'provider'> {
+  get #providerFields(): Pick<ConsoleSession, 'provider'> {
     const { oidcIssuer, oidcName: name, passwordLogin: passwords } = this.settings;
     return oidcIssuer === null ? {} : { provider: { name, passwords } };
   }
@@ -113,8 +113,8 @@ export class ConsoleSessionService {
   #toSession({ accessToken, expiresIn }: TokenPairDto, { context }: ContextRequest): ConsoleSession {
     const { state } = this.consensus;
     const user = publicUser(requireActor(state, context));
-    const sso = this.settings.oidcIssuer !== null && this.accounts.describeShortSessions(user);
-    return { user, accessToken, expiresIn, hasAccount: hasSsoAccount(state, user.id), ...this.#provider, ...sso };
+    const sso = this.settings.oidcIssuer !== null && this.ssoService.describeShortSessions(user);
+    return { user, accessToken, expiresIn, hasAccount: hasSsoAccount(state, user.id), ...this.#providerFields, ...sso };
   }
 
   /** Created per request, because restoring a backup can change the cluster ID. */

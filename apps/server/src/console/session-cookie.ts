@@ -12,7 +12,7 @@ export const pageProtocolHeader = 'x-page-protocol';
 export class SessionCookie {
   readonly #secureName: string;
   readonly #plainName: string;
-  readonly #isPlain: boolean;
+  readonly #isPlainHttp: boolean;
 
   constructor(
     clusterId: string | null,
@@ -20,12 +20,12 @@ export class SessionCookie {
   ) {
     this.#plainName = `config-guardian-${clusterId ?? 'new'}`;
     this.#secureName = `__Host-${this.#plainName}`;
-    this.#isPlain = request.headers[pageProtocolHeader] === 'http:';
+    this.#isPlainHttp = request.headers[pageProtocolHeader] === 'http:';
   }
 
   read(): string | undefined {
     // Ignore the unprefixed cookie over HTTPS, because another host in the domain may have set it.
-    return (this.#isPlain ? this.#find(this.#plainName) : undefined) ?? this.#find(this.#secureName);
+    return (this.#isPlainHttp ? this.#find(this.#plainName) : undefined) ?? this.#find(this.#secureName);
   }
 
   write(response: Response, refreshToken: string, ttlMs: number): void {
@@ -38,12 +38,15 @@ export class SessionCookie {
 
   #find(name: string): string | undefined {
     const { cookie = '' } = this.request.headers;
-    const found = cookie.split(';').find((pair) => pair.trimStart().startsWith(`${name}=`));
-    return found?.trim().slice(name.length + 1);
+    const matchingPair = cookie.split(';').find((pair) => pair.trimStart().startsWith(`${name}=`));
+    return matchingPair?.trim().slice(name.length + 1);
   }
 
-  #set(response: Response, value: string, maxAge: number): void {
-    const [name, security] = this.#isPlain ? [this.#plainName, ''] : [this.#secureName, ' Secure;'];
-    response.append('Set-Cookie', `${name}=${value}; Path=/; Max-Age=${maxAge};${security} HttpOnly; SameSite=Strict`);
+  #set(response: Response, value: string, maxAgeSeconds: number): void {
+    const [name, security] = this.#isPlainHttp ? [this.#plainName, ''] : [this.#secureName, ' Secure;'];
+    response.append(
+      'Set-Cookie',
+      `${name}=${value}; Path=/; Max-Age=${maxAgeSeconds};${security} HttpOnly; SameSite=Strict`,
+    );
   }
 }

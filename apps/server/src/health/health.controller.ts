@@ -5,7 +5,7 @@ import { Public } from '../consensus/access.decorators';
 import { LiveDto, ReadinessDto } from './health.dto';
 import { HealthService } from './health.service';
 
-const uncached = { 'Cache-Control': 'no-store' };
+const noStoreHeaders = { 'Cache-Control': 'no-store' };
 
 @ApiTags('Operations')
 @Public()
@@ -22,7 +22,7 @@ export class HealthController {
   })
   @ApiResponse({ status: 200, type: LiveDto, description: 'The process is alive.' })
   live(@Res() response: Response) {
-    response.set(uncached).json({ status: 'ok' } satisfies LiveDto);
+    response.set(noStoreHeaders).json({ status: 'ok' } satisfies LiveDto);
   }
 
   @Get('ready')
@@ -38,7 +38,7 @@ export class HealthController {
   async ready(@Res() response: Response) {
     const readiness = await this.health.readiness();
     response
-      .set(uncached)
+      .set(noStoreHeaders)
       .status(readiness.status === 'ok' ? 200 : 503)
       .json(readiness);
   }

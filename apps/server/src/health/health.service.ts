@@ -21,23 +21,24 @@ const checkTimeoutMs = 800;
  */
 const maxLagMs = 10_000;
 /**
- * The time allowed for diagnosing an unresponsive shared database: half a check, so that the check can still report
- * without it.
+ * The time allowed for diagnosing an unresponsive shared database. It is half of a check's timeout, so that the check
+ * can still report its result if the diagnosis times out.
  */
 const diagnosisTimeoutMs = checkTimeoutMs / 2;
 /** The log and PostgreSQL each allocate 16 MiB at a time, and PostgreSQL may allocate several segments. */
 const minFreeBytes = 64 * 1024 ** 2;
 
+/** Runs the readiness checks for `/ready`. */
 @Injectable()
 export class HealthService {
-  #query: Promise<unknown> | undefined;
+  #databaseProbe: Promise<unknown> | undefined;
   #standbyQuery: Promise<boolean> | undefined;
-  #ping: Promise<unknown> | undefined;
+  #redisPing: Promise<unknown> | undefined;
 
   constructor(
     private readonly node: ConsensusNode,
     private readonly database: NodeDatabase,
-    private readonly serving: Readiness,
+    private readonly nodeReadiness: Readiness,
     private readonly redis: RedisConnections,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'dataDir'>,
     @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'own'>,
@@ -62,19 +63,19 @@ export class HealthService {
   }
 
   async #checkDatabase(): Promise<string> {
-    if (this.node.isStarted && this.node.sharesDatabase) return this.#requireConfirmed();
+    if (this.node.isStarted && this.node.sharesDatabase) return this.#requireRecentConfirmation();
     const diskWarning = await this.#describeFullDisk();
     if (!this.node.isStarted) throw new UnavailableError(`The node is starting.${diskWarning}`);
     // Share the query, so that probes of a hung database do not each take a connection.
-    this.#query ??= this.database.dataSource.query('SELECT 1').finally(() => (this.#query = undefined));
+    this.#databaseProbe ??= this.database.dataSource.query('SELECT 1').finally(() => (this.#databaseProbe = undefined));
     try {
-      await this.#query;
+      await this.#databaseProbe;
     } catch (error) {
       throw new UnavailableError(
         `${describeConnectionShortage(error) ?? 'PostgreSQL is not responding.'}${diskWarning}`,
       );
     }
-    return `PostgreSQL is reachable${this.#shortage}.${diskWarning}`;
+    return `PostgreSQL is reachable${this.#connectionShortageNote}.${diskWarning}`;
   }
 
   /**
@@ -83,23 +84,26 @@ export class HealthService {
    */
   async #describeFullDisk(): Promise<string> {
     const stats = await statfs(this.settings.dataDir).catch(() => undefined);
-    const free = stats ? stats.bavail * stats.bsize : Infinity;
-    return free < minFreeBytes
-      ? ` DATA_DIR has only ${Math.floor(free / 1024 ** 2)} MiB left. Free up space: the node exits when it cannot ` +
+    const freeBytes = stats ? stats.bavail * stats.bsize : Infinity;
+    return freeBytes < minFreeBytes
+      ? ` DATA_DIR has only ${Math.floor(freeBytes / 1024 ** 2)} MiB left. Free up space: the node exits when it cannot ` +
           'write its log.'
       : '';
   }
 
-  /** Other nodes could not get more connections either, so this one stays ready. */
-  get #shortage(): string {
+  /**
+   * Returns a note if PostgreSQL is out of connections, otherwise an empty string. The node stays ready, because other
+   * nodes could not get more connections either.
+   */
+  get #connectionShortageNote(): string {
     return this.database.lacksConnections ? ', but it is out of connections, so history queries are slow' : '';
   }
 
   async #checkRedis(): Promise<string> {
     // Share the ping: this endpoint is public, and many pings would compete with rate limiting for the connection.
-    this.#ping ??= this.redis.limits?.run((client) => client.ping()).finally(() => (this.#ping = undefined));
+    this.#redisPing ??= this.redis.limits?.run((client) => client.ping()).finally(() => (this.#redisPing = undefined));
     try {
-      await this.#ping;
+      await this.#redisPing;
     } catch {
       // Hide the error: it may contain the address, and this endpoint is public.
       throw new UnavailableError('Redis is unavailable (see the log), so this node enforces rate limits on its own.');
@@ -108,22 +112,23 @@ export class HealthService {
   }
 
   /**
-   * All replicas lose a shared database at the same moment, so no other replica could serve better. A failover
-   * therefore makes them unready only if it takes a long time.
+   * Fails if the shared database has not confirmed this replica's state recently. The limit is generous: all replicas
+   * lose the database at the same moment, so no other replica could serve better during a short failover.
    */
-  async #requireConfirmed(): Promise<string> {
+  async #requireRecentConfirmation(): Promise<string> {
     const { ageMs } = this.node.barrier;
-    if (ageMs <= maxLagMs) return `PostgreSQL confirmed the state ${Math.round(ageMs)} ms ago${this.#shortage}.`;
+    if (ageMs <= maxLagMs)
+      return `PostgreSQL confirmed the state ${Math.round(ageMs)} ms ago${this.#connectionShortageNote}.`;
     throw new UnavailableError(
-      (await this.#waitsForStandby())
+      (await this.#isWaitingForStandby())
         ? 'PostgreSQL is reachable, but commits have been waiting for a synchronous standby for more than 10 s.'
         : 'PostgreSQL has not confirmed the state for more than 10 s.',
     );
   }
 
-  /** Also false if PostgreSQL does not respond. */
-  async #waitsForStandby(): Promise<boolean> {
-    // Shared among concurrent probes, like the query above.
+  /** Whether commits are blocked waiting for a synchronous standby. Returns false if PostgreSQL does not respond. */
+  async #isWaitingForStandby(): Promise<boolean> {
+    // Concurrent probes share one query, so that they do not each take a connection.
     this.#standbyQuery ??= commitsWaitForStandby(this.database.dataSource).finally(
       () => (this.#standbyQuery = undefined),
     );
@@ -134,11 +139,11 @@ export class HealthService {
   }
 
   async #checkRaft(): Promise<string> {
-    if (this.serving.reason !== null) throw new UnavailableError(this.serving.reason);
+    if (this.nodeReadiness.reason !== null) throw new UnavailableError(this.nodeReadiness.reason);
     const { leaderId, role, term } = this.node.log.status();
     if (this.node.sharesDatabase) {
       // Replicas coordinate through the database. Without it, each is isolated, like a node without a quorum.
-      await this.#requireConfirmed();
+      await this.#requireRecentConfirmation();
       return `${leaderId ?? 'No replica'} runs the leader's tasks in term ${term}; this replica is a ${role}.`;
     }
     if (leaderId === null) throw new UnavailableError(`No leader is known in term ${term}.`);

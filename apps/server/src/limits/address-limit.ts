@@ -25,7 +25,7 @@ export class AddressLimit {
   readonly #addressOf: (request: IncomingMessage) => string;
   /** IP addresses are personal data, so Redis only sees pseudonyms. */
   readonly #pseudonymize: (network: string) => string;
-  readonly #rejected = new WeakMap<IncomingMessage, Allowance>();
+  readonly #rejectedRequests = new WeakMap<IncomingMessage, Allowance>();
 
   constructor(limits: RequestLimits, @Inject(SETTINGS) settings: Settings) {
     const { rateLimitAddress, trustProxy } = settings;
@@ -44,7 +44,7 @@ export class AddressLimit {
       if (probePaths.test(request.url ?? '')) return handler(request, response);
       const proceed = (allowance: Allowance): void => {
         if (allowance.isAllowed) return handler(request, response);
-        this.#rejected.set(request, allowance);
+        this.#rejectedRequests.set(request, allowance);
         routes(request, response);
       };
       const allowance = limit.consume(this.#pseudonymize(networkOf(this.#addressOf(request))));
@@ -56,7 +56,7 @@ export class AddressLimit {
   /** Rejects requests over the limit. Must run after CORS, so that cross-origin pages can read the error. */
   rejectionMiddleware(): RequestHandler {
     return (request, response, next) => {
-      const allowance = this.#rejected.get(request);
+      const allowance = this.#rejectedRequests.get(request);
       if (!allowance) return next();
       setRateLimitHeaders(response, allowance);
       sendProblem(request, response, rateLimited(allowance.resetMs));

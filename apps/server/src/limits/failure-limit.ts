@@ -21,7 +21,7 @@ export class FailureLimit {
     private readonly local: RateLimiterAbstract,
     private readonly shared?: SharedFailures,
     /** The number of nodes to divide the limit among while the shared counter is unavailable. */
-    private readonly nodes: () => number = () => 1,
+    private readonly nodeCount: () => number = () => 1,
   ) {}
 
   /** Throws `rate-limited` if the key has reached its limit. Does not count a failure. */
@@ -37,16 +37,17 @@ export class FailureLimit {
     if (localResult.consumedPoints > this.local.points) rejectRateLimited(localResult);
     const sharedResult = await this.#callShared(key, (counter, name) => resultOf(counter.consume(name)));
     if (sharedResult && sharedResult.consumedPoints > this.local.points) rejectRateLimited(sharedResult);
-    const others = this.nodes() - 1;
-    if (sharedResult || others < 1) return;
-    const weightedResult = await this.local.penalty(key, others);
+    // Without the shared counter, count each failure once per node, so that all nodes together stay within the limit.
+    const otherNodeCount = this.nodeCount() - 1;
+    if (sharedResult || otherNodeCount < 1) return;
+    const weightedResult = await this.local.penalty(key, otherNodeCount);
     if (weightedResult.consumedPoints > this.local.points) rejectRateLimited(weightedResult);
   }
 
   /** Removes one failure. */
   async forgive(key: string): Promise<void> {
     const sharedResult = await this.#callShared(key, (counter, name) => counter.reward(name));
-    await this.local.reward(key, sharedResult ? 1 : this.nodes());
+    await this.local.reward(key, sharedResult ? 1 : this.nodeCount());
   }
 
   /** Removes all failures. */
@@ -99,12 +100,12 @@ export class FailureLimits {
     private readonly nameOf: SharedFailures['nameOf'] = (key) => key,
   ) {}
 
-  create({ name, failures, windowSeconds, nodes }: FailureLimitOptions): FailureLimit {
+  create({ name, failures, windowSeconds, nodes: nodeCount }: FailureLimitOptions): FailureLimit {
     const options = { points: failures, duration: windowSeconds };
     const local = new RateLimiterMemory(options);
     const { limits } = this.redis;
-    if (!limits) return new FailureLimit(local, undefined, nodes);
+    if (!limits) return new FailureLimit(local, undefined, nodeCount);
     const counter = new RateLimiterRedis({ ...options, storeClient: limits.client, keyPrefix: `limit:${name}` });
-    return new FailureLimit(local, { counter, nameOf: this.nameOf, run: (call) => limits.run(call) }, nodes);
+    return new FailureLimit(local, { counter, nameOf: this.nameOf, run: (call) => limits.run(call) }, nodeCount);
   }
 }

@@ -10,13 +10,13 @@ const withoutPort = (address: string): string =>
  * usually controls the whole /64.
  */
 export function networkOf(address: string): string {
-  const plain = withoutPort(address.toLowerCase()).replace(/%.*$/, '');
-  const [, mapped, high, low] = ipv4MappedPattern.exec(plain) ?? [];
-  if (mapped !== undefined) return mapped;
+  const bareAddress = withoutPort(address.toLowerCase()).replace(/%.*$/, '');
+  const [, dottedIpv4, high, low] = ipv4MappedPattern.exec(bareAddress) ?? [];
+  if (dottedIpv4 !== undefined) return dottedIpv4;
   if (high !== undefined && low !== undefined)
     return [high, low].flatMap((group) => [parseInt(group, 16) >> 8, parseInt(group, 16) & 255]).join('.');
-  if (!plain.includes(':')) return plain;
-  const [head = '', tail] = plain.split('::', 2);
+  if (!bareAddress.includes(':')) return bareAddress;
+  const [head = '', tail] = bareAddress.split('::', 2);
   const front = head === '' ? [] : head.split(':');
   const back = tail === undefined || tail === '' ? [] : tail.split(':');
   const gap = tail === undefined ? [] : new Array<string>(Math.max(0, 8 - front.length - back.length)).fill('0');

@@ -14,20 +14,21 @@ interface Window {
   endsAt: number;
   /** The cluster-wide count in the last reply from Redis. */
   shared: number;
-  /** Sent to Redis and awaiting a reply. */
+  /** Requests that were sent to Redis and are awaiting its reply. */
   inFlight: number;
-  /** Not yet sent to Redis, or sent without getting a reply, in which case Redis may still have received it. */
+  /** Requests not yet sent to Redis, or sent without getting a reply. In the latter case Redis may have received them. */
   unsent: number;
-  /** Identifies the unacknowledged counts, so that Redis adds them only once if they are resent. */
-  since: number;
+  /** A sequence number for the unacknowledged counts, so that Redis adds them only once if they are resent. */
+  sequence: number;
 }
 
 type Waiter = (allowance: Allowance) => void;
 
 export interface RequestLimitOptions {
+  /** The maximum number of requests per key and window. */
   readonly requests: number;
   readonly windowMs: number;
-  /** If undefined, this node counts alone. */
+  /** The counters shared through Redis. If undefined, this node counts only its own requests. */
   readonly shared?: SharedWindows;
 }
 
@@ -36,27 +37,27 @@ const maxBatchSize = 500;
 /** The maximum delay before new counts are sent to Redis. */
 const syncDelayMs = 200;
 /** The limit is divided into this many slices. A node may use one slice before syncing with Redis. */
-const slices = 20;
+const sliceCount = 20;
 
 /**
- * Limits the requests per key within a window. Each node counts locally and syncs with Redis in the background to learn
- * the cluster-wide count. A request waits for Redis only if this node has used a whole slice (5% of the limit) since
- * the last reply. So n nodes exceed the limit by at most n slices while Redis is available, and each allows the full
- * limit while it is not.
+ * Limits the requests per key within a window. Each node counts locally and syncs with Redis in the background to
+ * learn the cluster-wide count. A request waits for Redis only if this node has used a whole slice (5% of the limit)
+ * since the last reply. While Redis is available, n nodes therefore exceed the limit by at most n slices. While it is
+ * unavailable, each node allows the full limit.
  */
 export class RequestLimit {
   readonly #windows = new LRUCache<string, Window>({ max: maxKeys });
   readonly #unsentKeys = new Set<string>();
   /** Requests that are waiting for a reply from Redis. */
   readonly #waiting = new Map<string, Waiter[]>();
-  readonly #slice: number;
-  #sync: Promise<void> | undefined;
+  readonly #sliceSize: number;
+  #activeSync: Promise<void> | undefined;
   #timer: NodeJS.Timeout | undefined;
   #isSyncScheduled = false;
-  #lastSince = 0;
+  #lastSequence = 0;
 
   constructor(private readonly options: RequestLimitOptions) {
-    this.#slice = Math.max(1, Math.floor(options.requests / slices));
+    this.#sliceSize = Math.max(1, Math.floor(options.requests / sliceCount));
   }
 
   /** Counts a request unless it exceeds the limit. */
@@ -89,7 +90,9 @@ export class RequestLimit {
   #mustSync({ shared, inFlight, unsent }: Window): boolean {
     const unsynced = inFlight + unsent;
     return (
-      unsynced >= this.#slice && shared + unsynced < this.options.requests && (this.options.shared?.isUsable ?? false)
+      unsynced >= this.#sliceSize &&
+      shared + unsynced < this.options.requests &&
+      (this.options.shared?.isUsable ?? false)
     );
   }
 
@@ -112,8 +115,8 @@ export class RequestLimit {
     const now = performance.now();
     const existing = this.#windows.get(key);
     if (existing && existing.endsAt > now) return existing;
-    const since = ++this.#lastSince;
-    const window = { endsAt: now + this.options.windowMs, shared: 0, inFlight: 0, unsent: 0, since };
+    const sequence = ++this.#lastSequence;
+    const window = { endsAt: now + this.options.windowMs, shared: 0, inFlight: 0, unsent: 0, sequence };
     this.#windows.set(key, window);
     return window;
   }
@@ -121,12 +124,12 @@ export class RequestLimit {
   #sendCountsLater(key: string, { unsent }: Window): void {
     this.#unsentKeys.add(key);
     // Sync at half a slice, so that the reply usually arrives before a request has to wait.
-    if (2 * unsent >= this.#slice) this.#sendCountsSoon();
+    if (2 * unsent >= this.#sliceSize) this.#sendCountsSoon();
     this.#timer ??= setTimeout(() => void this.#sendCounts(), syncDelayMs).unref();
   }
 
   #sendCountsSoon(): void {
-    if (this.#isSyncScheduled || this.#sync) return;
+    if (this.#isSyncScheduled || this.#activeSync) return;
     this.#isSyncScheduled = true;
     setImmediate(() => void this.#sendCounts());
   }
@@ -134,28 +137,31 @@ export class RequestLimit {
   /** Never rejects. Counts that could not be sent are kept for the next attempt. */
   #sendCounts(): Promise<void> {
     this.#isSyncScheduled = false;
-    this.#sync ??= this.#sendCountsNow().finally(() => {
-      this.#sync = undefined;
+    this.#activeSync ??= this.#sendCountsNow().finally(() => {
+      this.#activeSync = undefined;
       clearTimeout(this.#timer);
       this.#timer =
         this.#unsentKeys.size > 0 ? setTimeout(() => void this.#sendCounts(), syncDelayMs).unref() : undefined;
       if (this.#isSyncUrgent) this.#sendCountsSoon();
     });
-    return this.#sync;
+    return this.#activeSync;
   }
 
   /** Whether a request is waiting, or soon will be, for unsent counts. */
   get #isSyncUrgent(): boolean {
     if (this.#waiting.size > 0) return true;
     if (!this.options.shared?.isUsable) return false;
-    return [...this.#unsentKeys].some((key) => 2 * (this.#windows.peek(key)?.unsent ?? 0) >= this.#slice);
+    return [...this.#unsentKeys].some((key) => 2 * (this.#windows.peek(key)?.unsent ?? 0) >= this.#sliceSize);
   }
 
   async #sendCountsNow(): Promise<void> {
     const batch = this.#takeBatch();
     if (batch.length === 0) return;
     const counts = new Map(
-      batch.map(({ key, window: { inFlight, since }, waiting }) => [key, { count: inFlight + waiting.length, since }]),
+      batch.map(({ key, window: { inFlight, sequence }, waiting }) => [
+        key,
+        { count: inFlight + waiting.length, sequence },
+      ]),
     );
     const replies = await this.options.shared?.add(counts, this.options.windowMs).catch(() => undefined);
     for (const { key, window, waiting } of batch) {
@@ -168,7 +174,7 @@ export class RequestLimit {
   #onReply({ total, resetMs }: SharedWindow, window: Window, waiting: readonly Waiter[]): void {
     window.shared = total;
     window.inFlight = 0;
-    window.since = ++this.#lastSince;
+    window.sequence = ++this.#lastSequence;
     window.endsAt = performance.now() + resetMs;
     // Redis counted the rejected requests too. That is harmless, because their window is already full.
     const allowedCount = waiting.length - Math.max(0, total - this.options.requests);

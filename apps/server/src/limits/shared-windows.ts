@@ -9,13 +9,13 @@ export interface SharedWindow {
 }
 
 /**
- * The requests that one node has counted since the last reply. If no reply arrives, the next message includes them
- * again.
+ * The requests that one node has counted since the last reply from Redis. If no reply arrives, the next report
+ * includes them again.
  */
 export interface NewRequests {
   readonly count: number;
   /** A sequence number that changes after each reply. */
-  readonly since: number;
+  readonly sequence: number;
 }
 
 /** Counters that several nodes add to. */
@@ -30,14 +30,15 @@ export interface SharedWindows {
 }
 
 /**
- * Runs atomically, so that no counter is left without an expiry, and uses Redis's clock for all nodes. KEYS: the
- * counter, and each node's last report. ARGV: count, since, window, node.
+ * Adds one node's count to a shared counter. As a script it runs atomically, so that no counter is left without an
+ * expiry, and it uses Redis's clock for all nodes. KEYS: the counter, and a hash with each node's last report. ARGV:
+ * count, sequence number, window in milliseconds, process ID.
  */
 const addScript = `
 local ttl = redis.call('pttl', KEYS[1])
 if ttl < 0 then redis.call('del', KEYS[2]) end
-local since, received = string.match(redis.call('hget', KEYS[2], ARGV[4]) or '', '^(%d+) (%d+)$')
-received = since == ARGV[2] and tonumber(received) or 0
+local sequence, received = string.match(redis.call('hget', KEYS[2], ARGV[4]) or '', '^(%d+) (%d+)$')
+received = sequence == ARGV[2] and tonumber(received) or 0
 local count = math.max(received, tonumber(ARGV[1]))
 local total = redis.call('incrby', KEYS[1], count - received)
 redis.call('hset', KEYS[2], ARGV[4], ARGV[2] .. ' ' .. count)
@@ -51,14 +52,14 @@ return { total, ttl }`;
 declare module 'ioredis' {
   interface RedisCommander<Context extends ClientContext> {
     countInWindow(
-      ...keysAndArguments: readonly [string, string, count: number, since: number, windowMs: number, node: string]
+      ...keysAndArguments: readonly [string, string, count: number, sequence: number, windowMs: number, node: string]
     ): Result<[number, number], Context>;
   }
 }
 
 export class RedisWindows implements SharedWindows {
-  /** Identifies this process, because a restarted one counts from zero. */
-  readonly #node = randomBytes(6).toString('base64url');
+  /** A random ID for this process. The node ID would not do, because a restarted process counts from zero again. */
+  readonly #processId = randomBytes(6).toString('base64url');
 
   /** `name` identifies the limit in its Redis keys. */
   constructor(
@@ -74,9 +75,16 @@ export class RedisWindows implements SharedWindows {
 
   async add(counts: ReadonlyMap<string, NewRequests>, windowMs: number): Promise<ReadonlyMap<string, SharedWindow>> {
     const replies = await this.redis.runAll((pipeline) => {
-      for (const [key, { count, since }] of counts) {
+      for (const [key, { count, sequence }] of counts) {
         const limitKey = `${this.name}:${key}`;
-        pipeline.countInWindow(`limit:${limitKey}`, `limit:told:${limitKey}`, count, since, windowMs, this.#node);
+        pipeline.countInWindow(
+          `limit:${limitKey}`,
+          `limit:told:${limitKey}`,
+          count,
+          sequence,
+          windowMs,
+          this.#processId,
+        );
       }
     });
     const windows = (replies as readonly [number, number][]).map(([total, resetMs]) => ({ total, resetMs }));

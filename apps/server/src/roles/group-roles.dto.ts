@@ -5,7 +5,7 @@ import { StampedDto } from '../common/http/stamped.dto';
 import type { RoleName } from './role.entity';
 import { roleNames } from './role.rules';
 
-const group = {
+const groupSchema = {
   minLength: 1,
   maxLength: 250,
   example: 'shop-developers',
@@ -14,7 +14,7 @@ const group = {
 };
 
 export class GroupQuery {
-  @ApiProperty(group)
+  @ApiProperty(groupSchema)
   @IsString()
   @Length(1, 250)
   readonly group: string;
@@ -27,7 +27,7 @@ export class GroupRoleChangeDto {
 }
 
 export class SetGroupRoleDto extends GroupRoleChangeDto {
-  @ApiProperty(group)
+  @ApiProperty(groupSchema)
   @IsString()
   @Length(1, 250)
   @Matches(/^[^\p{Cc}]*$/u, { message: 'must not contain control characters' })
@@ -39,7 +39,7 @@ export class GroupRoleDto extends StampedDto {
   @ApiProperty({ example: '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22' })
   readonly projectId: string;
 
-  @ApiProperty(group)
+  @ApiProperty(groupSchema)
   readonly group: string;
 
   @ApiProperty({ enum: roleNames, enumName: 'RoleName', example: 'editor' })

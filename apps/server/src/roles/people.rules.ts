@@ -13,17 +13,17 @@ interface Person {
  * projects. System administrators see all users.
  */
 export function findDisplayNames(state: StateView, reader: Caller, userIds: readonly string[]): readonly Person[] {
-  const named = userIds.flatMap((id) => {
+  const namedUsers = userIds.flatMap((id) => {
     const name = ssoNameOf(state, id);
     return name === undefined ? [] : { id, name };
   });
-  if (named.length === 0) return [];
-  const visible = visibleProjectIds(state, reader);
-  if (visible === null) return named;
-  const readerProjects = new Set(visible);
+  if (namedUsers.length === 0) return [];
+  const visibleIds = visibleProjectIds(state, reader);
+  if (visibleIds === null) return namedUsers;
+  const readerProjects = new Set(visibleIds);
   const sharesProject = (userId: string): boolean => {
     for (const projectId of projectsWithRole(state, userId)) if (readerProjects.has(projectId)) return true;
     return false;
   };
-  return named.filter(({ id }) => id === reader.actorId || sharesProject(id));
+  return namedUsers.filter(({ id }) => id === reader.actorId || sharesProject(id));
 }

@@ -13,9 +13,9 @@ const rank: Readonly<Record<RoleName, number>> = { viewer: 1, editor: 2, admin: 
 export const includesRole = (role: RoleName, required: RoleName): boolean => rank[role] >= rank[required];
 
 /** Returns the lower of two roles, or null if `maxRole` is not a valid role. */
-export const lesserRole = (current: RoleName, maxRole: string): RoleName | null => {
+export const lesserRole = (ownRole: RoleName, maxRole: string): RoleName | null => {
   const limit = roleNames.find((role) => role === maxRole);
-  return limit ? (includesRole(current, limit) ? limit : current) : null;
+  return limit ? (includesRole(ownRole, limit) ? limit : ownRole) : null;
 };
 
 /** A user's role in a project, and the group that grants it. The group is null for a directly assigned role. */

@@ -34,8 +34,8 @@ export function roleOf(state: StateView, caller: Caller, projectId: string): Rol
   if (actorId === null || token?.projectIds?.has(projectId) === false) return null;
   // With a restricted API token, `requireActor` treats a system administrator as an ordinary user. Give them the admin
   // role in every project here, which the token may then lower.
-  const isHiddenAdmin = hasRestrictedToken(caller) && isAdministratorId(state, actorId);
-  const userRole = isHiddenAdmin ? 'admin' : roleIn(state, projectId, actorId);
+  const isRestrictedAdmin = hasRestrictedToken(caller) && isAdministratorId(state, actorId);
+  const userRole = isRestrictedAdmin ? 'admin' : roleIn(state, projectId, actorId);
   return userRole && lesserRole(userRole, token?.role ?? userRole);
 }
 
@@ -51,14 +51,14 @@ export function visibleProjectIds(state: StateView, caller: Caller, after?: stri
 
 /** Yields the IDs of the projects in which the user has a direct or group role, in order. */
 export function* projectsWithRole(state: StateView, userId: string, after?: string): Generator<string> {
-  const byGroups = new Set<string>();
+  const groupProjectIds = new Set<string>();
   for (const { group } of state.of(userGroups).list('byUser', [userId]))
     for (const { projectId } of state.of(groupRoles).list('byGroup', [group]))
-      if (after === undefined || projectId > after) byGroups.add(projectId);
-  const from = after === undefined ? undefined : encodeKey([after, userId]);
-  const direct = state.of(roles).list('byUser', [userId], { after: from });
-  if (byGroups.size === 0) for (const { projectId } of direct) yield projectId;
-  else yield* [...new Set([...byGroups, ...Array.from(direct, ({ projectId }) => projectId)])].sort();
+      if (after === undefined || projectId > after) groupProjectIds.add(projectId);
+  const afterKey = after === undefined ? undefined : encodeKey([after, userId]);
+  const directRoles = state.of(roles).list('byUser', [userId], { after: afterKey });
+  if (groupProjectIds.size === 0) for (const { projectId } of directRoles) yield projectId;
+  else yield* [...new Set([...groupProjectIds, ...Array.from(directRoles, ({ projectId }) => projectId)])].sort();
 }
 
 /** Returns the actor if they are a project member or a system administrator. Anyone else gets `project-not-found`. */

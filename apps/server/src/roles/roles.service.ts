@@ -39,7 +39,7 @@ export class RolesService {
   }
 
   async grant(projectId: string, dto: GrantRoleDto, context: RequestContext): Promise<RoleView> {
-    // A retried request gets its original result, even if the address now belongs to another user.
+    // For a retry, `execute` returns the stored result and ignores the payload, so the user ID can be empty.
     const userId = this.consensus.findStoredOutcome(context) ? '' : this.#userIdOf(dto);
     return (await this.consensus.execute(grantRole, { projectId, userId, role: dto.role }, context)).result;
   }

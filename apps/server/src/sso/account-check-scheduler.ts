@@ -20,7 +20,7 @@ const scanIntervalMs = 10_000;
 /** A round is cut short after this long, so that slow checks do not hold up accounts that have become due. */
 const maxRoundMs = 30_000;
 const concurrency = 8;
-const shutdownMs = 1_000;
+const shutdownTimeoutMs = 1_000;
 
 /** Schedules the leader's periodic check of every SSO account with the identity provider. */
 @Injectable()
@@ -28,7 +28,7 @@ export class AccountCheckScheduler implements LeaderTask, OnModuleInit, OnModule
   readonly name = 'check SSO accounts';
   #round: Promise<void> | undefined;
   #term: number | undefined;
-  #scannedAt = 0;
+  #lastScanAt = 0;
   #isStopped = false;
   /** The start of the last check, for each user whose last check failed. */
   readonly #failedAt = new Map<string, number>();
@@ -37,7 +37,7 @@ export class AccountCheckScheduler implements LeaderTask, OnModuleInit, OnModule
     private readonly consensus: ConsensusService,
     private readonly tasks: LeaderTasks,
     private readonly provider: IdentityProvider,
-    private readonly check: AccountCheck,
+    private readonly accountCheck: AccountCheck,
     private readonly logger: PinoLogger,
   ) {}
 
@@ -45,20 +45,23 @@ export class AccountCheckScheduler implements LeaderTask, OnModuleInit, OnModule
     if (this.provider.isEnabled) this.tasks.register(this);
   }
 
-  /** Gives checks in progress a moment to store their rotated refresh tokens. */
+  /** Gives checks in progress a short time to store their rotated refresh tokens. */
   async onModuleDestroy(): Promise<void> {
     this.#isStopped = true;
-    await Promise.race([this.#round, wait(shutdownMs, undefined, { ref: false })]);
+    await Promise.race([this.#round, wait(shutdownTimeoutMs, undefined, { ref: false })]);
   }
 
-  /** Only starts a round: the provider may be slow, and the leader's other tasks must not wait. */
+  /**
+   * Starts a round of checks without awaiting it: the provider may be slow, and the leader's other tasks must not
+   * wait.
+   */
   async perform(): Promise<void> {
     const { now } = this.consensus;
     const { term } = this.consensus.status();
-    // A new leader skips one scan, because the previous one may still be storing a rotated token.
-    if (term !== this.#term) [this.#term, this.#scannedAt] = [term, now];
-    if (now - this.#scannedAt < scanIntervalMs) return;
-    this.#scannedAt = now;
+    // A new leader skips one scan, because the previous leader may still be storing a rotated token.
+    if (term !== this.#term) [this.#term, this.#lastScanAt] = [term, now];
+    if (now - this.#lastScanAt < scanIntervalMs) return;
+    this.#lastScanAt = now;
     void this.checkDueAccounts();
   }
 
@@ -70,28 +73,30 @@ export class AccountCheckScheduler implements LeaderTask, OnModuleInit, OnModule
   async #runRound(): Promise<void> {
     const deadline = performance.now() + maxRoundMs;
     const failures: ProviderFailure[] = [];
-    const work = async (queue: Iterable<string>): Promise<void> => {
+    const checkAccounts = async (queue: Iterable<string>): Promise<void> => {
       for (const userId of queue) {
-        // If two nodes present the same refresh token, the provider treats it as stolen.
+        // Only the leader may check accounts: if two nodes present the same refresh token, the provider treats it as
+        // stolen.
         if (this.#isStopped || this.consensus.status().role !== 'leader' || performance.now() > deadline) return;
         const failure = await this.#checkAccount(userId);
         if (failure) failures.push(failure);
       }
     };
     const due = this.#dueUserIds().values();
-    await Promise.all(Array.from({ length: concurrency }, () => work(due)));
-    // Only a check of another account shows whether the provider is down or fails for these accounts alone.
-    if (failures.some(({ isOutage }) => isOutage)) await work(this.#healthyUserIds().slice(0, 1));
-    const [first] = failures;
-    if (first)
-      this.logger.warn({ accounts: failures.length, ...first }, 'SSO account checks failed and will be retried');
+    await Promise.all(Array.from({ length: concurrency }, () => checkAccounts(due)));
+    // If a failure looks like an outage, check a healthy account too. Only that shows whether the provider is down or
+    // fails for these accounts alone.
+    if (failures.some(({ isOutage }) => isOutage)) await checkAccounts(this.#healthyUserIds().slice(0, 1));
+    const [firstFailure] = failures;
+    if (firstFailure)
+      this.logger.warn({ accounts: failures.length, ...firstFailure }, 'SSO account checks failed and will be retried');
   }
 
   async #checkAccount(userId: string): Promise<ProviderFailure | undefined> {
     const previousFailureAt = this.#failedAt.get(userId);
     this.#failedAt.set(userId, this.consensus.now);
     try {
-      const failure = await this.check.run(userId, previousFailureAt);
+      const failure = await this.accountCheck.run(userId, previousFailureAt);
       if (!failure) this.#failedAt.delete(userId);
       return failure;
     } catch (error) {
@@ -100,12 +105,15 @@ export class AccountCheckScheduler implements LeaderTask, OnModuleInit, OnModule
     }
   }
 
-  /** Least recently checked first. A failed attempt counts as a check, so failing accounts cannot starve the others. */
+  /**
+   * Returns the users who are due for a check, least recently checked first. A failed attempt counts as a check, so
+   * failing accounts cannot starve the others.
+   */
   #dueUserIds(): readonly string[] {
     const { state, now } = this.consensus;
     const due = new Map<string, number>();
     for (const { userId } of [...state.of(accounts).all(), ...state.of(providerSessions).all()]) {
-      const intervalMs = this.#intervalOf(userId);
+      const intervalMs = this.#checkIntervalMsOf(userId);
       const confirmedAt = Date.parse(state.of(providerSessions).get(userId)?.askedAt ?? '') || 0;
       const checkedAt = Math.max(confirmedAt, this.#failedAt.get(userId) ?? 0);
       if (now - checkedAt >= intervalMs) due.set(userId, checkedAt);
@@ -121,8 +129,8 @@ export class AccountCheckScheduler implements LeaderTask, OnModuleInit, OnModule
       .filter((userId) => hasSsoAccount(state, userId) && !isSuspended(state, userId));
   }
 
-  /** Returns Infinity if checking the account could not change anything. */
-  #intervalOf(userId: string): number {
+  /** Returns how often to check the user's account, or Infinity if a check could not change anything. */
+  #checkIntervalMsOf(userId: string): number {
     const { state } = this.consensus;
     const session = state.of(providerSessions).get(userId);
     if (isSuspended(state, userId) || !hasSsoAccount(state, userId)) return session?.token ? checkIntervalMs : Infinity;

@@ -25,19 +25,20 @@ import type { ProviderFailure } from './provider-errors';
 import type { ProviderSessionEntity } from './provider-session.entity';
 import { providerSessions } from './provider-sessions.table';
 
-/** A user is suspended this long after the last confirmation, once checks have been failing for `graceMs`. */
+/** A user is suspended once the last confirmation is this old and checks have been failing for `graceMs`. */
 const maxUnconfirmedMs = 15 * 60_000;
 const graceMs = 5 * 60_000;
-/** A suspended user's refresh token is retried for this long, in case the fault was not with the account. */
+/** A suspended user's refresh token is retried for this long, in case the failure was the provider's fault. */
 const maxRetryMs = 7 * 24 * 3_600_000;
-/** Users without a usable refresh token share one request to find out whether the provider is down. */
-const outageProbeMs = 30_000;
-const storeAttempts = 10;
+/** How long the result of an outage probe is reused. Checks of users without a usable refresh token share one probe. */
+const outageProbeTtlMs = 30_000;
+const maxStoreAttempts = 10;
 const storeRetryMs = 500;
 
 /**
- * Checks one SSO account with the identity provider, and applies the result. A rejection suspends the user immediately,
- * any other failure after a grace period, and an outage of the provider never.
+ * Checks one SSO account with the identity provider, and applies the result. If the provider rejects the account, the
+ * user is suspended immediately. Any other failure suspends the user after a grace period. An outage of the provider
+ * never suspends anyone.
  */
 @Injectable()
 export class AccountCheck {
@@ -47,7 +48,7 @@ export class AccountCheck {
 
   constructor(
     private readonly consensus: ConsensusService,
-    private readonly accounts: SsoService,
+    private readonly ssoService: SsoService,
     private readonly provider: IdentityProvider,
     private readonly notices: SecurityNotices,
     private readonly logger: PinoLogger,
@@ -58,7 +59,7 @@ export class AccountCheck {
   async run(userId: string, previousFailureAt = Infinity): Promise<ProviderFailure | undefined> {
     const session = this.consensus.state.of(providerSessions).get(userId);
     if (session && this.#isAbandoned(userId)) {
-      // Otherwise the token would keep its encryption key from being retired.
+      // Erase the refresh token, which would otherwise keep its encryption key from being retired.
       await this.consensus.executeAsSystem(noteFailedCheck, { userId, askedAt: session.askedAt, token: '' });
       return undefined;
     }
@@ -69,7 +70,7 @@ export class AccountCheck {
       await this.#recordFailure(userId, session, '', { message: 'there is no refresh token', isOutage: false });
       return undefined;
     }
-    const refreshToken = this.accounts.decryptToken(session.token);
+    const refreshToken = this.ssoService.decryptToken(session.token);
     if (refreshToken === undefined) {
       const outage = await this.#detectOutage();
       if (outage) return outage;
@@ -89,21 +90,25 @@ export class AccountCheck {
         const isRotated = renewal.refreshToken !== refreshToken;
         // If the provider has confirmed other accounts since this one last failed, it is not an outage.
         if (renewal.failure.isOutage && this.#confirmedAt < previousFailureAt) return renewal.failure;
-        const encrypted = this.accounts.encryptToken(renewal.refreshToken);
+        const encrypted = this.ssoService.encryptToken(renewal.refreshToken);
         const token = isRotated || kidOf(encrypted) !== kidOf(session.token) ? encrypted : session.token;
         return this.#recordFailure(userId, session, token, renewal.failure);
       }
     }
   }
 
-  /** Only a sign-in replaces an unusable refresh token, and users cannot sign in during an outage. */
+  /**
+   * Returns the failure if the provider is down. A user with an unusable refresh token must not be suspended during an
+   * outage, because only a new sign-in replaces the token, and signing in is impossible then.
+   */
   #detectOutage(): Promise<ProviderFailure | undefined> {
     const { now } = this.consensus;
-    if (!this.#outageProbe || now - this.#outageProbe.at >= outageProbeMs)
+    if (!this.#outageProbe || now - this.#outageProbe.at >= outageProbeTtlMs)
       this.#outageProbe = { at: now, outage: this.provider.detectOutage() };
     return this.#outageProbe.outage;
   }
 
+  /** Whether checks should stop, because the user no longer has an SSO account or has been suspended for too long. */
   #isAbandoned(userId: string): boolean {
     const { state, now } = this.consensus;
     const suspendedAt = state.of(users).get(userId)?.suspendedAt;
@@ -116,12 +121,16 @@ export class AccountCheck {
   ): Promise<ProviderFailure | undefined> {
     this.#confirmedAt = this.consensus.now;
     // Re-encrypt even an unchanged token, so that old encryption keys can be retired.
-    const renewed = { userId, askedAt, token: this.accounts.encryptToken(refreshToken) };
-    const { result } = await retry(() => this.consensus.executeAsSystem(renewAccount, renewed));
+    const renewalPayload = { userId, askedAt, token: this.ssoService.encryptToken(refreshToken) };
+    const { result } = await retry(() => this.consensus.executeAsSystem(renewAccount, renewalPayload));
     if (result.askedAt === null) return failure;
     if (areGroupsUnreadable && this.#canRecordFailures) {
-      const failed = { ...renewed, askedAt: result.askedAt, ...(failingSince !== null && { failingSince }) };
-      await retry(() => this.consensus.executeAsSystem(noteFailedCheck, failed));
+      const failurePayload = {
+        ...renewalPayload,
+        askedAt: result.askedAt,
+        ...(failingSince !== null && { failingSince }),
+      };
+      await retry(() => this.consensus.executeAsSystem(noteFailedCheck, failurePayload));
     }
     const isOverdue = areGroupsUnreadable && this.#isGraceOver(failingSince);
     const providerGroups = { groups: isOverdue ? [] : groups, adminGroup: this.settings.oidcAdminGroup };
@@ -186,9 +195,12 @@ export class AccountCheck {
   }
 }
 
-/** A rotated refresh token exists only in this node's memory, so storing it has to outlast a leader election. */
+/**
+ * Retries a command that stores a refresh token. A rotated token exists only in this node's memory, so the attempts
+ * must continue through a leader election.
+ */
 async function retry<Result>(store: () => Promise<Result>): Promise<Result> {
-  for (let attempt = 1; attempt < storeAttempts; attempt++) {
+  for (let attempt = 1; attempt < maxStoreAttempts; attempt++) {
     try {
       return await store();
     } catch {

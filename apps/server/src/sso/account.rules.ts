@@ -24,26 +24,26 @@ export function syncGroups(
   modIndex: number,
 ): GroupChange {
   if (groups === null) return { joined: [], left: [] };
-  const requested = new Set(groups);
-  const before = Array.from(state.of(userGroups).list('byUser', [userId]), ({ group }) => group);
-  const left = before.filter((group) => !requested.has(group));
+  const providerGroups = new Set(groups);
+  const storedGroups = Array.from(state.of(userGroups).list('byUser', [userId]), ({ group }) => group);
+  const left = storedGroups.filter((group) => !providerGroups.has(group));
   for (const group of left) state.of(userGroups).delete(userId, group);
-  for (const group of requested) {
+  for (const group of providerGroups) {
     const isAdmin = group === adminGroup;
     if (state.of(userGroups).get(userId, group)?.isAdmin !== isAdmin)
       state.of(userGroups).put({ userId, group, isAdmin, modIndex });
   }
-  return { joined: [...requested].filter((group) => !before.includes(group)), left };
+  return { joined: [...providerGroups].filter((group) => !storedGroups.includes(group)), left };
 }
 
 /** Returns true if `syncGroups` would change nothing. */
 export function hasGroups(state: StateView, userId: string, { groups, adminGroup }: ProviderGroups): boolean {
   if (groups === null) return true;
-  const requested = new Set(groups);
+  const providerGroups = new Set(groups);
   const stored = [...state.of(userGroups).list('byUser', [userId])];
   return (
-    stored.length === requested.size &&
-    stored.every(({ group, isAdmin }) => requested.has(group) && isAdmin === (group === adminGroup))
+    stored.length === providerGroups.size &&
+    stored.every(({ group, isAdmin }) => providerGroups.has(group) && isAdmin === (group === adminGroup))
   );
 }
 
@@ -51,8 +51,8 @@ const maxListedGroups = 10;
 
 /** Returns a suffix such as `, joined "operators"`, or an empty string if nothing changed. */
 export function describeChange({ joined, left }: GroupChange): string {
-  const parts = Object.entries({ joined, left }).filter(([, groups]) => groups.length > 0);
-  return parts.map(([verb, groups]) => `, ${verb} ${formatGroups(groups)}`).join('');
+  const nonEmptyChanges = Object.entries({ joined, left }).filter(([, groups]) => groups.length > 0);
+  return nonEmptyChanges.map(([verb, groups]) => `, ${verb} ${formatGroups(groups)}`).join('');
 }
 
 function formatGroups(groups: readonly string[]): string {
@@ -62,6 +62,9 @@ function formatGroups(groups: readonly string[]): string {
   );
 }
 
-/** Returns false if the user has signed in again since the check started, which makes the check's result stale. */
+/**
+ * Whether the user's provider session is still the one that a check started with. `askedAt`, the time of the last
+ * confirmation, identifies the session. A new sign-in changes it, which makes the check's result stale.
+ */
 export const isSameSession = (state: StateView, userId: string, askedAt: string): boolean =>
   state.of(providerSessions).get(userId)?.askedAt === askedAt;

@@ -2,6 +2,7 @@ import type { EncryptedColumn } from '../consensus/encrypted-column';
 import type { ProviderSessionEntity } from './provider-session.entity';
 import { providerSessions } from './provider-sessions.table';
 
+/** Authenticated with each encrypted refresh token, so stored tokens become unreadable if it changes. */
 export const tokenPurpose = 'refresh token of the provider';
 
 export const encryptedTokens: EncryptedColumn<ProviderSessionEntity> = {

@@ -38,7 +38,7 @@ export type Renewal =
       readonly groups: readonly string[] | null;
       /** Set if the account exists, but its claims could not be read. */
       readonly failure?: ProviderFailure;
-      /** Set if the groups are unknown because of that failure, and not because of Entra's overage. */
+      /** Set if the groups are unknown because of `failure`, and not because Entra omitted a list that was too long. */
       readonly areGroupsUnreadable?: boolean;
     }
   | { readonly outcome: 'failed'; readonly refreshToken: string; readonly failure: ProviderFailure }
@@ -70,7 +70,7 @@ async function rejectUnavailable(error: unknown): Promise<never> {
 @Injectable()
 export class IdentityProvider {
   #configuration: Promise<OpenId.Configuration> | undefined;
-  /** For each refresh in progress that the provider has accepted, the presented token and the one to use next. */
+  /** Maps the refresh token of each accepted refresh in progress to the token to use next, which may be a rotated one. */
   readonly #nextTokens = new Map<string, string>();
 
   constructor(
@@ -97,7 +97,8 @@ export class IdentityProvider {
       code_challenge: await client.calculatePKCECodeChallenge(verifier),
       code_challenge_method: 'S256',
       scope: scopes.join(' '),
-      // Google's replacement for the scope. Other providers must ignore an unknown parameter.
+      // Google uses this parameter instead of the `offline_access` scope. Other providers must ignore unknown
+      // parameters.
       ...(!scopes.includes('offline_access') && { access_type: 'offline' }),
       ...(consentEmail !== undefined && { prompt: 'consent', login_hint: consentEmail }),
     });
@@ -134,24 +135,24 @@ export class IdentityProvider {
   };
 
   /** Checks with a refresh token that the account still exists, and reads its current groups. Never throws. */
-  async renew(presented: string): Promise<Renewal> {
-    const refreshToken = (): string => this.#nextTokens.get(presented) ?? presented;
+  async renew(presentedToken: string): Promise<Renewal> {
+    const refreshToken = (): string => this.#nextTokens.get(presentedToken) ?? presentedToken;
     let idToken: OpenId.IDToken | undefined;
     try {
       const connection = await this.#connect();
-      const tokens = await connection.client.refreshTokenGrant(connection.configuration, presented);
+      const tokens = await connection.client.refreshTokenGrant(connection.configuration, presentedToken);
       idToken = tokens.claims();
       const claims = await this.#withUserInfo(connection, tokens.access_token, idToken);
-      return this.#evaluate(claims, tokens.id_token !== undefined, refreshToken());
+      return this.#evaluateClaims(claims, tokens.id_token !== undefined, refreshToken());
     } catch (error) {
       const failure = await describeFailure(error);
       // The provider accepted the token, and then its signing keys or userinfo endpoint were unavailable.
-      if (this.#nextTokens.has(presented) && failure.isOutage)
+      if (this.#nextTokens.has(presentedToken) && failure.isOutage)
         return { outcome: 'confirmed', refreshToken: refreshToken(), failure, ...this.#groupsWithoutUserInfo(idToken) };
       if (failure.error === 'invalid_grant') return { outcome: 'rejected', failure };
       return { outcome: 'failed', refreshToken: refreshToken(), failure };
     } finally {
-      this.#nextTokens.delete(presented);
+      this.#nextTokens.delete(presentedToken);
     }
   }
 
@@ -174,10 +175,11 @@ export class IdentityProvider {
   }
 
   /**
-   * Providers omit empty claims. Without an ID token, though, a missing claim is unknown, because it may appear only in
-   * ID tokens.
+   * Turns the claims from a refresh into the result of the check. Providers omit empty claims, so a missing claim
+   * normally counts as empty. Without an ID token it counts as unknown, because the claim may appear only in ID
+   * tokens.
    */
-  #evaluate(claims: Claims, hasIdToken: boolean, refreshToken: string): Renewal {
+  #evaluateClaims(claims: Claims, hasIdToken: boolean, refreshToken: string): Renewal {
     const { oidcGroupsClaim, oidcRequire } = this.settings;
     const isKnown = (name: string): boolean =>
       claims[name] !== undefined || (hasIdToken && parseGroups(claims, name) !== null);
@@ -207,7 +209,8 @@ export class IdentityProvider {
     // Verify signatures even though tokens arrive over TLS, because a proxy may terminate it.
     const execute = [client.enableNonRepudiationChecks, ...(isHttp ? [client.allowInsecureRequests] : [])];
     const metadata = { [client.clockTolerance]: clockToleranceSeconds };
-    // The body is preferred, because providers disagree on how to decode a secret in a Basic header.
+    // Prefer to send the client secret in the request body, because providers disagree on how to decode it in a Basic
+    // header.
     const authenticate: OpenId.ClientAuth = (server, ...request) => {
       const acceptsBody = server.token_endpoint_auth_methods_supported?.includes('client_secret_post');
       (acceptsBody ? client.ClientSecretPost : client.ClientSecretBasic)(oidcClientSecret ?? '')(server, ...request);
@@ -219,14 +222,20 @@ export class IdentityProvider {
   /** Saves a rotated refresh token before the library validates the response, which fails if the JWKS is unavailable. */
   readonly #fetch: OpenId.CustomFetch = async (url, options) => {
     const response = await fetch(url, options as RequestInit);
-    const presented = options.body instanceof URLSearchParams ? options.body.get('refresh_token') : null;
-    if (presented === null || !response.ok) return response;
+    const presentedToken = options.body instanceof URLSearchParams ? options.body.get('refresh_token') : null;
+    if (presentedToken === null || !response.ok) return response;
     const { refresh_token: nextToken } = (await response.clone().json()) as { readonly refresh_token?: unknown };
-    this.#nextTokens.set(presented, typeof nextToken === 'string' && nextToken !== '' ? nextToken : presented);
+    this.#nextTokens.set(
+      presentedToken,
+      typeof nextToken === 'string' && nextToken !== '' ? nextToken : presentedToken,
+    );
     return response;
   };
 
-  /** A provider may reject a scope that it does not list. */
+  /**
+   * Returns the scopes to request. Optional ones are included only if the provider lists them, because it may reject
+   * others.
+   */
   #scopes(configuration: OpenId.Configuration): readonly string[] {
     const { scopes_supported: supported = ['offline_access'] } = configuration.serverMetadata();
     const optional = ['groups', 'offline_access'].filter((scope) => supported.includes(scope));
@@ -240,8 +249,8 @@ export class IdentityProvider {
     idToken: OpenId.IDToken | undefined,
   ): Promise<Claims> {
     const { oidcGroupsClaim, oidcRequire } = this.settings;
-    const needed = ['email', oidcGroupsClaim, ...(oidcRequire ?? []).map(([name]) => name)];
-    const isComplete = idToken && needed.every((name) => idToken[name] !== undefined);
+    const neededClaims = ['email', oidcGroupsClaim, ...(oidcRequire ?? []).map(([name]) => name)];
+    const isComplete = idToken && neededClaims.every((name) => idToken[name] !== undefined);
     if (isComplete || configuration.serverMetadata().userinfo_endpoint === undefined) return idToken ?? {};
     // A refresh need not return an ID token: the refresh token already identifies the user.
     const subject = idToken?.sub ?? client.skipSubjectCheck;

@@ -2,6 +2,7 @@ import { Column, Entity, ForeignKey, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../database/columns';
 import { UserEntity } from '../users/user.entity';
 
+/** A user's refresh token from the identity provider, and the status of the periodic account checks. */
 @Entity({
   name: 'provider_sessions',
   comment: 'How the cluster asks the provider whether a user is still there. Part of no backup.',
@@ -22,6 +23,7 @@ export class ProviderSessionEntity {
   @Column({ ...timestamp, name: 'asked_at' })
   readonly askedAt: string;
 
+  /** When checks of the account began to fail, or null if the last check succeeded. */
   @Column({
     ...timestamp,
     name: 'refused_at',

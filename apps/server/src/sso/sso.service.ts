@@ -31,6 +31,7 @@ import { providerSessions } from './provider-sessions.table';
 /** An SSO account that is not linked yet, but whose email address belongs to an existing user. */
 export type UnlinkedAccount = Pick<SsoIdentity, 'issuer' | 'subject' | 'email'>;
 
+/** Describes SSO sessions that are short-lived because the identity provider issued no refresh token. */
 export interface ShortSessions {
   /** Seconds until the console should renew the session through the identity provider. */
   readonly renewIn?: number;
@@ -40,6 +41,7 @@ export interface ShortSessions {
 
 const renewAfterMs = 5 * 60_000;
 
+/** Signs users in with an identity that the provider has verified, links accounts, and encrypts refresh tokens. */
 @Injectable()
 export class SsoService {
   readonly sealing: Pick<StringCipher, 'encrypt' | 'decrypt'>;
@@ -93,7 +95,10 @@ export class SsoService {
     return this.auth.toLoginResponse(userId, token, context, { isBound: true });
   }
 
-  /** Returns the refresh token from an earlier sign-in, or an empty string if its checks have failed. */
+  /**
+   * Returns the encrypted refresh token from an earlier sign-in, or an empty string if there is none or its checks
+   * have failed.
+   */
   #storedToken(issuer: string, subject: string): string {
     const { state } = this.consensus;
     const session = state.of(providerSessions).get(state.of(accounts).get(issuer, subject)?.userId ?? '');
@@ -103,13 +108,15 @@ export class SsoService {
   /** Tells the console when to sign in again if there is no refresh token, and tells admins how many users have none. */
   describeShortSessions({ id, isAdmin }: Pick<UserEntity, 'id' | 'isAdmin'>): ShortSessions {
     const { state, now } = this.consensus;
-    const isShort = ({ userId, token }: ProviderSessionEntity): boolean =>
+    const lacksRefreshToken = ({ userId, token }: ProviderSessionEntity): boolean =>
       token === '' && hasSsoAccount(state, userId) && !isSuspended(state, userId);
     const session = state.of(providerSessions).get(id);
-    const count = isAdmin ? [...state.of(providerSessions).all()].filter(isShort).length : 0;
+    const count = isAdmin ? [...state.of(providerSessions).all()].filter(lacksRefreshToken).length : 0;
     return {
       ...(session &&
-        isShort(session) && { renewIn: Math.max(0, Date.parse(session.askedAt) + renewAfterMs - now) / 1000 }),
+        lacksRefreshToken(session) && {
+          renewIn: Math.max(0, Date.parse(session.askedAt) + renewAfterMs - now) / 1000,
+        }),
       ...(count > 0 && { shortSessions: count }),
     };
   }

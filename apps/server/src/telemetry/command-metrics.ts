@@ -33,9 +33,9 @@ export class CommandMetrics implements OnModuleInit {
    * Reads the type and outcome from the entry's audit record. A duplicate command has none, so it is not counted twice.
    */
   count({ changes }: Pick<Applied, 'changes'>): void {
-    const audited = changes.find(({ table }) => table.name === auditRecords.name);
-    if (!audited?.after) return;
-    const { command, code } = audited.after as AuditRecordEntity;
+    const auditChange = changes.find(({ table }) => table.name === auditRecords.name);
+    if (!auditChange?.after) return;
+    const { command, code } = auditChange.after as AuditRecordEntity;
     this.#commands.inc({ type: command.replace(/@\d+$/, ''), outcome: code ?? 'applied' });
   }
 }

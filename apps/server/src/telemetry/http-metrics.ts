@@ -36,7 +36,7 @@ export class HttpMetrics implements OnModuleInit, OnModuleDestroy {
       'Responses with a problem document, by problem code.',
       ['code'],
     );
-    workers.onCounts((counts) => this.#add(counts));
+    workers.onCounts((counts) => this.#addWorkerCounts(counts));
   }
 
   onModuleInit(): void {
@@ -51,7 +51,7 @@ export class HttpMetrics implements OnModuleInit, OnModuleDestroy {
   }
 
   /** Adds the requests served by read workers, using their average duration. */
-  #add(counts: ReadCounts): void {
+  #addWorkerCounts(counts: ReadCounts): void {
     for (const { method, route, status, count, seconds } of counts)
       this.#duration.observe({ method: methodLabel({ method }), route, status }, seconds / count, count);
   }

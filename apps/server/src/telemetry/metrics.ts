@@ -42,6 +42,7 @@ export class Metrics {
     });
   }
 
+  /** Like `gauge`, with one series per label set. */
   gaugeBy<Label extends string>(name: string, help: string, labels: readonly Label[], read: () => Series<Label>): void {
     new Gauge({
       ...this.#describe(name, help),
@@ -64,6 +65,7 @@ export class Metrics {
     });
   }
 
+  /** Like `counter`, with one series per label set. */
   counterBy<Label extends string>(
     name: string,
     help: string,

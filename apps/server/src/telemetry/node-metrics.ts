@@ -9,9 +9,9 @@ import { ConsensusNode } from '../consensus/consensus-node';
 import { NodeDatabase } from '../database/node-database';
 import { Metrics } from './metrics';
 
-const syncBounds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
-const waitBounds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10];
-const longBounds = [0.01, 0.1, 0.5, 1, 5, 15, 60, 300, 1_800];
+const syncBuckets = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
+const waitBuckets = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10];
+const snapshotBuckets = [0.01, 0.1, 0.5, 1, 5, 15, 60, 300, 1_800];
 
 /** Metrics about this node's log, database, disk and peers. */
 @Injectable()
@@ -37,13 +37,13 @@ export class NodeMetrics {
     const sync = metrics.histogram(
       'log_sync_duration_seconds',
       'Time from appending entries to the log until they are durable.',
-      syncBounds,
+      syncBuckets,
     );
     observed.onSync = (seconds) => sync.observe(seconds);
     const batch = metrics.histogram(
       'persister_batch_duration_seconds',
       "Duration of the persister's PostgreSQL transactions.",
-      waitBounds,
+      waitBuckets,
     );
     const entries = metrics.eventCounter('persister_entries_total', 'Log entries written to PostgreSQL.');
     observed.onBatch = (seconds, count) => {
@@ -63,14 +63,14 @@ export class NodeMetrics {
     const barrier = metrics.quickHistogram(
       'read_barrier_duration_seconds',
       'Time that reads waited at the read barrier. Fast-path reads that share a round count once, and local ones do not wait.',
-      waitBounds,
+      waitBuckets,
       ['level', 'outcome'],
     );
     observed.onBarrier = (level, outcome, seconds) => barrier.observe({ level, outcome }, seconds);
     const round = metrics.quickHistogram(
       'read_round_duration_seconds',
       'Duration of leader confirmation rounds, each shared by all reads that waited for it.',
-      waitBounds,
+      waitBuckets,
     );
     observed.onRound = (seconds) => round.observe({}, seconds);
   }
@@ -78,8 +78,9 @@ export class NodeMetrics {
   #measureSnapshots(): void {
     const { metrics } = this;
     const help = 'Snapshots that this node took for a peer or installed.';
-    const seconds = metrics.histogram('snapshot_duration_seconds', help, longBounds, ['way']);
+    const seconds = metrics.histogram('snapshot_duration_seconds', help, snapshotBuckets, ['way']);
     const bytes = metrics.eventCounter('snapshot_bytes_total', `${help} Total size in bytes.`, ['way']);
+    // The `way` label tells whether this node created the snapshot (`taken`) or received it (`installed`).
     for (const way of ['taken', 'installed'] as const) {
       seconds.zero({ way });
       bytes.inc({ way }, 0);

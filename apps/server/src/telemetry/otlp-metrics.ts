@@ -14,7 +14,8 @@ type Family = Pick<MetricObjectWithValues<MetricValue<string>>, 'name' | 'help'>
 const attributesOf = (values: Readonly<Record<string, unknown>>) =>
   Object.entries(values).map(([key, value]) => ({ key, value: { stringValue: String(value) } }));
 
-const cumulative = 2;
+/** The value of AGGREGATION_TEMPORALITY_CUMULATIVE in OTLP. */
+const cumulativeTemporality = 2;
 
 /** Converts the registry to an OTLP/HTTP JSON request, with the names and labels of /metrics and cumulative values. */
 export async function otlpMetrics(
@@ -23,7 +24,7 @@ export async function otlpMetrics(
   times: { readonly startedMs: number; readonly nowMs: number },
 ) {
   const families = (await registry.getMetricsAsJSON()) as unknown as readonly Family[];
-  const timestamps = { startTimeUnixNano: nanos(times.startedMs), timeUnixNano: nanos(times.nowMs) };
+  const timestamps = { startTimeUnixNano: toUnixNanos(times.startedMs), timeUnixNano: toUnixNanos(times.nowMs) };
   const metrics = families.map((family) => ({
     name: family.name,
     description: family.help,
@@ -33,19 +34,19 @@ export async function otlpMetrics(
   return { resourceMetrics: [{ resource: { attributes: attributesOf(resource) }, scopeMetrics }] };
 }
 
-const nanos = (ms: number): string => `${BigInt(Math.round(ms)) * 1_000_000n}`;
+const toUnixNanos = (ms: number): string => `${BigInt(Math.round(ms)) * 1_000_000n}`;
 
 function dataOf({ name, type, values }: Family, timestamps: object) {
   if (type === 'histogram') {
     const dataPoints = histogramsOf(name, values).map((point) => ({ ...point, ...timestamps }));
-    return { histogram: { dataPoints, aggregationTemporality: cumulative } };
+    return { histogram: { dataPoints, aggregationTemporality: cumulativeTemporality } };
   }
   // A summary's quantiles are sent as gauges.
   const dataPoints = values
     .filter(({ value }) => Number.isFinite(value))
     .map(({ labels, value }) => ({ attributes: attributesOf(labels), asDouble: value, ...timestamps }));
   if (type !== 'counter') return { gauge: { dataPoints } };
-  return { sum: { dataPoints, aggregationTemporality: cumulative, isMonotonic: true } };
+  return { sum: { dataPoints, aggregationTemporality: cumulativeTemporality, isMonotonic: true } };
 }
 
 interface HistogramAccumulator {

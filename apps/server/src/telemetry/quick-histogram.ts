@@ -23,7 +23,7 @@ export interface HistogramDescription<Label extends string> {
  */
 export class QuickHistogram<Label extends string = never> {
   readonly #series = new Map<string, Series<Label>>();
-  #latest: Series<Label> | undefined;
+  #lastSeries: Series<Label> | undefined;
 
   constructor(
     registry: Registry,
@@ -50,14 +50,15 @@ export class QuickHistogram<Label extends string = never> {
   /** Checks the most recent series first, because consecutive observations usually have the same labels. */
   #seriesFor(labels: Labels<Label>): Series<Label> {
     const { labelNames, bounds } = this.description;
-    if (this.#latest && labelNames.every((name) => this.#latest!.labels[name] === labels[name])) return this.#latest;
+    if (this.#lastSeries && labelNames.every((name) => this.#lastSeries!.labels[name] === labels[name]))
+      return this.#lastSeries;
     const key = labelNames.map((name) => labels[name]).join(' ');
     let series = this.#series.get(key);
     if (!series) {
       series = { labels, bucketCounts: new Float64Array(bounds.length + 1), count: 0, sum: 0 };
       this.#series.set(key, series);
     }
-    return (this.#latest = series);
+    return (this.#lastSeries = series);
   }
 
   #values() {

@@ -45,13 +45,17 @@ export class StateMetrics {
 
   #registerLog(): void {
     const { metrics, node } = this;
-    this.#gauge('raft_term', 'Current Raft term.', () => node.log.status().term);
-    this.#gauge('raft_is_leader', '1 if this node is the leader, otherwise 0.', () =>
+    this.#gaugeAfterStart('raft_term', 'Current Raft term.', () => node.log.status().term);
+    this.#gaugeAfterStart('raft_is_leader', '1 if this node is the leader, otherwise 0.', () =>
       Number(node.log.status().role === 'leader'),
     );
-    this.#gauge('raft_commit_index', 'Highest log index known to be committed.', () => node.log.status().commitIndex);
-    this.#gauge('raft_applied_index', 'Highest log index applied to the state.', () => node.applied.value);
-    this.#gauge(
+    this.#gaugeAfterStart(
+      'raft_commit_index',
+      'Highest log index known to be committed.',
+      () => node.log.status().commitIndex,
+    );
+    this.#gaugeAfterStart('raft_applied_index', 'Highest log index applied to the state.', () => node.applied.value);
+    this.#gaugeAfterStart(
       'raft_pending_proposals',
       'Proposals waiting to be committed.',
       () => node.log.status().pendingProposals,
@@ -64,28 +68,28 @@ export class StateMetrics {
 
   #registerPersister(): void {
     const { node } = this;
-    this.#gauge(
+    this.#gaugeAfterStart(
       'raft_flushed_index',
       'Highest log index written to PostgreSQL.',
       () => node.persister.status().flushedIndex,
     );
-    this.#gauge(
+    this.#gaugeAfterStart(
       'persister_pending_entries',
       'Applied entries not yet covered by a synchronous PostgreSQL commit.',
       () => node.persister.status().pendingEntries,
     );
-    this.#gauge(
+    this.#gaugeAfterStart(
       'persister_pending_bytes',
       "Approximate memory used by the persister's pending entries.",
       () => node.persister.status().pendingBytes,
     );
-    this.#gauge('persister_connected', '1 if the persister is connected to PostgreSQL, otherwise 0.', () =>
+    this.#gaugeAfterStart('persister_connected', '1 if the persister is connected to PostgreSQL, otherwise 0.', () =>
       Number(node.persister.status().connected),
     );
   }
 
   #registerPeers(network: PeerNetwork, comparison: StateComparison): void {
-    this.#gauge(
+    this.#gaugeAfterStart(
       'state_members_apart',
       "Nodes whose state hash differs from this node's at the same log index.",
       () => comparison.divergedNodes.length,
@@ -117,8 +121,8 @@ export class StateMetrics {
       ['use'],
       () =>
         uses.flatMap((use) => {
-          const isRefused = certificates[use]?.isRejected;
-          return isRefused === undefined ? [] : [[{ use }, Number(isRefused)]];
+          const isRejected = certificates[use]?.isRejected;
+          return isRejected === undefined ? [] : [[{ use }, Number(isRejected)]];
         }),
     );
   }
@@ -190,7 +194,7 @@ export class StateMetrics {
   }
 
   #registerWebhooks(webhooks: WebhookSender): void {
-    this.#gauge(
+    this.#gaugeAfterStart(
       'webhooks_failing',
       'Webhooks with no successful delivery since their last failure. Reported by the leader.',
       () => webhooks.failing,
@@ -213,8 +217,11 @@ export class StateMetrics {
     );
   }
 
-  /** The log, state and persister exist only after the node has started. */
-  #gauge(name: string, help: string, value: () => number): void {
+  /**
+   * Registers a gauge that is read only after the node has started, because the log, state and persister do not exist
+   * before.
+   */
+  #gaugeAfterStart(name: string, help: string, value: () => number): void {
     this.metrics.gauge(name, help, () => (this.node.isStarted ? value() : undefined));
   }
 }

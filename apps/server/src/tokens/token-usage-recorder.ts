@@ -13,7 +13,7 @@ const maxBatchSize = 1_000;
 /** Records each API token's last-used date, at most once a day. If that fails, the token's next use retries. */
 @Injectable()
 export class TokenUsageRecorder implements OnModuleInit, OnModuleDestroy {
-  readonly #used = new Set<string>();
+  readonly #pendingTokenIds = new Set<string>();
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
 
@@ -35,8 +35,8 @@ export class TokenUsageRecorder implements OnModuleInit, OnModuleDestroy {
   #onTokenUsed(tokenId: string): void {
     const today = dayOf(new Date(this.consensus.now).toISOString());
     const lastUsedOn = this.consensus.state.of(tokens).get(tokenId)?.lastUsedOn;
-    if (lastUsedOn === today || this.#used.size === maxBatchSize) return;
-    this.#used.add(tokenId);
+    if (lastUsedOn === today || this.#pendingTokenIds.size === maxBatchSize) return;
+    this.#pendingTokenIds.add(tokenId);
     this.#timer ??= this.#scheduleFlush();
   }
 
@@ -45,14 +45,14 @@ export class TokenUsageRecorder implements OnModuleInit, OnModuleDestroy {
   }
 
   async #flush(): Promise<void> {
-    const tokenIds = [...this.#used];
+    const tokenIds = [...this.#pendingTokenIds];
     try {
       await this.consensus.executeAsSystem(recordTokenUse, { tokenIds });
     } catch (error) {
       this.logger.warn({ err: error, tokens: tokenIds.length }, 'could not record API token usage');
     }
-    for (const tokenId of tokenIds) this.#used.delete(tokenId);
+    for (const tokenId of tokenIds) this.#pendingTokenIds.delete(tokenId);
     // Other tokens may have been used in the meantime.
-    this.#timer = this.#used.size > 0 && !this.#isStopped ? this.#scheduleFlush() : undefined;
+    this.#timer = this.#pendingTokenIds.size > 0 && !this.#isStopped ? this.#scheduleFlush() : undefined;
   }
 }

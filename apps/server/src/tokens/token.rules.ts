@@ -42,6 +42,7 @@ export const tokenSubject = ({ tokenId }: { readonly tokenId: string }) => ({ ty
 const withEnvironments = (state: StateView, projectId: string): ReadonlySet<string> =>
   new Set([projectId, ...Array.from(environmentsOf(state, projectId), (environment) => environment.projectId)]);
 
+/** Lets the consensus layer look up API tokens and their users without importing this feature. */
 export const tokenDirectory: TokenDirectory = {
   idOf(state, hash) {
     for (const { id } of state.of(tokens).list('byHash', [hash])) return id;

@@ -6,7 +6,7 @@ import { roleNames } from '../roles/role.rules';
 
 export const defaultExpiryDays = 90;
 const maxExpiryDays = 365;
-const mustBeDays = { message: `expiresInDays must be an integer from 1 to ${maxExpiryDays}` };
+const expiryDaysOptions = { message: `expiresInDays must be an integer from 1 to ${maxExpiryDays}` };
 
 const projectId = { example: '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22' };
 
@@ -21,9 +21,9 @@ export class CreateTokenDto {
 
   @ApiPropertyOptional({ type: 'integer', minimum: 1, maximum: maxExpiryDays, default: defaultExpiryDays })
   @ValidateIf((_dto, value) => value !== undefined)
-  @IsInt(mustBeDays)
-  @Min(1, mustBeDays)
-  @Max(maxExpiryDays, mustBeDays)
+  @IsInt(expiryDaysOptions)
+  @Min(1, expiryDaysOptions)
+  @Max(maxExpiryDays, expiryDaysOptions)
   readonly expiresInDays?: number;
 
   @ApiPropertyOptional({

@@ -2,6 +2,7 @@ import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../database/columns';
 import { UserEntity } from './user.entity';
 
+/** Links an account at the SSO identity provider to a user. */
 @Entity({ name: 'accounts', comment: "Accounts at the company's provider, and the user that each signs in as." })
 @Index('accounts_by_user', ['userId'])
 export class AccountEntity {

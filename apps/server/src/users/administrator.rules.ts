@@ -4,8 +4,8 @@ import { userGroups } from './user-groups.table';
 import { users } from './users.table';
 
 /**
- * Whether the user is a system administrator, either directly or through an SSO group. Groups can only grant the right,
- * so the last directly appointed administrator keeps it regardless of the identity provider.
+ * Whether the user is a system administrator, either directly or through an SSO group. A group can grant the role but
+ * never revoke it, so a directly appointed administrator keeps it regardless of the identity provider.
  */
 export function isAdministrator(state: StateView, user: Pick<UserEntity, 'id' | 'isAdmin'> | undefined): boolean {
   if (!user || user.isAdmin) return user !== undefined;

@@ -11,6 +11,7 @@ import { users } from './users.table';
 import { networkOf } from '../limits/network-of';
 
 const windowSeconds = 15 * 60;
+/** A pair is one account and one network. */
 const maxFailuresPerPair = 10;
 const maxFailuresPerNetwork = 100;
 /**
@@ -27,18 +28,18 @@ const accountWindowSeconds = 60 * 60;
  */
 @Injectable()
 export class CredentialCheck {
-  readonly #pairs: FailureLimit;
-  readonly #networks: FailureLimit;
-  readonly #accounts: FailureLimit;
+  readonly #pairLimit: FailureLimit;
+  readonly #networkLimit: FailureLimit;
+  readonly #accountLimit: FailureLimit;
 
   constructor(
     private readonly consensus: ConsensusService,
     limits: FailureLimits,
     private readonly passwords: PasswordHasher,
   ) {
-    this.#pairs = limits.create({ name: 'login-pair', failures: maxFailuresPerPair, windowSeconds });
-    this.#networks = limits.create({ name: 'login-network', failures: maxFailuresPerNetwork, windowSeconds });
-    this.#accounts = limits.create({
+    this.#pairLimit = limits.create({ name: 'login-pair', failures: maxFailuresPerPair, windowSeconds });
+    this.#networkLimit = limits.create({ name: 'login-network', failures: maxFailuresPerNetwork, windowSeconds });
+    this.#accountLimit = limits.create({
       name: 'login-account',
       failures: maxFailuresPerAccount,
       windowSeconds: accountWindowSeconds,
@@ -56,9 +57,9 @@ export class CredentialCheck {
     const network = networkOf(address);
     const accountKey = this.#accountKeyOf(account);
     // Reject locked-out callers before they take a slot in the queue.
-    await this.#pairs.requireNotExhausted(pairKeyOf(accountKey, network));
-    await this.#networks.requireNotExhausted(network);
-    await this.#accounts.requireNotExhausted(accountKey);
+    await this.#pairLimit.requireNotExhausted(pairKeyOf(accountKey, network));
+    await this.#networkLimit.requireNotExhausted(network);
+    await this.#accountLimit.requireNotExhausted(accountKey);
     return this.passwords.enqueueCheck(() => this.#attempt(account, password, network), deadline);
   }
 
@@ -73,16 +74,16 @@ export class CredentialCheck {
   async #attempt(account: string, password: string, network: string): Promise<UserEntity> {
     const accountKey = this.#accountKeyOf(account);
     // Count the attempt before the result is known, so that concurrent attempts cannot exceed the limit.
-    await this.#pairs.count(pairKeyOf(accountKey, network));
-    await this.#networks.count(network);
-    await this.#accounts.count(accountKey);
+    await this.#pairLimit.count(pairKeyOf(accountKey, network));
+    await this.#networkLimit.count(network);
+    await this.#accountLimit.count(accountKey);
     const user = this.consensus.state.of(users).find('email', account);
     if (!(await this.passwords.matches(password, user?.passwordHash ?? null)) || !user)
       return reject('invalid-credentials');
-    await this.#pairs.clear(pairKeyOf(accountKey, network));
-    await this.#networks.forgive(network);
+    await this.#pairLimit.clear(pairKeyOf(accountKey, network));
+    await this.#networkLimit.forgive(network);
     // Do not clear this counter, or each login by the owner would reset it for an attacker elsewhere.
-    await this.#accounts.forgive(accountKey);
+    await this.#accountLimit.forgive(accountKey);
     return user;
   }
 }

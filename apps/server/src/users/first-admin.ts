@@ -30,17 +30,17 @@ export class FirstAdmin implements LeaderTask, OnModuleInit {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly tasks: LeaderTasks,
-    private readonly passwords: PasswordRules,
+    private readonly passwordRules: PasswordRules,
     @Inject(SETTINGS) private readonly settings: Settings,
   ) {
-    // Check at startup. A failure in the task would only be retried forever.
+    // Validate an existing password file at startup, because a failure in the leader task would be retried forever.
     if (settings.adminPassword === null) readSecret(passwordFile(settings.dataDir), minPasswordLength);
   }
 
   async onModuleInit(): Promise<void> {
     const { adminEmail, adminPassword } = this.settings;
     const violation =
-      adminPassword === null ? undefined : await this.passwords.findViolation(adminPassword, [adminEmail]);
+      adminPassword === null ? undefined : await this.passwordRules.findViolation(adminPassword, [adminEmail]);
     if (violation !== undefined)
       throw new InvalidSettingError('ADMIN_PASSWORD', `a password that ${violation}`, strictRequirements);
     this.tasks.register(this);
@@ -49,7 +49,7 @@ export class FirstAdmin implements LeaderTask, OnModuleInit {
   async perform(): Promise<void> {
     if (this.consensus.state.of(users).size > 0) return;
     const { adminEmail, adminPassword, authRules, dataDir, passwordPeppers } = this.settings;
-    // A generated password would stay valid indefinitely.
+    // Strict rules forbid a generated password, because it would stay valid indefinitely.
     if (adminPassword === null && authRules === 'strict')
       throw new InvalidSettingError('ADMIN_PASSWORD', 'no value', strictRequirements);
     // The file is written before the command, so that a retry after a crash uses the same password.

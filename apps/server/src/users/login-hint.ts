@@ -20,21 +20,22 @@ const command = 'config-guardian reset-password';
 export class LoginHint {
   constructor(
     private readonly consensus: ConsensusService,
-    private readonly work: PasswordHasher,
+    private readonly hasher: PasswordHasher,
     @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   async text(): Promise<string> {
     const { adminEmail } = this.settings;
     await this.#waitForFirstUser();
-    const all = this.consensus.state.of(users);
-    const admin = all.find('email', normalizeEmail(adminEmail));
+    const userTable = this.consensus.state.of(users);
+    const admin = userTable.find('email', normalizeEmail(adminEmail));
     // There are no users yet: the cluster has no leader, or this node has only just started following it.
-    if (all.size === 0) return `${adminEmail}, once the cluster has a leader`;
+    if (userTable.size === 0) return `${adminEmail}, once the cluster has a leader`;
     if (!admin?.isAdmin) return `an administrator (${adminEmail} is not one); run ${command} to set a new password`;
     const candidates = this.#candidatePasswords();
     for (const { password, source } of candidates)
-      if (await this.work.matches(password, admin.passwordHash)) return `${adminEmail} with the password in ${source}`;
+      if (await this.hasher.matches(password, admin.passwordHash))
+        return `${adminEmail} with the password in ${source}`;
     return `${adminEmail} (${this.#hintPrefix(candidates.map(({ source }) => source))}run ${command} to set a new password)`;
   }
 

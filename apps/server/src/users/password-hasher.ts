@@ -6,7 +6,7 @@ import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { hashPassword, passwordMatches } from './password';
 
-const running = Math.min(2, availableParallelism());
+const maxConcurrentHashes = Math.min(2, availableParallelism());
 
 /**
  * Limits concurrent password hashing. Each hash occupies one of the thread pool's four threads for about 0.2 s, and
@@ -15,12 +15,12 @@ const running = Math.min(2, availableParallelism());
 @Injectable()
 export class PasswordHasher {
   readonly #checks = new BoundedQueue({
-    running,
+    running: maxConcurrentHashes,
     waiting: 64,
     detail: 'Too many logins are in progress. Try again later.',
   });
   readonly #hashes = new BoundedQueue({
-    running,
+    running: maxConcurrentHashes,
     waiting: 96,
     detail: 'Too many password changes are in progress. Try again later.',
   });

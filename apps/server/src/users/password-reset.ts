@@ -42,13 +42,13 @@ const maxListedAdmins = 20;
  */
 @Injectable()
 export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
-  #close: () => void = () => undefined;
+  #closeSocket: () => void = () => undefined;
 
   constructor(
     private readonly node: ConsensusNode,
     private readonly consensus: ConsensusService,
     private readonly rules: PasswordRules,
-    private readonly work: PasswordHasher,
+    private readonly hasher: PasswordHasher,
     private readonly notices: SecurityNotices,
     private readonly readiness: Readiness,
     private readonly logger: PinoLogger,
@@ -60,12 +60,12 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   async #listen(): Promise<void> {
-    this.#close = await serveLocalSocket(this.settings.dataDir, (request) => this.#handleRequest(request));
+    this.#closeSocket = await serveLocalSocket(this.settings.dataDir, (request) => this.#handleRequest(request));
   }
 
   /**
-   * Another node may still be listening on the socket. If it keeps the data directory, this node fails to start and
-   * reports that.
+   * Tries to listen again after startup, because a previous process may have still been using the socket. If that
+   * process keeps the data directory, this node fails to start and reports the conflict itself.
    */
   async #listenOnceStarted(): Promise<void> {
     const isStarted = await this.node.started.then(
@@ -80,7 +80,7 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   onModuleDestroy(): void {
-    this.#close();
+    this.#closeSocket();
   }
 
   async #handleRequest(request: string): Promise<string> {
@@ -91,12 +91,12 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     if (this.readiness.reason !== null) reject('not-ready', this.readiness.reason);
     const deadline = Deadline.after(timeoutMs);
     await this.consensus.barrier(linearizable, deadline);
-    const user = this.#find(email);
+    const user = this.#findUser(email);
     const { id: userId, isAdmin } = user;
     if (password !== null) await this.#validatePassword(password, user);
     const newPassword = password ?? randomBytes(18).toString('base64url');
-    const passwordHash = await this.work.hash(newPassword, deadline);
-    const context = this.#context(userId, deadline);
+    const passwordHash = await this.hasher.hash(newPassword, deadline);
+    const context = this.#createContext(userId, deadline);
     const { nodeId } = this.settings;
     const { result } = await this.consensus.execute(resetPassword, { userId, passwordHash, nodeId }, context);
     if (result.suspendedAt) await this.consensus.executeAsSystem(unlinkUser, { userId });
@@ -105,16 +105,18 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     return { email: user.email, isAdmin, generated: password === null ? newPassword : null };
   }
 
-  #find(email: string | null): UserEntity {
-    const all = this.consensus.state.of(users);
-    const admins = [...all.list('byAdmin', ['true'])];
+  #findUser(email: string | null): UserEntity {
+    const userTable = this.consensus.state.of(users);
+    const admins = [...userTable.list('byAdmin', ['true'])];
     if (email === null) {
-      const [only, another] = admins;
-      return only && !another ? only : reject('user-not-found', `Specify an email address. ${formatAdmins(admins)}`);
+      const [firstAdmin, secondAdmin] = admins;
+      return firstAdmin && !secondAdmin
+        ? firstAdmin
+        : reject('user-not-found', `Specify an email address. ${formatAdmins(admins)}`);
     }
     const address = normalizeEmail(email);
     return (
-      all.find('email', address) ??
+      userTable.find('email', address) ??
       reject('user-not-found', `No user has the email address ${address}. ${formatAdmins(admins)}`)
     );
   }
@@ -127,7 +129,7 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /** The request ID appears in the audit record, so it identifies the node that the request came from. */
-  #context(userId: string, deadline: Deadline): RequestContext {
+  #createContext(userId: string, deadline: Deadline): RequestContext {
     const id = randomUUID();
     const isSupported = this.consensus.state.clusterVersion >= (resetPassword.since ?? 1);
     return {

@@ -2,7 +2,7 @@ import { compare, hash } from '@node-rs/bcrypt';
 import { createHash, createHmac } from 'node:crypto';
 import type { NamedSecret } from '../common/settings/login-settings';
 
-const cost = 12;
+const bcryptCost = 12;
 /**
  * Pre-hashes the password, because bcrypt reads only 72 bytes and stops at NUL. The base64 digest has 44 characters and
  * no NUL. With a pepper, an attacker who has only the database cannot test passwords offline (NIST SP 800-63B, section
@@ -18,7 +18,7 @@ const decoyHash = '$2b$12$.szq53TUIGtJvhD85PN86emrSTxbeO7uXZdnll7bDgi88TLrJtD.a'
 
 /** Takes about 0.2 s on a pool thread. Uses the first pepper, and prefixes the hash with its key ID. */
 export async function hashPassword(password: string, [pepper]: readonly NamedSecret[] = []): Promise<string> {
-  const hashed = await hash(digest(password, pepper), cost);
+  const hashed = await hash(digest(password, pepper), bcryptCost);
   return pepper ? `${pepper.kid}:${hashed}` : hashed;
 }
 

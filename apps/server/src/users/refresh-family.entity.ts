@@ -2,6 +2,7 @@ import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../database/columns';
 import { UserEntity } from './user.entity';
 
+/** A session. Its refresh tokens form a family: each token replaces the previous one, and only the newest is valid. */
 @Entity({
   name: 'refresh_families',
   comment: 'One login and the refresh tokens that descend from it; only the newest is good.',

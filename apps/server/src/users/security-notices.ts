@@ -7,6 +7,7 @@ import { Circuits } from '../common/resilience/circuits';
 import { inSpan, tracing } from '../common/tracing';
 
 export interface SecurityNotice {
+  /** `password-used` reports a password login while PASSWORD_LOGIN restricts such logins to administrators. */
   readonly kind: 'password-changed' | 'email-changed' | 'refresh-token-reused' | 'password-used' | 'account-suspended';
   readonly userId: string;
   /** The address to notify. After an email change, this is the previous address. */
@@ -18,7 +19,7 @@ export interface SecurityNotice {
 
 const timeoutMs = 5_000;
 /** The retries take about 90 seconds in total. */
-const attempts = 12;
+const maxAttempts = 12;
 
 /**
  * Posts security events to an external service that can notify the user. Config Guardian does not send email itself.
@@ -35,8 +36,15 @@ export class SecurityNotices {
   ) {
     this.#url = securityNoticesUrl;
     if (securityNoticesUrl === null) return;
-    const bounds = { cooldownMs: [1_000, 60_000], maxConcurrent: 4, maxQueued: 256 } as const;
-    this.#circuit = circuits.add({ to: 'notices', use: 'tell', timeoutMs, attempts, failures: attempts, ...bounds });
+    const circuitLimits = { cooldownMs: [1_000, 60_000], maxConcurrent: 4, maxQueued: 256 } as const;
+    this.#circuit = circuits.add({
+      to: 'notices',
+      use: 'tell',
+      timeoutMs,
+      attempts: maxAttempts,
+      failures: maxAttempts,
+      ...circuitLimits,
+    });
   }
 
   /** Returns immediately, because the change applies whether or not the user can be notified. */

@@ -2,6 +2,7 @@ import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
 import { safeInteger } from '../database/columns';
 import { UserEntity } from './user.entity';
 
+/** A user's membership in an SSO group, as last reported by the identity provider. */
 @Entity({
   name: 'user_groups',
   comment: "The groups of users, as the company's account named them at the last login or renewal.",

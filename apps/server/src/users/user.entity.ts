@@ -25,6 +25,7 @@ export class UserEntity extends StampedEntity {
   @Column({ name: 'is_admin', type: 'boolean', comment: 'System administrator: may do everything.' })
   readonly isAdmin: boolean;
 
+  /** When the user was last restored after a deletion. */
   @Column({
     ...timestamp,
     name: 'returned_at',

@@ -35,7 +35,7 @@ export class UsersService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly credentials: CredentialCheck,
-    private readonly passwords: PasswordRules,
+    private readonly passwordRules: PasswordRules,
     private readonly hasher: PasswordHasher,
     private readonly notices: SecurityNotices,
     @Inject(SETTINGS) private readonly settings: Settings,
@@ -74,8 +74,9 @@ export class UsersService {
 
   async create(dto: CreateUserDto, context: RequestContext): Promise<PublicUser> {
     const email = normalizeEmail(dto.email);
-    await this.passwords.require(dto.password, [email, dto.name]);
-    // Check before hashing, which takes about 0.2 s. Skip this for a retry, whose first attempt took the address.
+    await this.passwordRules.require(dto.password, [email, dto.name]);
+    // Check before hashing, which takes about 0.2 s. Skip the check for a retry, whose first attempt already created
+    // the user.
     if (!this.consensus.findStoredOutcome(context)) requireFreeEmail(this.consensus.state, email);
     const passwordHash = await this.hasher.hash(dto.password, context.deadline);
     const payload = {
@@ -92,7 +93,7 @@ export class UsersService {
     const { password, currentPassword: _checked, email, ...change } = dto;
     if (password !== undefined) {
       const user = this.consensus.state.of(users).get(userId);
-      await this.passwords.require(password, [email, user?.email, dto.name, user?.name]);
+      await this.passwordRules.require(password, [email, user?.email, dto.name, user?.name]);
     }
     const checkedPasswordHash = await this.#checkCurrentPassword(userId, dto, context);
     const payload = {
@@ -103,15 +104,15 @@ export class UsersService {
       ...(password !== undefined && { passwordHash: await this.hasher.hash(password, context.deadline) }),
       ...(checkedPasswordHash !== undefined && { checkedPasswordHash }),
     };
-    const before = this.consensus.state.of(users).get(userId);
+    const previousUser = this.consensus.state.of(users).get(userId);
     const { result, repeated } = await this.#withEtagInRejection(
       userId,
       context,
       this.consensus.execute(updateUser, payload, context),
     );
-    if (before && !repeated) {
-      if (password !== undefined) this.#sendNotice('password-changed', before, context);
-      if (before.email !== result.email) this.#sendNotice('email-changed', before, context);
+    if (previousUser && !repeated) {
+      if (password !== undefined) this.#sendNotice('password-changed', previousUser, context);
+      if (previousUser.email !== result.email) this.#sendNotice('email-changed', previousUser, context);
     }
     if (password === undefined || !result.suspendedAt) return result;
     if (isSuspended(this.consensus.state, userId)) await this.consensus.executeAsSystem(unlinkUser, { userId });
@@ -158,17 +159,17 @@ export class UsersService {
   ): Promise<string | undefined> {
     if (this.consensus.findStoredOutcome(context)) return undefined;
     const user = requireUser(this.consensus.state, userId);
-    const changed = this.#findChangedCredential(user, dto);
-    if (changed === undefined) return undefined;
+    const changedCredential = this.#findChangedCredential(user, dto);
+    if (changedCredential === undefined) return undefined;
     const { currentPassword } = dto;
     if (currentPassword === undefined && requireActor(this.consensus.state, context).id !== userId) return undefined;
     if (currentPassword === undefined) {
       reject('validation-failed', {
-        errors: [{ pointer: '/currentPassword', message: `is required to change your own ${changed}` }],
+        errors: [{ pointer: '/currentPassword', message: `is required to change your own ${changedCredential}` }],
       });
     }
-    const checked = this.credentials.check(user.email, currentPassword, context).catch(rethrowAsFieldError);
-    return (await checked).passwordHash;
+    const verifiedUser = this.credentials.check(user.email, currentPassword, context).catch(rethrowAsFieldError);
+    return (await verifiedUser).passwordHash;
   }
 
   /** The email address counts as a credential only with AUTH_RULES=strict, and only if it actually changes. */

@@ -10,6 +10,7 @@ import { sessionStarted, sessionEnded } from '../session.events';
 export const maxSessionsPerUser = 100;
 
 export interface NewSession {
+  /** The session ID. A session is stored as a family of refresh tokens. */
   readonly familyId: string;
   readonly userId: string;
   readonly tokenHash: string;

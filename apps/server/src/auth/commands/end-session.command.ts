@@ -6,7 +6,7 @@ export interface EndSession {
   readonly familyId: string;
 }
 
-/** Any refresh token of the family ends the session, even an old one. Ending a session twice is not an error. */
+/** Ends a session. Any of its refresh tokens can do so, even a used one. Ending a session twice is not an error. */
 export const endSession = defineCommand<EndSession, { readonly userId: string | null }>({
   type: 'session.end',
   version: 1,

@@ -3,7 +3,7 @@ import { refreshFamilies } from '../../users/refresh-families.table';
 import { sessionEnded } from '../session.events';
 
 export interface PurgeExpiredSessions {
-  /** The families that the leader considers expired. `apply` checks them again against the log entry's timestamp. */
+  /** The sessions that the leader considers expired. `apply` checks them again against the log entry's timestamp. */
   readonly familyIds: readonly string[];
 }
 

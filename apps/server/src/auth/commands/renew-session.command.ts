@@ -13,8 +13,8 @@ export interface RenewSession {
 export interface RenewedSession extends Readonly<Record<string, unknown>> {
   readonly userId: string;
   /**
-   * The token was reused, so the family was deleted. This is a result, because rejecting the command would roll back
-   * the deletion.
+   * Whether the refresh token had already been used, in which case the session was deleted. Reuse is reported in the
+   * result, because rejecting the command would roll back the deletion.
    */
   readonly reused: boolean;
 }

@@ -5,7 +5,10 @@ import { loginGrants } from '../login-grants.table';
 
 export interface GrantLogin {
   readonly code: string;
-  /** Hash of the value that the browser returns to the CLI. Null if the user typed the code instead. */
+  /**
+   * The hash of the confirmation value (`answer` in the API) that the browser passes to the CLI. Null if the user
+   * typed the code instead.
+   */
   readonly answerHash: string | null;
   /** The machine name reported by the CLI, for the audit log. */
   readonly machine: string;

@@ -7,6 +7,7 @@ import { loginGrants } from '../login-grants.table';
 export interface RedeemLoginGrant extends Omit<NewSession, 'userId'> {
   /** Derived from a secret that only the CLI knows. */
   readonly code: string;
+  /** The hash of the confirmation value that the CLI received from the browser, if it received one. */
   readonly answerHash: string | null;
 }
 
@@ -16,13 +17,13 @@ export const redeemLoginGrant = defineCommand<RedeemLoginGrant, { readonly userI
   version: 1,
   since: 3,
   requires: anyone,
-  apply(state, { code, answerHash, ...login }, context) {
+  apply(state, { code, answerHash, ...session }, context) {
     const grant = state.of(loginGrants).get(code);
     if (!grant || grant.expiresAt <= context.at) return reject('login-not-granted');
     if (grant.answerHash !== null && grant.answerHash !== answerHash) return reject('login-not-granted');
     const { userId } = grant;
     state.of(loginGrants).delete(code);
-    createSession(state, { ...login, userId }, context);
+    createSession(state, { ...session, userId }, context);
     return { userId };
   },
   audit: (_payload, result) => ({

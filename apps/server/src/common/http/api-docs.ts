@@ -27,7 +27,7 @@ const writeProblems: readonly ProblemCode[] = [
   'forbidden',
 ];
 
-const consistency = applyDecorators(
+const consistencyParameters = applyDecorators(
   ApiQuery({
     name: 'consistency',
     required: false,
@@ -50,7 +50,7 @@ const consistency = applyDecorators(
   }),
 );
 
-const index = {
+const indexHeader = {
   'X-Config-Index': { description: 'The log index that the response reflects.', schema: { type: 'integer' as const } },
 };
 export const age = {
@@ -59,9 +59,11 @@ export const age = {
     schema: { type: 'integer' as const },
   },
 };
-const etag = { ETag: { description: 'Use with If-Match and If-None-Match.', schema: { type: 'string' as const } } };
+const etagHeader = {
+  ETag: { description: 'Use with If-Match and If-None-Match.', schema: { type: 'string' as const } },
+};
 
-const conditional = applyDecorators(
+const conditionalRead = applyDecorators(
   ApiHeader({
     name: 'If-None-Match',
     required: false,
@@ -71,11 +73,14 @@ const conditional = applyDecorators(
   ApiResponse({
     status: 304,
     description: 'Not modified: the ETag in If-None-Match is still current.',
-    headers: { ...index, ...etag },
+    headers: { ...indexHeader, ...etagHeader },
   }),
 );
 
-/** Documents a read route that returns 200 with `type`. List routes document their parameters in their query DTO. */
+/**
+ * Documents a read route that returns 200 with `type`. Set `list` if the route's query DTO already documents the
+ * consistency parameters, and `tagged` if the response has an ETag.
+ */
 export function Reads(
   type: Type<unknown>,
   {
@@ -86,9 +91,15 @@ export function Reads(
   }: { list?: boolean; tagged?: boolean; isArray?: boolean; problems?: readonly ProblemCode[] } = {},
 ) {
   return applyDecorators(
-    ...(list ? [] : [consistency]),
-    ...(tagged ? [conditional] : []),
-    ApiResponse({ status: 200, type, isArray, description: 'OK', headers: { ...index, ...age, ...(tagged && etag) } }),
+    ...(list ? [] : [consistencyParameters]),
+    ...(tagged ? [conditionalRead] : []),
+    ApiResponse({
+      status: 200,
+      type,
+      isArray,
+      description: 'OK',
+      headers: { ...indexHeader, ...age, ...(tagged && etagHeader) },
+    }),
     Problems(...commonProblems, ...authProblems, ...readProblems, ...codes),
   );
 }
@@ -123,20 +134,20 @@ export function Writes(
     ApiResponse({
       status,
       description: status === 201 ? 'Created' : status === 204 ? 'Done' : 'OK',
-      headers: { ...index, ...(status === 201 && location), ...(status !== 204 && etag) },
+      headers: { ...indexHeader, ...(status === 201 && location), ...(status !== 204 && etagHeader) },
       ...(type && { type }),
     }),
     describeProblems([...commonProblems, ...authProblems, ...writeProblems, ...codes], acceptsIfMatch),
   );
 }
 
-const binary = { schema: { type: 'string' as const, format: 'binary' } };
+const binaryContent = { schema: { type: 'string' as const, format: 'binary' } };
 
-const anyObject = { schema: { type: 'object' as const, additionalProperties: true } };
+const jsonContent = { schema: { type: 'object' as const, additionalProperties: true } };
 
 /** Documents a read route that streams its response. */
 export function ReadsStream(
-  media: string | readonly string[],
+  mediaTypes: string | readonly string[],
   {
     description,
     headers = {},
@@ -152,12 +163,14 @@ export function ReadsStream(
     { description: headerDescription, schema: { type: 'string' as const } },
   ]);
   return applyDecorators(
-    consistency,
+    consistencyParameters,
     ApiResponse({
       status: 200,
       description,
-      headers: { ...index, ...(Object.fromEntries(extraHeaders) as typeof etag) },
-      content: Object.fromEntries([media].flat().map((type) => [type, type.endsWith('json') ? anyObject : binary])),
+      headers: { ...indexHeader, ...(Object.fromEntries(extraHeaders) as typeof etagHeader) },
+      content: Object.fromEntries(
+        [mediaTypes].flat().map((type) => [type, type.endsWith('json') ? jsonContent : binaryContent]),
+      ),
     }),
     Problems(...commonProblems, ...authProblems, ...readProblems, 'forbidden', ...codes),
   );
@@ -165,16 +178,16 @@ export function ReadsStream(
 
 /** Documents a route that accepts a byte stream and returns `type`. */
 export function AcceptsStream(
-  media: string | readonly string[],
+  mediaTypes: string | readonly string[],
   type: Type<unknown>,
   { problems: codes = [] }: { problems?: readonly ProblemCode[] } = {},
 ) {
-  const body = ['request-timeout', 'payload-too-large', 'unsupported-media-type'] as const;
+  const bodyProblems = ['request-timeout', 'payload-too-large', 'unsupported-media-type'] as const;
   return applyDecorators(
-    ApiBody({ required: true, schema: binary.schema }),
-    ApiConsumes(...[media].flat()),
-    ApiResponse({ status: 200, type, description: 'OK', headers: index }),
-    Problems(...commonProblems, ...authProblems, ...body, 'forbidden', ...codes),
+    ApiBody({ required: true, schema: binaryContent.schema }),
+    ApiConsumes(...[mediaTypes].flat()),
+    ApiResponse({ status: 200, type, description: 'OK', headers: indexHeader }),
+    Problems(...commonProblems, ...authProblems, ...bodyProblems, 'forbidden', ...codes),
   );
 }
 

@@ -12,7 +12,8 @@ export interface ConnectionLimits {
 type LimitSettings = Pick<Settings, 'maxConnections' | 'maxConnectionsPerAddress'>;
 
 /**
- * File descriptors reserved for the log, the database, peers and threads. The node would have to stop if it ran out.
+ * File descriptors reserved for the Raft log, the database, peers and threads. The node would have to stop if it could
+ * not open these.
  */
 const reservedFiles = 256;
 
@@ -29,9 +30,12 @@ function openFileLimit(): number {
 export const connectionLimitsOf = (
   { maxConnections, maxConnectionsPerAddress }: LimitSettings,
   processes = 1,
-  files = openFileLimit(),
+  maxOpenFiles = openFileLimit(),
 ): ConnectionLimits => ({
-  max: Math.min(Math.ceil(maxConnections / processes), Math.max(files - reservedFiles, Math.floor(files / 2))),
+  max: Math.min(
+    Math.ceil(maxConnections / processes),
+    Math.max(maxOpenFiles - reservedFiles, Math.floor(maxOpenFiles / 2)),
+  ),
   maxPerAddress: maxConnectionsPerAddress === null ? null : Math.ceil(maxConnectionsPerAddress / processes),
 });
 
@@ -47,15 +51,15 @@ export function enforceConnectionLimits(server: Server, limits: ConnectionLimits
 /** Returns a connection listener that closes connections over the limit. */
 export function limitConnections({ max, maxPerAddress }: ConnectionLimits): (connection: Socket) => void {
   const byAddress = new Map<string, number>();
-  let open = 0;
+  let openCount = 0;
   return (connection) => {
     const { remoteAddress: address = '' } = connection;
     const addressCount = byAddress.get(address) ?? 0;
-    if (open >= max || (maxPerAddress !== null && addressCount >= maxPerAddress)) return void connection.destroy();
-    open++;
+    if (openCount >= max || (maxPerAddress !== null && addressCount >= maxPerAddress)) return void connection.destroy();
+    openCount++;
     byAddress.set(address, addressCount + 1);
     connection.once('close', () => {
-      open--;
+      openCount--;
       const remaining = (byAddress.get(address) ?? 1) - 1;
       if (remaining === 0) byAddress.delete(address);
       else byAddress.set(address, remaining);

@@ -17,8 +17,8 @@ const codings = ['br', 'gzip', 'deflate'] as const;
 const resourceEtagPattern = new RegExp(`^([1-9]\\d{0,15})(?:\\.\\w+)?(?:-(?:${codings.join('|')}))?$`);
 
 /** Extracts the log index from an ETag built by `etagOf`, in any content coding. Returns undefined for other ETags. */
-export function parseModIndex(opaque: string): number | undefined {
-  const [, modIndex] = resourceEtagPattern.exec(opaque) ?? [];
+export function parseModIndex(opaqueTag: string): number | undefined {
+  const [, modIndex] = resourceEtagPattern.exec(opaqueTag) ?? [];
   return modIndex === undefined ? undefined : Number(modIndex);
 }
 
@@ -26,23 +26,28 @@ const entityTagPattern = /(?:W\/)?("[\x21\x23-\x7e\x80-\xff]*")/g;
 
 /**
  * Returns the ETag in If-None-Match that matches the response in any content coding (RFC 9110, section 13.1.2: weak
- * comparison, and `*` matches anything). The 304 echoes it, because caches use it to find their copy.
+ * comparison, and `*` matches anything). A 304 echoes that ETag, because caches use it to find their copy. `plainEtag`
+ * has no coding suffix, and `encodedEtag` is the ETag that a full response would carry.
  */
-export function matchEtag(ifNoneMatch: string | undefined, plain: string, sent = plain): string | undefined {
+export function matchEtag(
+  ifNoneMatch: string | undefined,
+  plainEtag: string,
+  encodedEtag = plainEtag,
+): string | undefined {
   if (ifNoneMatch === undefined) return undefined;
   // The common case: the client repeats the last ETag.
-  if (ifNoneMatch === sent) return sent;
-  if (ifNoneMatch.trim() === '*') return sent;
-  const equivalents = new Set([plain, ...codings.map((coding) => etagWithCoding(plain, coding))]);
-  const matches = [...ifNoneMatch.matchAll(entityTagPattern)].flatMap(([, opaque = '']) =>
-    equivalents.has(opaque) ? [opaque] : [],
+  if (ifNoneMatch === encodedEtag) return encodedEtag;
+  if (ifNoneMatch.trim() === '*') return encodedEtag;
+  const equivalents = new Set([plainEtag, ...codings.map((coding) => etagWithCoding(plainEtag, coding))]);
+  const matches = [...ifNoneMatch.matchAll(entityTagPattern)].flatMap(([, opaqueTag = '']) =>
+    equivalents.has(opaqueTag) ? [opaqueTag] : [],
   );
-  return matches.includes(sent) ? sent : matches[0];
+  return matches.includes(encodedEtag) ? encodedEtag : matches[0];
 }
 
 /**
  * Whether If-None-Match explicitly lists this ETag, in any content coding. If so, the response is 304 without further
  * checks.
  */
-export const listsEtag = (ifNoneMatch: string | undefined, plain: string): boolean =>
-  ifNoneMatch?.trim() !== '*' && matchEtag(ifNoneMatch, plain) !== undefined;
+export const listsEtag = (ifNoneMatch: string | undefined, plainEtag: string): boolean =>
+  ifNoneMatch?.trim() !== '*' && matchEtag(ifNoneMatch, plainEtag) !== undefined;

@@ -4,7 +4,7 @@ import type { IncomingMessage } from 'node:http';
 const hostPattern = /^(?:\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._~!$&'()*+,;=%-]*)(?::\d*)?$/;
 
 /** Cached, because almost all requests have the same Host. */
-let lastValid = '';
+let lastValidHost = '';
 
 /** RFC 9112, 3.2 requires exactly one valid Host header. Node keeps the first of several and does not validate it. */
 export function hasValidHost({ httpVersion, headers: { host }, rawHeaders }: IncomingMessage): boolean {
@@ -14,7 +14,7 @@ export function hasValidHost({ httpVersion, headers: { host }, rawHeaders }: Inc
     const name = rawHeaders[index];
     if (name?.length === 4 && name.toLowerCase() === 'host') count++;
   }
-  if (count !== 1 || (host !== lastValid && !hostPattern.test(host))) return false;
-  lastValid = host;
+  if (count !== 1 || (host !== lastValidHost && !hostPattern.test(host))) return false;
+  lastValidHost = host;
   return true;
 }

@@ -3,7 +3,7 @@ import type { Server as HttpsServer } from 'node:https';
 import type { KeyPair } from '../tls/key-pair';
 
 /** The same as the timeout for request headers. */
-const handshakeTimeout = 10_000;
+const handshakeTimeoutMs = 10_000;
 
 /**
  * Only ciphers with forward secrecy and authenticated encryption, strongest first. Node's default list also includes
@@ -22,12 +22,12 @@ const ciphers = [
 ].join(':');
 
 /**
- * With a CA, the server requests a client certificate but does not require one. Routes that need it check it
- * themselves.
+ * Builds the TLS options of the HTTPS server. With a CA, the server requests a client certificate but does not require
+ * one. Routes that need a certificate check it themselves.
  */
 export function httpsOptions({ cert, key, ca }: KeyPair) {
   const clientAuth = ca !== undefined && ({ ca, requestCert: true, rejectUnauthorized: false } as const);
-  return { cert, key, minVersion: 'TLSv1.2', ciphers, handshakeTimeout, ...clientAuth } as const;
+  return { cert, key, minVersion: 'TLSv1.2', ciphers, handshakeTimeout: handshakeTimeoutMs, ...clientAuth } as const;
 }
 
 /** Only new connections use the new certificate. */

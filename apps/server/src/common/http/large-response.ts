@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { TimeSlicer } from '../time-slicer';
 import { jsonText } from '@config-guardian/values';
 
-/** Pages have at most 200 items, but an import result lists every config. */
+/** Pages have at most 200 items and stay below this limit, but an import result lists every config and may exceed it. */
 const maxUnstreamedItems = 1_000;
 const chunkLength = 64 * 1024;
 /** Deep enough to reach the items of the changesets in a response. */
@@ -19,7 +19,7 @@ export const streamResponse = (body: object): StreamableFile =>
   });
 
 function countItems(value: unknown, depth: number): number {
-  if (depth === 0 || !isPlain(value)) return 0;
+  if (depth === 0 || !isPlainContainer(value)) return 0;
   const children = Array.isArray(value) ? value : Object.values(value);
   let count = Array.isArray(value) ? value.length : 0;
   for (let index = 0; index < children.length && count <= maxUnstreamedItems; index++)
@@ -28,20 +28,20 @@ function countItems(value: unknown, depth: number): number {
 }
 
 async function* toChunks(body: object): AsyncGenerator<Buffer, void> {
-  const slices = new TimeSlicer();
+  const timeSlicer = new TimeSlicer();
   let chunk = '';
   for (const text of toFragments(body, maxArrayDepth)) {
     chunk += text;
     if (chunk.length < chunkLength) continue;
     yield Buffer.from(chunk);
     chunk = '';
-    await slices.next();
+    await timeSlicer.next();
   }
   yield Buffer.from(chunk);
 }
 
 function* toFragments(value: unknown, depth: number): Generator<string, void> {
-  if (depth === 0 || !isPlain(value)) return yield jsonText(value) ?? 'null';
+  if (depth === 0 || !isPlainContainer(value)) return yield jsonText(value) ?? 'null';
   let separator = '';
   if (Array.isArray(value)) {
     yield '[';
@@ -63,5 +63,5 @@ function* toFragments(value: unknown, depth: number): Generator<string, void> {
 }
 
 /** Values with `toJSON`, such as stored contents, serialize themselves. */
-const isPlain = (value: unknown): value is object =>
+const isPlainContainer = (value: unknown): value is object =>
   Array.isArray(value) || (typeof value === 'object' && value !== null && !('toJSON' in value));

@@ -4,7 +4,7 @@ import type { ProblemCode } from '../problems/problems';
 const isId = (text: string): boolean => /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text);
 
 /** For each not-found problem: the ID parameter, the resource type, and the route that searches by name. */
-const idLookups: Partial<Record<ProblemCode, readonly [parameter: string, thing: string, list: string]>> = {
+const idLookups: Partial<Record<ProblemCode, readonly [parameter: string, resource: string, searchRoute: string]>> = {
   'project-not-found': ['projectId', 'project', 'GET /v1/projects?q='],
   'schema-not-found': ['schemaId', 'schema', 'GET /v1/schemas?q='],
   'user-not-found': ['userId', 'user', 'GET /v1/users?q='],

@@ -25,37 +25,38 @@ export function namedPage<Row extends { readonly id: string }, Item>(
   { rowsAfter, nameOf, searchableTexts, present }: NamedRows<Row, Item>,
 ): Page<Item> {
   const limits = { limit, maxBytes };
-  const position = (row: Row): Position => [nameOf(row), row.id];
+  const positionOf = (row: Row): Position => [nameOf(row), row.id];
   if (sort === undefined) {
     const after = cursor === undefined ? undefined : decodeCursor(cursor, 1)[0];
     return toPage(rowsContaining(rowsAfter(after), q, searchableTexts), limits, present, ({ id }) => [id]);
   }
   const after = cursor === undefined ? undefined : (decodeCursor(cursor, 2) as Position);
   // Fetch one extra row to detect whether there is a next page.
-  const rows = firstAfter(after, rowsContaining(rowsAfter(), q, searchableTexts), position, limit + 1);
-  return toPage(rows, limits, present, position);
+  const rows = firstRowsAfter(after, rowsContaining(rowsAfter(), q, searchableTexts), positionOf, limit + 1);
+  return toPage(rows, limits, present, positionOf);
 }
 
 /**
- * Returns the first `count` rows after a position without sorting all rows. Once a batch is sorted, one comparison with
- * its last row rules out most of the rest.
+ * Returns the first `count` rows after a position without sorting all rows. The candidates are periodically sorted and
+ * cut to `count`. Any row that sorts after the last remaining candidate is then skipped with one comparison.
  */
-function firstAfter<Row>(
+function firstRowsAfter<Row>(
   after: Position | undefined,
   rows: Iterable<Row>,
-  position: (row: Row) => Position,
+  positionOf: (row: Row) => Position,
   count: number,
 ): readonly Row[] {
-  let candidates: { readonly row: Row; readonly at: Position }[] = [];
+  let candidates: { readonly row: Row; readonly position: Position }[] = [];
   let cutoff: Position | undefined;
-  const trimCandidates = (): void => void (candidates = candidates.sort((a, b) => compare(a.at, b.at)).slice(0, count));
+  const trimCandidates = (): void =>
+    void (candidates = candidates.sort((a, b) => compare(a.position, b.position)).slice(0, count));
   for (const row of rows) {
-    const rowPosition = position(row);
+    const rowPosition = positionOf(row);
     if ((after && compare(rowPosition, after) <= 0) || (cutoff && compare(rowPosition, cutoff) > 0)) continue;
-    candidates.push({ row, at: rowPosition });
+    candidates.push({ row, position: rowPosition });
     if (candidates.length < 4 * count) continue;
     trimCandidates();
-    cutoff = candidates.at(-1)?.at;
+    cutoff = candidates.at(-1)?.position;
   }
   trimCandidates();
   return candidates.map(({ row }) => row);

@@ -21,6 +21,7 @@ type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 interface OpenResponse {
   readonly response: Response;
   readonly startedAt: number;
+  /** Whether a `close` listener has been attached to the response. */
   isAwaited: boolean;
 }
 
@@ -30,12 +31,12 @@ const slotKey = Symbol('open response slot');
 
 /**
  * Tracks a server's in-flight requests and notifies listeners when they end. The fast read path calls `end` directly,
- * because a listener on each response would cost a tenth of its time.
+ * because a `close` listener on each response would add a tenth to the time of a read.
  */
 export class OpenRequests {
   static readonly #byServer = new WeakMap<Server, OpenRequests>();
 
-  readonly #open = new DenseSet<OpenResponse>();
+  readonly #openResponses = new DenseSet<OpenResponse>();
   readonly #queued = new QueuedResponses();
   readonly #endListeners: EndListener[] = [];
   #isStopping = false;
@@ -73,7 +74,7 @@ export class OpenRequests {
     const slot = response[slotKey];
     if (!slot) return;
     response[slotKey] = undefined;
-    this.#open.remove(slot);
+    this.#openResponses.remove(slot);
     for (const listener of this.#endListeners) listener(response, { startedAt: slot.item.startedAt, isComplete });
     if (this.size === 0) this.#onEmpty?.();
   }
@@ -87,8 +88,8 @@ export class OpenRequests {
     if (open.isAwaited) return;
     open.isAwaited = true;
     if (response.destroyed) return this.#end(response, response.writableFinished);
-    // Use `once` so that the listener is removed: if finished responses keep it, garbage collection takes 17% of the
-    // time instead of 2%.
+    // Use `once` so that the listener is removed. If finished responses keep their listener, garbage collection takes
+    // 17% of the CPU time instead of 2%.
     response.once('close', () => this.#end(response, response.writableFinished));
   }
 
@@ -101,13 +102,13 @@ export class OpenRequests {
   }
 
   get size(): number {
-    return this.#open.size;
+    return this.#openResponses.size;
   }
 
   /** Closes each connection after its current response, so that no further requests arrive. */
   disableKeepAlive(): void {
     this.#isStopping = true;
-    for (const { response } of this.#open.all()) closeAfterResponse(response);
+    for (const { response } of this.#openResponses.all()) closeAfterResponse(response);
   }
 
   /** Resolves when no requests are in flight. */
@@ -120,12 +121,13 @@ export class OpenRequests {
    * alone.
    */
   failRemaining(): void {
-    for (const { response } of this.#open.all()) if (!response.headersSent) sendShutdownProblem(response.req, response);
+    for (const { response } of this.#openResponses.all())
+      if (!response.headersSent) sendShutdownProblem(response.req, response);
   }
 
   #add(response: TrackedResponse): Slot<OpenResponse> {
     const open = response as Response;
-    const slot = this.#open.add({ response: open, startedAt: performance.now(), isAwaited: false });
+    const slot = this.#openResponses.add({ response: open, startedAt: performance.now(), isAwaited: false });
     response[slotKey] = slot;
     if (open.socket === null) this.#queued.add(open);
     if (this.#isStopping) closeAfterResponse(open);
@@ -149,8 +151,8 @@ function sendShutdownProblem(request: Request, response: Response): void {
 export const maxQueuedResponses = 128;
 
 /**
- * Tracks pipelined responses that wait behind another one on the same connection. Older Node releases emit `close` only
- * on the first of them when the connection closes; this class emits it on the rest.
+ * Tracks pipelined responses that are queued behind another response on the same connection. When the connection
+ * closes, older Node releases emit `close` only on the active response, so this class emits it on the queued ones.
  */
 export class QueuedResponses {
   readonly #bySocket = new WeakMap<Socket, ServerResponse[]>();
@@ -168,7 +170,7 @@ export class QueuedResponses {
     if (existing) return existing;
     const queued: ServerResponse[] = [];
     this.#bySocket.set(socket, queued);
-    // Defer, because newer Node releases close all of them in the current tick.
+    // Defer, because newer Node releases close the queued responses themselves in the current tick.
     socket.once('close', () =>
       setImmediate(() => {
         for (const response of [...queued]) if (response.socket === null) emitClose(response);
@@ -178,7 +180,7 @@ export class QueuedResponses {
   }
 }
 
-/** Mimics what Node does for the first response. */
+/** Mimics what Node does for the active response. */
 function emitClose(response: ServerResponse): void {
   response.destroyed = true;
   response.emit('close');

@@ -10,11 +10,11 @@ export const OptionalBody = (dto: Type<object>) => Body(new OptionalBodyPipe(dto
 export const ApiOptionalBody = (dto: Type<object>) => applyDecorators(ApiBody({ type: dto, required: false }));
 
 class OptionalBodyPipe implements PipeTransform {
-  readonly #strict = new StrictValidationPipe();
+  readonly #validationPipe = new StrictValidationPipe();
 
   constructor(private readonly dto: Type<object>) {}
 
   transform(value: unknown): unknown {
-    return this.#strict.transform(value ?? {}, { type: 'body', metatype: this.dto });
+    return this.#validationPipe.transform(value ?? {}, { type: 'body', metatype: this.dto });
   }
 }

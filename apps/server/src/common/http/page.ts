@@ -55,18 +55,18 @@ export interface Page<Item> {
 }
 
 /** A cursor holds the position of the last item, so pagination is stable while items are added and deleted. */
-export const encodeCursor = (position: readonly (string | number)[]): string =>
-  Buffer.from(JSON.stringify(position)).toString('base64url');
+export const encodeCursor = (positionOf: readonly (string | number)[]): string =>
+  Buffer.from(JSON.stringify(positionOf)).toString('base64url');
 
 export function decodeCursor(cursor: string, length: number): readonly string[] {
   try {
-    const position: unknown = JSON.parse(Buffer.from(cursor, 'base64url').toString('utf8'));
+    const positionOf: unknown = JSON.parse(Buffer.from(cursor, 'base64url').toString('utf8'));
     if (
-      Array.isArray(position) &&
-      position.length === length &&
-      position.every((part) => ['string', 'number'].includes(typeof part))
+      Array.isArray(positionOf) &&
+      positionOf.length === length &&
+      positionOf.every((part) => ['string', 'number'].includes(typeof part))
     ) {
-      return position.map(String);
+      return positionOf.map(String);
     }
   } catch {
     // Not valid JSON: rejected below.
@@ -102,19 +102,20 @@ export function toPage<Row, Item>(
   rows: Iterable<Row>,
   { limit, maxBytes }: PageLimits,
   present: (row: Row) => Item,
-  position: (row: Row) => readonly (string | number)[],
+  positionOf: (row: Row) => readonly (string | number)[],
 ): Page<Item> {
   const items: Item[] = [];
   let bytes = 0;
-  let last: Row | undefined;
+  let lastRow: Row | undefined;
   for (const row of rows) {
-    if (items.length === limit) return { items, nextCursor: last === undefined ? null : encodeCursor(position(last)) };
+    if (items.length === limit)
+      return { items, nextCursor: lastRow === undefined ? null : encodeCursor(positionOf(lastRow)) };
     const item = present(row);
     bytes += Buffer.byteLength(jsonText(item));
     if (items.length > 0 && bytes > maxBytes)
-      return { items, nextCursor: last === undefined ? null : encodeCursor(position(last)) };
+      return { items, nextCursor: lastRow === undefined ? null : encodeCursor(positionOf(lastRow)) };
     items.push(item);
-    last = row;
+    lastRow = row;
   }
   return { items, nextCursor: null };
 }

@@ -27,8 +27,8 @@ export const preconditionOf = (
 
 /**
  * Evaluates If-None-Match for a write (RFC 9110, section 13.1.2). `*` fails for any existing resource, including one
- * that is created before the write is applied. A list can be checked up front, because an outdated ETag never becomes
- * current again.
+ * that is created before the write is applied. A list of ETags can be checked before the command is proposed, because
+ * an outdated ETag never becomes current again.
  */
 function failsIfNoneMatch({ ifNoneMatch }: Conditions, etag: string | undefined): boolean {
   if (ifNoneMatch === null) return false;
@@ -38,7 +38,10 @@ function failsIfNoneMatch({ ifNoneMatch }: Conditions, etag: string | undefined)
 /** One list element and its separator. Elements may be empty (RFC 9110, section 5.6.1). */
 const listElement = /[\t ]*(?:(W\/)?"([\x21\x23-\x7e\x80-\xff]*)"[\t ]*)?(,|$)/y;
 
-/** Combines both headers into one condition on modIndex, because released commands have no field for If-None-Match. */
+/**
+ * Combines If-Match and If-None-Match into one condition on modIndex, because released commands have no field for
+ * If-None-Match.
+ */
 export function ifMatchOf(conditions: Conditions, etag: string | undefined): Precondition['ifMatch'] {
   const requested = parseIfMatch(conditions.ifMatch);
   return failsIfNoneMatch(conditions, etag) ? -1 : requested;
@@ -76,14 +79,14 @@ export function requirePrecondition(precondition: Precondition, { ifMatch: heade
   return precondition;
 }
 
-function isMatched({ modIndex }: { readonly modIndex: number }, ifMatch: Precondition['ifMatch']): boolean {
+function satisfiesIfMatch({ modIndex }: { readonly modIndex: number }, ifMatch: Precondition['ifMatch']): boolean {
   if (ifMatch === null) return true;
   return typeof ifMatch === 'number' ? ifMatch === modIndex : ifMatch.includes(modIndex);
 }
 
 /** Used in `apply` to check a resource that has an ETag but no version. */
 export function checkIfMatch(row: { readonly modIndex: number }, ifMatch: Precondition['ifMatch']): void {
-  if (!isMatched(row, ifMatch)) {
+  if (!satisfiesIfMatch(row, ifMatch)) {
     reject('version-conflict', {
       detail: 'The ETag in If-Match is not the current one.',
       failedPrecondition: 'if-match',
@@ -92,20 +95,20 @@ export function checkIfMatch(row: { readonly modIndex: number }, ifMatch: Precon
 }
 
 /**
- * Adds the current ETag and a reason to a failed If-Match or If-None-Match, because some resources have no version to
- * report. This cannot happen in `apply`, where the outcome of a released command is frozen. For a retried request, the
- * current ETag is also more useful than the one at the first attempt.
+ * Adds the current ETag and a reason to the rejection for a failed If-Match or If-None-Match, because some resources
+ * have no version to report. `apply` cannot add them, because the outcome of a released command must never change. For
+ * a retried request, the current ETag is also more useful than the ETag at the time of the first attempt.
  */
 export async function withEtagInRejection<T>(
   conditions: Conditions,
-  current: () => string | undefined,
+  currentEtag: () => string | undefined,
   write: Promise<T>,
 ): Promise<T> {
   try {
     return await write;
   } catch (error) {
     if (!(error instanceof Rejected) || error.detail.failedPrecondition !== 'if-match') throw error;
-    const etag = current();
+    const etag = currentEtag();
     if (etag === undefined) throw error;
     const hasVersion = error.detail.currentVersion !== undefined;
     const detail = explainFailure(conditions, etag, hasVersion) ?? error.detail.detail;
@@ -139,7 +142,7 @@ export function checkPrecondition(
       currentVersion: row.version,
     });
   }
-  if (!isMatched(row, ifMatch)) {
+  if (!satisfiesIfMatch(row, ifMatch)) {
     reject('version-conflict', {
       detail: 'The ETag in If-Match is not the current one.',
       currentVersion: row.version,

@@ -58,6 +58,7 @@ export interface ProblemDocument {
 
 const maxTextLength = 1000;
 
+/** Builds the response body for a rejection. `mistake` is a hint from `describeMistake` that replaces the detail. */
 export function problemDocument(
   rejection: Rejected,
   request: { readonly path: string; readonly requestId: string; readonly mistake?: string | undefined },
@@ -105,7 +106,7 @@ export class ProblemDetailsFilter implements ExceptionFilter {
 
   #translate(error: unknown, request: ContextRequest): Rejected {
     const fault = this.databaseFault(error);
-    if (fault === undefined) return translate(error, request);
+    if (fault === undefined) return translateHttpException(error, request);
     return request.context.deadline.hasProposed
       ? new Rejected('outcome-unknown', { retryAfterSeconds: 1 })
       : new Rejected('not-ready', { detail: fault, retryAfterSeconds: 1 });
@@ -137,7 +138,7 @@ export function sendProblem(request: Request, response: Response, rejection: Rej
   response.status(problem.status).type('application/problem+json').send(JSON.stringify(problem));
 }
 
-function translate(error: unknown, request: Request): Rejected {
+function translateHttpException(error: unknown, request: Request): Rejected {
   if (error instanceof HttpException && error.getStatus() === 404) {
     const allow = allowedMethods(request);
     if (allow.length > 0)

@@ -46,9 +46,9 @@ export class ReadQuery {
 export const readParameters: ReadonlySet<string> = new Set(['consistency', 'maxStaleness', 'minIndex']);
 
 /** For routes without a query DTO: rejects unknown parameters, just as unknown body fields are rejected. */
-export function rejectUnknownParameters(request: Pick<Request, 'query'>, known: ReadonlySet<string>): void {
+export function rejectUnknownParameters(request: Pick<Request, 'query'>, knownParameters: ReadonlySet<string>): void {
   const errors = Object.keys(request.query)
-    .filter((name) => !known.has(name))
+    .filter((name) => !knownParameters.has(name))
     .map((parameter) => ({ parameter, message: 'is not recognized' }));
   if (errors.length > 0) reject('validation-failed', { errors });
 }

@@ -1,5 +1,5 @@
 /** A segment this long is more likely an API key than a config key. */
-const suspiciousLength = 40;
+const minApiKeyLikeLength = 40;
 /** Matches an API key or API token. Shorter strings are allowed, because a config may be named `cfg_app`. */
 const keyPattern = /c(?:fg|gt)_[^/]{20,}/i;
 /** Matches access tokens, even truncated ones, and refresh tokens. */
@@ -30,6 +30,6 @@ export function redactPath(url: string | undefined): string {
   const isApiKeyRoute = first === '' && version.toLowerCase() === 'v1' && /^(read|watch)$/i.test(api);
   const isKey = (text: string, index: number): boolean =>
     containsCredential(text) ||
-    (isApiKeyRoute && index === 3 && (rest.length > 0 || text.length >= suspiciousLength || /^cfg_/i.test(text)));
+    (isApiKeyRoute && index === 3 && (rest.length > 0 || text.length >= minApiKeyLikeLength || /^cfg_/i.test(text)));
   return segments.map((segment, index) => (isKey(decoded[index] ?? '', index) ? '***' : segment)).join('/');
 }

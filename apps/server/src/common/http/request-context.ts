@@ -36,7 +36,7 @@ export interface RequestContext extends Caller {
   matchesStored?: RequestFingerprint['matchesStored'];
   /** Fingerprints the request once its body is read. */
   readonly fingerprinter?: RequestFingerprinter;
-  /** Why the body was left unread: the caller was not authenticated at that point. */
+  /** The rejection to throw when the route runs. Set if the body was left unread because authentication failed. */
   bodyRejection?: Rejected;
   /** The authenticated user; null on public routes. */
   actorId: string | null;
@@ -47,8 +47,8 @@ export interface RequestContext extends Caller {
   /** The ID of the command that this request proposes. */
   commandId: string;
   /**
-   * The guard read local state without a read barrier. The state must be confirmed before returning a rejection that
-   * does not come from the log.
+   * Whether the access guard authorized this request against local state without a read barrier. That state may be
+   * stale, so a barrier must run before the caller gets any rejection that does not come from the log.
    */
   isUnconfirmed?: boolean;
   /** Returns the state's log index. Set after the read barrier, from which point every response reflects it. */

@@ -35,7 +35,8 @@ export class RequestFingerprinter {
       plainHash,
       matchesStored: (stored) => {
         const keyIndex = this.#keys.findIndex(({ id }) => stored.startsWith(`${id}:`));
-        // The secret may have been rotated out. The caller and the Idempotency-Key match, so treat it as a retry.
+        // If the stored fingerprint's secret has been rotated out, the fingerprint cannot be verified. The caller and
+        // the Idempotency-Key match, so treat the request as a retry.
         if (keyIndex < 0) return stored === plainHash || stored[idLength] === ':';
         return [idempotencyKey, ''].some((key) => stored === this.#sign(keyIndex, key, plainHash));
       },

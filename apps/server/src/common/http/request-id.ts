@@ -5,13 +5,13 @@ import { containsCredential } from './redact-path';
 const requestIdPattern = /^[A-Za-z0-9._:/+=@-]{1,128}$/;
 
 const processPrefix = randomUUID().slice(0, 24);
-let count = randomInt(2 ** 47);
+let counter = randomInt(2 ** 47);
 
 /**
  * Returns a unique UUID: a random 24-character prefix per process, plus a counter. Generating a random UUID per request
  * would cost 1% of a simple read.
  */
-const newRequestId = (): string => processPrefix + (count++).toString(16).padStart(12, '0');
+const newRequestId = (): string => processPrefix + (counter++).toString(16).padStart(12, '0');
 
 export const header = (request: Pick<IncomingMessage, 'headers'>, name: string): string | null => {
   const value = request.headers[name];

@@ -13,7 +13,7 @@ import { Deadline, beforeDeadline } from '../deadline';
 import { reject } from '../problems/rejected';
 
 const locationKey = Symbol('location');
-const etagKey = Symbol('tagged');
+const etagKey = Symbol('etag');
 
 interface Resource {
   readonly modIndex: number;
@@ -65,10 +65,11 @@ export class ResponseInterceptor implements NestInterceptor {
     const isRead = isReadRequest(request);
     // Capture the index first: the state may advance while a response is read from the history.
     const indexBefore = this.appliedIndex();
+    // When the state was last known to be current. Only local reads report an age; for others this is -Infinity.
     const confirmedAt = performance.now() - (isLocalRead(request) ? this.stateAgeMs() : Infinity);
     const { deadline } = request.context;
-    // One interceptor does both jobs, because each extra interceptor costs an async resource and an observable chain
-    // per request.
+    // One interceptor enforces the deadline and sets the headers, because each extra interceptor costs an async
+    // resource and an observable chain per request.
     const handled: Promise<unknown> = lastValueFrom(next.handle(), { defaultValue: undefined });
     const isLongRunning = this.reflector.get<boolean | undefined>(longRunningKey, execution.getHandler()) ?? false;
     const result = isLongRunning ? handled : withRequestTimeout(deadline, handled);
@@ -118,7 +119,7 @@ const isLocalRead = (request: ContextRequest): boolean =>
 const hasModIndex = (body: unknown): body is Resource =>
   typeof body === 'object' && body !== null && 'modIndex' in body;
 
-/** Handlers that honour the deadline report what they were waiting for, so give them a moment to do so. */
+/** Extra time after the deadline, so that a handler can first report its own, more specific timeout error. */
 const graceMs = 100;
 
 /**
@@ -126,6 +127,6 @@ const graceMs = 100;
  * `outcome-unknown`.
  */
 export function withRequestTimeout<T>(deadline: Deadline, result: Promise<T>): Promise<T> {
-  const end = Deadline.after(deadline.remainingMs + graceMs);
-  return beforeDeadline(end, result, () => reject(deadline.hasProposed ? 'outcome-unknown' : 'timeout'));
+  const extendedDeadline = Deadline.after(deadline.remainingMs + graceMs);
+  return beforeDeadline(extendedDeadline, result, () => reject(deadline.hasProposed ? 'outcome-unknown' : 'timeout'));
 }

@@ -10,6 +10,7 @@ export const nameProperty = {
     'the system and for deleted users.',
 };
 
+/** The fields that record when and by whom a resource was created and last updated. */
 export abstract class StampedDto {
   @ApiProperty({
     type: 'integer',

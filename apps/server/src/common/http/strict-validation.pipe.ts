@@ -25,17 +25,17 @@ export class StrictValidationPipe implements PipeTransform {
       reject('validation-failed', { errors: [{ pointer: '', message: 'must be a JSON object' }] });
     }
     if (location === 'parameter' && isEmpty(value) && allowsEmpty(dto)) return new dto();
-    const known = knownFields(dto);
-    const unknown = Object.keys(value ?? {}).filter((name) => !known.has(name));
+    const allowedFields = knownFields(dto);
+    const unknownFields = Object.keys(value ?? {}).filter((name) => !allowedFields.has(name));
     const fields = Object.fromEntries(
       Object.entries(value ?? {})
-        .filter(([name]) => known.has(name))
-        .map(([name, field]) => [name, withoutSurplusItems(field, known.get(name))]),
+        .filter(([name]) => allowedFields.has(name))
+        .map(([name, field]) => [name, withoutSurplusItems(field, allowedFields.get(name))]),
     );
     const instance = location === 'pointer' ? Object.assign(new dto(), fields) : plainToInstance(dto, fields);
-    const failures = known.size > 0 ? validateSync(instance, validatorOptions) : [];
+    const failures = allowedFields.size > 0 ? validateSync(instance, validatorOptions) : [];
     const errors = [
-      ...unknown.map((name) => inputError(name, location, 'unknown', 'is not recognized')),
+      ...unknownFields.map((name) => inputError(name, location, 'unknown', 'is not recognized')),
       ...failures.map((failure) => toInputError(failure, location)),
       ...findNulCharacters(instance, location),
     ];
@@ -56,16 +56,19 @@ const knownFieldsCache = new Map<Type<object>, KnownFields>();
 function knownFields(dto: Type<object>): KnownFields {
   const cached = knownFieldsCache.get(dto);
   if (cached) return cached;
-  const known = new Map<string, number | undefined>();
+  const allowedFields = new Map<string, number | undefined>();
   for (const rule of getMetadataStorage().getTargetValidationMetadatas(dto, '', false, false)) {
     const maxItems = rule.name === 'arrayMaxSize' ? Number(rule.constraints[0]) : undefined;
-    known.set(rule.propertyName, known.get(rule.propertyName) ?? maxItems);
+    allowedFields.set(rule.propertyName, allowedFields.get(rule.propertyName) ?? maxItems);
   }
-  knownFieldsCache.set(dto, known);
-  return known;
+  knownFieldsCache.set(dto, allowedFields);
+  return allowedFields;
 }
 
-/** class-validator checks every item even if the array is too long. One extra item is enough to get it rejected. */
+/**
+ * Truncates an overlong array, because class-validator would check every item. One item over the limit is kept, so
+ * that the array is still rejected.
+ */
 const withoutSurplusItems = (value: unknown, maxItems: number | undefined): unknown =>
   maxItems !== undefined && Array.isArray(value) && value.length > maxItems ? value.slice(0, maxItems + 1) : value;
 

@@ -37,10 +37,10 @@ function drain(request: IncomingMessage): Promise<void> {
   return new Promise((resolve) => {
     const stop = (): void => {
       clearTimeout(idleTimer);
-      clearTimeout(end);
+      clearTimeout(totalTimer);
       resolve();
     };
-    const [idleTimer, end] = [setTimeout(stop, drainIdleTimeoutMs), setTimeout(stop, drainTimeoutMs)] as const;
+    const [idleTimer, totalTimer] = [setTimeout(stop, drainIdleTimeoutMs), setTimeout(stop, drainTimeoutMs)] as const;
     request.on('data', () => idleTimer.refresh());
     request.once('end', stop).once('close', stop).resume();
   });

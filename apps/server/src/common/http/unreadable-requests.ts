@@ -15,7 +15,7 @@ type HttpSocket = Socket & { readonly _httpMessage?: ServerResponse | null };
 type Log = Pick<PinoLogger, 'info'>;
 
 /** Emitted on the server, with the problem code, for each problem that `request` listeners never see. */
-export const problemSentEvent = 'problemTold';
+export const problemSentEvent = 'problemSent';
 
 /** Node's own response to an unparsable request has no body. This sends a problem document instead. */
 export function handleUnreadableRequests(server: Server, log: Log): void {
@@ -76,14 +76,14 @@ export function closeAfterAmbiguousBody({ headers, httpVersion }: IncomingMessag
 function markMissingPath(request: IncomingMessage): void {
   const { url = '' } = request;
   if (url.startsWith('/') || url === '*' || /^https?:\/\/|^[a-z][a-z0-9+.-]*:\/\/[^/?#]*\//i.test(url)) return;
-  withoutPath.add(request);
+  requestsWithoutPath.add(request);
   request.url = '/';
 }
 
-const withoutPath = new WeakSet<IncomingMessage>();
+const requestsWithoutPath = new WeakSet<IncomingMessage>();
 
 /** Whether the request target has no path, as in `foo://`. */
-export const hasNoPath = (request: IncomingMessage): boolean => withoutPath.has(request);
+export const hasNoPath = (request: IncomingMessage): boolean => requestsWithoutPath.has(request);
 
 /** Tells a client that sent `Expect: 100-continue` to send its body. */
 export function sendContinue(request: IncomingMessage, response: ServerResponse): void {

@@ -12,27 +12,30 @@ type BodyField =
   /** The canonical JSON of a `content` field. */
   | { readonly kind: 'content'; readonly name: string; readonly text: string }
   | { readonly kind: 'list'; readonly name: string; readonly parts: readonly ListPart[] }
-  | { readonly kind: 'object'; readonly name: string; readonly members: readonly BodyField[] }
+  | { readonly kind: 'object'; readonly name: string; readonly fields: readonly BodyField[] }
   | { readonly kind: 'value'; readonly name: string; readonly text: string };
 
 /** A slice of an array as JSON text, without the items' `content` fields. */
 export interface ListPart {
   readonly text: string;
   /** The canonical JSON of each content, with its item's index in this part. */
-  readonly contents: readonly (readonly [place: number, text: string])[];
+  readonly contents: readonly (readonly [index: number, text: string])[];
 }
 
 export interface ReadBodyRequest extends ParseLimits {
   readonly bytes: Uint8Array;
 }
 
-/** The only nested object that is treated like a body and may hold long arrays: a change request's promotion. */
+/** The name of the only nested object that may hold long arrays, as a body may: a change request's `promotion`. */
 export const nestedBody = 'promotion';
 
-const partLength = 32 * 1024;
+const targetPartLength = 32 * 1024;
 /** More fields than any route accepts. */
 const maxFields = 1_000;
-/** No route accepts an object or array whose JSON is longer, except for contents, `nestedBody` and top-level arrays. */
+/**
+ * The maximum JSON length of an object or array. No route accepts a longer one, except in `content`, in
+ * `nestedBodyField` and as a top-level array.
+ */
 const maxContainerLength = 4 * 1024;
 
 /** Splits a body into parts, or returns null if it is not an object. Rejects a body with too many fields. */
@@ -50,7 +53,7 @@ function splitFields(body: JsonObject, pointer: string): readonly BodyField[] {
     if (name === 'content') return { kind: 'content', name, text: jsonText(value) };
     if (isJsonArray(value)) return { kind: 'list', name, parts: [...listParts(value)] };
     if (pointer === '' && name === nestedBody && isJsonObject(value))
-      return { kind: 'object', name, members: splitFields(value, `/${name}`) };
+      return { kind: 'object', name, fields: splitFields(value, `/${name}`) };
     return { kind: 'value', name, text: jsonText(dropIfOversized(value)) };
   });
 }
@@ -63,7 +66,7 @@ function* listParts(items: readonly JsonValue[]): Generator<ListPart> {
     const text = jsonText(isJsonObject(item) ? withoutContent(item) : dropIfOversized(item));
     texts.push(text);
     characters += text.length;
-    if (characters < partLength) continue;
+    if (characters < targetPartLength) continue;
     yield { text: `[${texts.join()}]`, contents };
     [texts, contents, characters] = [[], [], 0];
   }

@@ -7,13 +7,14 @@ import { readBody } from './read-body';
 
 export type ReadBodyReply =
   | { readonly kind: 'read'; readonly parts: BodyParts }
-  | { readonly kind: 'refused'; readonly code: RejectionCode; readonly detail: RejectionDetail };
+  | { readonly kind: 'rejected'; readonly code: RejectionCode; readonly detail: RejectionDetail };
 
+// The worker thread of `LargeBodyParser`: parses one request body per job.
 handleJobs((request: ReadBodyRequest): ReadBodyReply => {
   try {
     return { kind: 'read', parts: splitBody(readBody(request)) };
   } catch (error) {
-    if (error instanceof Rejected) return { kind: 'refused', code: error.code, detail: error.detail };
+    if (error instanceof Rejected) return { kind: 'rejected', code: error.code, detail: error.detail };
     throw error;
   }
 });

@@ -30,7 +30,7 @@ export class LargeBodyParser {
         return reject('payload-too-large', `Parsing the request body was aborted: ${error.reason}.`);
       throw toPoolRejection(error);
     });
-    if (reply.kind === 'refused') throw new Rejected(reply.code, reply.detail);
+    if (reply.kind === 'rejected') throw new Rejected(reply.code, reply.detail);
     return assembleBody(reply.parts);
   }
 }
@@ -40,16 +40,16 @@ export const largeBodyParser = new LargeBodyParser();
 async function assembleBody(parts: BodyParts): Promise<unknown> {
   if (parts === null) return [];
   const body: Record<string, unknown> = {};
-  const slices = new TimeSlicer();
+  const timeSlicer = new TimeSlicer();
   for (const field of parts) {
     if (field.kind === 'content') setOwnField(body, field.name, new JsonText(field.text));
     else if (field.kind === 'value') setOwnField(body, field.name, JSON.parse(field.text));
-    else if (field.kind === 'object') setOwnField(body, field.name, await assembleBody(field.members));
+    else if (field.kind === 'object') setOwnField(body, field.name, await assembleBody(field.fields));
     else {
       const items: unknown[] = [];
       for (const part of field.parts) {
         for (const item of itemsOf(part)) items.push(item);
-        await slices.next();
+        await timeSlicer.next();
       }
       setOwnField(body, field.name, items);
     }

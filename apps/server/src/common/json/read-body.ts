@@ -1,4 +1,11 @@
-import { describeNotUtf8, type JsonValue, isJsonArray, isJsonObject, isExactNumber, RawNumber } from '@config-guardian/values';
+import {
+  describeNotUtf8,
+  type JsonValue,
+  isJsonArray,
+  isJsonObject,
+  isExactNumber,
+  RawNumber,
+} from '@config-guardian/values';
 import { ErrorList } from '../problems/input-errors';
 import { Rejected, reject } from '../problems/rejected';
 import { type ReadBodyRequest, nestedBody } from './body-parts';

@@ -22,47 +22,49 @@ export interface ValueLocation {
 interface Container {
   readonly pointer: string;
   readonly isArray: boolean;
+  /** The field name or array index that the scan is currently in. */
   token: string | number;
 }
 
 /** Finds values in canonical JSON text without parsing it, so that callers can stop or pause at any point. */
-export function* findValues(text: string, matches: (at: number) => boolean): Generator<ValueLocation, void> {
-  const open: Container[] = [];
+export function* findValues(text: string, matches: (offset: number) => boolean): Generator<ValueLocation, void> {
+  const openContainers: Container[] = [];
   const currentPointer = (): string => {
-    const parent = open.at(-1);
+    const parent = openContainers.at(-1);
     return parent ? appendShortened(parent.pointer, parent.token) : '';
   };
-  for (let at = 0; at < text.length; at++) {
-    const char = text[at];
-    const parent = open[open.length - 1];
-    if (char === '}' || char === ']') open.pop();
+  for (let offset = 0; offset < text.length; offset++) {
+    const char = text[offset];
+    const parent = openContainers[openContainers.length - 1];
+    if (char === '}' || char === ']') openContainers.pop();
     else if (char === ',') {
       if (parent?.isArray) parent.token = Number(parent.token) + 1;
     } else {
-      const end = endOfToken(text, at);
+      const end = endOfToken(text, offset);
       if (parent && text[end] === ':') {
-        parent.token = stringAt(text, at, end);
-        at = end;
+        parent.token = stringAt(text, offset, end);
+        offset = end;
         continue;
       }
-      if (matches(at)) yield { at, pointer: currentPointer(), topLevel: open[0]?.token };
-      if (char === '{' || char === '[') open.push({ pointer: currentPointer(), isArray: char === '[', token: 0 });
-      at = end - 1;
+      if (matches(offset)) yield { at: offset, pointer: currentPointer(), topLevel: openContainers[0]?.token };
+      if (char === '{' || char === '[')
+        openContainers.push({ pointer: currentPointer(), isArray: char === '[', token: 0 });
+      offset = end - 1;
     }
   }
 }
 
-/** The offset after the scalar or opening bracket that starts at `at`. */
-export function endOfToken(text: string, at: number): number {
-  if (text[at] === '"') return endOfString(text, at) + 1;
-  if (text[at] === '{' || text[at] === '[') return at + 1;
-  let end = at + 1;
+/** Returns the offset after the scalar or opening bracket that starts at `offset`. */
+export function endOfToken(text: string, offset: number): number {
+  if (text[offset] === '"') return endOfString(text, offset) + 1;
+  if (text[offset] === '{' || text[offset] === '[') return offset + 1;
+  let end = offset + 1;
   while (end < text.length && text[end] !== ',' && text[end] !== '}' && text[end] !== ']') end++;
   return end;
 }
 
 /** Decodes the JSON string between these offsets, quotes included. */
-export function stringAt(text: string, at: number, end: number): string {
-  const inner = text.slice(at + 1, end - 1);
-  return inner.includes('\\') ? (JSON.parse(text.slice(at, end)) as string) : inner;
+export function stringAt(text: string, offset: number, end: number): string {
+  const inner = text.slice(offset + 1, end - 1);
+  return inner.includes('\\') ? (JSON.parse(text.slice(offset, end)) as string) : inner;
 }

@@ -12,7 +12,7 @@ export function shortenError<E extends InputError>(error: E): E {
 }
 
 /** The last entry of a list when validation stopped early. */
-const notAllChecked: InputError = { message: 'validation stopped here; there may be more errors' };
+const stoppedEarlyError: InputError = { message: 'validation stopped here; there may be more errors' };
 
 /** The number of errors that an entry represents: a list that was already truncated ends with "and 250 more". */
 const countOf = ({ message }: InputError): number => Number(/^and (\d+) more$/.exec(message)?.[1] ?? 1);
@@ -22,34 +22,34 @@ const countOf = ({ message }: InputError): number => Number(/^and (\d+) more$/.e
  * the input determines the number of errors.
  */
 export class ErrorList<E extends InputError = InputError> {
-  readonly #kept: E[] = [];
-  #omitted = 0;
+  readonly #errors: E[] = [];
+  #omittedCount = 0;
 
   get isEmpty(): boolean {
-    return this.#kept.length === 0;
+    return this.#errors.length === 0;
   }
 
   get isFull(): boolean {
-    return this.#kept.length === maxErrors;
+    return this.#errors.length === maxErrors;
   }
 
   add(error: E): void {
-    if (this.isFull) this.#omitted += countOf(error);
-    else this.#kept.push(shortenError(error));
+    if (this.isFull) this.#omittedCount += countOf(error);
+    else this.#errors.push(shortenError(error));
   }
 
   addAll(errors: Iterable<E>): void {
     for (const error of errors) this.add(error);
   }
 
-  /** The kept errors, followed by an entry that counts the others. */
+  /** Returns the collected errors, followed by an entry that counts the omitted ones. */
   toArray(): readonly (E | InputError)[] {
-    return this.#omitted > 0 ? [...this.#kept, { message: `and ${this.#omitted} more` }] : this.#kept;
+    return this.#omittedCount > 0 ? [...this.#errors, { message: `and ${this.#omittedCount} more` }] : this.#errors;
   }
 
-  /** For a caller that stops checking because the list is full: the last entry says so. */
+  /** Returns the errors for a caller that stopped validating because the list is full. The last entry reports that. */
   toUnfinishedArray(): readonly (E | InputError)[] {
-    return [...this.#kept.slice(0, maxErrors - 1), notAllChecked];
+    return [...this.#errors.slice(0, maxErrors - 1), stoppedEarlyError];
   }
 }
 

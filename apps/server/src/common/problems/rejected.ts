@@ -35,11 +35,13 @@ export interface RejectionDetail {
   /** The resource's current ETag, for a failed precondition. */
   readonly etag?: string;
   readonly retryAfterSeconds?: number;
+  /** For `schema-breaks-configs`: the configs that would become invalid. */
   readonly breaks?: readonly unknown[];
   /** The number of other configs that a new schema may break, but that the caller is not allowed to see. */
   readonly hidden?: number;
   /** The IDs of the changesets that were applied before a series of them failed. */
   readonly changesets?: readonly string[];
+  /** The methods for the Allow header of a 405. */
   readonly allow?: readonly string[];
 }
 

@@ -18,7 +18,7 @@ import {
 } from 'cockatiel';
 
 export interface CircuitOptions {
-  /** The target service and the purpose of the calls. Both are metric labels. */
+  /** `to` is the target service and `use` is the purpose of the calls. Both are metric labels. */
   readonly to: string;
   readonly use: string;
   /** The timeout per attempt. */
@@ -33,6 +33,7 @@ export interface CircuitOptions {
   readonly maxQueued: number;
 }
 
+/** Metric label values. `refused` means that no attempt was made, because the circuit was open or the queue was full. */
 export const callOutcomes = ['ok', 'failed', 'timed-out', 'refused'] as const;
 export type CallOutcome = (typeof callOutcomes)[number];
 export type CircuitStatus = 'closed' | 'half-open' | 'open';
@@ -51,16 +52,23 @@ export class Circuit {
   readonly #breaker: ReturnType<typeof circuitBreaker>;
 
   constructor(readonly options: CircuitOptions) {
-    const { timeoutMs, attempts, failures, cooldownMs, maxConcurrent, maxQueued } = options;
+    const {
+      timeoutMs,
+      attempts: maxAttempts,
+      failures: failureThreshold,
+      cooldownMs,
+      maxConcurrent,
+      maxQueued,
+    } = options;
     const [initialDelay, maxDelay] = cooldownMs;
     this.#breaker = circuitBreaker(handleAll, {
       halfOpenAfter: new ExponentialBackoff({ initialDelay, maxDelay }),
-      breaker: new ConsecutiveBreaker(failures),
+      breaker: new ConsecutiveBreaker(failureThreshold),
     });
     this.#breaker.onStateChange(() => this.#listeners.forEach((listener) => listener()));
     const retryPolicy = retry(
       handleWhen((error) => !isRejectedByCircuit(error)),
-      { maxAttempts: attempts - 1, backoff: new ExponentialBackoff({ initialDelay: 20, maxDelay }) },
+      { maxAttempts: maxAttempts - 1, backoff: new ExponentialBackoff({ initialDelay: 20, maxDelay }) },
     ).dangerouslyUnref();
     const timeoutPolicy = timeout(timeoutMs, TimeoutStrategy.Aggressive).dangerouslyUnref();
     this.#policy = wrap(bulkhead(maxConcurrent, maxQueued), retryPolicy, this.#breaker, timeoutPolicy);

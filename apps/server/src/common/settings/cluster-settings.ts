@@ -192,8 +192,8 @@ function requireReachable(settings: ClusterSettings & { readonly nodeId: string 
 }
 
 function validateRaftTls({ raftTlsCert: cert, raftTlsKey: key, raftTlsCa: ca }: ClusterSettings): void {
-  const parts = { RAFT_TLS_CERT: cert, RAFT_TLS_KEY: key, RAFT_TLS_CA: ca };
-  const missing = Object.keys(parts).filter((name) => parts[name as keyof typeof parts] === null);
+  const variables = { RAFT_TLS_CERT: cert, RAFT_TLS_KEY: key, RAFT_TLS_CA: ca };
+  const missing = Object.keys(variables).filter((name) => variables[name as keyof typeof variables] === null);
   if (missing.length === 3) return;
   if (missing.length > 0 || cert === null || key === null || ca === null)
     throw new InvalidSettingError(

@@ -16,9 +16,9 @@ A node is configured entirely with environment variables. Every variable is opti
   and keys are in PEM format, either inline or as a file path.
 `;
 
-type Name = keyof typeof settingDefinitions;
+type SettingName = keyof typeof settingDefinitions;
 
-const sections: Readonly<Record<string, readonly Name[]>> = {
+const sections: Readonly<Record<string, readonly SettingName[]>> = {
   Node: ['port', 'host', 'dataDir', 'nodeId', 'consensus', 'logLevel', 'readWorkers'],
   PostgreSQL: [
     'databaseUrl',
@@ -101,18 +101,18 @@ const sections: Readonly<Record<string, readonly Name[]>> = {
 
 /** Renders the configuration reference as Markdown. */
 export function configurationDocument(): string {
-  const rendered = Object.entries(sections).map(([title, names]) => section(title, names));
+  const rendered = Object.entries(sections).map(([title, names]) => renderSection(title, names));
   return [introduction, ...rendered].join('\n');
 }
 
-function section(title: string, names: readonly Name[]): string {
+function renderSection(title: string, names: readonly SettingName[]): string {
   const rows = names.map((name): readonly string[] => {
     const { name: variable, fallback, expected, description }: Setting<unknown> = settingDefinitions[name];
     return [`\`${variable}\``, fallback === null ? '' : `\`${fallback}\``, shortenFormat(expected), description].map(
       escapeBars,
     );
   });
-  return `## ${title}\n\n${table(['Variable', 'Default', 'Values', 'Description'], rows)}\n`;
+  return `## ${title}\n\n${renderTable(['Variable', 'Default', 'Values', 'Description'], rows)}\n`;
 }
 
 /** Drops the formats of durations, sizes and certificates, which the introduction explains once. */
@@ -123,7 +123,7 @@ const shortenFormat = (expected: string): string =>
 
 const escapeBars = (text: string): string => text.replaceAll('|', '\\|');
 
-function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+function renderTable(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const widths = head.map((title, column) =>
     Math.max(3, ...[head, ...rows].map((row) => (row[column] ?? title).length)),
   );

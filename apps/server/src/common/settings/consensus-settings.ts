@@ -26,7 +26,10 @@ type SharedDatabaseSettings = ValuesOf<typeof consensusSettings> &
   Pick<LoginSettings, 'jwtSecrets' | 'adminPassword'> &
   Pick<ClusterSettings, 'clusterPeers' | 'clusterJoin' | 'clusterSecrets'> & { readonly databaseUrl: string | null };
 
-/** Replicas share only a database: they have no disk for generated secrets and no network link to each other. */
+/**
+ * Checks the settings for CONSENSUS=database. Replicas share only a database: they have no disk for generated secrets
+ * and no network link to each other.
+ */
 export function validateSharedDatabase(settings: SharedDatabaseSettings): void {
   const { consensus, databaseUrl, jwtSecrets, adminPassword, clusterPeers, clusterJoin, clusterSecrets } = settings;
   if (consensus !== 'database') return;

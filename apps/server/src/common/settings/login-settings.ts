@@ -1,6 +1,7 @@
 import { duration, optional, required, text } from './setting';
 import type { ValuesOf } from './setting';
 
+/** A secret and its key ID (`kid`). */
 export interface NamedSecret {
   readonly kid: string;
   readonly secret: string;
@@ -12,15 +13,15 @@ export const namedSecretsFormat = 'kid:secret,kid:secret with unique key IDs and
 export function parseNamedSecrets(value: string): readonly NamedSecret[] | undefined {
   const secrets = value.split(',').map((part) => {
     const colon = part.indexOf(':');
-    // Without a colon the kid must be empty: otherwise part of the secret would become the kid, which appears in every
-    // token.
+    // Without a colon, the key ID must be empty and so invalid. Otherwise part of the secret would become the key ID,
+    // which appears in every token.
     return { kid: part.slice(0, Math.max(0, colon)), secret: part.slice(colon + 1) };
   });
   const isValid = secrets.every(({ kid, secret }) => /^[A-Za-z0-9._-]{1,64}$/.test(kid) && secret.length >= 32);
   return isValid && new Set(secrets.map(({ kid }) => kid)).size === secrets.length ? secrets : undefined;
 }
 
-/** `fetch` rejects URLs that contain credentials. */
+/** Rejects URLs that contain credentials, because `fetch` does not accept them. */
 function parseNoticesUrl(value: string): string | undefined {
   if (!/^https?:\/\//.test(value) || !URL.canParse(value)) return undefined;
   const { username, password, hash } = new URL(value);

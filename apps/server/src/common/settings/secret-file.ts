@@ -55,12 +55,12 @@ export function readSecret(path: string, minCharacters: number): string | undefi
     const expected = `a secret of at least ${minCharacters} characters; restore the file, or delete it to generate a new secret`;
     throw new InvalidSettingError(path, `${secret.length} characters`, expected);
   }
-  keepPrivate(path);
+  restrictFileMode(path);
   return secret;
 }
 
-/** Copies and restored backups often lose the mode. */
-function keepPrivate(path: string): void {
+/** Restores mode 0600, which copies and restored backups often lose. */
+function restrictFileMode(path: string): void {
   const mode = statSync(path).mode & 0o777;
   if ((mode & 0o077) === 0) return;
   try {

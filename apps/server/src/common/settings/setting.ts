@@ -6,6 +6,7 @@ export interface Setting<Value> {
   readonly name: string;
   /** The default, written as an operator would. Null means that the setting is optional and has no default. */
   readonly fallback: string | null;
+  /** Describes the valid values, in error messages and in the reference. */
   readonly expected: string;
   readonly description: string;
   readonly secret?: boolean;
@@ -17,8 +18,8 @@ export interface Setting<Value> {
 
 /** Aborts startup with a one-line message. */
 export class InvalidSettingError extends Error {
-  constructor(name: string, got: string, expected: string) {
-    super(`${name}: got ${got}; expected ${expected}`);
+  constructor(name: string, actual: string, expected: string) {
+    super(`${name}: got ${actual}; expected ${expected}`);
     this.name = 'InvalidSettingError';
   }
 }
@@ -33,9 +34,9 @@ type Variables = Readonly<Record<string, string | undefined>>;
 /** Returns the value of NAME, or the contents of the file at NAME_FILE without trailing newlines. */
 function readRawValue(setting: Setting<unknown>, variables: Variables): RawValue {
   const { name, expected } = setting;
-  const direct = variables[name];
+  const directValue = variables[name];
   const file = variables[`${name}_FILE`];
-  if (direct !== undefined && direct !== '' && file !== undefined && file !== '') {
+  if (directValue !== undefined && directValue !== '' && file !== undefined && file !== '') {
     throw new InvalidSettingError(`${name}_FILE`, `a value, but ${name} is also set`, 'only one of them');
   }
   if (file !== undefined && file !== '') {
@@ -55,7 +56,7 @@ function readRawValue(setting: Setting<unknown>, variables: Variables): RawValue
       );
     }
   }
-  return { text: direct === undefined || direct === '' ? setting.fallback : direct, file: null };
+  return { text: directValue === undefined || directValue === '' ? setting.fallback : directValue, file: null };
 }
 
 const maxEchoedLength = 200;
@@ -122,10 +123,11 @@ export const trueOrFalse = {
   parse: (value: string) => ({ true: true, false: false })[value],
 };
 
-/** A setting with a default always has a value, and one without may be null. `ValuesOf` derives the types from this. */
+/** Defines a setting that has a default, and so always has a value. */
 export const required = <Value>(
   setting: Omit<Setting<Value>, 'fallback'> & { readonly fallback: string },
 ): Setting<Value> & { readonly fallback: string } => setting;
+/** Defines a setting that has no default, and so may be null. */
 export const optional = <Value>(
   setting: Omit<Setting<Value>, 'fallback'>,
 ): Setting<Value> & { readonly fallback: null } => ({ ...setting, fallback: null });

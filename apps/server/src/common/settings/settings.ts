@@ -23,7 +23,7 @@ function parseOrigins(value: string): readonly string[] | undefined {
   return origins.every((origin) => origin === '*' || isOrigin(origin)) ? origins : undefined;
 }
 
-/** Log commands are limited to 5 MiB, and escaping can double the size of a text inside one. */
+/** Log commands are limited to 5 MiB, and JSON escaping can double the size of a string inside a command. */
 export const maxTextBytes = 2 * 1024 ** 2;
 
 /** Every environment variable that the node reads. The configuration reference is generated from this table. */

@@ -31,7 +31,7 @@ function parseScopes(value: string): readonly string[] | undefined {
   return scopes.length > 0 && scopes.every((scope) => /^[!#-[\]-~]+$/.test(scope)) ? scopes : undefined;
 }
 
-const name = text('1 to 200 characters', /^[^\p{Cc}]{1,200}$/u);
+const shortText = text('1 to 200 characters', /^[^\p{Cc}]{1,200}$/u);
 
 /** Single sign-on (OIDC) settings, and the keys for encrypting secrets. */
 export const ssoSettings = {
@@ -46,7 +46,7 @@ export const ssoSettings = {
   }),
   oidcClientId: optional({
     name: 'OIDC_CLIENT_ID',
-    ...name,
+    ...shortText,
     description: 'The client ID issued by your identity provider.',
   }),
   oidcClientSecret: optional({
@@ -58,7 +58,7 @@ export const ssoSettings = {
   oidcName: required({
     name: 'OIDC_NAME',
     fallback: 'your company account',
-    ...name,
+    ...shortText,
     description: 'The text after "Sign in with" on the console\'s SSO button.',
   }),
   oidcScopes: optional({
@@ -71,7 +71,7 @@ export const ssoSettings = {
   oidcGroupsClaim: required({
     name: 'OIDC_GROUPS_CLAIM',
     fallback: 'groups',
-    ...name,
+    ...shortText,
     description: "The claim that lists a user's groups. Groups can be given project roles.",
   }),
   oidcRequire: optional({
@@ -84,7 +84,7 @@ export const ssoSettings = {
   }),
   oidcAdminGroup: optional({
     name: 'OIDC_ADMIN_GROUP',
-    ...name,
+    ...shortText,
     description:
       'Members of this group are system administrators, in addition to users who were made administrators directly.',
   }),

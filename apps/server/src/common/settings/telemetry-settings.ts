@@ -15,7 +15,7 @@ export type TracesSampler = (typeof samplers)[number];
 export type TelemetryExporter = 'otlp' | 'none';
 
 /** The value is a list and may include `prometheus`, which is a no-op: `/metrics` is always served. */
-const exporter = {
+const exporterFormat = {
   expected: 'otlp or none',
   parse: (value: string): TelemetryExporter | undefined => {
     const names = value.toLowerCase().split(',');
@@ -47,11 +47,11 @@ function parseHeaders(value: string): Readonly<Record<string, string>> | undefin
   return headers;
 }
 
-const endpoint = {
+const endpointFormat = {
   expected: 'a URL such as http://collector:4318, without credentials (use OTEL_EXPORTER_OTLP_HEADERS)',
   parse: parseEndpoint,
 };
-const headers = {
+const headersFormat = {
   expected: 'a comma-separated list of name=value pairs with URL-encoded values',
   parse: parseHeaders,
   secret: true,
@@ -71,18 +71,18 @@ const otelSettings = {
   }),
   otlpEndpoint: optional({
     name: 'OTEL_EXPORTER_OTLP_ENDPOINT',
-    ...endpoint,
+    ...endpointFormat,
     description:
       'The base URL of an OTLP/HTTP receiver. Traces go to /v1/traces and metrics to /v1/metrics. Export is disabled if unset.',
   }),
   otlpTracesEndpoint: optional({
     name: 'OTEL_EXPORTER_OTLP_TRACES_ENDPOINT',
-    ...endpoint,
+    ...endpointFormat,
     description: 'The full URL for traces. Overrides OTEL_EXPORTER_OTLP_ENDPOINT.',
   }),
   otlpMetricsEndpoint: optional({
     name: 'OTEL_EXPORTER_OTLP_METRICS_ENDPOINT',
-    ...endpoint,
+    ...endpointFormat,
     description: 'The full URL for metrics. Overrides OTEL_EXPORTER_OTLP_ENDPOINT.',
   }),
   otlpProtocol: required({
@@ -94,23 +94,23 @@ const otelSettings = {
   }),
   otlpHeaders: optional({
     name: 'OTEL_EXPORTER_OTLP_HEADERS',
-    ...headers,
+    ...headersFormat,
     description: 'Headers sent with every export, such as credentials.',
   }),
   otlpTracesHeaders: optional({
     name: 'OTEL_EXPORTER_OTLP_TRACES_HEADERS',
-    ...headers,
+    ...headersFormat,
     description: 'Additional headers for traces.',
   }),
   otlpMetricsHeaders: optional({
     name: 'OTEL_EXPORTER_OTLP_METRICS_HEADERS',
-    ...headers,
+    ...headersFormat,
     description: 'Additional headers for metrics.',
   }),
   tracesExporter: required({
     name: 'OTEL_TRACES_EXPORTER',
     fallback: 'otlp',
-    ...exporter,
+    ...exporterFormat,
     description: 'Whether to export traces when an endpoint is set.',
   }),
   tracesSampler: required({
@@ -131,7 +131,7 @@ const otelSettings = {
   metricsExporter: required({
     name: 'OTEL_METRICS_EXPORTER',
     fallback: 'none',
-    ...exporter,
+    ...exporterFormat,
     description: 'Whether to also push the series of /metrics to the endpoint.',
   }),
   metricExportIntervalMs: required({
@@ -149,15 +149,15 @@ const otelSettings = {
   }),
   resourceAttributes: optional({
     name: 'OTEL_RESOURCE_ATTRIBUTES',
-    expected: headers.expected,
+    expected: headersFormat.expected,
     parse: parseHeaders,
     description: 'Additional resource attributes for traces and metrics, such as deployment.environment=production.',
   }),
 } as const;
 
-const lenient = <Settings extends Readonly<Record<string, Setting<unknown>>>>(definitions: Settings): Settings =>
+const makeLenient = <Settings extends Readonly<Record<string, Setting<unknown>>>>(definitions: Settings): Settings =>
   Object.fromEntries(
     Object.entries(definitions).map(([name, setting]) => [name, { ...setting, isLenient: true }]),
   ) as Settings;
 
-export const telemetrySettings = lenient(otelSettings);
+export const telemetrySettings = makeLenient(otelSettings);

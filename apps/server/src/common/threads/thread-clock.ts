@@ -14,19 +14,20 @@ export function systemThreadId(): number | null {
  * to the whole process's CPU time, which can only overestimate.
  */
 export class ThreadClock {
-  readonly #file: number | undefined;
+  readonly #schedstatFd: number | undefined;
   readonly #buffer = Buffer.alloc(64);
 
   constructor(threadId: number | null) {
-    this.#file = openSchedstat(threadId);
+    this.#schedstatFd = openSchedstat(threadId);
   }
 
   get cpuTimeMs(): number {
     try {
       // The first number is the CPU time in nanoseconds (see Linux's Documentation/scheduler/sched-stats.rst).
-      if (this.#file !== undefined)
+      if (this.#schedstatFd !== undefined)
         return (
-          Number.parseInt(this.#buffer.toString('latin1', 0, readSync(this.#file, this.#buffer, 0, 64, 0)), 10) / 1e6
+          Number.parseInt(this.#buffer.toString('latin1', 0, readSync(this.#schedstatFd, this.#buffer, 0, 64, 0)), 10) /
+          1e6
         );
     } catch {
       // The thread has exited. The pool handles that through its `exit` event.
@@ -36,7 +37,7 @@ export class ThreadClock {
   }
 
   close(): void {
-    if (this.#file !== undefined) closeSync(this.#file);
+    if (this.#schedstatFd !== undefined) closeSync(this.#schedstatFd);
   }
 }
 

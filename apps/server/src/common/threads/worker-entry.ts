@@ -25,11 +25,11 @@ function typeScriptLoader(file: string): string {
     jsc,
     ...options
   } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8')) as SwcOptions;
-  const all = { ...options, swcrc: false, sourceMaps: 'inline', jsc: { ...jsc, baseUrl: root } };
+  const swcOptions = { ...options, swcrc: false, sourceMaps: 'inline', jsc: { ...jsc, baseUrl: root } };
   return `
     const load = require('node:module').createRequire(${JSON.stringify(file)});
     const swc = load('@swc/core');
-    const options = ${JSON.stringify(all)};
+    const options = ${JSON.stringify(swcOptions)};
     load.extensions['.ts'] = (module, path) => module._compile(swc.transformFileSync(path, options).code, path);
     load(${JSON.stringify(file)});
   `;

@@ -33,7 +33,7 @@ export class PoolClosedError extends Error {}
 
 interface Job<Request, Reply> {
   readonly request: Request;
-  /** Once a job exceeds its limits, all jobs in its group become suspects; see `takeNext`. */
+  /** Related jobs share a group. If one exceeds its limits, the whole group is throttled; see `throttledGroups`. */
   readonly group: string | null;
   /** The CPU time limit for each phase of the job. */
   readonly limitsMs: readonly number[];
@@ -53,7 +53,7 @@ interface PoolThread<Request, Reply> {
   timer: NodeJS.Timeout | undefined;
 }
 
-const maxSuspects = 1000;
+const maxThrottledGroups = 1000;
 const minCheckIntervalMs = 10;
 
 /**
@@ -62,12 +62,12 @@ const minCheckIntervalMs = 10;
  */
 export class WorkerPool<Request, Reply> {
   private readonly threads = new Set<PoolThread<Request, Reply>>();
-  private readonly waiting: Job<Request, Reply>[] = [];
+  private readonly queue: Job<Request, Reply>[] = [];
   /**
-   * Groups with a job that exceeded its limits. In a pool of two or more threads, one thread is always kept free of
-   * their jobs.
+   * The groups in which a job has exceeded its limits. In a pool of two or more threads, jobs of these groups may
+   * occupy all threads but one, so that other jobs can still run.
    */
-  private readonly suspects = new Set<string>();
+  private readonly throttledGroups = new Set<string>();
   private isClosed = false;
 
   constructor(private readonly options: WorkerPoolOptions) {}
@@ -75,10 +75,10 @@ export class WorkerPool<Request, Reply> {
   /** `limitsMs` is the CPU time limit for each phase of the job. */
   run(request: Request, limitsMs: readonly number[], group: string | null = null): Promise<Reply> {
     if (this.isClosed) return Promise.reject(stoppingError());
-    if (this.waiting.length >= this.options.maxWaiting)
+    if (this.queue.length >= this.options.maxWaiting)
       return Promise.reject(new PoolFullError('Too many tasks of this kind are queued.'));
     return new Promise((resolve, reject) => {
-      this.waiting.push({ request, group, limitsMs, resolve, reject });
+      this.queue.push({ request, group, limitsMs, resolve, reject });
       this.dispatch();
     });
   }
@@ -87,7 +87,7 @@ export class WorkerPool<Request, Reply> {
     this.isClosed = true;
     const threads = [...this.threads];
     for (const thread of threads) this.settle(thread, (job) => job.reject(stoppingError()));
-    for (const job of this.waiting.splice(0)) job.reject(stoppingError());
+    for (const job of this.queue.splice(0)) job.reject(stoppingError());
     this.threads.clear();
     await Promise.all(threads.map(({ worker }) => worker.terminate()));
   }
@@ -99,19 +99,19 @@ export class WorkerPool<Request, Reply> {
       if (!job) return;
       this.start(thread, job);
     }
-    const starting = [...this.threads].filter(({ clock }) => !clock).length;
-    if (this.waiting.length > starting && this.threads.size < this.options.size) this.addThread();
+    const startingCount = [...this.threads].filter(({ clock }) => !clock).length;
+    if (this.queue.length > startingCount && this.threads.size < this.options.size) this.addThread();
   }
 
   private takeNext(): Job<Request, Reply> | undefined {
-    const occupied = [...this.threads].filter(({ job }) => job && this.isSuspect(job)).length;
-    const mayTakeSuspect = this.options.size === 1 || occupied < this.options.size - 1;
-    const index = this.waiting.findIndex((job) => mayTakeSuspect || !this.isSuspect(job));
-    return index < 0 ? undefined : this.waiting.splice(index, 1)[0];
+    const runningThrottledCount = [...this.threads].filter(({ job }) => job && this.isThrottled(job)).length;
+    const canStartThrottled = this.options.size === 1 || runningThrottledCount < this.options.size - 1;
+    const index = this.queue.findIndex((job) => canStartThrottled || !this.isThrottled(job));
+    return index < 0 ? undefined : this.queue.splice(index, 1)[0];
   }
 
-  private isSuspect({ group }: Job<Request, Reply>): boolean {
-    return group !== null && this.suspects.has(group);
+  private isThrottled({ group }: Job<Request, Reply>): boolean {
+    return group !== null && this.throttledGroups.has(group);
   }
 
   private start(thread: PoolThread<Request, Reply>, job: Job<Request, Reply>): void {
@@ -140,7 +140,7 @@ export class WorkerPool<Request, Reply> {
   private handleStartFailure(): void {
     if (this.threads.size > 0) return;
     const error = new PoolFullError('The machine does not have the resources to start another thread.');
-    for (const job of this.waiting.splice(0)) job.reject(error);
+    for (const job of this.queue.splice(0)) job.reject(error);
   }
 
   private addThread(): void {
@@ -199,20 +199,20 @@ export class WorkerPool<Request, Reply> {
   private enforceLimits(thread: PoolThread<Request, Reply>, job: Job<Request, Reply>): void {
     const { wallLimitMs } = this.options;
     const limitMs = job.limitsMs[thread.phase] ?? 0;
-    const leftMs = limitMs - ((thread.clock?.cpuTimeMs ?? 0) - thread.phaseStartCpuMs);
+    const remainingCpuMs = limitMs - ((thread.clock?.cpuTimeMs ?? 0) - thread.phaseStartCpuMs);
     const wallLeftMs = this.wallLeftMs(thread);
-    if (leftMs <= 0) this.abortOverLimit(thread, `it exceeded ${limitMs} ms of CPU time`);
+    if (remainingCpuMs <= 0) this.abortOverLimit(thread, `it exceeded ${limitMs} ms of CPU time`);
     else if (wallLeftMs <= 0)
       this.terminate(
         thread,
         new JobStarvedError(`The machine is too busy: the task did not finish within ${wallLimitMs} ms.`),
       );
-    else this.enforceLimitsAfter(thread, job, Math.max(minCheckIntervalMs, Math.min(leftMs, wallLeftMs)));
+    else this.enforceLimitsAfter(thread, job, Math.max(minCheckIntervalMs, Math.min(remainingCpuMs, wallLeftMs)));
   }
 
   private abortOverLimit(thread: PoolThread<Request, Reply>, reason: string): void {
     const group = thread.job?.group;
-    if (group != null) this.markSuspect(group);
+    if (group != null) this.throttleGroup(group);
     this.terminate(thread, new JobLimitError(reason));
   }
 
@@ -231,22 +231,22 @@ export class WorkerPool<Request, Reply> {
     this.threads.delete(thread);
     this.settle(thread, (job) => job.reject(error));
     if (error.code === 'ERR_WORKER_INIT_FAILED') return this.handleStartFailure();
-    // Otherwise a thread that fails at startup would be restarted forever.
-    if (!thread.clock) for (const job of this.waiting.splice(0)) job.reject(error);
+    // If the thread failed at startup, fail the queued jobs too. Otherwise they would restart the thread forever.
+    if (!thread.clock) for (const job of this.queue.splice(0)) job.reject(error);
     this.dispatch();
   }
 
-  private settle(thread: PoolThread<Request, Reply>, outcome: (job: Job<Request, Reply>) => void): void {
+  private settle(thread: PoolThread<Request, Reply>, settleJob: (job: Job<Request, Reply>) => void): void {
     clearTimeout(thread.timer);
     const { job } = thread;
     thread.job = undefined;
-    if (job) outcome(job);
+    if (job) settleJob(job);
   }
 
-  private markSuspect(group: string): void {
-    const [oldest] = this.suspects;
-    if (this.suspects.size >= maxSuspects && oldest !== undefined) this.suspects.delete(oldest);
-    this.suspects.add(group);
+  private throttleGroup(group: string): void {
+    const [oldest] = this.throttledGroups;
+    if (this.throttledGroups.size >= maxThrottledGroups && oldest !== undefined) this.throttledGroups.delete(oldest);
+    this.throttledGroups.add(group);
   }
 }
 

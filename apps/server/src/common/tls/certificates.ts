@@ -9,7 +9,8 @@ import { isSignedBy } from './key-pair';
 import { ReloadingKeyPair } from './reloading-key-pair';
 
 /**
- * Checked only when starting a node, because no peer would connect to it. Offline commands need no valid certificate.
+ * Rejects a peer certificate that is expired or not yet valid, because no peer would connect to this node. Called only
+ * when a node starts: offline commands need no valid certificate.
  */
 export function requireValidPeerCertificate({ raftTlsCert: cert }: Pick<Settings, 'raftTlsCert'>): void {
   const validityProblem = cert && checkCertificateDates(cert.text);
@@ -40,8 +41,8 @@ export class Certificates implements OnApplicationBootstrap, OnModuleDestroy {
         log,
       );
     if (clusterSecrets !== null && raftTlsCert !== null && raftTlsKey !== null && raftTlsCa !== null) {
-      const parts = { cert: raftTlsCert, key: raftTlsKey, ca: raftTlsCa };
-      this.peers = new ReloadingKeyPair('RAFT_TLS_CERT', parts, log);
+      const sources = { cert: raftTlsCert, key: raftTlsKey, ca: raftTlsCa };
+      this.peers = new ReloadingKeyPair('RAFT_TLS_CERT', sources, log);
     }
   }
 

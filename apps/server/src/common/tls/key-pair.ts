@@ -41,11 +41,11 @@ export function findKeyPairProblem({ cert, key, ca }: KeyPair): string | undefin
 
 /** Whether a certificate in the chain is one of these CAs, or was signed by one. */
 export function isSignedBy(chain: string, cas: string): boolean {
-  const [signed, signers] = [chain, cas].map((text) =>
+  const [certificates, caCertificates] = [chain, cas].map((text) =>
     (text.match(certificatePattern) ?? []).map((item) => new X509Certificate(item)),
   );
-  return signed!.some((item) =>
-    signers!.some(
+  return certificates!.some((item) =>
+    caCertificates!.some(
       (signer) =>
         item.fingerprint256 === signer.fingerprint256 || (item.checkIssued(signer) && item.verify(signer.publicKey)),
     ),

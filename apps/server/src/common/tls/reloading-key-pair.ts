@@ -15,7 +15,7 @@ export interface ReloadLog {
 }
 
 /** Poll as well as watch: some file systems emit no events, and a watch ends when its directory is removed. */
-const pollMs = 10_000;
+const pollIntervalMs = 10_000;
 /** Debounce, because the certificate and key files are written one after the other. */
 const debounceMs = 250;
 
@@ -33,16 +33,16 @@ export class ReloadingKeyPair {
   /** The most recently rejected file contents, or the error if the files could not be read. */
   #rejected: KeyPair | string | undefined;
   #unreadableSince: number | undefined;
-  #poll: NodeJS.Timeout | undefined;
-  #debounce: NodeJS.Timeout | undefined;
+  #pollTimer: NodeJS.Timeout | undefined;
+  #debounceTimer: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly name: string,
-    private readonly parts: PemParts,
+    private readonly sources: PemParts,
     private readonly logger: ReloadLog,
     private readonly missingGraceMs = 5_000,
   ) {
-    const { cert, key, ca } = parts;
+    const { cert, key, ca } = sources;
     this.#current = {
       cert: trimLineBreaks(cert.text),
       key: trimLineBreaks(key.text),
@@ -54,7 +54,7 @@ export class ReloadingKeyPair {
     return this.#current;
   }
 
-  /** In milliseconds since the epoch. */
+  /** The expiry time of the current certificate, in milliseconds since the epoch. */
   get expiresAt(): number {
     return expiryOf(this.#current.cert);
   }
@@ -69,15 +69,15 @@ export class ReloadingKeyPair {
   }
 
   start(): void {
-    const files = Object.values(this.parts).flatMap(({ file }: Pem) => (file === null ? [] : [file]));
+    const files = Object.values(this.sources).flatMap(({ file }: Pem) => (file === null ? [] : [file]));
     if (files.length === 0) return;
-    this.#poll = setInterval(() => void this.reload(), pollMs).unref();
+    this.#pollTimer = setInterval(() => void this.reload(), pollIntervalMs).unref();
     for (const directory of new Set(files.map((file) => dirname(file)))) this.#watch(directory);
   }
 
   stop(): void {
-    clearInterval(this.#poll);
-    clearTimeout(this.#debounce);
+    clearInterval(this.#pollTimer);
+    clearTimeout(this.#debounceTimer);
     for (const watcher of this.#watchers.splice(0)) watcher.close();
   }
 
@@ -95,7 +95,7 @@ export class ReloadingKeyPair {
     this.logger.info(`${this.name}: loaded a new certificate, valid until ${new Date(this.expiresAt).toISOString()}`);
   }
 
-  /** Logs only once for the same contents. */
+  /** Records that the files are unusable. Logs the error only once for the same file contents. */
   #reject(loaded: KeyPair | string, problem: string): void {
     if (isDeepStrictEqual(loaded, this.#rejected)) return;
     this.#rejected = loaded;
@@ -111,7 +111,7 @@ export class ReloadingKeyPair {
   /** Resolves with an error message if a file cannot be read. */
   async #read(): Promise<KeyPair | string> {
     try {
-      const texts = Object.entries(this.parts).map(async ([part, { text, file }]: [string, Pem]) => [
+      const texts = Object.entries(this.sources).map(async ([part, { text, file }]: [string, Pem]) => [
         part,
         trimLineBreaks(file === null ? text : await readFile(file, 'utf8')),
       ]);
@@ -126,8 +126,8 @@ export class ReloadingKeyPair {
   #watch(directory: string): void {
     try {
       const watcher = watch(directory, { persistent: false }, () => {
-        clearTimeout(this.#debounce);
-        this.#debounce = setTimeout(() => void this.reload(), debounceMs).unref();
+        clearTimeout(this.#debounceTimer);
+        this.#debounceTimer = setTimeout(() => void this.reload(), debounceMs).unref();
       });
       watcher.on('error', () => watcher.close());
       this.#watchers.push(watcher);

@@ -13,7 +13,10 @@ export interface SetGroupRole {
   readonly projectId: string;
   readonly group: string;
   readonly role: RoleName;
-  /** `new`: the group must not have a role yet. `held`: it must already have one. */
+  /**
+   * `new` grants a role, so the group must not have one yet. `held` changes a role, so the group must already have
+   * one.
+   */
   readonly when: 'new' | 'held';
 }
 

@@ -4,7 +4,7 @@ import { describeChange, isSameSession, syncGroups } from '../account.rules';
 
 export interface ChangeGroups extends ProviderGroups {
   readonly userId: string;
-  /** Identifies the provider session that the groups were read with. */
+  /** The last confirmation time of the provider session that the groups were read with. It identifies that session. */
   readonly askedAt: string;
 }
 

@@ -4,15 +4,21 @@ import { providerSessions } from '../provider-sessions.table';
 
 export interface NoteFailedCheck {
   readonly userId: string;
-  /** Identifies the provider session that was checked; null if the user had none. */
+  /** The last confirmation time of the checked provider session, which identifies it. Null if the user had no session. */
   readonly askedAt: string | null;
   /** The encrypted refresh token for the next attempt; empty if there is none. */
   readonly token: string;
-  /** Carries the start of the failures across a renewal that succeeded but could not read the groups. */
+  /**
+   * When checks began to fail. Set after a renewal that could not read the groups, because the renewal cleared that
+   * time.
+   */
   readonly failingSince?: string;
 }
 
-/** Records when checks of an account began to fail, so that a leader change does not restart the grace period. */
+/**
+ * Records in `refusedAt` when checks of an account began to fail, so that a leader change does not restart the grace
+ * period.
+ */
 export const noteFailedCheck = defineCommand<NoteFailedCheck, null>({
   type: 'account.note-failed-check',
   version: 1,

@@ -5,13 +5,16 @@ import { providerSessions } from '../provider-sessions.table';
 
 export interface RefuseAccount {
   readonly userId: string;
-  /** Identifies the provider session that was checked. */
+  /** The last confirmation time of the checked provider session, which identifies it. */
   readonly askedAt: string;
   /** Also revoke the user's API tokens. Set once the provider has rejected the account for a week. */
   readonly withTokens: boolean;
 }
 
-/** Superseded by `account.suspend`, and proposed only until the cluster has reached version 4. */
+/**
+ * Ends the sessions of a user whom the identity provider rejects. Superseded by `account.suspend`, and proposed only
+ * until the cluster has reached version 4.
+ */
 export const refuseAccount = defineCommand<RefuseAccount, null>({
   type: 'account.refuse',
   version: 1,

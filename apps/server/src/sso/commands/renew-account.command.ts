@@ -4,15 +4,15 @@ import { providerSessions } from '../provider-sessions.table';
 
 export interface RenewAccount {
   readonly userId: string;
-  /** Identifies the provider session that was checked. */
+  /** The last confirmation time of the checked provider session, which identifies it. */
   readonly askedAt: string;
   /** The encrypted refresh token for the next check. */
   readonly token: string;
 }
 
 /**
- * Records that the provider confirmed the account. Returns the confirmation time, or null if the user has signed in
- * since the check started.
+ * Records that the provider confirmed the account. Returns the new confirmation time as `askedAt`, or null if the user
+ * has signed in since the check started.
  */
 export const renewAccount = defineCommand<RenewAccount, { readonly askedAt: string | null }>({
   type: 'account.renew',

@@ -6,7 +6,7 @@ export interface ResumeAccount {
   readonly userId: string;
 }
 
-/** Follows a sign-in or a successful check of a suspended user. Does nothing if a check has failed since. */
+/** Lifts a user's suspension after a sign-in or a successful check. Does nothing if a check has failed in the meantime. */
 export const resumeAccount = defineCommand<ResumeAccount, null>({
   type: 'account.resume',
   version: 1,

@@ -8,11 +8,14 @@ import { refuseAccount } from './refuse-account.command';
 
 export interface SuspendAccount {
   readonly userId: string;
-  /** Identifies the provider session that was checked, so that a later sign-in wins. */
+  /**
+   * The last confirmation time of the checked provider session. If the user has signed in since, the command does
+   * nothing.
+   */
   readonly askedAt: string;
   /**
-   * `rejected`: the provider rejected the account. `unconfirmed`: it did not confirm the account in time, but still
-   * may.
+   * `rejected`: the provider rejected the account. `unconfirmed`: the provider did not confirm the account in time,
+   * but may still do so later.
    */
   readonly reason: 'rejected' | 'unconfirmed';
 }

@@ -16,13 +16,14 @@ import { ConsoleSessionService } from '../../console/console-session.service';
 
 const consolePath = '/console/';
 /** Long enough to sign in at the provider, including a second factor. */
-const attemptSeconds = 15 * 60;
+const attemptTtlSeconds = 15 * 60;
+// Each purpose string is authenticated with its encrypted cookie, so changing one invalidates existing cookies.
 const attemptPurpose = 'attempt to sign in';
 const linkPurpose = 'account to link';
 const linkCookie = 'config-guardian-link';
-/** Set when a consent prompt yielded no refresh token, so that renewals in this browser are not interrupted by another. */
+/** Set when a consent prompt yielded no refresh token, so that later sign-ins in this browser do not prompt again. */
 const consentCookie = 'config-guardian-consent';
-const consentSeconds = 24 * 60 * 60;
+const consentTtlSeconds = 24 * 60 * 60;
 const consentPurpose = 'consent without a refresh token';
 /** Each attempt gets its own cookie, so that two tabs can sign in at the same time. */
 const attemptCookie = (state: string): string =>
@@ -51,17 +52,18 @@ interface ExpiringValue<Value> {
 export class SsoSignInService {
   constructor(
     private readonly provider: IdentityProvider,
-    private readonly accounts: SsoService,
+    private readonly ssoService: SsoService,
     private readonly consoleSessions: ConsoleSessionService,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'publicUrl'>,
   ) {}
 
   async start(to: unknown, request: ContextRequest, response: Response): Promise<void> {
-    const base = this.#requireProvider();
+    const publicUrl = this.#requireProvider();
     const path = this.#safeReturnPath(to);
-    // The provider redirects back to PUBLIC_URL, so the cookie must be set on that host. Redirect only once, because a
-    // proxy may report a different host than the browser uses.
-    if (request.query['moved'] === undefined && request.host !== base.host)
+    // The provider redirects back to PUBLIC_URL, so the cookie must be set on that host. `moved` marks a request that
+    // was already redirected there. This prevents a loop, because a proxy may report a different host than the browser
+    // uses.
+    if (request.query['moved'] === undefined && request.host !== publicUrl.host)
       return response.redirect(
         303,
         this.#toPublicUrl(`/console/session/provider?moved=1&to=${encodeURIComponent(path)}`),
@@ -69,8 +71,8 @@ export class SsoSignInService {
     // Another site must not be able to start a sign-in. Show the sign-in page instead, so that the user has to click.
     if (request.headers['sec-fetch-site'] === 'cross-site')
       return response.redirect(303, this.#toPublicUrl(`${consolePath}?to=${encodeURIComponent(path)}`));
-    const former = this.consoleSessions.refreshTokenOf(this.#withPageProtocol(request)) ?? null;
-    await this.#redirectOrReport(request, path, () => this.#begin(response, { to: path, former }));
+    const previousToken = this.consoleSessions.refreshTokenOf(this.#withPageProtocol(request)) ?? null;
+    await this.#redirectOrReport(request, path, () => this.#begin(response, { to: path, former: previousToken }));
   }
 
   /** Stores a new attempt in the browser, and returns the authorization URL. */
@@ -98,15 +100,16 @@ export class SsoSignInService {
         );
       this.#clearCookie(response, attemptCookie(state));
       const identity = await this.provider.finish(query, attempt);
+      // Without a refresh token, retry once with a consent prompt, unless that has already failed in this browser.
       if (identity.refreshToken === null) {
         const { subject, email } = identity;
         if (attempt.asksConsent)
-          this.#storeCookie(response, consentCookie, { subject }, consentPurpose, consentSeconds);
+          this.#storeCookie(response, consentCookie, { subject }, consentPurpose, consentTtlSeconds);
         else if (this.#readCookie<{ subject: string }>(request, consentCookie, consentPurpose)?.subject !== subject)
           return this.#begin(response, attempt, email);
       }
       try {
-        const tokens = await this.accounts.signIn(identity, request.context);
+        const tokens = await this.ssoService.signIn(identity, request.context);
         await this.consoleSessions.replace(attempt.former, tokens, this.#withPageProtocol(request), response);
         return this.#toPublicUrl(attempt.to);
       } catch (error) {
@@ -125,19 +128,19 @@ export class SsoSignInService {
     const account =
       this.#readCookie<UnlinkedAccount>(request, linkCookie, linkPurpose) ??
       reject('sign-in-refused', 'There is no account to link. Sign in with SSO first.');
-    await this.accounts.link(account, password, request.context);
+    await this.ssoService.link(account, password, request.context);
     this.#clearCookie(response, linkCookie);
     return { next: `${consolePath}session/provider` };
   }
 
   /**
-   * Redirects to the URL that `act` returns. On a rejection, browsers are redirected to the console to show it, and
-   * other clients get the usual error response.
+   * Redirects to the URL that `getTargetUrl` returns. On a rejection, browsers are redirected to the console, which
+   * shows the problem code (`refused`) and its detail (`why`). Other clients get the usual error response.
    */
-  async #redirectOrReport(request: ContextRequest, to: string, act: () => Promise<string>): Promise<void> {
+  async #redirectOrReport(request: ContextRequest, to: string, getTargetUrl: () => Promise<string>): Promise<void> {
     const response = request.res as Response;
     try {
-      response.redirect(303, await act());
+      response.redirect(303, await getTargetUrl());
     } catch (error) {
       if (!(error instanceof Rejected) || request.accepts(['json', 'html']) !== 'html') throw error;
       // Log and count the rejection like an error response, so that administrators can find it.
@@ -148,6 +151,7 @@ export class SsoSignInService {
     }
   }
 
+  /** Rejects if SSO is not configured. Returns PUBLIC_URL. */
   #requireProvider(): URL {
     const { publicUrl } = this.settings;
     if (!this.provider.isEnabled || publicUrl === null)
@@ -182,9 +186,9 @@ export class SsoSignInService {
     return Object.create(request, { headers: { value: headers } }) as ContextRequest;
   }
 
-  #storeCookie(response: Response, name: string, value: object, purpose: string, seconds = attemptSeconds): void {
+  #storeCookie(response: Response, name: string, value: object, purpose: string, seconds = attemptTtlSeconds): void {
     const stored = { value, endsAt: Date.now() + seconds * 1000 };
-    this.#setCookie(response, name, this.accounts.sealing.encrypt(JSON.stringify(stored), purpose), seconds);
+    this.#setCookie(response, name, this.ssoService.sealing.encrypt(JSON.stringify(stored), purpose), seconds);
   }
 
   #clearCookie(response: Response, name: string): void {
@@ -194,19 +198,19 @@ export class SsoSignInService {
   #setCookie(response: Response, name: string, value: string, seconds: number): void {
     const security = this.#isSecure ? ' Secure;' : '';
     const scope = `Path=/console/session; Max-Age=${seconds};`;
-    response.append('Set-Cookie', `${this.#prefix}${name}=${value}; ${scope}${security} HttpOnly; SameSite=Lax`);
+    response.append('Set-Cookie', `${this.#cookiePrefix}${name}=${value}; ${scope}${security} HttpOnly; SameSite=Lax`);
   }
 
   /** Browsers accept a cookie with this prefix only over HTTPS. */
-  get #prefix(): string {
+  get #cookiePrefix(): string {
     return this.#isSecure ? '__Secure-' : '';
   }
 
   #readCookie<Value>(request: ContextRequest, name: string, purpose: string): Value | undefined {
     const pairs = (request.headers.cookie ?? '').split(';').map((pair) => pair.trim());
-    const start = `${this.#prefix}${name}=`;
-    const ciphertext = pairs.find((pair) => pair.startsWith(start))?.slice(start.length);
-    const text = ciphertext === undefined ? undefined : this.accounts.sealing.decrypt(ciphertext, purpose);
+    const pairPrefix = `${this.#cookiePrefix}${name}=`;
+    const ciphertext = pairs.find((pair) => pair.startsWith(pairPrefix))?.slice(pairPrefix.length);
+    const text = ciphertext === undefined ? undefined : this.ssoService.sealing.decrypt(ciphertext, purpose);
     if (text === undefined) return undefined;
     const { value, endsAt } = JSON.parse(text) as ExpiringValue<Value>;
     return endsAt > Date.now() ? value : undefined;

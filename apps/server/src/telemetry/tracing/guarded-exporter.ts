@@ -1,7 +1,7 @@
 import type { ReadableSpan, SpanExporter } from '@opentelemetry/sdk-trace-base';
 import type { Circuit } from '../../common/resilience/circuit';
 
-type Done = Parameters<SpanExporter['export']>[1];
+type ExportCallback = Parameters<SpanExporter['export']>[1];
 
 export interface ExportLog {
   warn(message: string): void;
@@ -21,7 +21,7 @@ export class GuardedExporter implements SpanExporter {
     private readonly logger: ExportLog,
   ) {}
 
-  export(spans: ReadableSpan[], done: Done): void {
+  export(spans: ReadableSpan[], done: ExportCallback): void {
     this.circuit
       .run(() => this.#send(spans))
       .then(
@@ -33,13 +33,14 @@ export class GuardedExporter implements SpanExporter {
   #send(spans: ReadableSpan[]): Promise<void> {
     return new Promise((resolve, reject) => {
       this.exporter.export(spans, ({ code, error }) => {
+        // 0 and 1 are the SDK's `ExportResultCode.SUCCESS` and `ExportResultCode.FAILED`.
         if (code === 0) resolve();
         else reject(error ?? new Error('refused'));
       });
     });
   }
 
-  #finish(error: Error | undefined, done: Done): void {
+  #finish(error: Error | undefined, done: ExportCallback): void {
     const isFailing = error !== undefined;
     if (isFailing && !this.#isFailing)
       this.logger.warn(`failed to export traces; dropping them until the receiver recovers: ${error.message}`);

@@ -38,7 +38,7 @@ const toEpochMs = (at: number): number => performance.timeOrigin + at;
 export class OtlpTracer implements Tracer {
   readonly #storage = new AsyncLocalStorage<ActiveSpan>();
   readonly #requests = new WeakMap<ServerResponse, ActiveSpan>();
-  #tracedRequests = 0;
+  #tracedRequestCount = 0;
 
   constructor(
     private readonly tracer: OtelTracer,
@@ -57,13 +57,13 @@ export class OtlpTracer implements Tracer {
     return (request, response) => {
       const active = this.#requests.get(response);
       if (active) {
-        this.#tracedRequests += 1;
+        this.#tracedRequestCount += 1;
         response.once('close', () => {
-          this.#tracedRequests -= 1;
-          if (this.#tracedRequests === 0) this.#storage.disable();
+          this.#tracedRequestCount -= 1;
+          if (this.#tracedRequestCount === 0) this.#storage.disable();
         });
         this.#storage.run(active, handler, request, response);
-      } else if (this.#tracedRequests > 0) this.#storage.exit(handler, request, response);
+      } else if (this.#tracedRequestCount > 0) this.#storage.exit(handler, request, response);
       else handler(request, response);
     };
   }
@@ -120,7 +120,7 @@ export class OtlpTracer implements Tracer {
   }
 
   get #active(): ActiveSpan | undefined {
-    if (this.#tracedRequests === 0) return undefined;
+    if (this.#tracedRequestCount === 0) return undefined;
     const active = this.#storage.getStore();
     return active && !active.request.isOver ? active : undefined;
   }

@@ -16,15 +16,16 @@ export function tracePostgres(): () => void {
   const tracingQuery: Query = function (...parameters) {
     const tracer = tracing();
     if (tracer?.active() === undefined) return originalQuery.apply(this, parameters);
-    const [first] = parameters;
-    const text = typeof first === 'string' ? first : (first as { text?: unknown } | undefined)?.text;
+    const [queryArgument] = parameters;
+    const text =
+      typeof queryArgument === 'string' ? queryArgument : (queryArgument as { text?: unknown } | undefined)?.text;
     const summary = summaryOf(typeof text === 'string' ? text : '');
     const attributes = { 'db.system.name': 'postgresql', 'db.query.summary': summary };
-    const last = parameters.at(-1);
-    if (typeof last !== 'function')
+    const lastArgument = parameters.at(-1);
+    if (typeof lastArgument !== 'function')
       return tracer.inSpan(`postgresql ${summary}`, attributes, () => originalQuery.apply(this, parameters));
     let result: unknown;
-    const done = last as (...outcome: unknown[]) => void;
+    const done = lastArgument as (...outcome: unknown[]) => void;
     void tracer
       .inSpan(`postgresql ${summary}`, attributes, () => {
         return new Promise<void>((resolve, reject) => {

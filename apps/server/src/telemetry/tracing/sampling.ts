@@ -18,16 +18,16 @@ export interface Sampling {
   readonly sampler: Sampler;
 }
 
-const parentBased = 'parentbased_';
+const parentBasedPrefix = 'parentbased_';
 
 /**
- * Even a non-recording span costs more than all of a read's metrics, and most requests are not sampled. So the
- * `parentbased_` samplers decide before a span is created. The others decide by trace ID, which needs a span, so they
- * are left to the SDK.
+ * Builds the configured sampler. Most requests are not sampled, and even a non-recording span costs more than
+ * recording all metrics of a read. The `parentbased_` samplers therefore decide before a span is created. The other
+ * samplers decide by trace ID, which requires a span, so the SDK runs them.
  */
 export function samplingOf({ tracesSampler, tracesSamplerArg }: SamplingSettings): Sampling {
   const root = rootSampler(tracesSampler, tracesSamplerArg);
-  if (!tracesSampler.startsWith(parentBased)) return { shouldSample: () => true, sampler: root.sampler };
+  if (!tracesSampler.startsWith(parentBasedPrefix)) return { shouldSample: () => true, sampler: root.sampler };
   return {
     shouldSample: (parent) => (parent ? (parent.traceFlags & TraceFlags.SAMPLED) !== 0 : Math.random() < root.share),
     sampler: new ParentBasedSampler({ root: new AlwaysOnSampler() }),

@@ -41,9 +41,9 @@ export function startTracing(
     resource: resourceFromAttributes(resourceOf(settings)),
     spanProcessors: [new BatchSpanProcessor(new GuardedExporter(exporter, circuit, logger))],
   });
-  const untrace = tracePostgres();
+  const stopTracingPostgres = tracePostgres();
   return new OtlpTracer(provider.getTracer('config-guardian', release), shouldSample, async () => {
-    untrace();
+    stopTracingPostgres();
     const ended = provider.shutdown().catch(() => undefined);
     await Promise.race([ended, wait(flushTimeoutMs, undefined, { ref: false })]);
   });

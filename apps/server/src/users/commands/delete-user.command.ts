@@ -8,8 +8,8 @@ import type { DeleteUser } from './hard-delete-user.command';
 import { hardDeleteUser } from './hard-delete-user.command';
 
 /**
- * Soft-deletes a user, and revokes their sessions and API tokens. `restoreUser` can restore them for a day, after which
- * `removeUser` purges the rows. Records of their actions keep the user ID.
+ * Soft-deletes a user, and revokes their sessions and API tokens. `restoreUser` can restore the user for a day, after
+ * which `removeUser` purges the rows. Records of the user's actions keep the user ID.
  */
 export const deleteUser = defineCommand<DeleteUser, null>({
   ...hardDeleteUser,

@@ -14,7 +14,10 @@ export interface ResetPassword {
   readonly nodeId: string;
 }
 
-/** Has no actor, because the request comes from a node's machine rather than from a logged-in user. */
+/**
+ * Resets a password on an operator's request. The command has no actor, because the request comes from a node's
+ * machine rather than from a logged-in user.
+ */
 export const resetPassword = defineCommand<ResetPassword, PublicUser>({
   type: 'user.reset-password',
   version: 1,

@@ -22,7 +22,7 @@ export function accessLog({ logger }: PinoLogger): RequestHandler {
   return (request: Request, response: Response, next) => {
     if (!unloggedPaths.has(request.path)) {
       const startedAt = performance.now();
-      response.once('close', () => write(logger, request as ContextRequest, response, startedAt));
+      response.once('close', () => logRequest(logger, request as ContextRequest, response, startedAt));
     }
     next();
   };
@@ -83,7 +83,12 @@ export function accessLine({
   };
 }
 
-function write(logger: PinoLogger['logger'], request: ContextRequest, response: Response, startedAt: number): void {
+function logRequest(
+  logger: PinoLogger['logger'],
+  request: ContextRequest,
+  response: Response,
+  startedAt: number,
+): void {
   const { method, originalUrl: url } = request;
   const { statusCode } = response;
   const trace = tracing()?.of(response);

@@ -3,7 +3,7 @@ import type { Request, RequestHandler, Response } from 'express';
 import { etagWithCoding } from '../etag';
 
 /** Compressing smaller bodies saves no packets. */
-const threshold = 1024;
+const minCompressedBytes = 1024;
 
 /** These routes either compress once for many requests, or are streams that must not be buffered. */
 const exemptPaths = /^\/v1\/(?:read|watch)(?:\/|$)|^\/v1\/(?:cluster\/backup|projects\/[^/]+\/watch)\/?$/i;
@@ -37,9 +37,10 @@ function addCodingToEtag(response: Response): void {
 /** Compresses the responses of the admin API. */
 export function compressionMiddleware(): RequestHandler {
   const compress = compression({
-    threshold,
+    threshold: minCompressedBytes,
     // Each response is compressed for a single caller, so a higher level would cost more time than it saves.
     level: 4,
+    // Parameter 1 is BROTLI_PARAM_QUALITY.
     brotli: { params: { 1: 4 } },
     filter: (request, response) => !containsSecret(response) && compression.filter(request, response),
   });

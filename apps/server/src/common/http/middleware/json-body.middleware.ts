@@ -42,16 +42,16 @@ const streamPaths = /^\/v1\/(?:cluster\/restore|projects\/[^/]+\/import)$/;
 /** Routes that accept many configs in one request. */
 const changesetPaths = /^\/v1\/(?:changesets|requests(?:\/[^/]+)?)$/;
 
-/** Rejects if the request's body must not be read. */
+/** Decides whether a request's body may be read. Rejects if not, for example because the caller is unknown. */
 export type Admission = (request: ContextRequest) => Promise<void>;
 
 /**
  * Parses the body with `readBody`, which, unlike Express's JSON parser, rejects values that JavaScript would silently
- * alter. Apart from credentials, which are small, a body is read only after the request is admitted. Otherwise the
- * route sends the rejection.
+ * alter. Public routes accept only small bodies. On other routes the body is read only if `admit` accepts the request.
+ * If it does not, the rejection is stored in the request context and thrown when the route runs.
  */
 export function jsonBodyMiddleware(limits: BodyLimits, admit: Admission = () => Promise.resolve()): RequestHandler[] {
-  const readAny = bodyReader({ ...limits, inflate: true, outerLevels: 1 });
+  const readDefault = bodyReader({ ...limits, inflate: true, outerLevels: 1 });
   const { maxRequestBytes, maxChangesetBytes = 0 } = limits;
   const readChangeset = bodyReader({
     ...limits,
@@ -68,15 +68,15 @@ export function jsonBodyMiddleware(limits: BodyLimits, admit: Admission = () => 
       const path = request.path.toLowerCase().replace(/\/$/, '');
       if (publicPaths.has(path)) return readCredentials(request, response, next);
       const read = streamPaths.test(path)
-        ? leaveToHandler
+        ? skipBody
         : path.startsWith('/v1/auth/')
           ? readCredentials
           : changesetPaths.test(path)
             ? readChangeset
-            : readAny;
+            : readDefault;
       admit(request as ContextRequest).then(
         () => read(request, response, next),
-        (error: unknown) => (error instanceof Rejected ? leaveUnread(request, response, error, next) : next(error)),
+        (error: unknown) => (error instanceof Rejected ? deferRejection(request, response, error, next) : next(error)),
       );
     },
   ];
@@ -86,7 +86,8 @@ function bodyReader(limits: ReaderLimits): RequestHandler {
   const { inflate } = limits;
   const read = express.raw({ type: () => true, limit: limits.maxRequestBytes, inflate });
   return (request, response, next) => {
-    if (contentLength(request) > limits.maxRequestBytes) return sendProblem(request, response, tooLarge(limits));
+    if (contentLength(request) > limits.maxRequestBytes)
+      return sendProblem(request, response, tooLargeRejection(limits));
     if (!isJson(request.headers['content-type'])) {
       return sendProblem(
         request,
@@ -109,13 +110,12 @@ function bodyReader(limits: ReaderLimits): RequestHandler {
   };
 }
 
-function leaveUnread(request: Request, response: Response, rejection: Rejected, next: NextFunction): void {
+function deferRejection(request: Request, response: Response, rejection: Rejected, next: NextFunction): void {
   (request as ContextRequest).context.bodyRejection = rejection;
-  leaveToHandler(request, response, next);
+  skipBody(request, response, next);
 }
 
-const leaveToHandler: RequestHandler = (request, _response, next) =>
-  acceptBody(request, new Uint8Array(), undefined, next);
+const skipBody: RequestHandler = (request, _response, next) => acceptBody(request, new Uint8Array(), undefined, next);
 
 /**
  * Responds with 408 and closes the connection if the deadline passes before the body is complete. Call the returned
@@ -144,12 +144,12 @@ function rejectWhenTooLarge(request: Request, response: Response, limits: BodyLi
     length += chunk.byteLength;
     if (length <= limits.maxRequestBytes) return;
     request.off('data', count);
-    if (!response.headersSent) sendProblem(request, response, tooLarge(limits));
+    if (!response.headersSent) sendProblem(request, response, tooLargeRejection(limits));
   };
   request.on('data', count);
 }
 
-const tooLarge = ({ maxRequestBytes }: BodyLimits): Rejected =>
+const tooLargeRejection = ({ maxRequestBytes }: BodyLimits): Rejected =>
   new Rejected('payload-too-large', { detail: `The request body is larger than ${maxRequestBytes} bytes.` });
 
 function parse(request: Request, response: Response, next: NextFunction, limits: ReaderLimits): void {
@@ -204,7 +204,7 @@ function describeType(type: string | undefined): string {
 function bodyRejection(error: unknown, limits: BodyLimits): Rejected {
   switch ((error as { type?: string }).type) {
     case 'entity.too.large':
-      return tooLarge(limits);
+      return tooLargeRejection(limits);
     case 'encoding.unsupported':
       return new Rejected('unsupported-media-type', {
         detail:

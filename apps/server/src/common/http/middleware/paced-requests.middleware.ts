@@ -13,14 +13,14 @@ const maxStartsPerIteration = 12;
  */
 export function pacedRequests(limit = maxStartsPerIteration) {
   const waiting: NextFunction[] = [];
-  let started = 0;
+  let startedCount = 0;
   let isScheduled = false;
 
   const startNextBatch = (): void => {
-    started = Math.min(limit, waiting.length);
-    isScheduled = started > 0;
+    startedCount = Math.min(limit, waiting.length);
+    isScheduled = startedCount > 0;
     if (isScheduled) setImmediate(startNextBatch);
-    for (const start of waiting.splice(0, started)) start();
+    for (const start of waiting.splice(0, startedCount)) start();
   };
 
   return (_request: Request, _response: Response, next: NextFunction): void => {
@@ -28,8 +28,8 @@ export function pacedRequests(limit = maxStartsPerIteration) {
       isScheduled = true;
       setImmediate(startNextBatch);
     }
-    if (started >= limit) return void waiting.push(next);
-    started++;
+    if (startedCount >= limit) return void waiting.push(next);
+    startedCount++;
     next();
   };
 }

@@ -54,7 +54,7 @@ export function requireClientCertificate(): RequestHandler {
   };
 }
 
-/** Node reports a resumed TLS 1.3 session as authorized even without a certificate, so check that there is one. */
+/** Node reports a resumed TLS 1.3 session as authorized even without a certificate, so callers must check the result. */
 const certificateOf = (socket: TLSSocket): X509Certificate | undefined =>
   socket.authorized ? socket.getPeerX509Certificate() : undefined;
 
