@@ -10,7 +10,7 @@ import { openApiDocument, openApiYaml } from './openapi';
 const root = join(__dirname, '..', '..', '..');
 const committed = readFileSync(join(root, 'openapi', 'openapi.yaml'), 'utf8');
 
-async function generated(): Promise<OpenAPIObject> {
+async function generateDocument(): Promise<OpenAPIObject> {
   // Provide a secret, so that none is generated in the data directory.
   const settings = parseSettings({ LOG_LEVEL: 'silent', JWT_SECRETS: `none:${'x'.repeat(32)}` });
   const app = await createApp({ settings, onFatal: () => undefined });
@@ -27,7 +27,7 @@ const operationsOf = (document: OpenAPIObject) =>
 
 describe('the OpenAPI document', () => {
   it('matches the committed file (regenerate it with npm run generate -- openapi)', async () => {
-    expect(openApiYaml(await generated())).toBe(committed);
+    expect(openApiYaml(await generateDocument())).toBe(committed);
   });
 
   it('documents success, errors and authentication for every operation under /v1', () => {
@@ -74,8 +74,10 @@ describe('the OpenAPI document', () => {
     ];
     // The console's own routes are not part of the document.
     const inConsole = ['sign-in-refused', 'account-not-linked', 'account-linked', 'provider-away'];
-    const elsewhere = new Set<string>([...beforeAnyRoute, ...inConsole]);
-    const missing = Object.keys(problems).filter((code) => !elsewhere.has(code) && !committed.includes(`\`${code}\``));
+    const undocumentedCodes = new Set<string>([...beforeAnyRoute, ...inConsole]);
+    const missing = Object.keys(problems).filter(
+      (code) => !undocumentedCodes.has(code) && !committed.includes(`\`${code}\``),
+    );
     expect(missing).toEqual([]);
   });
 });

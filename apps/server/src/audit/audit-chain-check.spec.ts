@@ -4,7 +4,7 @@ import type { AuditRecordEntity } from '../consensus/audit-record.entity';
 import type { BrokenLink } from './audit-chain-check';
 import { AuditChainCheck } from './audit-chain-check';
 
-const unchained = (index: number): UnchainedAuditRecord => ({
+const unchainedRecord = (index: number): UnchainedAuditRecord => ({
   index,
   at: `2026-01-01T00:00:0${index % 10}.000Z`,
   actorId: index % 2 ? 'ada' : null,
@@ -24,7 +24,7 @@ function chainOf(indexes: readonly number[]): { records: AuditRecordEntity[]; he
   const records: AuditRecordEntity[] = [];
   let head = firstAuditHead;
   for (const index of indexes) {
-    const record = chainAuditRecord(unchained(index), head);
+    const record = chainAuditRecord(unchainedRecord(index), head);
     records.push(record);
     head = { index, hash: record.hash };
   }
@@ -42,8 +42,8 @@ function verify(stored: readonly AuditRecordEntity[], indexBeyondHead: number | 
   );
 }
 
-const without = (index: number) => records.filter((record) => record.index !== index);
-const changed = (index: number, change: (record: AuditRecordEntity) => AuditRecordEntity) =>
+const recordsWithout = (index: number) => records.filter((record) => record.index !== index);
+const recordsWithChange = (index: number, change: (record: AuditRecordEntity) => AuditRecordEntity) =>
   records.map((record) => (record.index === index ? change(record) : record));
 
 describe('AuditChainCheck', () => {
@@ -59,15 +59,15 @@ describe('AuditChainCheck', () => {
     const check = new AuditChainCheck(head);
     check.verifyBatch(records.slice(0, 4));
     expect(check.checked).toBe(4);
-    check.verifyBatch(changed(8, (record) => ({ ...record, summary: 'nothing happened' })).slice(4));
+    check.verifyBatch(recordsWithChange(8, (record) => ({ ...record, summary: 'nothing happened' })).slice(4));
     expect(check.checked).toBe(4);
   });
 
-  it.each(Object.keys(unchained(7)).filter((column) => column !== 'index'))(
+  it.each(Object.keys(unchainedRecord(7)).filter((column) => column !== 'index'))(
     'reports a record whose %s was modified',
     (column) => {
       const broken = verify(
-        changed(7, (record) => ({ ...record, [column]: column.startsWith('version') ? 999 : 'forged' })),
+        recordsWithChange(7, (record) => ({ ...record, [column]: column.startsWith('version') ? 999 : 'forged' })),
       );
       expect(broken).toEqual({ index: 7, reason: expect.stringContaining('the record was modified') });
     },
@@ -75,7 +75,7 @@ describe('AuditChainCheck', () => {
 
   it('reports the successor of a record that was modified and rehashed', () => {
     const broken = verify(
-      changed(7, (record) => {
+      recordsWithChange(7, (record) => {
         const forged = { ...record, summary: 'nothing happened' };
         return { ...forged, hash: auditHash(forged, forged.previousHash) };
       }),
@@ -85,7 +85,7 @@ describe('AuditChainCheck', () => {
 
   it('reports the head if it was modified and rehashed', () => {
     const broken = verify(
-      changed(9, (record) => {
+      recordsWithChange(9, (record) => {
         const forged = { ...record, outcome: 'applied' as const, code: null };
         return { ...forged, hash: auditHash(forged, forged.previousHash) };
       }),
@@ -105,18 +105,18 @@ describe('AuditChainCheck', () => {
   });
 
   it('reports the successor of a deleted record', () => {
-    expect(verify(without(4))).toEqual({
+    expect(verify(recordsWithout(4))).toEqual({
       index: 7,
       reason: expect.stringContaining('does not match the hash of record 3'),
     });
   });
 
   it('reports the oldest remaining record if the first was deleted', () => {
-    expect(verify(without(2))).toEqual({ index: 3, reason: expect.stringContaining('is not the initial hash') });
+    expect(verify(recordsWithout(2))).toEqual({ index: 3, reason: expect.stringContaining('is not the initial hash') });
   });
 
   it('reports the head if the last record was deleted', () => {
-    expect(verify(without(9))).toEqual({ index: 9, reason: expect.stringContaining('missing') });
+    expect(verify(recordsWithout(9))).toEqual({ index: 9, reason: expect.stringContaining('missing') });
   });
 
   it('reports the head if all records were deleted', () => {
@@ -125,7 +125,7 @@ describe('AuditChainCheck', () => {
 
   it('reports the successor of an inserted record that has a valid hash', () => {
     const before = records[2];
-    const added = chainAuditRecord(unchained(5), { index: 4, hash: before?.hash ?? '' });
+    const added = chainAuditRecord(unchainedRecord(5), { index: 4, hash: before?.hash ?? '' });
     const stored = [...records.slice(0, 3), added, ...records.slice(3)];
     expect(verify(stored)).toEqual({
       index: 7,

@@ -30,13 +30,13 @@ const newestFirst = ({ after, below }: IndexBounds): readonly number[] =>
 /** Stands in for the revisions table, which has no rows for rejected commands. */
 const configs: ConfigAuditSource = {
   mayHaveRecords: (_state, { key }) => key !== 'nothing',
-  changesOf: (_snapshot, config, range, limit) =>
+  changesOf: (_transaction, config, range, limit) =>
     Promise.resolve(
       newestFirst(range)
         .filter((index) => isChangeOf(index, config))
         .slice(0, limit),
     ),
-  firstChangesOf: (_snapshot, config, range) =>
+  firstChangesOf: (_transaction, config, range) =>
     Promise.resolve(newestFirst(range).filter((index) => index <= lastEarlyIndex && isChangeOf(index, config))),
   laterChangesOf: ({ projectId, key }) => ({
     table: 'audit_records',
@@ -64,8 +64,8 @@ describe('AuditService.list', () => {
     // The caller is a system administrator.
     const checkPermission = (): void => undefined;
     const registry = { commands, actors, checkPermission, ...names } as unknown as CommandRegistry;
-    const environment = { maxResponseBytes: 1024 ** 2 } as Settings;
-    audit = new AuditService(auditLog.consensus, auditLog.history, registry, configs, environment);
+    const settings = { maxResponseBytes: 1024 ** 2 } as Settings;
+    audit = new AuditService(auditLog.consensus, auditLog.history, registry, configs, settings);
   });
   afterAll(() => auditLog?.close());
 
@@ -82,7 +82,7 @@ describe('AuditService.list', () => {
     }
   }
 
-  const expected = (matches: (record: UnchainedAuditRecord) => boolean): number[] =>
+  const expectedIndexes = (matches: (record: UnchainedAuditRecord) => boolean): number[] =>
     Array.from({ length: lastRecordIndex - 1 }, (_, position) => lastRecordIndex - position).filter((index) =>
       matches(recordAt(index)),
     );
@@ -91,8 +91,8 @@ describe('AuditService.list', () => {
     const { items, nextCursor } = await audit.list(query({ limit: 1 }), context());
     const { subjectType: type, subjectId: id, projectId, ...rest } = recordAt(lastRecordIndex);
     const hash = auditLog.stub.auditHead.hash;
-    const position = { projectId, projectName: 'shop', environment: null };
-    const subject = { type, id, name: 'the app', ...position, places: [position] };
+    const project = { projectId, projectName: 'shop', environment: null };
+    const subject = { type, id, name: 'the app', ...project, places: [project] };
     const sentence = { beforeName: 'update config ', afterName: ` ${lastRecordIndex}` };
     const extraFields = { actorEmail: null, subject, sentence, previousHash: expect.any(String), hash };
     expect(items).toEqual([{ ...rest, ...extraFields }]);
@@ -100,7 +100,7 @@ describe('AuditService.list', () => {
   });
 
   it('returns each record exactly once across pages', async () =>
-    expect(await indexesOf({})).toEqual(expected(() => true)));
+    expect(await indexesOf({})).toEqual(expectedIndexes(() => true)));
 
   it.each<[string, Partial<AuditQuery>, (record: UnchainedAuditRecord) => boolean]>([
     ['a project', { projectId: 'p1' }, ({ projectId }) => projectId === 'p1'],
@@ -145,7 +145,7 @@ describe('AuditService.list', () => {
         at <= '2026-01-01T00:10:00.000Z',
     ],
   ])('filters by %s', async (_name, filter, matches) => {
-    expect(await indexesOf(filter)).toEqual(expected(matches));
+    expect(await indexesOf(filter)).toEqual(expectedIndexes(matches));
   });
 
   it('rejects an unknown command, user or config instead of returning an empty list', async () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { parseRfc3339 } from './rfc3339';
 
-const iso = (text: string): string | undefined => {
+const parseToIso = (text: string): string | undefined => {
   const time = parseRfc3339(text);
   return time && new Date(time.epochMs).toISOString();
 };
@@ -14,7 +14,7 @@ describe('parseRfc3339', () => {
     ['2026-01-31T12:00:00-05:30', '2026-01-31T17:30:00.000Z'],
     ['2024-02-29T23:59:59.999-00:00', '2024-02-29T23:59:59.999Z'],
     ['0099-03-01T00:00:00Z', '0099-03-01T00:00:00.000Z'],
-  ])('parses %s', (text, expected) => expect(iso(text)).toBe(expected));
+  ])('parses %s', (text, expected) => expect(parseToIso(text)).toBe(expected));
 
   it('returns sub-millisecond precision separately', () => {
     expect(parseRfc3339('1970-01-01T00:00:00.123456789Z')).toEqual({ epochMs: 123, nanoseconds: 456_789 });

@@ -42,19 +42,19 @@ function aRequest(userId: string, { ageMs = 100, isBound = false, route = 'check
     getHandler: () => Routes.prototype[route as keyof Routes],
     switchToHttp: () => ({ getRequest: () => request }),
   } as unknown as ExecutionContext;
-  return { machine, barrier, context, isLetIn: () => guard.canActivate(execution) };
+  return { machine, barrier, context, canActivate: () => guard.canActivate(execution) };
 }
 
 describe('a write that is authorized again in apply', () => {
   it('skips the read barrier if recent state allows the request', async () => {
-    const { barrier, context, isLetIn: canActivate } = aRequest('edith');
+    const { barrier, context, canActivate } = aRequest('edith');
     await expect(canActivate()).resolves.toBe(true);
     expect(barrier).not.toHaveBeenCalled();
     expect(context.isUnconfirmed).toBe(true);
   });
 
   it('is rejected only after the barrier, which may reveal a new role', async () => {
-    const { machine, barrier, context, isLetIn: canActivate } = aRequest('stan');
+    const { machine, barrier, context, canActivate } = aRequest('stan');
     await expect(canActivate()).rejects.toMatchObject({ code: 'project-not-found' });
     barrier.mockImplementation(() => {
       machine.run(grantRole, { projectId: 'shop', userId: 'stan', role: 'editor' }, asRoot);
@@ -71,7 +71,7 @@ describe('a write that is authorized again in apply', () => {
     ['on a route that apply does not authorize again', { route: 'other' }],
   ];
   it.each(barrierCases)('waits for the barrier %s', async (_label, options) => {
-    const { machine, barrier, isLetIn: canActivate } = aRequest('edith', options);
+    const { machine, barrier, canActivate } = aRequest('edith', options);
     barrier.mockImplementation(() => {
       machine.run(revokeRole, { projectId: 'shop', userId: 'edith', ifMatch: null }, asRoot);
       return Promise.resolve(machine.index);

@@ -21,8 +21,8 @@ import { endSession } from './commands/end-session.command';
 import { JwtStrategy } from './jwt.strategy';
 
 const jwt = new JwtService({});
-const old: JwtSecret = { kid: '2025', secret: 'o'.repeat(32) };
-const current: JwtSecret = { kid: '2026', secret: 'n'.repeat(32) };
+const oldSecret: JwtSecret = { kid: '2025', secret: 'o'.repeat(32) };
+const currentSecret: JwtSecret = { kid: '2026', secret: 'n'.repeat(32) };
 
 const secretsOf = (...jwtSecrets: readonly JwtSecret[]) =>
   new AccessTokenSecrets({ jwtSecrets, clusterSecrets: null, dataDir: '/nowhere' });
@@ -52,7 +52,7 @@ const base64url = (value: object) => Buffer.from(JSON.stringify(value)).toString
 
 describe('an access token', () => {
   it('contains the subject, expiry, token ID and signing key ID', () => {
-    const { accessToken, expiresIn } = tokensOf(secretsOf(current, old)).issue('adam');
+    const { accessToken, expiresIn } = tokensOf(secretsOf(currentSecret, oldSecret)).issue('adam');
     const { header, payload } = jwt.decode(accessToken, { complete: true }) as { header: object; payload: never };
     const { iat, exp, jti, ...claims } = payload as { iat: number; exp: number; jti: string };
     expect(header).toEqual({ alg: 'HS256', typ: 'JWT', kid: '2026' });
@@ -63,32 +63,32 @@ describe('an access token', () => {
   });
 
   it('authenticates its user', async () => {
-    const { authenticate } = aVerifier(current);
-    await expect(authenticate(tokensOf(secretsOf(current)).issue('adam').accessToken)).resolves.toBe('adam');
+    const { authenticate } = aVerifier(currentSecret);
+    await expect(authenticate(tokensOf(secretsOf(currentSecret)).issue('adam').accessToken)).resolves.toBe('adam');
   });
 
   it('stays valid after a rotation while its secret is still listed', async () => {
-    const { accessToken } = tokensOf(secretsOf(old)).issue('adam');
-    await expect(aVerifier(current, old).authenticate(accessToken)).resolves.toBe('adam');
-    await expect(aVerifier(current).authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
+    const { accessToken } = tokensOf(secretsOf(oldSecret)).issue('adam');
+    await expect(aVerifier(currentSecret, oldSecret).authenticate(accessToken)).resolves.toBe('adam');
+    await expect(aVerifier(currentSecret).authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
   });
 
   it('is rejected with token-expired after it expires', async () => {
-    const signing = { ...accessTokenOptions, secret: current.secret, keyid: current.kid, subject: 'adam' };
+    const signing = { ...accessTokenOptions, secret: currentSecret.secret, keyid: currentSecret.kid, subject: 'adam' };
     const expired = jwt.sign({ exp: Math.floor(Date.now() / 1000) - 1 }, signing);
-    await expect(aVerifier(current).authenticate(expired)).rejects.toMatchObject({ code: 'token-expired' });
+    await expect(aVerifier(currentSecret).authenticate(expired)).rejects.toMatchObject({ code: 'token-expired' });
   });
 
   it('is rejected as soon as its user is deleted', async () => {
-    const { machine, authenticate } = aVerifier(current);
-    const { accessToken } = tokensOf(secretsOf(current)).issue('adam');
+    const { machine, authenticate } = aVerifier(currentSecret);
+    const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam');
     machine.run(deleteUser, { userId: 'adam', ifMatch: null }, asRoot);
     await expect(authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
   });
 
   it('is cached after verification, but still rejected after expiry or user deletion', async () => {
-    const { machine, authenticate } = aVerifier(current);
-    const { accessToken } = tokensOf(secretsOf(current)).issue('adam');
+    const { machine, authenticate } = aVerifier(currentSecret);
+    const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam');
     await authenticate(accessToken);
     const verify = jest.spyOn(JwtStrategy.prototype, 'validate');
     await expect(authenticate(accessToken)).resolves.toBe('adam');
@@ -104,33 +104,36 @@ describe('an access token', () => {
 
   const claims = { sub: 'adam', iss: accessTokenOptions.issuer, aud: accessTokenOptions.audience, exp: 4_000_000_000 };
   const signed = (payload: object, options: object = {}) =>
-    jwt.sign(payload, { secret: current.secret, keyid: current.kid, ...options });
-  const forged: readonly (readonly [string, string])[] = [
+    jwt.sign(payload, { secret: currentSecret.secret, keyid: currentSecret.kid, ...options });
+  const forgedTokens: readonly (readonly [string, string])[] = [
     ['a known kid but the wrong secret', signed(claims, { secret: 'x'.repeat(32) })],
     ['an unknown kid', signed(claims, { keyid: 'other' })],
-    ['no kid', jwt.sign(claims, { secret: current.secret })],
+    ['no kid', jwt.sign(claims, { secret: currentSecret.secret })],
     ['the kid __proto__', signed(claims, { keyid: '__proto__' })],
     ['another algorithm', signed(claims, { algorithm: 'HS512' })],
-    ['no signature', `${base64url({ alg: 'none', typ: 'JWT', kid: current.kid })}.${base64url(claims)}.`],
+    ['no signature', `${base64url({ alg: 'none', typ: 'JWT', kid: currentSecret.kid })}.${base64url(claims)}.`],
     ['another issuer', signed({ ...claims, iss: 'other' })],
     ['another audience', signed({ ...claims, aud: 'other' })],
     ['no subject', signed({ ...claims, sub: undefined })],
-    ['a numeric subject', `${base64url({ alg: 'HS256', kid: current.kid })}.${base64url({ ...claims, sub: 7 })}.x`],
+    [
+      'a numeric subject',
+      `${base64url({ alg: 'HS256', kid: currentSecret.kid })}.${base64url({ ...claims, sub: 7 })}.x`,
+    ],
     ['no token', 'no-token'],
     ['a null header', `${Buffer.from('null').toString('base64url')}.e30.x`],
   ];
 
-  it.each(forged)('is rejected with %s', async (_label, token) => {
-    await expect(aVerifier(current).authenticate(token)).rejects.toMatchObject({ code: 'unauthenticated' });
+  it.each(forgedTokens)('is rejected with %s', async (_label, token) => {
+    await expect(aVerifier(currentSecret).authenticate(token)).rejects.toMatchObject({ code: 'unauthenticated' });
   });
 
-  it.each(forged.slice(0, 2))('hints at mismatched JWT_SECRETS if it has %s', async (_label, token) => {
-    await expect(aVerifier(current).authenticate(token)).rejects.toThrow(/the nodes have different JWT_SECRETS/);
+  it.each(forgedTokens.slice(0, 2))('hints at mismatched JWT_SECRETS if it has %s', async (_label, token) => {
+    await expect(aVerifier(currentSecret).authenticate(token)).rejects.toThrow(/the nodes have different JWT_SECRETS/);
   });
 
   it('is accepted only in the Authorization header', async () => {
-    const { authentication } = aVerifier(current);
-    const { accessToken } = tokensOf(secretsOf(current)).issue('adam');
+    const { authentication } = aVerifier(currentSecret);
+    const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam');
     const request = { headers: {}, query: { access_token: accessToken }, body: { access_token: accessToken } };
     await expect(authentication.verify(request as unknown as Request)).rejects.toMatchObject({
       code: 'unauthenticated',
@@ -140,9 +143,9 @@ describe('an access token', () => {
 
 describe('a browser access token', () => {
   it('is revoked as soon as its session ends, unlike an unbound token', async () => {
-    const { machine, authenticate } = aVerifier(current);
+    const { machine, authenticate } = aVerifier(currentSecret);
     const session = { familyId: 'family', ttlMs: 900_000 };
-    const tokens = tokensOf(secretsOf(current));
+    const tokens = tokensOf(secretsOf(currentSecret));
     const [browserToken, cliToken] = [
       tokens.issue('adam', { ...session, isBound: true }),
       tokens.issue('adam', session),
@@ -157,12 +160,12 @@ describe('a browser access token', () => {
 });
 
 it("revokes an SSO user's access token when the session ends, even outside the browser", async () => {
-  const { machine, authenticate } = verifierWith('standard', current);
+  const { machine, authenticate } = verifierWith('standard', currentSecret);
   const session = { familyId: 'family', userId: 'adam', tokenHash: 'x', ttlMs: 900_000 };
-  const { accessToken } = tokensOf(secretsOf(current)).issue('adam', session);
+  const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam', session);
   const account = { issuer: 'https://login.example.com', subject: 'adam', userId: 'adam' };
-  machine.run(linkAccount, { ...account, checkedPasswordHash: 'adam-hash', nextPasswordHash: 'of nobody' });
-  machine.run(beginSession, { ...session, checkedPasswordHash: 'of nobody' });
+  machine.run(linkAccount, { ...account, checkedPasswordHash: 'adam-hash', nextPasswordHash: 'random-hash' });
+  machine.run(beginSession, { ...session, checkedPasswordHash: 'random-hash' });
   await expect(authenticate(accessToken)).resolves.toBe('adam');
   machine.run(endSession, { familyId: 'family' });
   await expect(authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
@@ -177,11 +180,11 @@ describe('an access token with AUTH_RULES=strict', () => {
     checkedPasswordHash: 'adam-hash',
     ttlMs: 1000,
   };
-  const { accessToken } = tokensOf(secretsOf(current)).issue('adam', session);
+  const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam', session);
   const unauthenticated = { code: 'unauthenticated' };
 
   it('is revoked as soon as its session ends', async () => {
-    const { machine, authenticate } = verifierWith('strict', current);
+    const { machine, authenticate } = verifierWith('strict', currentSecret);
     await expect(authenticate(accessToken)).rejects.toMatchObject(unauthenticated);
     machine.run(beginSession, sessionPayload);
     await expect(authenticate(accessToken)).resolves.toBe('adam');
@@ -190,20 +193,20 @@ describe('an access token with AUTH_RULES=strict', () => {
   });
 
   it('is revoked by a password change', async () => {
-    const { machine, authenticate } = verifierWith('strict', current);
+    const { machine, authenticate } = verifierWith('strict', currentSecret);
     machine.run(beginSession, sessionPayload);
     machine.run(updateUser, { userId: 'adam', passwordHash: 'another', ifMatch: null }, asRoot);
     await expect(authenticate(accessToken)).rejects.toMatchObject(unauthenticated);
   });
 
   it('is rejected if it has no session', async () => {
-    const { authenticate } = verifierWith('strict', current);
-    const { accessToken: sessionlessToken } = tokensOf(secretsOf(current)).issue('adam');
+    const { authenticate } = verifierWith('strict', currentSecret);
+    const { accessToken: sessionlessToken } = tokensOf(secretsOf(currentSecret)).issue('adam');
     await expect(authenticate(sessionlessToken)).rejects.toMatchObject(unauthenticated);
   });
 
   it('waits for the read barrier before an unknown session is rejected', async () => {
-    const { machine, authentication, barrier } = verifierWith('strict', current);
+    const { machine, authentication, barrier } = verifierWith('strict', currentSecret);
     barrier.mockImplementation(() => {
       machine.run(beginSession, sessionPayload);
       return Promise.resolve(machine.index);
@@ -214,7 +217,7 @@ describe('an access token with AUTH_RULES=strict', () => {
   });
 
   it('expires no later than its session', () => {
-    expect(tokensOf(secretsOf(current)).issue('adam', { ...session, ttlMs: 7_500 }).expiresIn).toBe(7);
+    expect(tokensOf(secretsOf(currentSecret)).issue('adam', { ...session, ttlMs: 7_500 }).expiresIn).toBe(7);
   });
 });
 

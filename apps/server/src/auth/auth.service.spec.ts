@@ -51,7 +51,7 @@ async function aService({ authRules = 'standard', members = 1, rateLimitAdmin }:
     new RequestLimits(),
     { refreshTokenTtlMs, authRules, rateLimitAdmin: rateLimitAdmin ?? null, passwordLogin: 'everybody', oidcName: '' },
   );
-  return { machine, service, told: sentNotices };
+  return { machine, service, sentNotices };
 }
 
 describe('login', () => {
@@ -217,7 +217,7 @@ describe('session lifetime', () => {
 
 describe('refresh', () => {
   it('rotates the token pair, and ends the session and notifies the user if a token is reused', async () => {
-    const { service, told: sentNotices } = await aService();
+    const { service, sentNotices } = await aService();
     const first = await service.login({ email, password }, aContext());
     const second = await service.refresh(first.refreshToken, aContext());
     const third = await service.refresh(second.refreshToken, aContext());

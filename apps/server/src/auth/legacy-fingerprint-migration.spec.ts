@@ -16,7 +16,7 @@ it('recognizes a retried request before and after an upgrade, and replaces its u
   const machine = aMachineWithMembers(webhooksFeature);
   const { window, state } = machine.machine;
   const { consensus } = aConsensus(machine);
-  const marks = new RequestFingerprinter(['x'.repeat(32)]);
+  const fingerprinter = new RequestFingerprinter(['x'.repeat(32)]);
   const send = (hash: keyof typeof hashes, commandId = 'once') => {
     const webhook = {
       url: 'https://hooks.example.com/',
@@ -25,7 +25,7 @@ it('recognizes a retried request before and after an upgrade, and replaces its u
       secret: 'whsec_',
     };
     const payload = { projectId: 'shop', webhookId: `hook of ${commandId}`, ...webhook };
-    const identity = { commandId, idempotencyKey: 'key', ...marks.of('key', hashes[hash]) };
+    const identity = { commandId, idempotencyKey: 'key', ...fingerprinter.of('key', hashes[hash]) };
     return consensus.execute(createWebhook, payload, aContext({ actorId: 'adam', ...identity }));
   };
   const expectRecognized = async (commandId: string) => {
@@ -47,14 +47,14 @@ it('recognizes a retried request before and after an upgrade, and replaces its u
     return Promise.resolve(text.startsWith('SELECT') ? stored : []);
   };
   const migration = new LegacyFingerprintMigration(
-    { marks } as AccessTokenSecrets,
+    { marks: fingerprinter } as AccessTokenSecrets,
     { isStarted: true, machine: machine.machine } as unknown as ConsensusNode,
     { dataSource: { query } } as unknown as NodeDatabase,
     {} as PinoLogger,
   );
   expect(await migration.replace()).toBe(2);
-  expect(window.find('once')?.fingerprint).toBe(marks.fromStoredHash(hashes.mine));
-  expect(statements).toEqual([[['1'], [marks.fromStoredHash(hashes.mine)]]]);
+  expect(window.find('once')?.fingerprint).toBe(fingerprinter.fromStoredHash(hashes.mine));
+  expect(statements).toEqual([[['1'], [fingerprinter.fromStoredHash(hashes.mine)]]]);
   await expectRecognized('once');
 
   expect(await send('mine', 'later')).toMatchObject({ repeated: false });

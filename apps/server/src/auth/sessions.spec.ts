@@ -11,14 +11,14 @@ import { renewSession } from './commands/renew-session.command';
 const ttlMs = 60_000;
 const noon = Date.UTC(2026, 5, 1, 12);
 
-const begin = (familyId = 'family', userId = 'adam') => ({
+const beginPayload = (familyId = 'family', userId = 'adam') => ({
   familyId,
   userId,
   tokenHash: `${familyId}-1`,
   checkedPasswordHash: `${userId}-hash`,
   ttlMs,
 });
-const renew = (presented: number, familyId = 'family') => ({
+const renewPayload = (presented: number, familyId = 'family') => ({
   familyId,
   presentedHash: `${familyId}-${presented}`,
   nextHash: `${familyId}-${presented + 1}`,
@@ -29,7 +29,7 @@ const familyOf = (machine: MachineWithLog, familyId = 'family') => machine.state
 describe('beginSession', () => {
   it("creates a token family that expires one TTL after the entry's timestamp", () => {
     const machine = aMachineWithUsers();
-    const { events } = machine.append(beginSession, begin(), { at: noon });
+    const { events } = machine.append(beginSession, beginPayload(), { at: noon });
     expect(familyOf(machine)).toEqual({
       id: 'family',
       userId: 'adam',
@@ -44,28 +44,28 @@ describe('beginSession', () => {
   it('is rejected if the password changed after it was checked, or the user was deleted', () => {
     const machine = aMachineWithUsers();
     machine.run(updateUser, { userId: 'adam', passwordHash: 'another', ifMatch: null }, asRoot);
-    expect(machine.expectRejection(beginSession, begin())).toBe('invalid-credentials');
+    expect(machine.expectRejection(beginSession, beginPayload())).toBe('invalid-credentials');
     machine.run(deleteUser, { userId: 'edith', ifMatch: null }, asRoot);
-    expect(machine.expectRejection(beginSession, begin('family', 'edith'))).toBe('invalid-credentials');
+    expect(machine.expectRejection(beginSession, beginPayload('family', 'edith'))).toBe('invalid-credentials');
     expect(machine.state.of(refreshFamilies).size).toBe(0);
   });
 
   it('creates a session that ends when the user is deleted or the password changes', () => {
     const machine = aMachineWithUsers();
-    machine.run(beginSession, begin('of-adam', 'adam'));
-    machine.run(beginSession, begin('of-edith', 'edith'));
+    machine.run(beginSession, beginPayload('of-adam', 'adam'));
+    machine.run(beginSession, beginPayload('of-edith', 'edith'));
     machine.run(deleteUser, { userId: 'adam', ifMatch: null }, asRoot);
     machine.run(updateUser, { userId: 'edith', passwordHash: 'another', ifMatch: null }, asRoot);
     expect(machine.state.of(refreshFamilies).size).toBe(0);
-    expect(machine.expectRejection(renewSession, renew(1, 'of-edith'))).toBe('unauthenticated');
+    expect(machine.expectRejection(renewSession, renewPayload(1, 'of-edith'))).toBe('unauthenticated');
   });
 
   it('evicts the least recently used session if the user has too many', () => {
     const machine = aMachineWithUsers();
-    machine.run(beginSession, begin('of-edith', 'edith'));
-    for (let n = 0; n < maxSessionsPerUser; n += 1) machine.run(beginSession, begin(`f${n}`), { at: noon });
-    machine.run(renewSession, renew(1, 'f0'), { at: noon });
-    const { events } = machine.append(beginSession, begin('one-more'));
+    machine.run(beginSession, beginPayload('of-edith', 'edith'));
+    for (let n = 0; n < maxSessionsPerUser; n += 1) machine.run(beginSession, beginPayload(`f${n}`), { at: noon });
+    machine.run(renewSession, renewPayload(1, 'f0'), { at: noon });
+    const { events } = machine.append(beginSession, beginPayload('one-more'));
     expect(events).toMatchObject([
       { type: 'session.ended', payload: { familyId: 'f1', userId: 'adam', reason: 'displaced' } },
       { type: 'session.begun' },
@@ -80,35 +80,38 @@ describe('beginSession', () => {
 describe('renewSession', () => {
   it('rotates the token and restarts the TTL', () => {
     const machine = aMachineWithUsers();
-    machine.run(beginSession, begin(), { at: noon });
-    expect(machine.run(renewSession, renew(1), { at: noon + 59_999 })).toEqual({ userId: 'adam', reused: false });
+    machine.run(beginSession, beginPayload(), { at: noon });
+    expect(machine.run(renewSession, renewPayload(1), { at: noon + 59_999 })).toEqual({
+      userId: 'adam',
+      reused: false,
+    });
     expect(familyOf(machine)).toMatchObject({ tokenHash: 'family-2', expiresAt: '2026-06-01T12:01:59.999Z' });
-    expect(machine.run(renewSession, renew(2))).toMatchObject({ reused: false });
+    expect(machine.run(renewSession, renewPayload(2))).toMatchObject({ reused: false });
   });
 
   it('permanently ends the whole family when a token is reused', () => {
     const machine = aMachineWithUsers();
-    machine.run(beginSession, begin());
-    machine.run(beginSession, begin('another'));
-    machine.run(renewSession, renew(1));
-    const { outcome, events } = machine.append(renewSession, renew(1));
+    machine.run(beginSession, beginPayload());
+    machine.run(beginSession, beginPayload('another'));
+    machine.run(renewSession, renewPayload(1));
+    const { outcome, events } = machine.append(renewSession, renewPayload(1));
     expect(outcome).toEqual({ status: 'applied', result: { userId: 'adam', reused: true } });
     expect(events).toMatchObject([{ type: 'session.ended', payload: { familyId: 'family', reason: 'reuse' } }]);
-    expect(machine.expectRejection(renewSession, renew(2))).toBe('unauthenticated');
+    expect(machine.expectRejection(renewSession, renewPayload(2))).toBe('unauthenticated');
     expect(familyOf(machine, 'another')).toBeDefined();
   });
 
   it('is rejected as soon as the token expires, even before a purge', () => {
     const machine = aMachineWithUsers();
-    machine.run(beginSession, begin(), { at: noon });
-    expect(machine.expectRejection(renewSession, renew(1), { at: noon + ttlMs })).toBe('token-expired');
+    machine.run(beginSession, beginPayload(), { at: noon });
+    expect(machine.expectRejection(renewSession, renewPayload(1), { at: noon + ttlMs })).toBe('token-expired');
   });
 
   it('records the user but no token hash in the audit log', () => {
     const machine = aMachineWithUsers();
-    machine.run(beginSession, begin());
-    machine.run(renewSession, renew(1));
-    const { changes } = machine.append(renewSession, renew(1));
+    machine.run(beginSession, beginPayload());
+    machine.run(renewSession, renewPayload(1));
+    const { changes } = machine.append(renewSession, renewPayload(1));
     const record = changes.find(({ table }) => table.name === 'audit_records')?.after;
     expect(record).toMatchObject({
       subjectId: 'family',
@@ -121,9 +124,9 @@ describe('renewSession', () => {
 describe('endSession', () => {
   it('ends the family and is idempotent', () => {
     const machine = aMachineWithUsers();
-    machine.run(beginSession, begin());
+    machine.run(beginSession, beginPayload());
     expect(machine.run(endSession, { familyId: 'family' })).toEqual({ userId: 'adam' });
-    expect(machine.expectRejection(renewSession, renew(1))).toBe('unauthenticated');
+    expect(machine.expectRejection(renewSession, renewPayload(1))).toBe('unauthenticated');
     const { outcome, events } = machine.append(endSession, { familyId: 'family' });
     expect(outcome).toEqual({ status: 'applied', result: { userId: null } });
     expect(events).toEqual([]);
@@ -133,8 +136,8 @@ describe('endSession', () => {
 describe('purgeExpiredSessions', () => {
   it("decides expiry by the entry's timestamp, not by the leader's list", () => {
     const machine = aMachineWithUsers();
-    machine.run(beginSession, begin('early'), { at: noon });
-    machine.run(beginSession, begin('late'), { at: noon + 1 });
+    machine.run(beginSession, beginPayload('early'), { at: noon });
+    machine.run(beginSession, beginPayload('late'), { at: noon + 1 });
     const purge = { familyIds: ['early', 'late', 'gone'] };
     expect(machine.run(purgeExpiredSessions, purge, { at: noon + ttlMs - 1 })).toEqual({ purged: 0 });
     expect(machine.run(purgeExpiredSessions, purge, { at: noon + ttlMs })).toEqual({ purged: 1 });

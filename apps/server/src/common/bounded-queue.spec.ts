@@ -14,12 +14,12 @@ function controlledTasks(queue: BoundedQueue) {
       started.push(name);
       return new Promise<string>((resolve) => resolvers.set(name, () => resolve(name)));
     }, deadline);
-  return { begun: started, run, end: (name: string) => resolvers.get(name)?.() };
+  return { started, run, end: (name: string) => resolvers.get(name)?.() };
 }
 
 describe('BoundedQueue', () => {
   it('limits concurrency and starts waiting tasks in order of arrival', async () => {
-    const { begun: started, run, end } = controlledTasks(new BoundedQueue({ running: 2, waiting: 5, detail }));
+    const { started, run, end } = controlledTasks(new BoundedQueue({ running: 2, waiting: 5, detail }));
     const all = ['a', 'b', 'c', 'd'].map((name) => run(name));
     await nextTick();
     expect(started).toEqual(['a', 'b']);
@@ -45,7 +45,7 @@ describe('BoundedQueue', () => {
   });
 
   it('skips a task whose deadline passed while it was waiting', async () => {
-    const { begun: started, run, end } = controlledTasks(new BoundedQueue({ running: 1, waiting: 5, detail }));
+    const { started, run, end } = controlledTasks(new BoundedQueue({ running: 1, waiting: 5, detail }));
     const running = run('a');
     const late = run('late', Deadline.after(1));
     const waiting = run('patient');

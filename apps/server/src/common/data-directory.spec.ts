@@ -34,7 +34,7 @@ describe('prepareDataDirectory', () => {
     ['below a file', (path) => join(path, 'data'), 'ENOTDIR'],
     ['a dangling symlink', (path) => `${path}-link`, 'ENOENT'],
   ];
-  it.each(invalidPaths)('reports the reason when the path is %s', (_what, pathOf, code) => {
+  it.each(invalidPaths)('reports the reason when the path is %s', (_label, pathOf, code) => {
     const file = join(parent, 'file');
     writeFileSync(file, '');
     symlinkSync(join(parent, 'nowhere', 'at-all'), `${file}-link`);

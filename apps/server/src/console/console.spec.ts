@@ -8,18 +8,18 @@ import { serveConsoleFiles } from './console-files';
 import { SessionCookie } from './session-cookie';
 
 describe('console static files', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'config-guardian-pages-'));
-  const app = express().use(serveConsoleFiles(folder));
-  app.use((_request, response) => void response.status(200).send('went on'));
+  const directory = mkdtempSync(join(tmpdir(), 'config-guardian-pages-'));
+  const app = express().use(serveConsoleFiles(directory));
+  app.use((_request, response) => void response.status(200).send('next handler'));
   const script = 'console.log("a page"); '.repeat(100);
 
   beforeAll(() => {
-    mkdirSync(join(folder, 'assets'));
-    writeFileSync(join(folder, 'index.html'), '<!doctype html>');
-    writeFileSync(join(folder, 'assets', 'page-1a2b.js'), script);
-    writeFileSync(join(folder, 'secret.txt'), 'no part of it');
+    mkdirSync(join(directory, 'assets'));
+    writeFileSync(join(directory, 'index.html'), '<!doctype html>');
+    writeFileSync(join(directory, 'assets', 'page-1a2b.js'), script);
+    writeFileSync(join(directory, 'secret.txt'), 'not an asset');
   });
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
   it.each(['/console', '/console/', '/console/projects/p/configs/app.settings', '/CONSOLE/x'])(
     'serves index.html for %s',
@@ -39,7 +39,7 @@ describe('console static files', () => {
     ['/console/schemas', './assets/page-1a2b.js'],
     ['/console/projects/p/configs/a.b', '../../../assets/page-1a2b.js'],
   ])('uses relative asset URLs at %s, so that they work behind a proxy path prefix', async (path, file) => {
-    writeFileSync(join(folder, 'index.html'), '<script src="./assets/page-1a2b.js"></script>');
+    writeFileSync(join(directory, 'index.html'), '<script src="./assets/page-1a2b.js"></script>');
     const { text } = await request(app).get(path).expect(200);
     expect(text).toBe(`<script src="${file}"></script>`);
     const resolved = new URL(file, `https://example.com/settings${path}`).pathname;
@@ -68,12 +68,12 @@ describe('console static files', () => {
   it.each(['/console/session', '/console/SESSION/', '/consoles', '/v1/console'])(
     'passes %s to the next handler',
     async (path) => {
-      expect((await request(app).get(path)).text).toBe('went on');
+      expect((await request(app).get(path)).text).toBe('next handler');
     },
   );
 
   it('explains how to build the console if it is missing', async () => {
-    const { body } = await request(express().use(serveConsoleFiles(join(folder, 'nowhere'))))
+    const { body } = await request(express().use(serveConsoleFiles(join(directory, 'nowhere'))))
       .get('/console')
       .expect(404);
     expect(body.detail).toContain('npm run build');
@@ -108,7 +108,7 @@ describe('the console session cookie', () => {
     ]);
     expect(cookieOf('config-guardian-c1=plain', 'http:').read()).toBe('plain');
     expect(cookieOf('config-guardian-c1=plain').read()).toBeUndefined();
-    expect(cookieOf('__Host-config-guardian-c1=of-before', 'http:').read()).toBe('of-before');
+    expect(cookieOf('__Host-config-guardian-c1=earlier', 'http:').read()).toBe('earlier');
   });
 
   it.each([

@@ -26,35 +26,37 @@ function createHealthService(
   query = (): Promise<unknown> => Promise.resolve([]),
   redis: Partial<RedisConnections> = {},
 ) {
-  const now = { ...healthy, ...overrides };
+  const nodeState = { ...healthy, ...overrides };
   const node = {
     get isStarted() {
-      return now.isStarted;
+      return nodeState.isStarted;
     },
-    sharesDatabase: now.sharesDatabase,
+    sharesDatabase: nodeState.sharesDatabase,
     applied: {
       get value() {
-        return now.applied;
+        return nodeState.applied;
       },
     },
     get barrier() {
-      return { wasConfirmed: now.wasConfirmed, ageMs: now.ageMs };
+      return { wasConfirmed: nodeState.wasConfirmed, ageMs: nodeState.ageMs };
     },
-    machine: { state: { of: () => ({ size: now.users }) } },
-    log: { status: () => ({ leaderId: now.leaderId, commitIndex: now.commitIndex, role: 'follower', term: 3 }) },
+    machine: { state: { of: () => ({ size: nodeState.users }) } },
+    log: {
+      status: () => ({ leaderId: nodeState.leaderId, commitIndex: nodeState.commitIndex, role: 'follower', term: 3 }),
+    },
   };
   const transaction = (work: (manager: object) => unknown): unknown => work({ query });
-  const database = { dataSource: { query, transaction }, lacksConnections: now.lacksConnections };
-  const readiness = now as unknown as Readiness;
+  const database = { dataSource: { query, transaction }, lacksConnections: nodeState.lacksConnections };
+  const readiness = nodeState as unknown as Readiness;
   return {
-    now,
+    nodeState,
     health: new HealthService(
       node as unknown as ConsensusNode,
       database as unknown as NodeDatabase,
       readiness,
       redis as RedisConnections,
       { dataDir: process.cwd() },
-      { own: now.keys },
+      { own: nodeState.keys },
     ),
   };
 }
@@ -112,8 +114,8 @@ describe('readiness', () => {
   );
 
   it('reports the connection shortage when it has no connection at all', async () => {
-    const refused = Object.assign(new Error('sorry, too many clients already'), { code: '53300' });
-    const { health } = createHealthService({}, () => Promise.reject(refused));
+    const tooManyClientsError = Object.assign(new Error('sorry, too many clients already'), { code: '53300' });
+    const { health } = createHealthService({}, () => Promise.reject(tooManyClientsError));
     const { checks } = await health.readiness();
     expect(checks.database).toEqual({
       status: 'unavailable',
@@ -164,25 +166,25 @@ describe('readiness', () => {
   });
 
   it('requires catching up after startup, and then a bounded lag', async () => {
-    const { health, now } = createHealthService({ applied: 5, wasConfirmed: false, ageMs: Infinity });
+    const { health, nodeState } = createHealthService({ applied: 5, wasConfirmed: false, ageMs: Infinity });
     const behind = { ...allOk, status: 'unavailable', applied: 'unavailable' };
     const detail = async () => (await health.readiness()).checks.applied.detail;
     expect(await statuses(health)).toEqual(behind);
     expect(await detail()).toBe('Applied up to index 5; still catching up after startup.');
-    Object.assign(now, { applied: 7, commitIndex: 9, wasConfirmed: true, ageMs: 9_000 });
+    Object.assign(nodeState, { applied: 7, commitIndex: 9, wasConfirmed: true, ageMs: 9_000 });
     expect(await statuses(health)).toEqual(allOk);
-    now.ageMs = 12_300;
+    nodeState.ageMs = 12_300;
     expect(await statuses(health)).toEqual(behind);
     expect(await detail()).toBe('Applied up to index 7, 12 s behind node-1.');
     // Without a leader, only the raft check fails.
-    now.leaderId = null;
+    nodeState.leaderId = null;
     expect(await statuses(health)).toEqual({ ...allOk, status: 'unavailable', raft: 'unavailable' });
   });
 
   it('requires the shared database, which replicas need to coordinate', async () => {
-    const { health, now } = createHealthService({ sharesDatabase: true, leaderId: null, ageMs: 9_000 });
+    const { health, nodeState } = createHealthService({ sharesDatabase: true, leaderId: null, ageMs: 9_000 });
     expect(await statuses(health)).toEqual(allOk);
-    now.ageMs = 12_300;
+    nodeState.ageMs = 12_300;
     expect(await statuses(health)).toEqual({
       ...allOk,
       status: 'unavailable',

@@ -9,7 +9,7 @@ const windowMs = 60_000;
 class FakeSharedWindows implements SharedWindows {
   isUsable = true;
   isReachable = true;
-  adds = 0;
+  addCount = 0;
   readonly totals = new Map<string, number>();
 
   /** Waits until the counter for "ada" reaches `count`. */
@@ -18,7 +18,7 @@ class FakeSharedWindows implements SharedWindows {
   }
 
   async add(counts: ReadonlyMap<string, NewRequests>): Promise<ReadonlyMap<string, SharedWindow>> {
-    this.adds += 1;
+    this.addCount += 1;
     await new Promise((resolve) => setImmediate(resolve));
     if (!this.isReachable) throw new Error('unavailable');
     for (const [key, { count }] of counts) this.totals.set(key, (this.totals.get(key) ?? 0) + count);
@@ -62,8 +62,8 @@ describe('a limit shared among nodes', () => {
   it.each([1, 2, 3, 5])('with %i nodes, is exceeded by at most one slice per node', async (nodes) => {
     const shared = new FakeSharedWindows();
     const limits = Array.from({ length: nodes }, () => new RequestLimit({ requests, windowMs, shared }));
-    const passed = await Promise.all(limits.map((limit) => countAllowed(limit, 'ada', requests + 50)));
-    const total = passed.reduce((sum, count) => sum + count, 0);
+    const allowedCounts = await Promise.all(limits.map((limit) => countAllowed(limit, 'ada', requests + 50)));
+    const total = allowedCounts.reduce((sum, count) => sum + count, 0);
     expect(total).toBeGreaterThanOrEqual(requests);
     expect(total).toBeLessThanOrEqual(requests + nodes * slice);
   });
@@ -73,16 +73,16 @@ describe('a limit shared among nodes', () => {
     jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask', 'performance'] });
     const shared = new FakeSharedWindows();
     const limit = new RequestLimit({ requests: 2_000, windowMs, shared });
-    let waited = 0;
+    let waitCount = 0;
     for (let n = 0; n < 1_000; n += 1) {
       const allowance = limit.consume('ada');
-      if (allowance instanceof Promise) waited += 1;
+      if (allowance instanceof Promise) waitCount += 1;
       await allowance;
       if (n % 10 === 0) await new Promise((resolve) => setImmediate(resolve));
     }
     jest.useRealTimers();
-    expect(shared.adds).toBeLessThanOrEqual(1_000 / 50 + 1);
-    expect(waited).toBe(0);
+    expect(shared.addCount).toBeLessThanOrEqual(1_000 / 50 + 1);
+    expect(waitCount).toBe(0);
   });
 
   it("accounts for other nodes' usage, even with a small limit", async () => {

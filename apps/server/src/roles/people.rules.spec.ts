@@ -8,17 +8,17 @@ import { findDisplayNames } from './people.rules';
 const issuer = 'https://login.example.com';
 
 describe('the display names of SSO users', () => {
-  const log = aMachineWithMembers(ssoFeature);
+  const machine = aMachineWithMembers(ssoFeature);
   const nameOf = (userId: string) => (userId === 'edith' ? 'Edith Clarke' : 'Stan Ulam');
   for (const userId of ['edith', 'stan']) {
     const hashes = { checkedPasswordHash: `${userId}-hash`, nextPasswordHash: '-' };
-    log.run(linkAccount, { issuer, subject: userId, userId, ...hashes });
-    log.run(setAccountName, { issuer, subject: userId, name: nameOf(userId) });
+    machine.run(linkAccount, { issuer, subject: userId, userId, ...hashes });
+    machine.run(setAccountName, { issuer, subject: userId, name: nameOf(userId) });
   }
-  log.run(updateUser, { userId: 'vic', name: 'Edith Clarke', ifMatch: null }, { actor: 'vic' });
+  machine.run(updateUser, { userId: 'vic', name: 'Edith Clarke', ifMatch: null }, { actor: 'vic' });
 
   const seenBy = (actorId: string): readonly string[] =>
-    findDisplayNames(log.state, { actorId }, ['root', 'edith', 'vic', 'stan', 'nobody']).map(({ name }) => name);
+    findDisplayNames(machine.state, { actorId }, ['root', 'edith', 'vic', 'stan', 'nobody']).map(({ name }) => name);
 
   it('are visible to users who share a project with them, and to system administrators', () => {
     expect(seenBy('vic')).toEqual(['Edith Clarke']);
@@ -27,7 +27,7 @@ describe('the display names of SSO users', () => {
   });
 
   it('are removed when the provider stops returning a name', () => {
-    log.run(setAccountName, { issuer, subject: 'stan', name: null });
+    machine.run(setAccountName, { issuer, subject: 'stan', name: null });
     expect(seenBy('root')).toEqual(['Edith Clarke']);
   });
 });

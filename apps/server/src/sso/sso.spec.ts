@@ -29,7 +29,7 @@ const aSignIn = (overrides: Partial<SignIn> = {}): SignIn => {
     name: null,
     groups: ['developers'],
     adminGroup: 'operators',
-    token: `sealed ${signInCount}`,
+    token: `encrypted ${signInCount}`,
     familyId,
     tokenHash: familyId,
     ttlMs: 60_000,
@@ -52,7 +52,7 @@ describe('a check result that predates the latest sign-in', () => {
     log.run(refuseAccount, { ...check, withTokens: false });
     log.run(changeGroups, { ...check, groups: [], adminGroup: null });
     log.run(renewAccount, { ...check, token: 'late' });
-    expect([countSessions(), groups(), session()?.token]).toEqual([2, ['payments'], `sealed ${signInCount}`]);
+    expect([countSessions(), groups(), session()?.token]).toEqual([2, ['payments'], `encrypted ${signInCount}`]);
   });
 });
 
@@ -88,7 +88,7 @@ it('links an SSO account to an existing user only with the password, and to one 
   expect(log.attempt(signIn, aSignIn(asStan))).toMatchObject({ code: 'account-not-linked' });
   const { issuer, subject } = aSignIn(asStan);
   const link = (userId: string, checkedPasswordHash: string) =>
-    log.attempt(linkAccount, { issuer, subject, userId, checkedPasswordHash, nextPasswordHash: 'of nobody' });
+    log.attempt(linkAccount, { issuer, subject, userId, checkedPasswordHash, nextPasswordHash: 'random-hash' });
   expect(link('stan', 'a guess')).toMatchObject({ code: 'invalid-credentials' });
   expect(link('stan', 'stan-hash')).toMatchObject({ status: 'applied' });
   expect(link('vic', 'vic-hash')).toMatchObject({ code: 'account-linked' });

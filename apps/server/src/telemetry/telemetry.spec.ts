@@ -147,7 +147,7 @@ describe('/metrics', () => {
       { ...labels, count: 2, seconds: 1.6 },
     ]);
     const text = await metrics();
-    const upTo = (bound: string): number =>
+    const bucketCount = (bound: string): number =>
       Number(
         text
           .split('\n')
@@ -155,7 +155,7 @@ describe('/metrics', () => {
           ?.split(' ')
           .at(-1),
       );
-    expect(upTo('1') - upTo('0.5')).toBe(2);
+    expect(bucketCount('1') - bucketCount('0.5')).toBe(2);
     await server().get(`/v1/read/${apiKey}/app`).expect(200);
     expect(requestCount(await metrics(), 'GET', '/v1/read/:apiKey/:key', 200)).toBe(43);
   });

@@ -23,8 +23,8 @@ function aNode() {
   const authentication = { onTokenUsed: (listener: typeof use) => (use = listener) } as unknown as AdminAuthentication;
   const recorder = new TokenUsageRecorder(consensus, authentication, { warn } as unknown as PinoLogger);
   recorder.onModuleInit();
-  const days = () => Array.from(machine.state.of(tokens).all(), ({ lastUsedOn }) => lastUsedOn);
-  return { machine, consensus, uses: recorder, warn, days, use: (tokenId: string) => use(tokenId) };
+  const lastUsedDates = () => Array.from(machine.state.of(tokens).all(), ({ lastUsedOn }) => lastUsedOn);
+  return { machine, consensus, recorder, warn, lastUsedDates, use: (tokenId: string) => use(tokenId) };
 }
 
 describe('TokenUsageRecorder', () => {
@@ -32,22 +32,22 @@ describe('TokenUsageRecorder', () => {
   afterEach(() => jest.useRealTimers());
 
   it('batches tokens used within a second, and records each once a day', async () => {
-    const { machine, days, use } = aNode();
+    const { machine, lastUsedDates, use } = aNode();
     const { index } = machine;
     for (const tokenId of ['a', 'b', 'a', 'gone']) use(tokenId);
     await jest.advanceTimersByTimeAsync(1_000);
-    expect([machine.index, days()]).toEqual([index + 1, ['2026-06-01', '2026-06-01']]);
+    expect([machine.index, lastUsedDates()]).toEqual([index + 1, ['2026-06-01', '2026-06-01']]);
     use('a');
     await jest.advanceTimersByTimeAsync(1_000);
     expect(machine.index).toBe(index + 1);
     await jest.advanceTimersByTimeAsync(24 * 3_600_000);
     use('a');
     await jest.advanceTimersByTimeAsync(1_000);
-    expect([machine.index, days()]).toEqual([index + 2, ['2026-06-02', '2026-06-01']]);
+    expect([machine.index, lastUsedDates()]).toEqual([index + 2, ['2026-06-02', '2026-06-01']]);
   });
 
   it('records a use that arrives while a batch is being written', async () => {
-    const { consensus, days, use } = aNode();
+    const { consensus, lastUsedDates, use } = aNode();
     const execute = consensus.executeAsSystem.bind(consensus);
     jest.spyOn(consensus, 'executeAsSystem').mockImplementationOnce((...args) => {
       use('b');
@@ -55,19 +55,19 @@ describe('TokenUsageRecorder', () => {
     });
     use('a');
     await jest.advanceTimersByTimeAsync(2_000);
-    expect(days()).toEqual(['2026-06-01', '2026-06-01']);
+    expect(lastUsedDates()).toEqual(['2026-06-01', '2026-06-01']);
   });
 
   it('retries on the next use if there is no leader, and records nothing after shutdown', async () => {
-    const { machine, consensus, uses: recorder, warn, days, use } = aNode();
+    const { machine, consensus, recorder, warn, lastUsedDates, use } = aNode();
     const execute = jest.spyOn(consensus, 'executeAsSystem').mockRejectedValueOnce(new Rejected('no-leader'));
     use('a');
     await jest.advanceTimersByTimeAsync(1_000);
-    expect(days()).toEqual([null, null]);
+    expect(lastUsedDates()).toEqual([null, null]);
     expect(warn).toHaveBeenCalledTimes(1);
     use('a');
     await jest.advanceTimersByTimeAsync(1_000);
-    expect(days()).toEqual(['2026-06-01', null]);
+    expect(lastUsedDates()).toEqual(['2026-06-01', null]);
     const { index } = machine;
     use('b');
     recorder.onModuleDestroy();

@@ -180,9 +180,9 @@ describe('an API token', () => {
     const machine = aMachine();
     create(machine, 'a');
     expect(codeOf(create(machine, 'b'))).toBe('name-taken');
-    create(machine, 'of somebody else', { userId: 'vic' }, { actor: 'vic', at: noon });
+    create(machine, 'other-user-token', { userId: 'vic' }, { actor: 'vic', at: noon });
     expect(codeOf(create(machine, 'b', {}, { actor: 'edith', at: noon + hourMs }))).toBe('applied');
-    expect([...machine.state.of(tokens).all()].map(({ id }) => id)).toEqual(['b', 'of somebody else']);
+    expect([...machine.state.of(tokens).all()].map(({ id }) => id)).toEqual(['b', 'other-user-token']);
   });
 
   it(`counts toward a limit of ${maxTokensPerUser} per user until it is pruned after expiry`, () => {

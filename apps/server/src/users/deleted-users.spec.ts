@@ -17,7 +17,7 @@ import { updateUser } from './commands/update-user.command';
 import { refreshFamilies } from './refresh-families.table';
 import { users } from './users.table';
 
-const target = (userId: string) => ({ userId, ifMatch: null });
+const deletePayload = (userId: string) => ({ userId, ifMatch: null });
 const adam = { userId: 'adam' };
 const session = (familyId: string) => ({
   familyId,
@@ -51,10 +51,10 @@ describe('a deleted user', () => {
     const machine = aMachineWithAdam();
     const { state } = machine;
     const [before, role] = [state.of(users).get('adam'), state.of(roles).get('shop', 'adam')];
-    machine.run(deleteUser, target('adam'), asRoot);
+    machine.run(deleteUser, deletePayload('adam'), asRoot);
     expect([state.of(users).get('adam'), state.of(roles).get('shop', 'adam')]).toEqual([undefined, undefined]);
     expect([...rowsOf(machine, refreshFamilies.name), ...rowsOf(machine, tokens.name)]).toEqual([]);
-    expect(machine.expectRejection(updateUser, { ...target('adam'), name: 'Eve' }, { actor: 'adam' })).toBe(
+    expect(machine.expectRejection(updateUser, { ...deletePayload('adam'), name: 'Eve' }, { actor: 'adam' })).toBe(
       'unauthenticated',
     );
     expect(machine.expectRejection(beginSession, session('meanwhile'))).toBe('invalid-credentials');
@@ -78,7 +78,7 @@ describe('a deleted user', () => {
   it('does not regain a token for a project that was deleted earlier', () => {
     const machine = aMachineWithAdam();
     machine.run(deleteProject, { projectId: 'shop', ifMatch: null }, asRoot);
-    machine.run(deleteUser, target('adam'), asRoot);
+    machine.run(deleteUser, deletePayload('adam'), asRoot);
     machine.run(restoreUser, adam, asRoot);
     machine.run(restoreProject, { projectId: 'shop' }, asRoot);
     expect([...machine.state.of(tokens).all()]).toEqual([]);
@@ -87,7 +87,7 @@ describe('a deleted user', () => {
 
   it('frees the email address, and needs a new one if it is taken', () => {
     const machine = aMachineWithAdam();
-    machine.run(deleteUser, target('adam'), asRoot);
+    machine.run(deleteUser, deletePayload('adam'), asRoot);
     const next = { userId: 'next', email: 'adam@example.com', name: null, passwordHash: '-', isAdmin: false };
     machine.run(createUser, next, asRoot);
     expect(machine.attempt(restoreUser, adam, asRoot)).toMatchObject({
@@ -100,17 +100,17 @@ describe('a deleted user', () => {
 
   it('does not count as an administrator in the last-admin check', () => {
     const machine = aMachineWithAdam();
-    machine.run(updateUser, { ...target('adam'), isAdmin: true }, asRoot);
-    machine.run(deleteUser, target('adam'), asRoot);
-    expect(machine.expectRejection(deleteUser, target('root'), asRoot)).toBe('last-admin');
+    machine.run(updateUser, { ...deletePayload('adam'), isAdmin: true }, asRoot);
+    machine.run(deleteUser, deletePayload('adam'), asRoot);
+    expect(machine.expectRejection(deleteUser, deletePayload('root'), asRoot)).toBe('last-admin');
     expect(machine.expectRejection(restoreUser, adam, { actor: 'edith' })).toBe('forbidden');
     machine.run(restoreUser, adam, asRoot);
-    machine.run(deleteUser, target('root'), asRoot);
+    machine.run(deleteUser, deletePayload('root'), asRoot);
   });
 
   it('is purged after a day, leaving only the ID', () => {
     const machine = aMachineWithAdam();
-    machine.run(deleteUser, target('adam'), asRoot);
+    machine.run(deleteUser, deletePayload('adam'), asRoot);
     expect(machine.expectRejection(removeUser, adam)).toBe('user-not-found');
     const late = { at: Date.UTC(2026, 0, 3) };
     expect(machine.expectRejection(restoreUser, adam, { ...asRoot, ...late })).toBe('user-not-found');
@@ -123,6 +123,9 @@ describe('a deleted user', () => {
   });
 
   it('is deleted permanently while a node does not support restoring users', () => {
-    expect(selectCommandVersion(deleteUser, target('adam'), 2)).toMatchObject({ type: 'user.delete', version: 1 });
+    expect(selectCommandVersion(deleteUser, deletePayload('adam'), 2)).toMatchObject({
+      type: 'user.delete',
+      version: 1,
+    });
   });
 });

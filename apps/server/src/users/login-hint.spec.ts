@@ -24,9 +24,9 @@ describe('LoginHint', () => {
 
   function hintFor(variables: Partial<Settings>, { state } = machine): Promise<string> {
     const node = { adminEmail: 'Root@example.com', adminPassword: null, clusterPeers: null, clusterJoin: null };
-    const environment = { ...node, passwordPeppers: null, dataDir, ...variables } as Settings;
+    const settings = { ...node, passwordPeppers: null, dataDir, ...variables } as Settings;
     const consensus = { state, barrier: () => Promise.resolve(0) } as unknown as ConsensusService;
-    return new LoginHint(consensus, new PasswordHasher(environment), environment).text();
+    return new LoginHint(consensus, new PasswordHasher(settings), settings).text();
   }
   const resetHint = 'run config-guardian reset-password to set a new password)';
 

@@ -7,7 +7,7 @@ describe('the connection limit', () => {
     ['reserves file descriptors for the node', 1, 1_024, 768],
     ['is half of a very low file limit', 1, 100, 50],
     ['is the configured maximum when the file limit is unknown', 1, Infinity, 20_000],
-  ])('%s', (_what, processes, files, expected) => {
+  ])('%s', (_label, processes, files, expected) => {
     expect(connectionLimitsOf({ maxConnections: 20_000, maxConnectionsPerAddress: null }, processes, files).max).toBe(
       expected,
     );

@@ -16,10 +16,10 @@ const importResult = (count: number) => ({
   changesets: [{ title: 'Import', items: Array.from({ length: count }, (_, n) => item(n)) }, { items: [] }],
 });
 
-async function serialize(body: object): Promise<{ readonly text: string; readonly pieces: number }> {
+async function serialize(body: object): Promise<{ readonly text: string; readonly chunkCount: number }> {
   const chunks: Buffer[] = [];
   for await (const chunk of streamResponse(body).getStream()) chunks.push(chunk as Buffer);
-  return { text: Buffer.concat(chunks).toString(), pieces: chunks.length };
+  return { text: Buffer.concat(chunks).toString(), chunkCount: chunks.length };
 }
 
 @Controller()
@@ -56,7 +56,7 @@ describe('a large response', () => {
   });
 
   it('streams the same JSON in chunks', async () => {
-    const { text, pieces: chunkCount } = await serialize(importResult(20_000));
+    const { text, chunkCount } = await serialize(importResult(20_000));
     expect(text).toBe(jsonText(importResult(20_000)));
     expect(chunkCount).toBeGreaterThan(10);
   });

@@ -51,10 +51,10 @@ describe('pipelined requests', () => {
     socket.on('data', (chunk: Buffer) => (text += chunk.toString()));
     const closed: number[] = [];
     for (const [n, response] of responses.entries()) response.on('close', () => closed.push(n));
-    for (const n of [1, 2, 0]) responses[n]!.end(`answer ${n};`);
+    for (const n of [1, 2, 0]) responses[n]!.end(`response ${n};`);
     await eventually(() => requests.size === 0);
-    await eventually(() => text.includes('answer 2;'));
-    expect(text.match(/answer \d/g)).toEqual(['answer 0', 'answer 1', 'answer 2']);
+    await eventually(() => text.includes('response 2;'));
+    expect(text.match(/response \d/g)).toEqual(['response 0', 'response 1', 'response 2']);
     socket.destroy();
     expect(closed).toEqual([0, 1, 2]);
   });

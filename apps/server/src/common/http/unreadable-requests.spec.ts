@@ -74,7 +74,7 @@ describe('a request that Node cannot parse', () => {
     ['20 kB of headers', 'headers-too-large', head('GET / HTTP/1.1', 'Host: x', `X: ${'x'.repeat(20_000)}`)],
   ];
 
-  it.each(unreadable)('%s: returns %s and closes the connection', async (_what, code, request) => {
+  it.each(unreadable)('%s: returns %s and closes the connection', async (_label, code, request) => {
     const response = await sendRaw(url, request);
     expectProblem(response, code);
     expectClosed(response);

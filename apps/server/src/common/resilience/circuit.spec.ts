@@ -72,14 +72,14 @@ describe('Circuit', () => {
 
   it('limits concurrent and queued calls, and rejects the rest', async () => {
     const circuit = createCircuit({ maxConcurrent: 2, maxQueued: 3 });
-    const open: (() => void)[] = [];
+    const resolvers: (() => void)[] = [];
     const calls = Array.from({ length: 9 }, () =>
-      outcomeOf(circuit.run(() => new Promise<void>((resolve) => open.push(resolve)))),
+      outcomeOf(circuit.run(() => new Promise<void>((resolve) => resolvers.push(resolve)))),
     );
     await jest.advanceTimersByTimeAsync(0);
-    expect([open.length, circuit.counts.refused]).toEqual([2, 4]);
+    expect([resolvers.length, circuit.counts.refused]).toEqual([2, 4]);
     for (let n = 0; n < 5; n += 1) {
-      open[n]?.();
+      resolvers[n]?.();
       await jest.advanceTimersByTimeAsync(0);
     }
     await Promise.all(calls);

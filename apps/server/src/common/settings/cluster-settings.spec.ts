@@ -46,7 +46,7 @@ describe('cluster settings', () => {
     ['an invalid ID', 'node#1=a:1'],
     ['no port', 'node-1=a'],
     ['an out-of-range port', 'node-1=a:65536'],
-  ])('reject peers with %s', (_what, CLUSTER_PEERS) => {
+  ])('reject peers with %s', (_label, CLUSTER_PEERS) => {
     expect(errorFor({ CLUSTER_PEERS, CLUSTER_SECRET: secret })).toMatch(/^CLUSTER_PEERS: got .*; expected node-1=/);
   });
 

@@ -12,7 +12,7 @@ describe('a secret from NAME_FILE', () => {
     ['a trailing newline', 'a secret of the cluster\n'],
     ['a trailing CRLF', 'a secret of the cluster\r\n'],
     ['a byte-order mark', '\ufeffa secret of the cluster'],
-  ])('ignores %s', (_what, text) => {
+  ])('ignores %s', (_label, text) => {
     const file = join(directory, 'secret');
     writeFileSync(file, text);
     expect(parseSettings({ CLUSTER_SECRET_FILE: file }).clusterSecrets).toEqual(['a secret of the cluster']);

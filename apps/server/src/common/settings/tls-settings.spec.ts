@@ -3,7 +3,7 @@ import { parseSettings } from './settings';
 
 const { issue, ca } = anAuthority('clients');
 const [{ cert, key }, other] = [issue('127.0.0.1'), issue('127.0.0.1')];
-const broken = ca.replace(/\n.*\n/, '\nAAAA\n');
+const corruptCa = ca.replace(/\n.*\n/, '\nAAAA\n');
 
 describe('HTTPS settings', () => {
   it.each<[Record<string, string>, RegExp]>([
@@ -16,7 +16,7 @@ describe('HTTPS settings', () => {
       { TLS_CERT: cert, TLS_KEY: key, ADMIN_TLS_CA: ca, READ_WORKERS: '2' },
       /^ADMIN_TLS_CA: got a value, but READ_WORKERS is set/,
     ],
-    [{ TLS_CERT: cert, TLS_KEY: key, ADMIN_TLS_CA: broken }, /^ADMIN_TLS_CA: got an unusable value/],
+    [{ TLS_CERT: cert, TLS_KEY: key, ADMIN_TLS_CA: corruptCa }, /^ADMIN_TLS_CA: got an unusable value/],
     [{ REQUIRE_HTTPS: 'true' }, /^REQUIRE_HTTPS: got "true" without TLS_CERT or TRUST_PROXY/],
   ])('reject invalid combination %#', (variables, message) => {
     expect(() => parseSettings(variables)).toThrow(message);

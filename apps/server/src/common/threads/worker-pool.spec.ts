@@ -49,7 +49,7 @@ describe('WorkerPool', () => {
 
   const initError = () => Object.assign(new Error('no room'), { code: 'ERR_WORKER_INIT_FAILED' });
 
-  // Node throws for the first shortage and emits an error for the second.
+  // Node throws if no process is available, and emits an error if no file descriptor is available.
   it.each([
     [
       'process',
@@ -65,13 +65,13 @@ describe('WorkerPool', () => {
         return worker as never;
       },
     ],
-  ])('rejects queued jobs when no %s is available for a new thread, and recovers', async (_, open) => {
+  ])('rejects queued jobs when no %s is available for a new thread, and recovers', async (_, createWorker) => {
     const strictPool = createPool(300);
     await expect(runShortJob(strictPool)).resolves.toBe(1);
-    const late = expect(strictPool.run([-60_000], [60_000])).rejects.toThrow(JobStarvedError);
-    const next = expect(strictPool.run([1], [60_000])).rejects.toThrow(PoolFullError);
-    jest.spyOn(threads, 'Worker').mockImplementation(open);
-    await Promise.all([late, next]);
+    const starvedJob = expect(strictPool.run([-60_000], [60_000])).rejects.toThrow(JobStarvedError);
+    const queuedJob = expect(strictPool.run([1], [60_000])).rejects.toThrow(PoolFullError);
+    jest.spyOn(threads, 'Worker').mockImplementation(createWorker);
+    await Promise.all([starvedJob, queuedJob]);
     jest.restoreAllMocks();
     await expect(runShortJob(strictPool)).resolves.toBe(1);
     await strictPool.close();

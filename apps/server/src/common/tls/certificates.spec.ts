@@ -41,11 +41,11 @@ describe('certificates at startup', () => {
   });
 
   it('log an error if the peer certificate is not signed by a configured CA', () => {
-    const own = peers.issue(host);
-    expect(loggedErrors(peerSettings(own, others.ca))).toEqual([
+    const ownPair = peers.issue(host);
+    expect(loggedErrors(peerSettings(ownPair, others.ca))).toEqual([
       expect.stringMatching(/^RAFT_TLS_CA: none of these CAs signed/),
     ]);
-    expect(loggedErrors(peerSettings(own, others.ca + own.ca))).toEqual([]);
+    expect(loggedErrors(peerSettings(ownPair, others.ca + ownPair.ca))).toEqual([]);
   });
 
   it('report a key that does not match its certificate', () => {

@@ -8,15 +8,15 @@ import { ReloadingKeyPair } from './reloading-key-pair';
 
 const authority = anAuthority('the cluster');
 const host = '127.0.0.1';
-const half = (text: string): string => text.slice(0, text.length / 2);
+const firstHalf = (text: string): string => text.slice(0, text.length / 2);
 
 describe('ReloadingKeyPair', () => {
   const first = authority.issue(host);
   const next = authority.issue(host);
   let directory: string;
-  let reloaded: ReloadingKeyPair;
+  let keyPair: ReloadingKeyPair;
   let logged: string[];
-  let used: KeyPair[];
+  let loadedPairs: KeyPair[];
 
   const replaceFile = (part: string, text: string): void => {
     writeFileSync(join(directory, `.${part}`), text);
@@ -35,40 +35,40 @@ describe('ReloadingKeyPair', () => {
       { info: logAt('info'), error: logAt('error') },
       missingGraceMs,
     );
-    pair.onChange((loaded) => used.push(loaded));
+    pair.onChange((loaded) => loadedPairs.push(loaded));
     return pair;
   }
 
   beforeEach(() => {
     directory = mkdtempSync(join(tmpdir(), 'key-pair-'));
-    [logged, used] = [[], []];
+    [logged, loadedPairs] = [[], []];
     replaceFiles(first);
-    reloaded = createKeyPair();
+    keyPair = createKeyPair();
   });
 
   afterEach(() => {
-    reloaded.stop();
+    keyPair.stop();
     rmSync(directory, { recursive: true });
   });
 
   it('loads a replaced certificate, and logs nothing while it is unchanged', async () => {
-    await reloaded.reload();
-    expect([logged, used]).toEqual([[], []]);
+    await keyPair.reload();
+    expect([logged, loadedPairs]).toEqual([[], []]);
     replaceFiles(authority.issue(host, { until: '20980101000000Z' }));
-    await reloaded.reload();
-    expect(used).toHaveLength(1);
-    expect(reloaded.current).toBe(used[0]);
-    expect(reloaded.expiresAt).toBe(Date.parse('2098-01-01T00:00:00Z'));
+    await keyPair.reload();
+    expect(loadedPairs).toHaveLength(1);
+    expect(keyPair.current).toBe(loadedPairs[0]);
+    expect(keyPair.expiresAt).toBe(Date.parse('2098-01-01T00:00:00Z'));
     expect(logged).toEqual(['info RAFT_TLS_CERT: loaded a new certificate, valid until 2098-01-01T00:00:00.000Z']);
   });
 
   it('supports rotating the CA through a bundle of old and new', async () => {
     const other = anAuthority('the next one');
     replaceFile('ca', first.ca + other.ca);
-    await reloaded.reload();
+    await keyPair.reload();
     replaceFiles(other.issue(host));
-    await reloaded.reload();
-    expect(used.map(({ ca }) => ca)).toEqual([first.ca + other.ca, other.ca]);
+    await keyPair.reload();
+    expect(loadedPairs.map(({ ca }) => ca)).toEqual([first.ca + other.ca, other.ca]);
   });
 
   it.each<[string, Partial<KeyPair>]>([
@@ -80,70 +80,70 @@ describe('ReloadingKeyPair', () => {
     ['an empty key', { key: '' }],
     ['an empty CA', { ca: '' }],
     ['a key that is only a newline', { key: '\n' }],
-    ['half a certificate', { cert: half(next.cert), key: next.key }],
-    ['half a key', { cert: next.cert, key: half(next.key) }],
-    ['half a CA certificate', { ca: half(anAuthority('x').ca) }],
-    ['a CA bundle with a truncated certificate', { ca: first.ca + half(anAuthority('x').ca) }],
-    ['a truncated chain', { cert: first.cert + half(authority.ca) }],
+    ['half a certificate', { cert: firstHalf(next.cert), key: next.key }],
+    ['half a key', { cert: next.cert, key: firstHalf(next.key) }],
+    ['half a CA certificate', { ca: firstHalf(anAuthority('x').ca) }],
+    ['a CA bundle with a truncated certificate', { ca: first.ca + firstHalf(anAuthority('x').ca) }],
+    ['a truncated chain', { cert: first.cert + firstHalf(authority.ca) }],
     ['data that is not PEM', { cert: '{"no": "certificate"}', key: 'nor key' }],
-  ])('keeps the current pair and logs one error when it is replaced by %s', async (_what, pair) => {
-    const before = reloaded.current;
+  ])('keeps the current pair and logs one error when it is replaced by %s', async (_label, pair) => {
+    const before = keyPair.current;
     replaceFiles(pair);
-    await reloaded.reload();
-    await reloaded.reload();
-    expect(reloaded.current).toBe(before);
-    expect([used, reloaded.isRejected]).toEqual([[], true]);
+    await keyPair.reload();
+    await keyPair.reload();
+    expect(keyPair.current).toBe(before);
+    expect([loadedPairs, keyPair.isRejected]).toEqual([[], true]);
     expect(logged).toEqual([
       expect.stringMatching(/^error RAFT_TLS_CERT: .+ cannot be used \(.+\); keeping the current ones$/),
     ]);
     expect(logged.join()).not.toMatch(/BEGIN|no": "cert/);
     // Complete the partial update.
     replaceFiles(next);
-    await reloaded.reload();
-    expect([reloaded.current, reloaded.isRejected]).toEqual([next, false]);
+    await keyPair.reload();
+    expect([keyPair.current, keyPair.isRejected]).toEqual([next, false]);
     expect(logged[1]).toMatch(/^info /);
   });
 
   it('loads a certificate once it becomes valid', async () => {
     const notYetValid = authority.issue(host, { from: '20980101000000Z' });
     replaceFiles(notYetValid);
-    await reloaded.reload();
-    expect([used, reloaded.isRejected]).toEqual([[], true]);
+    await keyPair.reload();
+    expect([loadedPairs, keyPair.isRejected]).toEqual([[], true]);
     const clock = jest.spyOn(Date, 'now').mockReturnValue(Date.parse('2098-01-01T00:00:01Z'));
-    await reloaded.reload();
+    await keyPair.reload();
     clock.mockRestore();
-    expect([reloaded.current, reloaded.isRejected]).toEqual([notYetValid, false]);
+    expect([keyPair.current, keyPair.isRejected]).toEqual([notYetValid, false]);
   });
 
   it('clears the error when the old files return, and logs it again when the bad ones do', async () => {
     for (const key of [next.key, first.key, next.key]) {
       replaceFile('key', key);
-      await reloaded.reload();
-      expect(reloaded.isRejected).toBe(key === next.key);
+      await keyPair.reload();
+      expect(keyPair.isRejected).toBe(key === next.key);
     }
     expect(logged).toHaveLength(2);
-    expect(used).toEqual([]);
+    expect(loadedPairs).toEqual([]);
   });
 
   it('tolerates a briefly missing file, and logs an error if it stays missing', async () => {
     unlinkSync(join(directory, 'key'));
-    await reloaded.reload();
-    await reloaded.reload();
-    expect([logged, reloaded.isRejected]).toEqual([[], false]);
-    reloaded = createKeyPair(0);
-    await reloaded.reload();
-    await reloaded.reload();
-    expect(reloaded.isRejected).toBe(true);
+    await keyPair.reload();
+    await keyPair.reload();
+    expect([logged, keyPair.isRejected]).toEqual([[], false]);
+    keyPair = createKeyPair(0);
+    await keyPair.reload();
+    await keyPair.reload();
+    expect(keyPair.isRejected).toBe(true);
     expect(logged).toEqual([expect.stringMatching(/^error .*\(ENOENT .*key\); keeping the current ones$/)]);
     replaceFile('key', first.key);
-    await reloaded.reload();
-    expect(reloaded.isRejected).toBe(false);
+    await keyPair.reload();
+    expect(keyPair.isRejected).toBe(false);
   });
 
   it('detects changes automatically', async () => {
-    reloaded.start();
+    keyPair.start();
     replaceFiles(next);
-    await eventually('the new pair is used', () => used.length > 0);
-    expect(reloaded.current).toEqual(next);
+    await eventually('the new pair is used', () => loadedPairs.length > 0);
+    expect(keyPair.current).toEqual(next);
   });
 });

@@ -9,15 +9,15 @@ const parent = (traceFlags: 0 | 1): SpanContext => ({
   traceFlags,
   isRemote: true,
 });
-const roots = 10_000;
+const rootRequestCount = 10_000;
 const countSampled = (shouldSample: () => boolean): number =>
-  Array.from({ length: roots }, shouldSample).filter(Boolean).length;
+  Array.from({ length: rootRequestCount }, shouldSample).filter(Boolean).length;
 
 describe('samplingOf', () => {
   it.each([
-    ['parentbased_always_on', 1, roots],
+    ['parentbased_always_on', 1, rootRequestCount],
     ['parentbased_always_off', 1, 0],
-    ['parentbased_traceidratio', 1, roots],
+    ['parentbased_traceidratio', 1, rootRequestCount],
     ['parentbased_traceidratio', 0, 0],
   ] as const)('%s with ratio %d samples %d of 10,000 root requests', (tracesSampler, tracesSamplerArg, expected) => {
     const { shouldSample } = samplingOf({ tracesSampler, tracesSamplerArg });

@@ -40,7 +40,7 @@ describe('response compression', () => {
     ['the read API, which compresses its own responses', '/v1/read/x', {}],
     ['backups, which are already compressed', '/v1/cluster/backup', { type: 'application/gzip' }],
     ['incompressible media types', '/v1/users', { type: 'image/png' }],
-  ])('skips %s', async (_what, path, options) => {
+  ])('skips %s', async (_label, path, options) => {
     const { headers, status } = await get(path, options);
     expect(status).toBe(200);
     expect(headers['content-encoding']).toBeUndefined();

@@ -42,7 +42,7 @@ describe('securityHeaders', () => {
     ['when a trusted proxy reports HTTP', { trustProxy: 1, proto: 'http' }, false],
     ['when a trusted proxy reports HTTPS', { trustProxy: 1, proto: 'https' }, true],
   ];
-  it.each(cases)('sends HSTS only for HTTPS: %s', async (_what, options, sendsHsts) => {
+  it.each(cases)('sends HSTS only for HTTPS: %s', async (_label, options, sendsHsts) => {
     const headers = await headersWith(securityHeaders(), options);
     expect('strict-transport-security' in headers).toBe(sendsHsts);
     expect(headers['x-content-type-options']).toBe('nosniff');

@@ -25,23 +25,23 @@ afterAll(() => {
   server.close();
 });
 
-async function sendRequest(path: string): Promise<{ client: Socket; served: Socket }> {
+async function sendRequest(path: string): Promise<{ client: Socket; serverSocket: Socket }> {
   const connected = once(server, 'connection') as Promise<[Socket]>;
   const client = connect((server.address() as AddressInfo).port, '127.0.0.1');
   client.on('error', () => undefined);
   client.write(`GET ${path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n`);
-  return { client, served: (await connected)[0] };
+  return { client, serverSocket: (await connected)[0] };
 }
 
-async function readSlowly(): Promise<{ received: number; ms: number; longestPause: number }> {
+async function readSlowly(): Promise<{ received: number; durationMs: number; maxPauseMs: number }> {
   const { client } = await sendRequest('/large');
   const startedAt = performance.now();
   let received = 0;
-  let last = startedAt;
-  let longestPause = 0;
+  let lastDataAt = startedAt;
+  let maxPauseMs = 0;
   const recordPause = (): void => {
-    longestPause = Math.max(longestPause, performance.now() - last);
-    last = performance.now();
+    maxPauseMs = Math.max(maxPauseMs, performance.now() - lastDataAt);
+    lastDataAt = performance.now();
   };
   client.on('data', (chunk) => {
     recordPause();
@@ -51,12 +51,12 @@ async function readSlowly(): Promise<{ received: number; ms: number; longestPaus
   });
   await once(client, 'close');
   recordPause();
-  return { received, ms: last - startedAt, longestPause };
+  return { received, durationMs: lastDataAt - startedAt, maxPauseMs };
 }
 
 describe('slowReaders', () => {
   it('closes the connection of a client that does not read its response', async () => {
-    const { client, served: serverSocket } = await sendRequest('/large');
+    const { client, serverSocket } = await sendRequest('/large');
     await once(serverSocket, 'close');
     expect(serverSocket.bytesWritten).toBeGreaterThan(0);
     client.destroy();
@@ -65,9 +65,9 @@ describe('slowReaders', () => {
   it('delivers a slowly read response that takes longer than the idle timeout', async () => {
     // This process is both client and server, so retry if the process itself stalled.
     let read = await readSlowly();
-    for (let attempt = 1; attempt < 10 && read.longestPause > idleMs / 2; attempt++) read = await readSlowly();
+    for (let attempt = 1; attempt < 10 && read.maxPauseMs > idleMs / 2; attempt++) read = await readSlowly();
     expect(read.received).toBeGreaterThan(large.length);
-    expect(read.ms).toBeGreaterThan(idleMs);
+    expect(read.durationMs).toBeGreaterThan(idleMs);
   });
 
   it('does not time out while the handler is still working', async () => {
