@@ -1,18 +1,18 @@
-import { Button, Group, Modal, PasswordInput, Stack, Title } from '@mantine/core';
+import { Button, Group, PasswordInput, Title } from '@mantine/core';
 import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
-import type { FormEvent } from 'react';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { login } from '../../api/login';
 import { sessions, me, queryClient } from '../../api/queries';
 import { useSubject } from '../../api/subject';
+import { FormDialog } from '../../ui/form-dialog';
 import { QueryView } from '../../ui/query-view';
 import { LoadMore } from '../../ui/load-more';
 import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
-import { ErrorAlert } from '../../ui/error-alert';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { ChangePassword } from './change-password';
 import { Tokens } from './tokens';
 
@@ -41,40 +41,29 @@ export function AccountScreen() {
     >
       <QueryView answer={list}>
         {(items) => (
-          <table className="rows">
-            <thead>
-              <tr>
-                <th>Signed in</th>
-                <th>Expires</th>
-                <th>
-                  <span className="sr-only">Actions</span>
-                </th>
+          <Table columns={['Signed in', 'Expires']} hasActions>
+            {items.toSorted(currentFirst).map(({ id, isCurrent, createdAt, expiresAt }) => (
+              <tr key={id}>
+                <td>
+                  <RelativeTime time={createdAt} /> {isCurrent && <span className="tag">this browser</span>}
+                </td>
+                <td data-label="Expires">
+                  <RelativeTime time={expiresAt} />
+                </td>
+                <td className="col-narrow">
+                  {!isCurrent && (
+                    <Button
+                      size="compact-sm"
+                      variant="default"
+                      onClick={() => setRevocation({ sessionId: id, createdAt })}
+                    >
+                      Revoke
+                    </Button>
+                  )}
+                </td>
               </tr>
-            </thead>
-            <tbody>
-              {items.toSorted(currentFirst).map(({ id, isCurrent, createdAt, expiresAt }) => (
-                <tr key={id}>
-                  <td>
-                    <RelativeTime time={createdAt} /> {isCurrent && <span className="tag">this browser</span>}
-                  </td>
-                  <td data-label="Expires">
-                    <RelativeTime time={expiresAt} />
-                  </td>
-                  <td className="col-narrow">
-                    {!isCurrent && (
-                      <Button
-                        size="compact-sm"
-                        variant="default"
-                        onClick={() => setRevocation({ sessionId: id, createdAt })}
-                      >
-                        Revoke
-                      </Button>
-                    )}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
+            ))}
+          </Table>
         )}
       </QueryView>
       <LoadMore {...list} />
@@ -120,45 +109,37 @@ function RevokeSessionsDialog({ revocation, onClose }: { revocation: Revocation;
       onClose();
     },
   });
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    revoke.mutate();
-  };
   return (
-    <Modal opened onClose={onClose} title={isAll ? 'Sign out everywhere' : 'Revoke session'}>
-      <form onSubmit={submit}>
-        <Stack>
-          <p>
-            {createdAt ? (
-              <>
-                The session that started <RelativeTime time={createdAt} /> will be signed out.
-              </>
-            ) : (
-              'You will have to sign in again in every browser, including this one.'
-            )}{' '}
-            Browsers are signed out immediately, and{' '}
-            {isSsoUser ? 'so is the CLI' : 'the CLI when its access token expires'}.
-          </p>
-          {!isSsoUser && (
-            <PasswordInput
-              label="Your password"
-              autoComplete="current-password"
-              required
-              withAsterisk={false}
-              data-autofocus
-              value={currentPassword}
-              onChange={(event) => setCurrentPassword(event.currentTarget.value)}
-              visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
-            />
-          )}
-          {revoke.error && <ErrorAlert error={revoke.error} />}
-          <Group justify="flex-end">
-            <Button type="submit" loading={revoke.isPending}>
-              {isAll ? 'Sign out everywhere' : 'Revoke'}
-            </Button>
-          </Group>
-        </Stack>
-      </form>
-    </Modal>
+    <FormDialog
+      title={isAll ? 'Sign out everywhere' : 'Revoke session'}
+      submitLabel={isAll ? 'Sign out everywhere' : 'Revoke'}
+      mutation={revoke}
+      onSubmit={() => revoke.mutate()}
+      onClose={onClose}
+    >
+      <p>
+        {createdAt ? (
+          <>
+            The session that started <RelativeTime time={createdAt} /> will be signed out.
+          </>
+        ) : (
+          'You will have to sign in again in every browser, including this one.'
+        )}{' '}
+        Browsers are signed out immediately, and {isSsoUser ? 'so is the CLI' : 'the CLI when its access token expires'}
+        .
+      </p>
+      {!isSsoUser && (
+        <PasswordInput
+          label="Your password"
+          autoComplete="current-password"
+          required
+          withAsterisk={false}
+          data-autofocus
+          value={currentPassword}
+          onChange={(event) => setCurrentPassword(event.currentTarget.value)}
+          visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
+        />
+      )}
+    </FormDialog>
   );
 }

@@ -1,18 +1,18 @@
-import { Button, Group, Modal, Select, Stack, TextInput } from '@mantine/core';
+import { Button, Group, Select, Stack, TextInput } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import type { FormEvent } from 'react';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { project, projects, tokens } from '../../api/queries';
 import { useChange } from '../../api/use-change';
+import { FormDialog } from '../../ui/form-dialog';
 import { QueryView } from '../../ui/query-view';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { CopyableText } from '../../ui/copyable-text';
 import { LoadMore } from '../../ui/load-more';
-import { ErrorAlert } from '../../ui/error-alert';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
 /** The API tokens that let automation act as this user. */
@@ -31,52 +31,39 @@ export function Tokens({ userId }: { userId: string }) {
           items.length === 0 ? (
             <p>You have no API tokens.</p>
           ) : (
-            <table className="rows">
-              <thead>
-                <tr>
-                  <th>Name</th>
-                  <th>Maximum role</th>
-                  <th>Last used</th>
-                  <th>Expires</th>
-                  <th>
-                    <span className="sr-only">Actions</span>
-                  </th>
+            <Table columns={['Name', 'Maximum role', 'Last used', 'Expires']} hasActions>
+              {items.map(({ id, name, role, projectId, lastUsedOn, expiresAt }) => (
+                <tr key={id}>
+                  <td>
+                    <UserText>{name}</UserText>
+                  </td>
+                  <td data-label="Maximum role">{role ?? 'same as you'}</td>
+                  <td className="col-narrow" data-label="Last used">
+                    {lastUsedOn ? formatDay(lastUsedOn) : 'never'}
+                  </td>
+                  <td className="col-narrow" data-label="Expires">
+                    <RelativeTime time={expiresAt} />
+                  </td>
+                  <td className="col-narrow">
+                    <ConfirmButton
+                      label="Revoke"
+                      target={name}
+                      question={
+                        <>
+                          <p>
+                            This token can {describeRole(role)} in{' '}
+                            {projectId ? <ProjectName id={projectId} /> : 'all your projects'}.{' '}
+                            {lastUsedOn ? `It was last used on ${formatDay(lastUsedOn)}.` : 'It has never been used.'}
+                          </p>
+                          <p>Anything that uses it will lose access immediately. This cannot be undone.</p>
+                        </>
+                      }
+                      onConfirm={() => revoke.mutate(id)}
+                    />
+                  </td>
                 </tr>
-              </thead>
-              <tbody>
-                {items.map(({ id, name, role, projectId, lastUsedOn, expiresAt }) => (
-                  <tr key={id}>
-                    <td>
-                      <UserText>{name}</UserText>
-                    </td>
-                    <td data-label="Maximum role">{role ?? 'same as you'}</td>
-                    <td className="col-narrow" data-label="Last used">
-                      {lastUsedOn ? formatDay(lastUsedOn) : 'never'}
-                    </td>
-                    <td className="col-narrow" data-label="Expires">
-                      <RelativeTime time={expiresAt} />
-                    </td>
-                    <td className="col-narrow">
-                      <ConfirmButton
-                        label="Revoke"
-                        target={name}
-                        question={
-                          <>
-                            <p>
-                              This token can {describeRole(role)} in{' '}
-                              {projectId ? <ProjectName id={projectId} /> : 'all your projects'}.{' '}
-                              {lastUsedOn ? `It was last used on ${formatDay(lastUsedOn)}.` : 'It has never been used.'}
-                            </p>
-                            <p>Anything that uses it will lose access immediately. This cannot be undone.</p>
-                          </>
-                        }
-                        onConfirm={() => revoke.mutate(id)}
-                      />
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+              ))}
+            </Table>
           )
         }
       </QueryView>
@@ -130,78 +117,59 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
     },
     { changes: [['tokens']], isQuiet: true },
   );
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    create.mutate(undefined);
-  };
   return (
-    <Modal
-      opened
-      onClose={onClose}
+    <FormDialog
       title={create.data ? 'Your new API token' : 'Create token'}
-      closeOnClickOutside={!create.data}
-      closeOnEscape={!create.data}
-    >
-      {create.data ? (
-        <Stack>
-          {create.data.token === undefined ? (
-            <p>The token was created, but the response was lost. Revoke it and create a new one.</p>
-          ) : (
-            <>
-              <p>Copy the token now. It will not be shown again.</p>
-              <CopyableText label="token" text={create.data.token} />
-            </>
-          )}
-          <Group justify="flex-end">
-            <Button onClick={onClose}>I have copied the token</Button>
-          </Group>
-        </Stack>
-      ) : (
-        <form onSubmit={submit}>
+      submitLabel="Create token"
+      mutation={create}
+      onSubmit={() => create.mutate(undefined)}
+      onClose={onClose}
+      result={
+        create.data && (
           <Stack>
-            <TextInput
-              label="Name"
-              description="What the token is for, e.g. “CI deploy”. Shown in the audit log."
-              required
-              withAsterisk={false}
-              data-autofocus
-              value={name}
-              onChange={(event) => setName(event.currentTarget.value)}
-            />
-            <Select
-              label="Access"
-              data={roles}
-              value={role}
-              allowDeselect={false}
-              onChange={(next) => setRole(next ?? '')}
-            />
-            <Select
-              label="Project"
-              data={[
-                { value: '', label: 'All my projects' },
-                ...myProjects.map(({ id, name: label }) => ({ value: id, label })),
-              ]}
-              value={projectId}
-              allowDeselect={false}
-              searchable
-              onChange={(next) => setProjectId(next ?? '')}
-            />
-            <Select
-              label="Expires in"
-              data={lifetimes}
-              value={days}
-              allowDeselect={false}
-              onChange={(next) => setDays(next ?? '90')}
-            />
-            {create.error && <ErrorAlert error={create.error} />}
+            {create.data.token === undefined ? (
+              <p>The token was created, but the response was lost. Revoke it and create a new one.</p>
+            ) : (
+              <>
+                <p>Copy the token now. It will not be shown again.</p>
+                <CopyableText label="token" text={create.data.token} />
+              </>
+            )}
             <Group justify="flex-end">
-              <Button type="submit" loading={create.isPending}>
-                Create token
-              </Button>
+              <Button onClick={onClose}>I have copied the token</Button>
             </Group>
           </Stack>
-        </form>
-      )}
-    </Modal>
+        )
+      }
+    >
+      <TextInput
+        label="Name"
+        description="What the token is for, e.g. “CI deploy”. Shown in the audit log."
+        required
+        withAsterisk={false}
+        data-autofocus
+        value={name}
+        onChange={(event) => setName(event.currentTarget.value)}
+      />
+      <Select label="Access" data={roles} value={role} allowDeselect={false} onChange={(next) => setRole(next ?? '')} />
+      <Select
+        label="Project"
+        data={[
+          { value: '', label: 'All my projects' },
+          ...myProjects.map(({ id, name: label }) => ({ value: id, label })),
+        ]}
+        value={projectId}
+        allowDeselect={false}
+        searchable
+        onChange={(next) => setProjectId(next ?? '')}
+      />
+      <Select
+        label="Expires in"
+        data={lifetimes}
+        value={days}
+        allowDeselect={false}
+        onChange={(next) => setDays(next ?? '90')}
+      />
+    </FormDialog>
   );
 }

@@ -6,6 +6,7 @@ import { EnvironmentBadge } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { previewChanges } from './change-preview';
 import { UndoActivity } from './undo-activity';
@@ -25,23 +26,11 @@ export function ActivityRows({ entries, ...props }: ActivityRowsProps) {
   const [changeToUndo, setChangeToUndo] = useState<Activity>();
   return (
     <>
-      <table className="rows feed">
-        <thead>
-          <tr>
-            <th>Change</th>
-            <th>Author</th>
-            <th>When</th>
-            <th>
-              <span className="sr-only">Actions</span>
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {entries.map((change) => (
-            <Row key={change.index} {...props} change={change} onUndo={setChangeToUndo} />
-          ))}
-        </tbody>
-      </table>
+      <Table variant="feed" columns={['Change', 'Author', 'When']} hasActions>
+        {entries.map((change) => (
+          <Row key={change.index} {...props} change={change} onUndo={setChangeToUndo} />
+        ))}
+      </Table>
       {changeToUndo && (
         <UndoActivity change={changeToUndo} title={nameOf(changeToUndo)} onClose={() => setChangeToUndo(undefined)} />
       )}

@@ -14,6 +14,7 @@ import { EmailAddress } from '../../ui/people';
 import { Screen } from '../../ui/screen';
 import { ErrorAlert } from '../../ui/error-alert';
 import { ClockTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { AuditFilters } from './audit-filters';
 import type { AuditSearch } from './audit-search';
 import { boundOf } from './audit-search';
@@ -87,21 +88,11 @@ function Records({ projectId }: { readonly projectId: string | undefined }) {
           items.length === 0 ? (
             <Empty icon="audit" title={isFiltered ? 'No matching records' : 'No records yet'} />
           ) : (
-            <table className="rows">
-              <thead>
-                <tr>
-                  <th>Event</th>
-                  {projectId === undefined && <th>Project</th>}
-                  <th>Actor</th>
-                  <th>When</th>
-                </tr>
-              </thead>
-              <tbody>
-                {items.map((record) => (
-                  <Row key={record.index} record={record} showsProject={projectId === undefined} />
-                ))}
-              </tbody>
-            </table>
+            <Table columns={['Event', projectId === undefined && 'Project', 'Actor', 'When']}>
+              {items.map((record) => (
+                <Row key={record.index} record={record} showsProject={projectId === undefined} />
+              ))}
+            </Table>
           )
         }
       </QueryView>

@@ -2,6 +2,7 @@ import type { ChangeRequest } from '../../api/change-requests';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { RequestProject } from './request-project';
 import { blockingReasonOf } from './request-problem';
@@ -14,22 +15,11 @@ interface RequestRowsProps {
 }
 
 export const RequestRows = ({ projectId, requests }: RequestRowsProps) => (
-  <table className="rows">
-    <thead>
-      <tr>
-        <th>Title</th>
-        {projectId === undefined && <th>Project</th>}
-        <th>Author</th>
-        <th>Status</th>
-        <th>Opened</th>
-      </tr>
-    </thead>
-    <tbody>
-      {requests.map((request) => (
-        <Row key={request.id} request={request} projectId={projectId} />
-      ))}
-    </tbody>
-  </table>
+  <Table columns={['Title', projectId === undefined && 'Project', 'Author', 'Status', 'Opened']}>
+    {requests.map((request) => (
+      <Row key={request.id} request={request} projectId={projectId} />
+    ))}
+  </Table>
 );
 
 const maxProjects = 3;

@@ -5,6 +5,7 @@ import { useChange } from '../../api/use-change';
 import { QueryView } from '../../ui/query-view';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { Screen } from '../../ui/screen';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
 /**
@@ -30,64 +31,51 @@ export function ClusterScreen() {
     >
       <QueryView answer={node}>
         {({ members, commitIndex }) => (
-          <table className="rows">
-            <thead>
-              <tr>
-                <th>Node</th>
-                <th>Role</th>
-                <th>Status</th>
-                <th>Version</th>
-                <th>
-                  <span className="sr-only">Actions</span>
-                </th>
-              </tr>
-            </thead>
-            <tbody>
-              {members.map(({ id, role, isLeader, matchIndex, lastContactMs, version, apiAddress }) => {
-                const isUnreachable = lastContactMs === null || lastContactMs > unreachableAfterMs;
-                const lag = matchIndex === null || isLeader ? 0 : Math.max(0, commitIndex - matchIndex);
-                return (
-                  <tr key={id}>
-                    <td>
-                      <b>
-                        <UserText>{id}</UserText>
-                      </b>
-                      <div className="aside">
-                        <UserText isCode>{apiAddress}</UserText>
-                      </div>
-                    </td>
-                    <td className="col-narrow">
-                      <span className="tag">{isLeader ? 'leader' : role}</span>
-                    </td>
-                    <td>
-                      {isUnreachable && !isLeader ? (
-                        <span className="tag" data-is="error">
-                          unreachable
-                        </span>
-                      ) : lag > 100 ? (
-                        `${lag.toLocaleString('en')} entries behind`
-                      ) : (
-                        'healthy'
-                      )}
-                    </td>
-                    <td className="col-narrow" data-label="Version">
-                      {version}
-                    </td>
-                    <td className="col-narrow">
-                      {currentUser?.isAdmin && !isLeader && !isUnreachable && role === 'voter' && (
-                        <ConfirmButton
-                          label="Make leader"
-                          target={id}
-                          question="Writes pause briefly while leadership is transferred."
-                          onConfirm={() => transferLeadership.mutate(id)}
-                        />
-                      )}
-                    </td>
-                  </tr>
-                );
-              })}
-            </tbody>
-          </table>
+          <Table columns={['Node', 'Role', 'Status', 'Version']} hasActions>
+            {members.map(({ id, role, isLeader, matchIndex, lastContactMs, version, apiAddress }) => {
+              const isUnreachable = lastContactMs === null || lastContactMs > unreachableAfterMs;
+              const lag = matchIndex === null || isLeader ? 0 : Math.max(0, commitIndex - matchIndex);
+              return (
+                <tr key={id}>
+                  <td>
+                    <b>
+                      <UserText>{id}</UserText>
+                    </b>
+                    <div className="aside">
+                      <UserText isCode>{apiAddress}</UserText>
+                    </div>
+                  </td>
+                  <td className="col-narrow">
+                    <span className="tag">{isLeader ? 'leader' : role}</span>
+                  </td>
+                  <td>
+                    {isUnreachable && !isLeader ? (
+                      <span className="tag" data-is="error">
+                        unreachable
+                      </span>
+                    ) : lag > 100 ? (
+                      `${lag.toLocaleString('en')} entries behind`
+                    ) : (
+                      'healthy'
+                    )}
+                  </td>
+                  <td className="col-narrow" data-label="Version">
+                    {version}
+                  </td>
+                  <td className="col-narrow">
+                    {currentUser?.isAdmin && !isLeader && !isUnreachable && role === 'voter' && (
+                      <ConfirmButton
+                        label="Make leader"
+                        target={id}
+                        question="Writes pause briefly while leadership is transferred."
+                        onConfirm={() => transferLeadership.mutate(id)}
+                      />
+                    )}
+                  </td>
+                </tr>
+              );
+            })}
+          </Table>
         )}
       </QueryView>
     </Screen>

@@ -13,6 +13,7 @@ import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { ClockTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { RollbackDialog } from './rollback-dialog';
 
@@ -75,58 +76,45 @@ export function HistoryTab({ current, editSession }: HistoryTabProps) {
       )}
       <QueryView answer={list} height={240}>
         {(items) => (
-          <table className="rows">
-            <thead>
-              <tr>
-                <th>Version</th>
-                <th>Change</th>
-                <th>Author</th>
-                <th>When</th>
-                <th>
-                  <span className="sr-only">Actions</span>
-                </th>
+          <Table columns={['Version', 'Change', 'Author', 'When']} hasActions>
+            {items.map((each, index) => (
+              <tr key={each.version}>
+                <td className="col-narrow">
+                  <Checkbox
+                    label={`Version ${each.version}`}
+                    checked={chosen.includes(each.version)}
+                    disabled={each.operation === 'delete'}
+                    onChange={() => choose(each.version)}
+                  />
+                </td>
+                <td className="col-wide">
+                  <RevisionSummary revision={each} before={items[index + 1]} />
+                </td>
+                <td data-label="By">
+                  <Person id={each.createdBy} name={each.createdByName} />
+                </td>
+                <td className="col-narrow">
+                  <ClockTime time={each.createdAt} />
+                </td>
+                <td className="col-narrow">
+                  {each.version !== current.version &&
+                    each.operation !== 'delete' &&
+                    access?.permissions.includes('config.update') && (
+                      <Group gap="xs" justify="flex-end">
+                        <Button
+                          size="compact-sm"
+                          variant="default"
+                          onClick={() => setRollbackTarget(each.version)}
+                          aria-label={`Roll back to version ${each.version}`}
+                        >
+                          Roll back
+                        </Button>
+                      </Group>
+                    )}
+                </td>
               </tr>
-            </thead>
-            <tbody>
-              {items.map((each, index) => (
-                <tr key={each.version}>
-                  <td className="col-narrow">
-                    <Checkbox
-                      label={`Version ${each.version}`}
-                      checked={chosen.includes(each.version)}
-                      disabled={each.operation === 'delete'}
-                      onChange={() => choose(each.version)}
-                    />
-                  </td>
-                  <td className="col-wide">
-                    <RevisionSummary revision={each} before={items[index + 1]} />
-                  </td>
-                  <td data-label="By">
-                    <Person id={each.createdBy} name={each.createdByName} />
-                  </td>
-                  <td className="col-narrow">
-                    <ClockTime time={each.createdAt} />
-                  </td>
-                  <td className="col-narrow">
-                    {each.version !== current.version &&
-                      each.operation !== 'delete' &&
-                      access?.permissions.includes('config.update') && (
-                        <Group gap="xs" justify="flex-end">
-                          <Button
-                            size="compact-sm"
-                            variant="default"
-                            onClick={() => setRollbackTarget(each.version)}
-                            aria-label={`Roll back to version ${each.version}`}
-                          >
-                            Roll back
-                          </Button>
-                        </Group>
-                      )}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
+            ))}
+          </Table>
         )}
       </QueryView>
       <LoadMore {...list} />

@@ -4,6 +4,7 @@ import { instances } from '../../api/queries';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
 /** Lists the connected instances, and whether each has applied this version. */
@@ -22,40 +23,30 @@ export function UsedByTab({ current }: { current: ApiSchemas['ConfigDto'] }) {
             {unreachableNodes.length > 0 && (
               <p className="error">Instances on unreachable nodes are not listed: {unreachableNodes.join(', ')}</p>
             )}
-            <table className="rows">
-              <thead>
-                <tr>
-                  <th>Service</th>
-                  <th>Instance</th>
-                  <th>Status</th>
-                  <th>Connected</th>
+            <Table columns={['Service', 'Instance', 'Status', 'Connected']}>
+              {items.map(({ app, instance, appliedIndex, lost, refused, connectedSince, node }) => (
+                <tr key={`${app} ${instance} ${node}`}>
+                  <td>
+                    <UserText>{app}</UserText>
+                  </td>
+                  <td>
+                    <UserText isCode>{instance}</UserText>
+                  </td>
+                  <td className="col-narrow">
+                    {lost
+                      ? 'disconnected'
+                      : appliedIndex >= current.modIndex
+                        ? 'up to date'
+                        : refused
+                          ? 'needs the new API key'
+                          : 'pending'}
+                  </td>
+                  <td className="col-narrow" data-label="Connected">
+                    <RelativeTime time={connectedSince} />
+                  </td>
                 </tr>
-              </thead>
-              <tbody>
-                {items.map(({ app, instance, appliedIndex, lost, refused, connectedSince, node }) => (
-                  <tr key={`${app} ${instance} ${node}`}>
-                    <td>
-                      <UserText>{app}</UserText>
-                    </td>
-                    <td>
-                      <UserText isCode>{instance}</UserText>
-                    </td>
-                    <td className="col-narrow">
-                      {lost
-                        ? 'disconnected'
-                        : appliedIndex >= current.modIndex
-                          ? 'up to date'
-                          : refused
-                            ? 'needs the new API key'
-                            : 'pending'}
-                    </td>
-                    <td className="col-narrow" data-label="Connected">
-                      <RelativeTime time={connectedSince} />
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+              ))}
+            </Table>
           </>
         )
       }

@@ -5,6 +5,7 @@ import { ClampedText } from '../../ui/clamped-text';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 
 interface ConfigRowsProps {
   readonly projectId: string;
@@ -14,22 +15,11 @@ interface ConfigRowsProps {
 export function ConfigRows({ projectId, configs }: ConfigRowsProps) {
   const edited = new Set(useDrafts(projectId).map(({ key }) => key));
   return (
-    <table className="rows">
-      <thead>
-        <tr>
-          <th>Key</th>
-          <th>Schema</th>
-          <th>Version</th>
-          <th>Updated by</th>
-          <th>Updated</th>
-        </tr>
-      </thead>
-      <tbody>
-        {configs.map((config) => (
-          <ConfigRow key={config.key} config={config} isEdited={edited.has(config.key)} />
-        ))}
-      </tbody>
-    </table>
+    <Table columns={['Key', 'Schema', 'Version', 'Updated by', 'Updated']}>
+      {configs.map((config) => (
+        <ConfigRow key={config.key} config={config} isEdited={edited.has(config.key)} />
+      ))}
+    </Table>
   );
 }
 

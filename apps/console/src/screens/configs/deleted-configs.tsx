@@ -8,6 +8,7 @@ import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 
 interface DeletedConfigsProps {
   readonly projectId: string;
@@ -33,32 +34,23 @@ export function DeletedConfigs({ projectId }: DeletedConfigsProps) {
           items.length === 0 ? (
             <p className="aside">No deleted configs.</p>
           ) : (
-            <table className="rows">
-              <thead>
-                <tr>
-                  <th>Key</th>
-                  <th>Deleted by</th>
-                  <th>Deleted</th>
+            <Table columns={['Key', 'Deleted by', 'Deleted']}>
+              {items.map(({ key, deletedAt, deletedBy = null, deletedByName = null }) => (
+                <tr key={key}>
+                  <td>
+                    <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
+                      <ClampedText text={key} isCode />
+                    </TextLink>
+                  </td>
+                  <td data-label="Deleted by">
+                    <Person id={deletedBy} name={deletedByName} />
+                  </td>
+                  <td className="col-narrow" data-label="Deleted">
+                    {deletedAt && <RelativeTime time={deletedAt} />}
+                  </td>
                 </tr>
-              </thead>
-              <tbody>
-                {items.map(({ key, deletedAt, deletedBy = null, deletedByName = null }) => (
-                  <tr key={key}>
-                    <td>
-                      <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
-                        <ClampedText text={key} isCode />
-                      </TextLink>
-                    </td>
-                    <td data-label="Deleted by">
-                      <Person id={deletedBy} name={deletedByName} />
-                    </td>
-                    <td className="col-narrow" data-label="Deleted">
-                      {deletedAt && <RelativeTime time={deletedAt} />}
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+              ))}
+            </Table>
           )
         }
       </QueryView>

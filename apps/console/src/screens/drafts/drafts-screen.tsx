@@ -12,6 +12,7 @@ import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { PublishDrafts } from './publish-drafts';
 import { UndoChangeset } from './undo-changeset';
@@ -61,78 +62,65 @@ function Changesets({ projectId, changesets: items }: ChangesetsProps) {
   const undoTitles = new Map(items.map(({ revertedBy, title }) => [revertedBy, undoTitle(title)]));
   return (
     <>
-      <table className="rows">
-        <thead>
-          <tr>
-            <th>Title</th>
-            <th>Configs</th>
-            <th>Author</th>
-            <th>When</th>
-            <th>
-              <span className="sr-only">Actions</span>
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {items.map((changeset) => {
-            const { id, title, note, items, revertedBy, createdBy, createdByName, createdAt } = changeset;
-            const name = undoTitles.get(id) ?? title;
-            return (
-              <tr key={id}>
-                <td>
-                  <b>
-                    <UserText>{name}</UserText>
-                  </b>
-                  {note && note !== name && (
-                    <div className="aside">
-                      <UserText>{note}</UserText>
-                    </div>
-                  )}
-                </td>
-                <td>
-                  {items.slice(0, 6).map(({ projectId: itemProjectId, key, version }, index) => (
-                    <span key={`${itemProjectId} ${key}`}>
-                      {index > 0 && ', '}
-                      <TextLink
-                        to="/projects/$projectId/configs/$key"
-                        params={{ projectId: itemProjectId, key }}
-                        search={{ tab: 'history', ...(version > 1 && { from: version - 1, to: version }) }}
+      <Table columns={['Title', 'Configs', 'Author', 'When']} hasActions>
+        {items.map((changeset) => {
+          const { id, title, note, items, revertedBy, createdBy, createdByName, createdAt } = changeset;
+          const name = undoTitles.get(id) ?? title;
+          return (
+            <tr key={id}>
+              <td>
+                <b>
+                  <UserText>{name}</UserText>
+                </b>
+                {note && note !== name && (
+                  <div className="aside">
+                    <UserText>{note}</UserText>
+                  </div>
+                )}
+              </td>
+              <td>
+                {items.slice(0, 6).map(({ projectId: itemProjectId, key, version }, index) => (
+                  <span key={`${itemProjectId} ${key}`}>
+                    {index > 0 && ', '}
+                    <TextLink
+                      to="/projects/$projectId/configs/$key"
+                      params={{ projectId: itemProjectId, key }}
+                      search={{ tab: 'history', ...(version > 1 && { from: version - 1, to: version }) }}
+                    >
+                      <UserText isCode>{key}</UserText>
+                    </TextLink>
+                  </span>
+                ))}
+                {items.length > 6 && ` and ${items.length - 6} more`}
+              </td>
+              <td data-label="By">
+                <Person id={createdBy} name={createdByName} />
+              </td>
+              <td className="col-narrow">
+                <RelativeTime time={createdAt} />
+              </td>
+              <td className="col-narrow">
+                <Group justify="flex-end">
+                  {revertedBy ? (
+                    <span className="tag">undone</span>
+                  ) : (
+                    access?.permissions.includes('config.update') && (
+                      <Button
+                        size="compact-sm"
+                        variant="default"
+                        aria-label={`Undo ${name}`}
+                        onClick={() => setChangesetToUndo(changeset)}
                       >
-                        <UserText isCode>{key}</UserText>
-                      </TextLink>
-                    </span>
-                  ))}
-                  {items.length > 6 && ` and ${items.length - 6} more`}
-                </td>
-                <td data-label="By">
-                  <Person id={createdBy} name={createdByName} />
-                </td>
-                <td className="col-narrow">
-                  <RelativeTime time={createdAt} />
-                </td>
-                <td className="col-narrow">
-                  <Group justify="flex-end">
-                    {revertedBy ? (
-                      <span className="tag">undone</span>
-                    ) : (
-                      access?.permissions.includes('config.update') && (
-                        <Button
-                          size="compact-sm"
-                          variant="default"
-                          aria-label={`Undo ${name}`}
-                          onClick={() => setChangesetToUndo(changeset)}
-                        >
-                          Undo
-                        </Button>
-                      )
-                    )}
-                  </Group>
-                </td>
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
+                        Undo
+                      </Button>
+                    )
+                  )}
+                </Group>
+              </td>
+            </tr>
+          );
+        })}
+      </Table>
       {changesetToUndo && (
         <UndoChangeset
           projectId={projectId}

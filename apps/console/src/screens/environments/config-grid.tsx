@@ -8,6 +8,7 @@ import { ClampedText } from '../../ui/clamped-text';
 import { formatPointer } from '../../ui/change-list';
 import { EnvironmentBadge, environmentOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
+import { Table } from '../../ui/table';
 import { unlistedOverrides } from '../../ui/unlisted-overrides';
 import { LoadMore } from '../../ui/load-more';
 import { revealBidiControls, UserText } from '../../ui/user-text';
@@ -37,26 +38,17 @@ export function ConfigGrid({ currentProjectId, parent, environments }: ConfigGri
           <p>The project has no configs yet.</p>
         ) : (
           <div className="wide">
-            <table className="rows grid">
-              <thead>
-                <tr>
-                  <th>Config</th>
-                  <th>
-                    <EnvironmentBadge project={parent} />
-                  </th>
-                  {environments.map((environment) => (
-                    <th key={environment.id}>
-                      <EnvironmentBadge project={environment} />
-                    </th>
-                  ))}
-                </tr>
-              </thead>
-              <tbody>
-                {configs.map((config) => (
-                  <Row key={config.key} config={config} parent={parent} environments={environments} />
-                ))}
-              </tbody>
-            </table>
+            <Table
+              variant="grid"
+              columns={[
+                'Config',
+                ...[parent, ...environments].map((project) => <EnvironmentBadge key={project.id} project={project} />),
+              ]}
+            >
+              {configs.map((config) => (
+                <Row key={config.key} config={config} parent={parent} environments={environments} />
+              ))}
+            </Table>
             <LoadMore {...list} />
           </div>
         )

@@ -1,10 +1,9 @@
-import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
-import type { FormEvent } from 'react';
+import { TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
-import { ErrorAlert } from '../../ui/error-alert';
+import { FormDialog } from '../../ui/form-dialog';
 
 export function CreateEnvironment({ parentId, onClose }: { parentId: string; onClose: () => void }) {
   const [name, setName] = useState('');
@@ -18,42 +17,25 @@ export function CreateEnvironment({ parentId, onClose }: { parentId: string; onC
       ),
     { changes: [['project', parentId, 'environments'], ['me']], isQuiet: true },
   );
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    create.mutate(undefined);
-  };
   return (
-    <Modal
-      opened
-      onClose={onClose}
-      size="lg"
+    <FormDialog
       title={create.data ? `API key for ${create.data.environment ?? name}` : 'Create environment'}
-      closeOnClickOutside={!create.data}
-      closeOnEscape={!create.data}
+      size="lg"
+      submitLabel="Create environment"
+      mutation={create}
+      onSubmit={() => create.mutate(undefined)}
+      onClose={onClose}
+      result={create.data && <ApiKeyReveal apiKey={create.data.apiKey} onDone={onClose} />}
     >
-      {create.data ? (
-        <ApiKeyReveal apiKey={create.data.apiKey} onDone={onClose} />
-      ) : (
-        <form onSubmit={submit}>
-          <Stack>
-            <TextInput
-              label="Name"
-              description="For example, staging or production. It starts empty, with the same members as the project."
-              required
-              withAsterisk={false}
-              data-autofocus
-              value={name}
-              onChange={(event) => setName(event.currentTarget.value)}
-            />
-            {create.error && <ErrorAlert error={create.error} />}
-            <Group justify="flex-end">
-              <Button type="submit" loading={create.isPending}>
-                Create environment
-              </Button>
-            </Group>
-          </Stack>
-        </form>
-      )}
-    </Modal>
+      <TextInput
+        label="Name"
+        description="For example, staging or production. It starts empty, with the same members as the project."
+        required
+        withAsterisk={false}
+        data-autofocus
+        value={name}
+        onChange={(event) => setName(event.currentTarget.value)}
+      />
+    </FormDialog>
   );
 }

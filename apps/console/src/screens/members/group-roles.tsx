@@ -9,6 +9,7 @@ import { useSubject } from '../../api/subject';
 import { useChange } from '../../api/use-change';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { ErrorAlert } from '../../ui/error-alert';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import type { Role } from './roles';
 import { roleChoices } from './roles';
@@ -75,50 +76,39 @@ function Rows({ projectId, groups, canEdit }: RowsProps) {
     { changes: [['project']], done: (_result, group) => `Removed group ${group}.` },
   );
   return (
-    <table className="rows">
-      <thead>
-        <tr>
-          <th>Group</th>
-          <th>Role</th>
-          <th>
-            <span className="sr-only">Actions</span>
-          </th>
+    <Table columns={['Group', 'Role']} hasActions>
+      {groups.map(({ group, role }) => (
+        <tr key={group}>
+          <td>
+            <UserText>{group}</UserText>
+          </td>
+          <td>
+            {canEdit ? (
+              <Select
+                aria-label={`Role of group ${group}`}
+                data={roleChoices}
+                value={role}
+                allowDeselect={false}
+                w={248}
+                onChange={(next) => next && change.mutate({ group, role: next as Role })}
+              />
+            ) : (
+              role
+            )}
+          </td>
+          <td className="col-narrow">
+            {canEdit && (
+              <ConfirmButton
+                label="Remove"
+                target={group}
+                question={`Users who have the ${role} role only through this group will lose it immediately${currentProject?.parentId === null ? ', including in the environments of this project' : ''}.`}
+                onConfirm={() => remove.mutate(group)}
+              />
+            )}
+          </td>
         </tr>
-      </thead>
-      <tbody>
-        {groups.map(({ group, role }) => (
-          <tr key={group}>
-            <td>
-              <UserText>{group}</UserText>
-            </td>
-            <td>
-              {canEdit ? (
-                <Select
-                  aria-label={`Role of group ${group}`}
-                  data={roleChoices}
-                  value={role}
-                  allowDeselect={false}
-                  w={248}
-                  onChange={(next) => next && change.mutate({ group, role: next as Role })}
-                />
-              ) : (
-                role
-              )}
-            </td>
-            <td className="col-narrow">
-              {canEdit && (
-                <ConfirmButton
-                  label="Remove"
-                  target={group}
-                  question={`Users who have the ${role} role only through this group will lose it immediately${currentProject?.parentId === null ? ', including in the environments of this project' : ''}.`}
-                  onConfirm={() => remove.mutate(group)}
-                />
-              )}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+      ))}
+    </Table>
   );
 }
 

@@ -9,6 +9,7 @@ import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { AddMember } from './add-member';
 import { GroupRoles } from './group-roles';
@@ -69,50 +70,39 @@ export function MembersScreen() {
               Add the people who work with these configs.
             </Empty>
           ) : (
-            <table className="rows">
-              <thead>
-                <tr>
-                  <th>Email</th>
-                  <th>Role</th>
-                  <th>
-                    <span className="sr-only">Actions</span>
-                  </th>
+            <Table columns={['Email', 'Role']} hasActions>
+              {items.toSorted(byEmail).map(({ userId, email, role, higher }) => (
+                <tr key={userId}>
+                  <td>
+                    <UserText>{email}</UserText>
+                  </td>
+                  <td>
+                    {canEdit ? (
+                      <Select
+                        aria-label={`Role of ${email}`}
+                        data={roleChoices}
+                        value={role}
+                        allowDeselect={false}
+                        w={248}
+                        onChange={(next) => next && change.mutate({ userId, role: next as Role, before: role })}
+                      />
+                    ) : (
+                      role
+                    )}
+                    {higher && (
+                      <Text size="sm" c="dimmed">
+                        {higher.role} through group <UserText>{higher.group}</UserText>
+                      </Text>
+                    )}
+                  </td>
+                  <td className="col-narrow">
+                    {access?.permissions.includes('role.revoke') && (
+                      <RemoveMember projectId={projectId} member={{ userId, email, role }} />
+                    )}
+                  </td>
                 </tr>
-              </thead>
-              <tbody>
-                {items.toSorted(byEmail).map(({ userId, email, role, higher }) => (
-                  <tr key={userId}>
-                    <td>
-                      <UserText>{email}</UserText>
-                    </td>
-                    <td>
-                      {canEdit ? (
-                        <Select
-                          aria-label={`Role of ${email}`}
-                          data={roleChoices}
-                          value={role}
-                          allowDeselect={false}
-                          w={248}
-                          onChange={(next) => next && change.mutate({ userId, role: next as Role, before: role })}
-                        />
-                      ) : (
-                        role
-                      )}
-                      {higher && (
-                        <Text size="sm" c="dimmed">
-                          {higher.role} through group <UserText>{higher.group}</UserText>
-                        </Text>
-                      )}
-                    </td>
-                    <td className="col-narrow">
-                      {access?.permissions.includes('role.revoke') && (
-                        <RemoveMember projectId={projectId} member={{ userId, email, role }} />
-                      )}
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+              ))}
+            </Table>
           )
         }
       </QueryView>

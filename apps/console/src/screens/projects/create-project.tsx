@@ -1,14 +1,13 @@
-import { Button, Group, Modal, Stack, Textarea, TextInput } from '@mantine/core';
+import { Modal, Textarea, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import type { FormEvent } from 'react';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { queryClient } from '../../api/queries';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
-import { ErrorAlert } from '../../ui/error-alert';
+import { DialogForm } from '../../ui/form-dialog';
 
 interface CreateProjectProps {
   readonly isOpen: boolean;
@@ -51,36 +50,24 @@ function ProjectForm({ onCreated }: { onCreated: (project: ApiSchemas['CreatedPr
       onCreated(project);
     },
   });
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    create.mutate();
-  };
   return (
-    <form onSubmit={submit}>
-      <Stack>
-        <TextInput
-          label="Name"
-          description="Usually a product or team name, e.g. shop"
-          required
-          withAsterisk={false}
-          data-autofocus
-          value={name}
-          onChange={(event) => setName(event.currentTarget.value)}
-        />
-        <Textarea
-          label="Description"
-          description="Optional"
-          autosize
-          value={description}
-          onChange={(event) => setDescription(event.currentTarget.value)}
-        />
-        {create.error && <ErrorAlert error={create.error} />}
-        <Group justify="flex-end">
-          <Button type="submit" loading={create.isPending}>
-            Create project
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <DialogForm submitLabel="Create project" mutation={create} onSubmit={() => create.mutate()}>
+      <TextInput
+        label="Name"
+        description="Usually a product or team name, e.g. shop"
+        required
+        withAsterisk={false}
+        data-autofocus
+        value={name}
+        onChange={(event) => setName(event.currentTarget.value)}
+      />
+      <Textarea
+        label="Description"
+        description="Optional"
+        autosize
+        value={description}
+        onChange={(event) => setDescription(event.currentTarget.value)}
+      />
+    </DialogForm>
   );
 }

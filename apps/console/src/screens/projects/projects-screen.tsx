@@ -17,6 +17,7 @@ import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { CreateProject } from './create-project';
 import { DeletedEnvironment } from './deleted-environment';
@@ -93,37 +94,28 @@ export function ProjectsScreen() {
               )}
             </Empty>
           ) : (
-            <table className="rows">
-              <thead>
-                <tr>
-                  <th>Name</th>
-                  {hasRoles(items) && <th>Your role</th>}
-                  <th>Last change</th>
-                </tr>
-              </thead>
-              <tbody>
-                {items.map(({ id, name, description, myRole }) => (
-                  <tr key={id}>
-                    <td className="row-link">
-                      <TextLink to="/projects/$projectId/configs" params={{ projectId: id }} fw={600}>
-                        <ClampedText text={name} />
-                      </TextLink>
-                      {description && (
-                        <div className="aside">
-                          <UserText>{description}</UserText>
-                        </div>
-                      )}
-                    </td>
-                    {hasRoles(items) && (
-                      <td className="col-narrow" data-label="Your role">
-                        {myRole ?? 'administrator'}
-                      </td>
+            <Table columns={['Name', hasRoles(items) && 'Your role', 'Last change']}>
+              {items.map(({ id, name, description, myRole }) => (
+                <tr key={id}>
+                  <td className="row-link">
+                    <TextLink to="/projects/$projectId/configs" params={{ projectId: id }} fw={600}>
+                      <ClampedText text={name} />
+                    </TextLink>
+                    {description && (
+                      <div className="aside">
+                        <UserText>{description}</UserText>
+                      </div>
                     )}
-                    <td data-label="Last change">{describeLastChange(last.get(id))}</td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+                  </td>
+                  {hasRoles(items) && (
+                    <td className="col-narrow" data-label="Your role">
+                      {myRole ?? 'administrator'}
+                    </td>
+                  )}
+                  <td data-label="Last change">{describeLastChange(last.get(id))}</td>
+                </tr>
+              ))}
+            </Table>
           )
         }
       </QueryView>

@@ -6,6 +6,7 @@ import { QueryView } from '../../ui/query-view';
 import { LoadMore } from '../../ui/load-more';
 import { notifyError } from '../../ui/notices';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
 interface SchemaVersionsProps {
@@ -27,43 +28,31 @@ export function SchemaVersions({ schemaId, current, onRestore }: SchemaVersionsP
       <Title order={2}>Versions</Title>
       <QueryView answer={list} height={80}>
         {(items) => (
-          <table className="rows">
-            <thead>
-              <tr>
-                <th>Version</th>
-                <th>Reason</th>
-                <th>When</th>
-                <th>
-                  <span className="sr-only">Actions</span>
-                </th>
+          <Table columns={['Version', 'Reason', 'When']} hasActions>
+            {items.map(({ version, note, createdAt }) => (
+              <tr key={version}>
+                <td className="col-narrow" data-label="Version">
+                  {version}
+                </td>
+                <td className="col-wide">{note && <UserText>{note}</UserText>}</td>
+                <td className="col-narrow">
+                  <RelativeTime time={createdAt} />
+                </td>
+                <td className="col-narrow">
+                  {onRestore && version !== current && (
+                    <Button
+                      size="compact-sm"
+                      variant="default"
+                      onClick={() => void restore(version).catch(notifyError)}
+                      aria-label={`Restore version ${version}`}
+                    >
+                      Restore
+                    </Button>
+                  )}
+                </td>
               </tr>
-            </thead>
-            <tbody>
-              {items.map(({ version, note, createdAt }) => (
-                <tr key={version}>
-                  <td className="col-narrow" data-label="Version">
-                    {version}
-                  </td>
-                  <td className="col-wide">{note && <UserText>{note}</UserText>}</td>
-                  <td className="col-narrow">
-                    <RelativeTime time={createdAt} />
-                  </td>
-                  <td className="col-narrow">
-                    {onRestore && version !== current && (
-                      <Button
-                        size="compact-sm"
-                        variant="default"
-                        onClick={() => void restore(version).catch(notifyError)}
-                        aria-label={`Restore version ${version}`}
-                      >
-                        Restore
-                      </Button>
-                    )}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
+            ))}
+          </Table>
         )}
       </QueryView>
       <LoadMore {...list} />

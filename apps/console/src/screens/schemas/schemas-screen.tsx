@@ -12,6 +12,7 @@ import { ButtonLink, TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { deletedSchema } from './deleted-schema';
 import { OwnerName } from './owner-name';
@@ -51,41 +52,31 @@ export function SchemasScreen() {
               {create}
             </Empty>
           ) : (
-            <table className="rows">
-              <thead>
-                <tr>
-                  <th>Name</th>
-                  <th>Editable by</th>
-                  <th>Version</th>
-                  <th>Updated</th>
+            <Table columns={['Name', 'Editable by', 'Version', 'Updated']}>
+              {items.map(({ id, name, description, projectId, version, updatedAt }) => (
+                <tr key={id}>
+                  <td className="row-link">
+                    <TextLink to="/schemas/$schemaId" params={{ schemaId: id }} fw={600}>
+                      <ClampedText text={name} />
+                    </TextLink>
+                    {description && (
+                      <div className="aside">
+                        <UserText>{description}</UserText>
+                      </div>
+                    )}
+                  </td>
+                  <td data-label="Editable by">
+                    <OwnerName owner={projectId} />
+                  </td>
+                  <td className="col-narrow" data-label="Version">
+                    {version}
+                  </td>
+                  <td className="col-narrow" data-label="Updated">
+                    <RelativeTime time={updatedAt} />
+                  </td>
                 </tr>
-              </thead>
-              <tbody>
-                {items.map(({ id, name, description, projectId, version, updatedAt }) => (
-                  <tr key={id}>
-                    <td className="row-link">
-                      <TextLink to="/schemas/$schemaId" params={{ schemaId: id }} fw={600}>
-                        <ClampedText text={name} />
-                      </TextLink>
-                      {description && (
-                        <div className="aside">
-                          <UserText>{description}</UserText>
-                        </div>
-                      )}
-                    </td>
-                    <td data-label="Editable by">
-                      <OwnerName owner={projectId} />
-                    </td>
-                    <td className="col-narrow" data-label="Version">
-                      {version}
-                    </td>
-                    <td className="col-narrow" data-label="Updated">
-                      <RelativeTime time={updatedAt} />
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+              ))}
+            </Table>
           )
         }
       </QueryView>

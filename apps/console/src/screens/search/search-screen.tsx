@@ -11,6 +11,7 @@ import { Filter } from '../../ui/filter';
 import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { ReplaceDialog } from './replace-dialog';
 
@@ -52,33 +53,24 @@ export function SearchScreen() {
                 Try fewer search terms. All of them must match.
               </Empty>
             ) : (
-              <table className="rows">
-                <thead>
-                  <tr>
-                    <th>Config</th>
-                    <th>Matches</th>
-                    <th>Project</th>
-                  </tr>
-                </thead>
-                <tbody>
-                  {items.map(({ projectId, key, matches = [] }) => {
-                    const place = places.get(projectId);
-                    return (
-                      <tr key={`${projectId} ${key}`}>
-                        <td className="row-link">
-                          <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
-                            <UserText isCode>{Highlighted({ text: key, words })}</UserText>
-                          </TextLink>
-                        </td>
-                        <td className="col-wide">
-                          {matches.length > 0 && <SearchMatches values={matches} words={words} />}
-                        </td>
-                        <td>{place && <QualifiedName info={place} />}</td>
-                      </tr>
-                    );
-                  })}
-                </tbody>
-              </table>
+              <Table columns={['Config', 'Matches', 'Project']}>
+                {items.map(({ projectId, key, matches = [] }) => {
+                  const place = places.get(projectId);
+                  return (
+                    <tr key={`${projectId} ${key}`}>
+                      <td className="row-link">
+                        <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
+                          <UserText isCode>{Highlighted({ text: key, words })}</UserText>
+                        </TextLink>
+                      </td>
+                      <td className="col-wide">
+                        {matches.length > 0 && <SearchMatches values={matches} words={words} />}
+                      </td>
+                      <td>{place && <QualifiedName info={place} />}</td>
+                    </tr>
+                  );
+                })}
+              </Table>
             )
           }
         </QueryView>

@@ -1,6 +1,7 @@
 import { Button, Stack, Text, Title } from '@mantine/core';
 import type { Secret } from '../../api/secrets';
 import { ClampedText } from '../../ui/clamped-text';
+import { Table } from '../../ui/table';
 import { SecretUsages } from './secret-usages';
 
 interface MissingSecretsProps {
@@ -17,40 +18,29 @@ export const MissingSecrets = ({ secrets, canEdit, onCreate }: MissingSecretsPro
     <Text size="sm" c="dimmed">
       The base project has these secrets. A config that references one can only be promoted once the secret exists here.
     </Text>
-    <table className="rows">
-      <thead>
-        <tr>
-          <th>Name</th>
-          <th>Used in base by</th>
-          <th>
-            <span className="sr-only">Actions</span>
-          </th>
+    <Table columns={['Name', 'Used in base by']} hasActions>
+      {secrets.map(({ name, projectId, usedBy }) => (
+        <tr key={name}>
+          <td>
+            <ClampedText text={name} isCode />
+          </td>
+          <td data-label="Used in base by">
+            <SecretUsages projectId={projectId} keys={usedBy} />
+          </td>
+          <td className="col-narrow">
+            {canEdit && (
+              <Button
+                size="compact-sm"
+                variant="default"
+                onClick={() => onCreate(name)}
+                aria-label={`Create secret: ${name}`}
+              >
+                Create secret
+              </Button>
+            )}
+          </td>
         </tr>
-      </thead>
-      <tbody>
-        {secrets.map(({ name, projectId, usedBy }) => (
-          <tr key={name}>
-            <td>
-              <ClampedText text={name} isCode />
-            </td>
-            <td data-label="Used in base by">
-              <SecretUsages projectId={projectId} keys={usedBy} />
-            </td>
-            <td className="col-narrow">
-              {canEdit && (
-                <Button
-                  size="compact-sm"
-                  variant="default"
-                  onClick={() => onCreate(name)}
-                  aria-label={`Create secret: ${name}`}
-                >
-                  Create secret
-                </Button>
-              )}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+      ))}
+    </Table>
   </Stack>
 );

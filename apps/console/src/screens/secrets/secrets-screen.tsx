@@ -13,6 +13,7 @@ import { Empty } from '../../ui/empty';
 import { environmentOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { Screen } from '../../ui/screen';
+import { Table } from '../../ui/table';
 import { MissingSecrets } from './missing-secrets';
 import { SecretRow } from './secret-row';
 
@@ -60,29 +61,17 @@ export function SecretsScreen() {
       <QueryView answer={list}>
         {(items) =>
           items.length > 0 ? (
-            <table className="rows">
-              <thead>
-                <tr>
-                  <th>Name</th>
-                  <th>Used by</th>
-                  <th>Updated by</th>
-                  <th>
-                    <span className="sr-only">Actions</span>
-                  </th>
-                </tr>
-              </thead>
-              <tbody>
-                {items.map((secret) => (
-                  <SecretRow
-                    key={secret.name}
-                    secret={secret}
-                    missingIn={missingIn(secret.name)}
-                    canEdit={canEdit}
-                    onRotate={() => setDialog({ name: secret.name, existing: secret })}
-                  />
-                ))}
-              </tbody>
-            </table>
+            <Table columns={['Name', 'Used by', 'Updated by']} hasActions>
+              {items.map((secret) => (
+                <SecretRow
+                  key={secret.name}
+                  secret={secret}
+                  missingIn={missingIn(secret.name)}
+                  canEdit={canEdit}
+                  onRotate={() => setDialog({ name: secret.name, existing: secret })}
+                />
+              ))}
+            </Table>
           ) : (
             missing.length === 0 && (
               <Empty icon="secret" title="No secrets yet">

@@ -1,12 +1,11 @@
-import { Button, Checkbox, Group, Modal, PasswordInput, Stack, TextInput } from '@mantine/core';
+import { Checkbox, PasswordInput, TextInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import type { FormEvent } from 'react';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { me } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import { ErrorAlert } from '../../ui/error-alert';
+import { FormDialog } from '../../ui/form-dialog';
 
 interface EditUserProps {
   readonly user: ApiSchemas['UserDto'];
@@ -30,47 +29,40 @@ export function EditUser({ user, onClose }: EditUserProps) {
       dataOf(api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body })),
     { changes: [['users'], ['me']], done: () => `Updated ${email}.`, onDone: onClose, isQuiet: true },
   );
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    change.mutate(undefined);
-  };
   return (
-    <Modal opened onClose={onClose} title={`Edit ${email}`}>
-      <form onSubmit={submit}>
-        <Stack>
-          <TextInput
-            label="Name"
-            description="Optional"
-            autoComplete="off"
-            data-autofocus
-            value={name}
-            onChange={(event) => setName(event.currentTarget.value)}
-          />
-          {/* Users change their own password under “Sessions and tokens”, which also asks for the current one. */}
-          {currentUser && currentUser.id !== userId && (
-            <PasswordInput
-              label="New password"
-              description="Use this to reset a lost password. It signs the user out everywhere. Ask them to change it under “Sessions and tokens”."
-              autoComplete="new-password"
-              value={password}
-              onChange={(event) => setPassword(event.currentTarget.value)}
-              visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
-            />
-          )}
-          <Checkbox
-            label="System administrator"
-            description="Full access to every project"
-            checked={isAdmin}
-            onChange={(event) => setIsAdmin(event.currentTarget.checked)}
-          />
-          {change.error && <ErrorAlert error={change.error} />}
-          <Group justify="flex-end">
-            <Button type="submit" loading={change.isPending} disabled={Object.keys(body).length === 0}>
-              Save
-            </Button>
-          </Group>
-        </Stack>
-      </form>
-    </Modal>
+    <FormDialog
+      title={`Edit ${email}`}
+      submitLabel="Save"
+      canSubmit={Object.keys(body).length > 0}
+      mutation={change}
+      onSubmit={() => change.mutate(undefined)}
+      onClose={onClose}
+    >
+      <TextInput
+        label="Name"
+        description="Optional"
+        autoComplete="off"
+        data-autofocus
+        value={name}
+        onChange={(event) => setName(event.currentTarget.value)}
+      />
+      {/* Users change their own password under “Sessions and tokens”, which also asks for the current one. */}
+      {currentUser && currentUser.id !== userId && (
+        <PasswordInput
+          label="New password"
+          description="Use this to reset a lost password. It signs the user out everywhere. Ask them to change it under “Sessions and tokens”."
+          autoComplete="new-password"
+          value={password}
+          onChange={(event) => setPassword(event.currentTarget.value)}
+          visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
+        />
+      )}
+      <Checkbox
+        label="System administrator"
+        description="Full access to every project"
+        checked={isAdmin}
+        onChange={(event) => setIsAdmin(event.currentTarget.checked)}
+      />
+    </FormDialog>
   );
 }

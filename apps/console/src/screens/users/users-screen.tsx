@@ -1,8 +1,7 @@
-import { Button, Checkbox, Group, Modal, PasswordInput, Skeleton, Stack, TextInput } from '@mantine/core';
+import { Button, Checkbox, Group, PasswordInput, Skeleton, TextInput } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import type { FormEvent } from 'react';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
@@ -12,6 +11,7 @@ import { useChange } from '../../api/use-change';
 import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletedList } from '../../shell/deleted-list';
 import { DeletionDialog } from '../../shell/deletion-dialog';
+import { FormDialog } from '../../ui/form-dialog';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
@@ -20,8 +20,8 @@ import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
-import { ErrorAlert } from '../../ui/error-alert';
 import { RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { EditUser } from './edit-user';
 import { deletedUser } from './deleted-user';
@@ -77,56 +77,45 @@ function AllUsers() {
           items.length === 0 ? (
             <Empty icon="members" title="No matching users" />
           ) : (
-            <table className="rows">
-              <thead>
-                <tr>
-                  <th>User</th>
-                  <th>Created</th>
-                  <th>
-                    <span className="sr-only">Actions</span>
-                  </th>
+            <Table columns={['User', 'Created']} hasActions>
+              {items.map((user) => (
+                <tr key={user.id}>
+                  <td>
+                    <UserText>{user.email}</UserText>{' '}
+                    {user.isAdmin && <span className="tag">system administrator</span>}{' '}
+                    {user.suspendedAt && <span className="tag">suspended</span>}
+                    {user.name && (
+                      <div className="aside">
+                        <UserText>{user.name}</UserText>
+                      </div>
+                    )}
+                  </td>
+                  <td className="col-narrow col-optional">
+                    <RelativeTime time={user.createdAt} />
+                  </td>
+                  <td className="col-narrow">
+                    <Group gap="xs" justify="flex-end" wrap="nowrap">
+                      <Button
+                        size="compact-sm"
+                        variant="default"
+                        aria-label={`Edit ${user.email}`}
+                        onClick={() => setUserToEdit(user)}
+                      >
+                        Edit
+                      </Button>
+                      <Button
+                        size="compact-sm"
+                        variant="default"
+                        aria-label={`Delete ${user.email}`}
+                        onClick={() => setUserToDelete(user)}
+                      >
+                        Delete
+                      </Button>
+                    </Group>
+                  </td>
                 </tr>
-              </thead>
-              <tbody>
-                {items.map((user) => (
-                  <tr key={user.id}>
-                    <td>
-                      <UserText>{user.email}</UserText>{' '}
-                      {user.isAdmin && <span className="tag">system administrator</span>}{' '}
-                      {user.suspendedAt && <span className="tag">suspended</span>}
-                      {user.name && (
-                        <div className="aside">
-                          <UserText>{user.name}</UserText>
-                        </div>
-                      )}
-                    </td>
-                    <td className="col-narrow col-optional">
-                      <RelativeTime time={user.createdAt} />
-                    </td>
-                    <td className="col-narrow">
-                      <Group gap="xs" justify="flex-end" wrap="nowrap">
-                        <Button
-                          size="compact-sm"
-                          variant="default"
-                          aria-label={`Edit ${user.email}`}
-                          onClick={() => setUserToEdit(user)}
-                        >
-                          Edit
-                        </Button>
-                        <Button
-                          size="compact-sm"
-                          variant="default"
-                          aria-label={`Delete ${user.email}`}
-                          onClick={() => setUserToDelete(user)}
-                        >
-                          Delete
-                        </Button>
-                      </Group>
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+              ))}
+            </Table>
           )
         }
       </QueryView>
@@ -162,55 +151,47 @@ function CreateUser({ onClose }: { onClose: () => void }) {
       dataOf(api.POST('/v1/users', { params: { header }, body: { email, password, isAdmin, ...(name && { name }) } })),
     { changes: [['users']], done: (user) => `${user.email} can sign in now.`, onDone: onClose, isQuiet: true },
   );
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    create.mutate(undefined);
-  };
   return (
-    <Modal opened onClose={onClose} title="Create user">
-      <form onSubmit={submit}>
-        <Stack>
-          <TextInput
-            label="Email"
-            type="email"
-            autoComplete="off"
-            required
-            withAsterisk={false}
-            data-autofocus
-            value={email}
-            onChange={(event) => setEmail(event.currentTarget.value)}
-          />
-          <TextInput
-            label="Name"
-            description="Optional"
-            autoComplete="off"
-            value={name}
-            onChange={(event) => setName(event.currentTarget.value)}
-          />
-          <PasswordInput
-            label="Initial password"
-            description="At least 8 characters. Ask the user to change it under “Sessions and tokens”."
-            autoComplete="new-password"
-            required
-            withAsterisk={false}
-            value={password}
-            onChange={(event) => setPassword(event.currentTarget.value)}
-            visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
-          />
-          <Checkbox
-            label="System administrator"
-            description="Full access to every project"
-            checked={isAdmin}
-            onChange={(event) => setIsAdmin(event.currentTarget.checked)}
-          />
-          {create.error && <ErrorAlert error={create.error} />}
-          <Group justify="flex-end">
-            <Button type="submit" loading={create.isPending}>
-              Create user
-            </Button>
-          </Group>
-        </Stack>
-      </form>
-    </Modal>
+    <FormDialog
+      title="Create user"
+      submitLabel="Create user"
+      mutation={create}
+      onSubmit={() => create.mutate(undefined)}
+      onClose={onClose}
+    >
+      <TextInput
+        label="Email"
+        type="email"
+        autoComplete="off"
+        required
+        withAsterisk={false}
+        data-autofocus
+        value={email}
+        onChange={(event) => setEmail(event.currentTarget.value)}
+      />
+      <TextInput
+        label="Name"
+        description="Optional"
+        autoComplete="off"
+        value={name}
+        onChange={(event) => setName(event.currentTarget.value)}
+      />
+      <PasswordInput
+        label="Initial password"
+        description="At least 8 characters. Ask the user to change it under “Sessions and tokens”."
+        autoComplete="new-password"
+        required
+        withAsterisk={false}
+        value={password}
+        onChange={(event) => setPassword(event.currentTarget.value)}
+        visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
+      />
+      <Checkbox
+        label="System administrator"
+        description="Full access to every project"
+        checked={isAdmin}
+        onChange={(event) => setIsAdmin(event.currentTarget.checked)}
+      />
+    </FormDialog>
   );
 }

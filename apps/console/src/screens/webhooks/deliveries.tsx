@@ -9,6 +9,7 @@ import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { LoadMore } from '../../ui/load-more';
 import { ClockTime, RelativeTime } from '../../ui/relative-time';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { eventName } from './event-labels';
 
@@ -37,24 +38,11 @@ export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
               Send a test event, or change a config.
             </Empty>
           ) : (
-            <table className="rows">
-              <thead>
-                <tr>
-                  <th>Event</th>
-                  <th>Status</th>
-                  <th>Response</th>
-                  <th>Last attempt</th>
-                  <th>
-                    <span className="sr-only">Actions</span>
-                  </th>
-                </tr>
-              </thead>
-              <tbody>
-                {item.map((each) => (
-                  <Row key={each.id} projectId={projectId} webhookId={webhookId} url={url} item={each} />
-                ))}
-              </tbody>
-            </table>
+            <Table columns={['Event', 'Status', 'Response', 'Last attempt']} hasActions>
+              {item.map((each) => (
+                <Row key={each.id} projectId={projectId} webhookId={webhookId} url={url} item={each} />
+              ))}
+            </Table>
           )
         }
       </QueryView>

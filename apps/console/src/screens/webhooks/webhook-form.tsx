@@ -1,10 +1,9 @@
-import { Button, Checkbox, Group, Radio, Stack, TextInput } from '@mantine/core';
+import { Checkbox, Radio, Stack, TextInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import type { FormEvent } from 'react';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { project } from '../../api/queries';
-import { ErrorAlert } from '../../ui/error-alert';
+import { DialogForm } from '../../ui/form-dialog';
 import type { EventType } from './event-labels';
 import { eventLabels as known } from './event-labels';
 
@@ -40,57 +39,52 @@ export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, is
   const [format, setFormat] = useState<string>(initial.format);
   const [includeEnvironments, setIncludeEnvironments] = useState(initial.includeEnvironments);
   const { data: currentProject } = useQuery(project(projectId));
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    onSubmit({ url, description, events: events as EventType[], format: format as Format, includeEnvironments });
-  };
   return (
-    <form onSubmit={submit}>
-      <Stack>
-        <TextInput
-          label="Payload URL"
-          type="url"
-          description={maskedUrl && 'Hidden, because it is a credential. Leave it empty to keep it.'}
-          placeholder={maskedUrl ?? 'https://example.com/hooks/config'}
-          required={maskedUrl === undefined}
-          withAsterisk={false}
-          data-autofocus
-          value={url}
-          onChange={(event) => setUrl(event.currentTarget.value)}
+    <DialogForm
+      submitLabel={label}
+      canSubmit={events.length > 0}
+      mutation={{ isPending, error }}
+      onSubmit={() =>
+        onSubmit({ url, description, events: events as EventType[], format: format as Format, includeEnvironments })
+      }
+    >
+      <TextInput
+        label="Payload URL"
+        type="url"
+        description={maskedUrl && 'Hidden, because it is a credential. Leave it empty to keep it.'}
+        placeholder={maskedUrl ?? 'https://example.com/hooks/config'}
+        required={maskedUrl === undefined}
+        withAsterisk={false}
+        data-autofocus
+        value={url}
+        onChange={(event) => setUrl(event.currentTarget.value)}
+      />
+      <TextInput
+        label="Description"
+        description="Optional"
+        value={description}
+        onChange={(event) => setDescription(event.currentTarget.value)}
+      />
+      <Radio.Group label="Format" value={format} onChange={setFormat}>
+        <Stack gap="xs" mt="xs">
+          <Radio value="standard" label="Standard JSON" />
+          <Radio value="slack" label="Chat message (Slack, Mattermost or Rocket.Chat)" />
+        </Stack>
+      </Radio.Group>
+      <Checkbox.Group label="Trigger when" value={events} onChange={setEvents}>
+        <Stack gap="xs" mt="xs">
+          {Object.entries(known).map(([type, eventLabel]) => (
+            <Checkbox key={type} value={type} label={eventLabel} />
+          ))}
+        </Stack>
+      </Checkbox.Group>
+      {currentProject?.parentId === null && (
+        <Checkbox
+          label="Include events from this project's environments"
+          checked={includeEnvironments}
+          onChange={(event) => setIncludeEnvironments(event.currentTarget.checked)}
         />
-        <TextInput
-          label="Description"
-          description="Optional"
-          value={description}
-          onChange={(event) => setDescription(event.currentTarget.value)}
-        />
-        <Radio.Group label="Format" value={format} onChange={setFormat}>
-          <Stack gap="xs" mt="xs">
-            <Radio value="standard" label="Standard JSON" />
-            <Radio value="slack" label="Chat message (Slack, Mattermost or Rocket.Chat)" />
-          </Stack>
-        </Radio.Group>
-        <Checkbox.Group label="Trigger when" value={events} onChange={setEvents}>
-          <Stack gap="xs" mt="xs">
-            {Object.entries(known).map(([type, eventLabel]) => (
-              <Checkbox key={type} value={type} label={eventLabel} />
-            ))}
-          </Stack>
-        </Checkbox.Group>
-        {currentProject?.parentId === null && (
-          <Checkbox
-            label="Include events from this project's environments"
-            checked={includeEnvironments}
-            onChange={(event) => setIncludeEnvironments(event.currentTarget.checked)}
-          />
-        )}
-        {error && <ErrorAlert error={error} />}
-        <Group justify="flex-end">
-          <Button type="submit" loading={isPending} disabled={events.length === 0}>
-            {label}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+      )}
+    </DialogForm>
   );
 }

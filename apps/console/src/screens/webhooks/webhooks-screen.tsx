@@ -12,6 +12,7 @@ import { Empty } from '../../ui/empty';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
+import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { CreateWebhook } from './create-webhook';
 import { deletedWebhook } from './deleted-webhook';
@@ -41,41 +42,32 @@ export function WebhooksScreen() {
               {create}
             </Empty>
           ) : (
-            <table className="rows">
-              <thead>
-                <tr>
-                  <th>URL</th>
-                  <th>Triggers</th>
-                  <th>Status</th>
+            <Table columns={['URL', 'Triggers', 'Status']}>
+              {items.map((webhook) => (
+                <tr key={webhook.id}>
+                  <td className="row-link">
+                    <TextLink
+                      to="/projects/$projectId/webhooks/$webhookId"
+                      params={{ projectId, webhookId: webhook.id }}
+                      fw={600}
+                    >
+                      <UserText isCode>{webhookLabel(webhook)}</UserText>
+                    </TextLink>
+                    {webhook.description && (
+                      <div className="aside">
+                        <UserText>{webhook.description}</UserText>
+                      </div>
+                    )}
+                  </td>
+                  <td>
+                    <ClampedText text={describeTriggers(webhook.events)} />
+                  </td>
+                  <td className="col-narrow">
+                    <WebhookState webhook={webhook} />
+                  </td>
                 </tr>
-              </thead>
-              <tbody>
-                {items.map((webhook) => (
-                  <tr key={webhook.id}>
-                    <td className="row-link">
-                      <TextLink
-                        to="/projects/$projectId/webhooks/$webhookId"
-                        params={{ projectId, webhookId: webhook.id }}
-                        fw={600}
-                      >
-                        <UserText isCode>{webhookLabel(webhook)}</UserText>
-                      </TextLink>
-                      {webhook.description && (
-                        <div className="aside">
-                          <UserText>{webhook.description}</UserText>
-                        </div>
-                      )}
-                    </td>
-                    <td>
-                      <ClampedText text={describeTriggers(webhook.events)} />
-                    </td>
-                    <td className="col-narrow">
-                      <WebhookState webhook={webhook} />
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+              ))}
+            </Table>
           )
         }
       </QueryView>

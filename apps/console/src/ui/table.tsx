@@ -1,0 +1,29 @@
+import type { ReactNode } from 'react';
+
+interface TableProps {
+  /** The column headings. `false` omits a column, so that a heading can be conditional. */
+  readonly columns: readonly ReactNode[];
+  /** Adds a last column for row actions, with a heading that only screen readers announce. */
+  readonly hasActions?: boolean;
+  /** An additional CSS class that selects an alternative layout. */
+  readonly variant?: 'feed' | 'grid';
+  /** The `<tr>` elements of the table body. */
+  readonly children: ReactNode;
+}
+
+/** The table that screens use to list items, one per row. */
+export const Table = ({ columns, hasActions = false, variant, children }: TableProps) => (
+  <table className={variant ? `rows ${variant}` : 'rows'}>
+    <thead>
+      <tr>
+        {columns.map((heading, index) => heading !== false && <th key={index}>{heading}</th>)}
+        {hasActions && (
+          <th>
+            <span className="sr-only">Actions</span>
+          </th>
+        )}
+      </tr>
+    </thead>
+    <tbody>{children}</tbody>
+  </table>
+);
