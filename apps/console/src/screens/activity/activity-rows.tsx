@@ -1,6 +1,7 @@
-import { Button } from '@mantine/core';
+import { Button, Modal } from '@mantine/core';
 import { useState } from 'react';
 import type { Activity } from '../../api/activity';
+import { api, dataOf } from '../../api/client';
 import { ChangeList } from '../../ui/change-list';
 import { EnvironmentBadge } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
@@ -8,8 +9,43 @@ import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
+import { PublishItems } from '../drafts/publish-items';
+import { UndoChangeset } from '../drafts/undo-changeset';
+import { undoTitle } from '../drafts/undo-title';
 import { previewChanges } from './change-preview';
-import { UndoActivity } from './undo-activity';
+
+interface UndoActivityProps {
+  readonly change: Activity;
+  readonly title: string;
+  readonly onClose: () => void;
+}
+
+/**
+ * Undoes a change: exactly if nothing has changed since, otherwise field by field. In a protected project, this opens a
+ * change request.
+ */
+function UndoActivity({ change: { index, changesetId, places, undo }, title, onClose }: UndoActivityProps) {
+  // Revert the changeset itself, so that the feed marks it as undone.
+  if (changesetId !== null && undo?.isExact)
+    return (
+      <UndoChangeset projectId={places[0]?.projectId ?? ''} changeset={{ id: changesetId, title }} onClose={onClose} />
+    );
+  return (
+    <Modal opened onClose={onClose} size="lg" title={`Undo ${title}`}>
+      <PublishItems
+        name={['undo', index]}
+        propose={() => dataOf(api.POST('/v1/activity/{index}/undo', { params: { path: { index } } }))}
+        title={undoTitle(title)}
+        verb="Undo"
+        done={(subject) => `Undid the change to ${subject}.`}
+        emptyMessage="Nothing to undo: every value has been changed since."
+        remark={!undo?.isExact && <p>Later changes are kept.</p>}
+        selectAll
+        onClose={onClose}
+      />
+    </Modal>
+  );
+}
 
 interface ActivityRowsProps {
   readonly entries: readonly Activity[];

@@ -1,10 +1,12 @@
-import { Anchor, Tabs, Text } from '@mantine/core';
+import { Anchor, Tabs, Text, Button, Group, Alert } from '@mantine/core';
 import { useDisclosure, useHotkeys } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
+import { request } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
 import { permissions } from '../../api/queries';
+import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../document/edit-session';
 import { JsonEditor } from '../../document/json-editor';
 import { acceptsAnything, schemaBundle } from '../../document/schema-bundle';
@@ -12,13 +14,15 @@ import { undoKeys } from '../../document/undo-keys';
 import { ConfigForm } from '../../form/config-form';
 import { goToFirstError } from '../../form/first-error';
 import '../../form/form.css';
-import { SecretsProvider } from '../../secrets/secrets-provider';
 import { useProtection } from '../../publishing/use-protection';
+import { SecretsProvider } from '../../secrets/secrets-provider';
 import { useAreInstancesLoaded } from '../../shell/connected-instances';
+import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
-import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
+import { ScheduledTime } from '../../ui/scheduled-time';
+import { Screen } from '../../ui/screen';
 import { useDeferredAction } from '../../ui/use-deferred-action';
 import { UserText } from '../../ui/user-text';
 import { useOwnerFor, useSchemaRights } from '../schemas/owners';
@@ -27,14 +31,61 @@ import type { ConfigTab } from './config-search';
 import './config.css';
 import { DeleteConfig } from './delete-config';
 import { EditBar } from './edit-bar';
-import { TemporaryChangeNotice } from './temporary-change-notice';
 import { NewerVersion } from './newer-version';
-import { NoSchemaNotice } from './no-schema-notice';
 import { PromoteConfig } from './promote-config';
 import { PublishedVersion } from './published-version';
 import { ReviewDialog } from './review-dialog';
-import { useEditing } from './use-editing';
 import { useDisabledReason } from './use-disabled-reason';
+import { useEditing } from './use-editing';
+
+/** Shows when a temporary change to the config expires, with a link to its change request. */
+function TemporaryChangeNotice({ current }: { current: ApiSchemas['ConfigDto'] }) {
+  const { projectId, until, untilBy: requestId = '' } = current;
+  const { data: changeRequest } = useQuery({
+    ...request(requestId),
+    enabled: until !== undefined,
+    refetchInterval: false,
+  });
+  if (until === undefined) return null;
+  return (
+    <Alert icon={<Icon name="clock" />} role="status">
+      A temporary change from{' '}
+      <TextLink
+        to="/projects/$projectId/requests/$requestId"
+        params={{ projectId, requestId }}
+        underline="always"
+        inherit
+      >
+        {changeRequest ? <UserText>{changeRequest.title}</UserText> : 'a change request'}
+      </TextLink>{' '}
+      expires at <ScheduledTime time={until} timeZone={changeRequest?.timeZone ?? null} />.
+    </Alert>
+  );
+}
+
+interface NoSchemaNoticeProps {
+  readonly editSession: EditSession;
+  /** Undefined if the user lacks permission. */
+  readonly onGenerateSchema: (() => void) | undefined;
+}
+
+/** Shown above the form of a config whose schema accepts anything. */
+function NoSchemaNotice({ editSession, onGenerateSchema }: NoSchemaNoticeProps) {
+  const isFinished = useSubject(editSession.document.unfinished).size === 0;
+  return (
+    <Group gap="sm" mb="md">
+      <Text size="sm" c="dimmed" component="span">
+        This config has no schema yet, so any value is accepted.
+        {!onGenerateSchema && ' An administrator can generate one from these values.'}
+      </Text>
+      {onGenerateSchema && (
+        <Button variant="light" onClick={onGenerateSchema} disabled={!isFinished}>
+          Generate schema from values
+        </Button>
+      )}
+    </Group>
+  );
+}
 
 const History = lazy(() => import('./history-tab').then(({ HistoryTab }) => ({ default: HistoryTab })));
 const UsedBy = lazy(() => import('./used-by-tab').then(({ UsedByTab }) => ({ default: UsedByTab })));

@@ -1,19 +1,33 @@
 import { CloseButton } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
+import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
+import { instances } from '../../api/queries';
 import { Subject, useSubject } from '../../api/subject';
-import type { EditSession } from '../../document/edit-session';
-import { baseOf } from '../../document/edit-session';
 import type { DraftKey } from '../../document/drafts';
+import { type EditSession, baseOf } from '../../document/edit-session';
 import { notifyRejection } from '../../publishing/request-notices';
-import type { Project } from '../../shell/family';
-import { useFamily } from '../../shell/family';
+import { formatInstanceCount, InstanceCount } from '../../shell/connected-instances';
+import { type Project, useFamily } from '../../shell/family';
 import { PublishButton } from '../../shell/publish-button';
 import { environmentOf } from '../../ui/environment';
-import { RolloutStatus } from './rollout-status';
 import { PromoteConfig } from './promote-config';
-import type { SeenVersion } from './publication';
-import { rollBack, buildPublishRequest } from './publication';
+import { type SeenVersion, rollBack, buildPublishRequest } from './publication';
+
+/** Shows how many connected instances have applied a change. */
+function RolloutStatus({ projectId, index }: { projectId: string; index: number }) {
+  const { data } = useQuery({
+    ...instances(projectId),
+    staleTime: 0,
+    refetchInterval: ({ state }) =>
+      state.data?.items.some(({ appliedIndex, lost }) => !lost && appliedIndex < index) ? 1_000 : false,
+  });
+  const appliedCount = data?.items.filter(({ appliedIndex, lost }) => !lost && appliedIndex >= index).length ?? 0;
+  return (
+    <InstanceCount projectId={projectId}>
+      {(count) => (count === 0 ? formatInstanceCount(count) : `${appliedCount} of ${formatInstanceCount(count)}`)}
+    </InstanceCount>
+  );
+}
 
 interface Publication {
   readonly written: ApiSchemas['ConfigDto'];

@@ -1,19 +1,37 @@
 import { Modal, Stack, Text } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
-import type { KeyboardEvent } from 'react';
-import { useRef, useState } from 'react';
+import { useQuery, useMutation } from '@tanstack/react-query';
+import { type KeyboardEvent, useRef, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { schema } from '../../api/queries';
-import type { EditSession } from '../../document/edit-session';
+import { schema, config, queryClient } from '../../api/queries';
 import { DiffView } from '../../document/diff-view';
+import { type EditSession, baseOf } from '../../document/edit-session';
 import type { Change } from '../../json/json-changes';
 import { PublishActions } from '../../publishing/publish-actions';
 import { PlaintextWarning } from '../../secrets/plaintext-warning';
 import { ChangeList, formatChangePath, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
-import { buildPublishRequest } from './publication';
-import { usePublish } from './use-publish';
+import { buildPublishRequest, type Publication, publishText } from './publication';
+import { notifyPublished } from './published-version';
+
+/** Publishes the draft. While the write is being retried, `retryReason` says why. */
+function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: EditSession, onDone: () => void) {
+  const [retryReason, setRetryReason] = useState<string>();
+  const publish = useMutation({
+    mutationFn: (publication: Publication) =>
+      publishText({ projectId, key }, editSession.base.get().version, publication, setRetryReason),
+    onSettled: () => setRetryReason(undefined),
+    onSuccess: (published) => {
+      const before = editSession.base.get();
+      editSession.markPublished(baseOf(published));
+      onDone();
+      notifyPublished(published, before);
+    },
+    // Another user published first. Fetch their version, so that the page can offer a merge.
+    onError: (error) => hasCode(error, 'version-conflict') && queryClient.invalidateQueries(config(projectId, key)),
+  });
+  return { publish, waitsFor: retryReason };
+}
 
 interface ReviewDialogProps {
   readonly current: ApiSchemas['ConfigDto'];

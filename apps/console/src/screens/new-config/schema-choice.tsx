@@ -1,11 +1,45 @@
 import { Anchor, Group, Select } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
-import { useInfiniteQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
-import { schemas } from '../../api/queries';
+import { api, dataOf } from '../../api/client';
+import { schemas, queryClient } from '../../api/queries';
+import { retryWrite } from '../../api/retry-write';
+import { JsonText } from '../../json/json-text';
 import { TextLink } from '../../ui/links';
-import { useOwnerFor, useSchemaRights } from '../schemas/owners';
-import { usePermissiveSchema } from './use-permissive-schema';
+import { notifyError } from '../../ui/notices';
+import { useOwnerFor, useSchemaRights, ownedBy, useOwnerName } from '../schemas/owners';
+
+const permissiveName = 'Anything';
+const description = 'Accepts any value. For configs that have no schema yet.';
+
+/** Selects the schema that accepts any value, creating it first if there is none and the user is allowed to. */
+function usePermissiveSchema(projectId: string, onChoose: (schemaId: string) => void) {
+  const { isAdmin, canEdit } = useSchemaRights();
+  const base = useOwnerFor(projectId);
+  const baseName = useOwnerName(base);
+  const { data: found = [] } = useInfiniteQuery(schemas(permissiveName));
+  const permissive = found.filter(({ name, content }) => name.startsWith(permissiveName) && content.text === 'true');
+  // Ignore those of other projects, which may add constraints to them later.
+  const existing =
+    permissive.find((each) => each.projectId === null) ?? permissive.find((each) => each.projectId === base);
+  const create = useMutation({
+    mutationFn: () => {
+      const owned = isAdmin ? { name: permissiveName } : { name: `${permissiveName} in ${baseName}`, ...ownedBy(base) };
+      const body = { ...owned, description, content: new JsonText('true') };
+      return retryWrite((header) => dataOf(api.POST('/v1/schemas', { params: { header }, body })));
+    },
+    onSuccess: ({ id }) => {
+      void queryClient.invalidateQueries({ queryKey: ['schemas'] });
+      onChoose(id);
+    },
+    onError: notifyError,
+  });
+  return {
+    isPossible: existing !== undefined || canEdit(base),
+    choose: () => (existing ? onChoose(existing.id) : create.mutate()),
+  };
+}
 
 interface SchemaChoiceProps {
   /** The config's project. */

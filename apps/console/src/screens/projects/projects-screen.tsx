@@ -4,9 +4,8 @@ import { useInfiniteQuery, useQueries, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
 import { deletedProjects } from '../../api/deletion';
-import { lastChanges, me, projects } from '../../api/queries';
+import { lastChanges, me, projects, project } from '../../api/queries';
 import { DeletedList } from '../../shell/deleted-list';
-import { QueryView } from '../../ui/query-view';
 import { ClampedText } from '../../ui/clamped-text';
 import { Empty } from '../../ui/empty';
 import { EnvironmentBadge } from '../../ui/environment';
@@ -15,13 +14,37 @@ import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
-import { Screen } from '../../ui/screen';
+import { QueryView } from '../../ui/query-view';
 import { RelativeTime } from '../../ui/relative-time';
+import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { CreateProject } from './create-project';
-import { DeletedEnvironment } from './deleted-environment';
 import { deletedProject } from './deleted-project';
+
+interface DeletedEnvironmentProps {
+  readonly environment: string;
+  readonly parentId: string | null;
+}
+
+/** Environment names repeat across projects, so also show the project's name if the user has access to it. */
+function DeletedEnvironment({ environment, parentId }: DeletedEnvironmentProps) {
+  const { data: currentUser } = useQuery(me());
+  const canSee =
+    currentUser?.isAdmin === true || currentUser?.roles.some(({ projectId }) => projectId === parentId) === true;
+  const { data: parent } = useQuery({ ...project(parentId ?? ''), enabled: parentId !== null && canSee });
+  return (
+    <>
+      <EnvironmentBadge project={{ environment }} />
+      {parent && (
+        <>
+          {' of '}
+          <UserText>{parent.name}</UserText>
+        </>
+      )}
+    </>
+  );
+}
 
 type LastChange = ApiSchemas['LastChangeDto'];
 const batchSize = 100;

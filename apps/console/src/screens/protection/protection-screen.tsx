@@ -1,11 +1,41 @@
+import { Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import { permissions } from '../../api/queries';
 import { protection } from '../../api/change-requests';
+import type { ApiSchemas } from '../../api/client';
+import { permissions } from '../../api/queries';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
-import { ProtectionSummary } from './protection-summary';
-import { ProtectionForm } from './protection-form';
+import { ProtectionForm, emergencyOptions, approvalOptions } from './protection-form';
+
+/** A read-only view for users who cannot change protection. Disabled inputs would have poor contrast. */
+function ProtectionSummary({
+  current: { approvals, undoHours, emergency },
+}: {
+  readonly current: ApiSchemas['ProtectionDto'];
+}) {
+  const labelOf = (choices: readonly { readonly value: string; readonly label: string }[], chosen: string) =>
+    choices.find(({ value }) => value === chosen)?.label;
+  return (
+    <Stack>
+      <dl className="facts">
+        <dt>Required approvals</dt>
+        <dd>{labelOf(approvalOptions, String(approvals))}</dd>
+        {approvals > 0 && (
+          <>
+            <dt>Undo window (hours)</dt>
+            <dd>{undoHours}</dd>
+            <dt>Who can make emergency changes</dt>
+            <dd>{labelOf(emergencyOptions, emergency)}</dd>
+          </>
+        )}
+      </dl>
+      <Text size="sm" c="dimmed">
+        Project admins can change these settings.
+      </Text>
+    </Stack>
+  );
+}
 
 /** Configures how many approvals a config change requires. */
 export function ProtectionScreen() {

@@ -3,28 +3,43 @@ import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { type ApiSchemas, api, dataOf } from '../../api/client';
 import { deletedUsers } from '../../api/deletion';
 import { me, users } from '../../api/queries';
+import { retryWrite } from '../../api/retry-write';
 import { useChange } from '../../api/use-change';
-import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletedList } from '../../shell/deleted-list';
 import { DeletionDialog } from '../../shell/deletion-dialog';
-import { FormDialog } from '../../ui/form-dialog';
-import { QueryView } from '../../ui/query-view';
+import { restoreDeleted, type Restorable } from '../../shell/restore-deleted';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
+import { FormDialog } from '../../ui/form-dialog';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { notifySuccess } from '../../ui/notices';
-import { Screen } from '../../ui/screen';
+import { QueryView } from '../../ui/query-view';
 import { RelativeTime } from '../../ui/relative-time';
+import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { EditUser } from './edit-user';
-import { deletedUser } from './deleted-user';
+
+const deletedUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'email'>): Restorable => ({
+  id,
+  name: email,
+  nameLabel: 'New email',
+  changes: [['users']],
+  restore: (newEmail) =>
+    retryWrite((header) =>
+      dataOf(
+        api.POST('/v1/users/{userId}/restore', {
+          params: { path: { userId: id }, header },
+          body: { ...(newEmail !== undefined && { email: newEmail }) },
+        }),
+      ),
+    ),
+});
 
 export function UsersScreen() {
   const { data: currentUser } = useQuery(me());
