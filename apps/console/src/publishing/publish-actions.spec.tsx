@@ -19,70 +19,70 @@ const postedBodies = (): readonly unknown[] =>
 describe('PublishActions', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const open = (approvals: number, { role = 'editor', error }: { role?: string; error?: Error } = {}) => {
+  const renderActions = (approvals: number, { role = 'editor', error }: { role?: string; error?: Error } = {}) => {
     mockApi({
       [`GET ${path}/protection`]: { approvals, undoHours: 24, emergency: 'admin' },
       [`GET ${path}/permissions`]: { role, isAdmin: false, permissions: [] },
       [`GET ${path}/instances`]: { items: [], unreachableNodes: [] },
       'POST /v1/requests': request,
     });
-    const [published, requested] = [jest.fn(), jest.fn()];
+    const [onPublish, onRequested] = [jest.fn(), jest.fn()];
     const actions = (
       <PublishActions
         projectId="p1"
         label="Publish"
-        onPublish={published}
+        onPublish={onPublish}
         isPublishing={false}
         error={error}
         buildRequest={() => draft}
-        onRequested={requested}
+        onRequested={onRequested}
       />
     );
-    return { ...renderPage(actions), published, asked: requested };
+    return { ...renderPage(actions), onPublish, onRequested };
   };
-  const button = (name: string) => screen.findByRole('button', { name });
+  const findButton = (name: string) => screen.findByRole('button', { name });
 
   it('publishes immediately or on a schedule in an unprotected project', async () => {
-    const { user, published, asked: requested } = open(0);
-    await user.click(await button('Publish'));
-    expect(published).toHaveBeenCalledWith(undefined);
-    await user.click(await button('Scheduling options'));
+    const { user, onPublish, onRequested } = renderActions(0);
+    await user.click(await findButton('Publish'));
+    expect(onPublish).toHaveBeenCalledWith(undefined);
+    await user.click(await findButton('Scheduling options'));
     await user.click(await screen.findByRole('menuitem', { name: /^Set an expiry/ }));
-    const schedule = await button('Schedule');
+    const schedule = await findButton('Schedule');
     expect(schedule).toHaveProperty('disabled', true);
     await user.type(screen.getByLabelText('Expires at'), '2999-01-31T09:00');
     await user.click(schedule);
-    expect(requested).toHaveBeenCalledTimes(1);
+    expect(onRequested).toHaveBeenCalledTimes(1);
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
     const until = new Date('2999-01-31T09:00').toISOString();
     expect(postedBodies()).toEqual([{ ...draft, publishAt: null, until, timeZone }]);
   });
 
   it('requests approval in a protected project', async () => {
-    const { user, published, asked: requested } = open(1);
-    await user.click(await button('Request approval'));
+    const { user, onPublish, onRequested } = renderActions(1);
+    await user.click(await findButton('Request approval'));
     expect(postedBodies()).toEqual([{ ...draft, publishAt: null, until: null, timeZone: null }]);
-    expect([published.mock.calls, requested.mock.calls.length]).toEqual([[], 1]);
+    expect([onPublish.mock.calls, onRequested.mock.calls.length]).toEqual([[], 1]);
     expect(screen.queryByRole('button', { name: /^(Publish|Emergency)/ })).toBeNull();
   });
 
   it('allows an emergency change only for permitted roles, and only with a reason', async () => {
-    const { user, published } = open(1, { role: 'admin' });
-    await user.click(await button('Emergency…'));
-    const bypass = await button('Publish without approval');
+    const { user, onPublish } = renderActions(1, { role: 'admin' });
+    await user.click(await findButton('Emergency…'));
+    const bypass = await findButton('Publish without approval');
     await user.click(bypass);
-    expect(published).not.toHaveBeenCalled();
+    expect(onPublish).not.toHaveBeenCalled();
     await user.type(screen.getByLabelText('Reason for bypassing approval'), 'Checkout is down.');
     await user.click(bypass);
-    expect(published).toHaveBeenCalledWith('Checkout is down.');
+    expect(onPublish).toHaveBeenCalledWith('Checkout is down.');
   });
 
   it('offers to request approval if the project was protected in the meantime', async () => {
-    const { user, asked: requested } = open(0, {
+    const { user, onRequested } = renderActions(0, {
       error: new Problem('approval-required', 'Ask with POST /v1/requests', 403),
     });
     expect((await screen.findByRole('alert')).textContent).toContain('Your edits are not lost');
-    await user.click(await button('Request approval'));
-    expect(requested).toHaveBeenCalledTimes(1);
+    await user.click(await findButton('Request approval'));
+    expect(onRequested).toHaveBeenCalledTimes(1);
   });
 });

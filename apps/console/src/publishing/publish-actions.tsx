@@ -18,7 +18,7 @@ import { ScheduleFields, validateTimes, noTimes, toRequest } from './schedule-fi
 import { useProtection } from './use-protection';
 
 /** Publish normally (immediately or on approval), on a schedule, or as an emergency change that bypasses approval. */
-type PublishMode = 'usual' | keyof Times | 'emergency';
+type PublishMode = 'normal' | keyof Times | 'emergency';
 
 interface PublishActionsProps {
   readonly projectId: string;
@@ -35,7 +35,10 @@ interface PublishActionsProps {
   /** Undefined if there is no previous step. */
   readonly onBack?: (() => void) | undefined;
   readonly backLabel?: string;
-  /** Set if the node has already decided. Otherwise the project's protection applies. */
+  /**
+   * Set if the server has already reported whether this change needs approval. Otherwise the project's protection
+   * settings decide.
+   */
   readonly needsApproval?: boolean | undefined;
   readonly disabledReason?: string | undefined;
   readonly disabled?: boolean;
@@ -65,13 +68,13 @@ export function PublishActions({
     children = <PublishTarget projectId={projectId} />,
   } = props;
   const { isLoaded, approvals, canBypassApproval } = useProtection(projectId);
-  const [mode, setMode] = useState<PublishMode>('usual');
+  const [mode, setMode] = useState<PublishMode>('normal');
   /** Whether the user has just returned from another mode, so that the focus can be restored. */
   const [hasReturned, setHasReturned] = useState(false);
   const [times, setTimes] = useState(noTimes);
   const [reason, setReason] = useState('');
   const wasApprovalRequired = hasCode(error, 'approval-required');
-  // The project was protected after the page loaded its protection settings.
+  // An `approval-required` error means that the project was protected after this page loaded, so refetch its settings.
   useEffect(
     () => void (wasApprovalRequired && queryClient.invalidateQueries(protection(projectId))),
     [wasApprovalRequired, projectId],
@@ -82,31 +85,32 @@ export function PublishActions({
   );
   const isEmergency = mode === 'emergency';
   const isScheduled = mode === 'publishAt' || mode === 'until';
-  // An undo that needs no approval right now does need it when scheduled.
+  // Ignore `props.needsApproval` when scheduling: an undo may be exempt from approval now, but not once it is
+  // scheduled.
   const needsApproval = wasApprovalRequired || ((isScheduled ? undefined : props.needsApproval) ?? approvals > 0);
-  const isImmediate = isEmergency || (mode === 'usual' && !needsApproval);
+  const isImmediate = isEmergency || (mode === 'normal' && !needsApproval);
   const inputError =
-    isEmergency && reason.trim() === '' ? 'Enter a reason' : isScheduled ? scheduleError(times) : undefined;
-  const blocker = disabledReason ?? inputError;
-  const isBlocked = disabled || blocker !== undefined;
+    isEmergency && reason.trim() === '' ? 'Enter a reason' : isScheduled ? validateSchedule(times) : undefined;
+  const blockedReason = disabledReason ?? inputError;
+  const isBlocked = disabled || blockedReason !== undefined;
   const { trigger, isWaiting } = useDeferredAction(isValidated, () => {
     if (isBlocked) return;
     if (isImmediate) onPublish(isEmergency ? reason.trim() : undefined);
     else submitRequest.mutate(undefined);
   });
-  const choose = (next: PublishMode): void => {
+  const switchMode = (next: PublishMode): void => {
     setMode(next);
-    setHasReturned(next === 'usual');
+    setHasReturned(next === 'normal');
     setTimes(noTimes);
     submitRequest.reset();
   };
-  const button = {
+  const buttonProps = {
     // A submit button, so that Enter in a form field triggers it.
     type: 'submit' as const,
     ref: props.ref,
     title: props.title,
     onClick: trigger,
-    disabledReason: blocker,
+    disabledReason: blockedReason,
     isValidated,
     disabled: disabled || !isLoaded,
     loading: props.isPublishing || submitRequest.isPending || isWaiting,
@@ -139,27 +143,27 @@ export function PublishActions({
             <span className="hint">Requires {formatApprovals(Math.max(approvals, 1))}</span>
           )}
         </div>
-        {mode === 'usual' && needsApproval && canBypassApproval && (
-          <Button variant="subtle" color="gray" px="xs" onClick={() => choose('emergency')} disabled={disabled}>
+        {mode === 'normal' && needsApproval && canBypassApproval && (
+          <Button variant="subtle" color="gray" px="xs" onClick={() => switchMode('emergency')} disabled={disabled}>
             Emergency…
           </Button>
         )}
-        {(mode !== 'usual' || props.onBack) && (
-          <Button variant="default" onClick={mode === 'usual' ? props.onBack : () => choose('usual')}>
-            {mode === 'usual' ? (props.backLabel ?? 'Back') : 'Back'}
+        {(mode !== 'normal' || props.onBack) && (
+          <Button variant="default" onClick={mode === 'normal' ? props.onBack : () => switchMode('normal')}>
+            {mode === 'normal' ? (props.backLabel ?? 'Back') : 'Back'}
           </Button>
         )}
         <Group gap="xs" wrap="nowrap">
           {isImmediate ? (
-            <PublishButton {...button} projectId={projectId} color={isEmergency ? 'red' : props.color}>
+            <PublishButton {...buttonProps} projectId={projectId} color={isEmergency ? 'red' : props.color}>
               {isEmergency ? `${label} without approval` : label}
             </PublishButton>
           ) : (
-            <ChangeButton {...button}>{needsApproval ? 'Request approval' : 'Schedule'}</ChangeButton>
+            <ChangeButton {...buttonProps}>{needsApproval ? 'Request approval' : 'Schedule'}</ChangeButton>
           )}
-          {mode === 'usual' && (
+          {mode === 'normal' && (
             <ScheduleMenu
-              onChoose={choose}
+              onChoose={switchMode}
               isFocused={hasReturned}
               isDisabled={disabled || disabledReason !== undefined}
             />
@@ -170,7 +174,7 @@ export function PublishActions({
   );
 }
 
-const scheduleError = (times: Times): string | undefined =>
+const validateSchedule = (times: Times): string | undefined =>
   times.publishAt === '' && times.until === '' ? 'Choose a time' : validateTimes(times);
 
 interface ScheduleMenuProps {

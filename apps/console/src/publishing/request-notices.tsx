@@ -14,23 +14,23 @@ export const shortTitle = (title: string): string => truncate(title, maxTitleLen
 
 export const formatApprovals = (count: number): string => (count === 1 ? '1 approval' : `${count} approvals`);
 
-function Outcome({ request }: { request: ChangeRequestDetail }) {
+function RequestStatusText({ request }: { request: ChangeRequestDetail }) {
   const { state, publishAt, until, timeZone, approvalsNeeded, approvals } = request;
-  const end = until !== null && (
+  const expiryText = until !== null && (
     <>
       , until <ScheduledTime time={until} timeZone={timeZone} />
     </>
   );
-  if (state === 'published') return <>Published{end}.</>;
-  const missing = approvalsNeeded - approvals.length;
+  if (state === 'published') return <>Published{expiryText}.</>;
+  const missingApprovals = approvalsNeeded - approvals.length;
   return (
     <>
-      {missing > 0
-        ? `Your change request is waiting for ${formatApprovals(missing)}`
+      {missingApprovals > 0
+        ? `Your change request is waiting for ${formatApprovals(missingApprovals)}`
         : 'Your change request is pending'}
       {publishAt !== null && (
         <>
-          {missing > 0 ? ' and is scheduled for ' : ' until '}
+          {missingApprovals > 0 ? ' and is scheduled for ' : ' until '}
           <ScheduledTime time={publishAt} timeZone={timeZone} />
         </>
       )}
@@ -46,7 +46,7 @@ export function notifyRequestOpened(request: ChangeRequestDetail): void {
   cacheRequest(request);
   const message = (
     <>
-      <Outcome request={request} />{' '}
+      <RequestStatusText request={request} />{' '}
       <TextLink
         to="/projects/$projectId/requests/$requestId"
         params={{ projectId: request.projectIds[0] ?? '', requestId: request.id }}

@@ -6,6 +6,7 @@ import { localTimeZone } from '../ui/scheduled-time';
 /** The raw input values: local time, without a time zone. */
 export interface Times {
   readonly publishAt: string;
+  /** When the change expires. */
   readonly until: string;
 }
 
@@ -16,13 +17,14 @@ const labels = { publishAt: 'Publish at', until: 'Expires at' } as const;
 /** The times of a change request that is being edited. */
 type SavedTimes = Readonly<Record<keyof Times | 'timeZone', string | null>>;
 
-const nothingSaved: SavedTimes = { publishAt: null, until: null, timeZone: null };
+const noSavedTimes: SavedTimes = { publishAt: null, until: null, timeZone: null };
 
 /**
- * Converts the inputs to change request fields. An untouched time is kept exactly, because the input has no seconds and
- * cannot express the second occurrence of a repeated hour.
+ * Converts the inputs to change request fields. If the user has not edited a time, its saved value is reused, because
+ * the input has no seconds and cannot distinguish the two occurrences of the hour that repeats when daylight saving
+ * time ends.
  */
-export function toRequest(times: Times, saved = nothingSaved): SavedTimes {
+export function toRequest(times: Times, saved = noSavedTimes): SavedTimes {
   const isUntouched = (name: keyof Times): boolean => times[name] === toField(saved[name]);
   const timeOf = (name: keyof Times): string | null =>
     isUntouched(name) ? saved[name] : (fromField(times[name]) ?? null);
@@ -32,7 +34,7 @@ export function toRequest(times: Times, saved = nothingSaved): SavedTimes {
 }
 
 /** Returns the reason why these times cannot be submitted, if any. */
-export function validateTimes(times: Times, saved = nothingSaved, now = Date.now()): string | undefined {
+export function validateTimes(times: Times, saved = noSavedTimes, now = Date.now()): string | undefined {
   for (const name of ['publishAt', 'until'] as const)
     if (fieldError(times[name]) !== undefined) return `Correct or clear “${labels[name]}”`;
   const { publishAt, until } = toRequest(times, saved);

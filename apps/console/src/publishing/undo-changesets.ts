@@ -18,22 +18,22 @@ interface UndoOptions {
 /** Undoes changesets from a notification's Undo button. Newest first, because each builds on the previous ones. */
 export async function undoChangesets(
   changesetIds: readonly string[],
-  { changes, done, buildRequest }: UndoOptions,
+  { changes: queryKeys, done: successMessage, buildRequest }: UndoOptions,
 ): Promise<void> {
-  let current = '';
+  let currentChangesetId = '';
   try {
     for (const changesetId of changesetIds.toReversed()) {
-      current = changesetId;
+      currentChangesetId = changesetId;
       await retryWrite((header) =>
         dataOf(
           api.POST('/v1/changesets/{changesetId}/revert', { params: { path: { changesetId }, header }, body: {} }),
         ),
       );
     }
-    notifySuccess(done);
+    notifySuccess(successMessage);
   } catch (error) {
-    notifyRejection(error, () => buildRequest(current));
+    notifyRejection(error, () => buildRequest(currentChangesetId));
   } finally {
-    for (const queryKey of changes) void queryClient.invalidateQueries({ queryKey });
+    for (const queryKey of queryKeys) void queryClient.invalidateQueries({ queryKey });
   }
 }

@@ -8,11 +8,11 @@ export function useProtection(projectId: string) {
   const { data: access } = useQuery(permissions(projectId));
   const approvals = settings?.approvals ?? 0;
   const isAdmin = access?.isAdmin === true || access?.role === 'admin';
-  const canBypassUnder = { admin: isAdmin, editor: isAdmin || access?.role === 'editor', nobody: false };
+  const canBypassByPolicy = { admin: isAdmin, editor: isAdmin || access?.role === 'editor', nobody: false };
   return {
     /** If loading failed, let the user proceed: the node enforces protection anyway. */
     isLoaded: settings !== undefined || isError,
     approvals,
-    canBypassApproval: approvals > 0 && settings !== undefined && canBypassUnder[settings.emergency],
+    canBypassApproval: approvals > 0 && settings !== undefined && canBypassByPolicy[settings.emergency],
   };
 }

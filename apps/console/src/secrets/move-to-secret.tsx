@@ -25,21 +25,21 @@ export function MoveToSecret({
   onMoved,
   onClose,
 }: MoveToSecretProps) {
-  const taken = secrets.map((secret) => secret.name);
-  const [name, setName] = useState(() => suggestSecretName(path, taken));
-  const [typed, setTyped] = useState('');
-  const put = usePutSecret(projectId, (secret) => onMoved(secret.name));
-  const exists = taken.includes(name);
-  const value = text || typed;
+  const existingNames = secrets.map((secret) => secret.name);
+  const [name, setName] = useState(() => suggestSecretName(path, existingNames));
+  const [enteredValue, setEnteredValue] = useState('');
+  const saveSecret = usePutSecret(projectId, (secret) => onMoved(secret.name));
+  const exists = existingNames.includes(name);
+  const value = text || enteredValue;
   return (
     <SecretDialog
       projectId={projectId}
       title="Move to secret"
       label={exists ? 'Use this secret' : 'Move to secret'}
       disabledReason={validateSecretName(name) ?? (value === '' && !exists ? 'Enter a value' : undefined)}
-      isPending={put.isPending}
-      error={put.error}
-      onSubmit={() => (exists ? onMoved(name) : put.mutate({ name, value, expectedVersion: 0 }))}
+      isPending={saveSecret.isPending}
+      error={saveSecret.error}
+      onSubmit={() => (exists ? onMoved(name) : saveSecret.mutate({ name, value, expectedVersion: 0 }))}
       onClose={onClose}
     >
       <SecretName name={name} onChange={setName} />
@@ -48,7 +48,7 @@ export function MoveToSecret({
           A secret with this name already exists. The field will reference it, and the secret's value will not change.
         </Text>
       ) : text === '' ? (
-        <SecretValue value={typed} onChange={setTyped} />
+        <SecretValue value={enteredValue} onChange={setEnteredValue} />
       ) : (
         <Text size="sm">
           The field's value becomes the secret's value, which only services can read. If it was published before, it

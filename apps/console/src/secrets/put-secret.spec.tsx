@@ -8,7 +8,7 @@ import { suggestSecretName } from './secret-name';
 describe('PutSecret', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const bodies = () =>
+  const getPutBodies = () =>
     jest
       .mocked(fetch)
       .mock.calls.flatMap(([, init]) => (init?.method === 'PUT' ? JSON.parse(init.body as string) : []));
@@ -22,7 +22,7 @@ describe('PutSecret', () => {
     await user.clear(screen.getByLabelText('Name'));
     await user.type(screen.getByLabelText('Name'), 'db');
     await user.type(screen.getByLabelText('Value'), 's3cret{Enter}');
-    expect(bodies()).toEqual([{ value: 's3cret', expectedVersion: 0 }]);
+    expect(getPutBodies()).toEqual([{ value: 's3cret', expectedVersion: 0 }]);
     expect(onClose).toHaveBeenCalled();
   });
 

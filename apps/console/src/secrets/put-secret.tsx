@@ -16,15 +16,16 @@ interface PutSecretProps {
   readonly onClose: () => void;
 }
 
-const affectedConfigs = (keys: readonly string[]): string =>
+/** Returns the start of a sentence, e.g. "3 configs get". */
+const describeAffectedConfigs = (keys: readonly string[]): string =>
   keys.length === 1 ? `The config ${keys[0]} gets` : `${keys.length} configs get`;
 
 /** Creates or rotates a secret. */
 export function PutSecret({ projectId, name: fixedName, existing, onClose }: PutSecretProps) {
   const [name, setName] = useState(fixedName ?? '');
   const [value, setValue] = useState('');
-  const put = usePutSecret(projectId, ({ usedBy }) => {
-    const consequence = usedBy.length === 0 ? '' : ` ${affectedConfigs(usedBy)} a new version with this value.`;
+  const saveSecret = usePutSecret(projectId, ({ usedBy }) => {
+    const consequence = usedBy.length === 0 ? '' : ` ${describeAffectedConfigs(usedBy)} a new version with this value.`;
     notifySuccess(`Saved secret ${name}.${consequence}`);
     onClose();
   });
@@ -35,15 +36,15 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       title={existing ? `Rotate ${name}` : isNew ? 'Add secret' : `Create secret ${name}`}
       label={existing ? 'Rotate secret' : 'Add secret'}
       disabledReason={validateSecretName(name) ?? (value === '' ? 'Enter a value' : undefined)}
-      isPending={put.isPending}
-      error={put.error}
-      onSubmit={() => put.mutate({ name, value, expectedVersion: existing?.version ?? 0 })}
+      isPending={saveSecret.isPending}
+      error={saveSecret.error}
+      onSubmit={() => saveSecret.mutate({ name, value, expectedVersion: existing?.version ?? 0 })}
       onClose={onClose}
     >
       {isNew && <SecretName name={name} onChange={setName} autoFocus />}
       <SecretValue value={value} onChange={setValue} />
       {existing && existing.usedBy.length > 0 && (
-        <Text size="sm">{affectedConfigs(existing.usedBy)} a new version immediately, without approval.</Text>
+        <Text size="sm">{describeAffectedConfigs(existing.usedBy)} a new version immediately, without approval.</Text>
       )}
     </SecretDialog>
   );

@@ -17,11 +17,11 @@ interface SecretDialogProps {
 }
 
 /** Keeps shortcuts such as Ctrl+Z and Ctrl+S from reaching the form behind the dialog. */
-const containShortcuts = (event: KeyboardEvent): void => {
+const stopShortcutPropagation = (event: KeyboardEvent): void => {
   if (event.ctrlKey || event.metaKey) event.stopPropagation();
 };
 
-/** Shows the environment, because secrets are per environment. */
+/** The dialog for saving a secret. It shows the current environment, because each environment has its own secrets. */
 export function SecretDialog({ projectId, title, label, onSubmit, onClose, children, ...props }: SecretDialogProps) {
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -29,7 +29,7 @@ export function SecretDialog({ projectId, title, label, onSubmit, onClose, child
     if (props.disabledReason === undefined && !props.isPending) onSubmit();
   };
   return (
-    <Modal opened onClose={onClose} title={title} onKeyDown={containShortcuts}>
+    <Modal opened onClose={onClose} title={title} onKeyDown={stopShortcutPropagation}>
       <form onSubmit={submit} autoComplete="off">
         <Stack>
           {children}

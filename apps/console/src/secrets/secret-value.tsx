@@ -4,7 +4,7 @@ import { useDisclosure } from '@mantine/hooks';
 import type { KeyboardEvent } from 'react';
 import './secrets.css';
 
-interface SecretValueProps {
+interface SecretValueInputProps {
   readonly value: string;
   readonly onChange: (value: string) => void;
 }
@@ -13,11 +13,11 @@ interface SecretValueProps {
  * The input for a secret's value, which may be multi-line, like a certificate. It is never prefilled, and is not a
  * password input because browsers would offer to save it.
  */
-export function SecretValue({ value, onChange }: SecretValueProps) {
-  const [isShown, visibility] = useDisclosure();
-  const hasLines = value.includes('\n');
+export function SecretValue({ value, onChange }: SecretValueInputProps) {
+  const [isRevealed, visibility] = useDisclosure();
+  const isMultiline = value.includes('\n');
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
-    if (event.key !== 'Enter' || event.shiftKey || hasLines) return;
+    if (event.key !== 'Enter' || event.shiftKey || isMultiline) return;
     event.preventDefault();
     event.currentTarget.form?.requestSubmit();
   };
@@ -29,8 +29,8 @@ export function SecretValue({ value, onChange }: SecretValueProps) {
         required
         withAsterisk={false}
         data-autofocus
-        data-shown={isShown || undefined}
-        rows={hasLines ? 8 : 1}
+        data-shown={isRevealed || undefined}
+        rows={isMultiline ? 8 : 1}
         autoComplete="off"
         autoCapitalize="off"
         spellCheck={false}
@@ -44,7 +44,7 @@ export function SecretValue({ value, onChange }: SecretValueProps) {
       <Text size="sm" fw={500} component="output">
         {describeOuterWhitespace(value)}
       </Text>
-      <Checkbox label="Show value" checked={isShown} onChange={visibility.toggle} />
+      <Checkbox label="Show value" checked={isRevealed} onChange={visibility.toggle} />
     </Stack>
   );
 }

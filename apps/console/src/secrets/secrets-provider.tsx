@@ -9,9 +9,9 @@ import { SecretsContext } from './secrets-context';
 export function SecretsProvider({ projectId, children }: { projectId: string; children: ReactNode }) {
   const { data: localSecrets } = useQuery(secrets(projectId));
   const family = useFamily(projectId);
-  const others = localSecrets?.length === 0 ? (family?.all ?? []).filter(({ id }) => id !== projectId) : [];
-  const relativesHaveSecrets = useQueries({
-    queries: others.map(({ id }) => secrets(id)),
+  const relatedProjects = localSecrets?.length === 0 ? (family?.all ?? []).filter(({ id }) => id !== projectId) : [];
+  const relatedProjectsHaveSecrets = useQueries({
+    queries: relatedProjects.map(({ id }) => secrets(id)),
     combine: (results) => results.some(({ data = [] }) => data.length > 0),
   });
   const context = useMemo(
@@ -19,9 +19,9 @@ export function SecretsProvider({ projectId, children }: { projectId: string; ch
       localSecrets && {
         projectId,
         secrets: localSecrets,
-        resolvesReferences: localSecrets.length > 0 || relativesHaveSecrets,
+        resolvesReferences: localSecrets.length > 0 || relatedProjectsHaveSecrets,
       },
-    [projectId, localSecrets, relativesHaveSecrets],
+    [projectId, localSecrets, relatedProjectsHaveSecrets],
   );
   return <SecretsContext value={context}>{children}</SecretsContext>;
 }

@@ -11,7 +11,10 @@ export interface ChangeButtonProps extends ButtonProps, ElementProps<'button', k
   readonly isValidated?: boolean;
 }
 
-/** A button that submits a change. While that is not possible, the reason is shown next to it. */
+/**
+ * A button that submits a change. While it is disabled by `disabledReason` or a server outage, the reason is shown
+ * next to it.
+ */
 export function ChangeButton({ disabledReason, isValidated = true, disabled = false, ...props }: ChangeButtonProps) {
   const id = useId();
   const outage = useOutage();

@@ -4,19 +4,23 @@ import { renderPage } from '../../test/render-page';
 import { ChangeList, toPreviewChanges } from './change-list';
 
 const filler = 'x'.repeat(500);
-const sides = (): readonly unknown[] => ['del', 'ins'].map((tag) => document.querySelector(tag)?.textContent);
+const getDisplayedValues = (): readonly unknown[] =>
+  ['del', 'ins'].map((tag) => document.querySelector(tag)?.textContent);
 
 describe('long values in a list of changes', () => {
   it('are truncated around their difference, and can be expanded', async () => {
     const [before, after] = [`"${filler}internal"`, `"${filler}example"`];
     const { user } = renderPage(<ChangeList changes={[{ pointer: '/url', before, after }]} />);
-    expect(sides()).toEqual([expect.stringMatching(/…x+internal"$/), expect.stringMatching(/…x+example"$/)]);
+    expect(getDisplayedValues()).toEqual([
+      expect.stringMatching(/…x+internal"$/),
+      expect.stringMatching(/…x+example"$/),
+    ]);
     await user.click(screen.getByRole('button', { name: 'Show in full' }));
-    expect(sides()).toEqual([before, after]);
+    expect(getDisplayedValues()).toEqual([before, after]);
   });
 
   it('look different when the server has omitted both', () => {
     renderPage(<ChangeList changes={toPreviewChanges([{ pointer: '/url', kind: 'changed', isCut: true }])} />);
-    expect(sides()).toEqual(['(a long value)', '(another long value)']);
+    expect(getDisplayedValues()).toEqual(['(a long value)', '(another long value)']);
   });
 });

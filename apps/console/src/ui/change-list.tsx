@@ -11,7 +11,7 @@ interface ChangeLocation {
 }
 
 export interface DisplayChange extends ChangeLocation {
-  /** As JSON. */
+  /** The old and new values as JSON. `before` is undefined for an added value, and `after` for a removed one. */
   readonly before?: string | undefined;
   readonly after?: string | undefined;
 }
@@ -21,11 +21,11 @@ export const toChanges = (changes: readonly ApiSchemas['ChangeDto'][]): readonly
   changes.map(({ before, after, ...position }) => ({ ...position, before: before?.text, after: after?.text }));
 
 /** Placeholders for values that the server omitted because of their length. */
-const [long, otherLong] = ['(a long value)', '(another long value)'];
+const [longValuePlaceholder, otherLongValuePlaceholder] = ['(a long value)', '(another long value)'];
 
 /**
- * Converts a version's change preview. The full content of a created or deleted config is omitted, because its key says
- * enough.
+ * Converts the change preview of a version. The content of a created or deleted config is omitted, because the list
+ * already shows that the config was created or deleted.
  */
 export const toPreviewChanges = (changes: readonly ApiSchemas['ShownChangeDto'][]): readonly DisplayChange[] =>
   changes
@@ -33,8 +33,10 @@ export const toPreviewChanges = (changes: readonly ApiSchemas['ShownChangeDto'][
     .map(({ pointer, positions, kind, before, after }) => ({
       pointer,
       positions,
-      ...(kind !== 'added' && { before: before?.text ?? long }),
-      ...(kind !== 'removed' && { after: after?.text ?? (kind === 'changed' && !before ? otherLong : long) }),
+      ...(kind !== 'added' && { before: before?.text ?? longValuePlaceholder }),
+      ...(kind !== 'removed' && {
+        after: after?.text ?? (kind === 'changed' && !before ? otherLongValuePlaceholder : longValuePlaceholder),
+      }),
     }));
 
 /** The schema that a config is validated against. */
@@ -51,7 +53,7 @@ interface ChangeListProps {
   readonly schemas?: readonly [before: SchemaRef | null, after: SchemaRef | null] | undefined;
 }
 
-const collapsedCount = 8;
+const maxCollapsedChanges = 8;
 const maxValueLength = 200;
 
 /** Formats `/pool/max` as `pool › max`. */
@@ -62,13 +64,19 @@ export const formatChangePath = ({ pointer, positions = [] }: ChangeLocation): s
   pointer
     .split('/')
     .slice(1)
-    .map((part, position) => (positions.includes(position) ? `entry ${Number(part) + 1}` : unescapeToken(part)))
+    .map((segment, position) =>
+      positions.includes(position) ? `entry ${Number(segment) + 1}` : unescapeToken(segment),
+    )
     .join(' › ') || 'the whole value';
 
-type Side = string | undefined;
+type OptionalText = string | undefined;
 
-/** Truncates two values around their difference. A missing side stays undefined. */
-export const shortenSides = (left: Side, right: Side, maxLength: number): readonly [Side, Side] =>
+/** Truncates two values so that the part where they differ stays visible. An undefined value stays undefined. */
+export const shortenSides = (
+  left: OptionalText,
+  right: OptionalText,
+  maxLength: number,
+): readonly [OptionalText, OptionalText] =>
   left === undefined || right === undefined
     ? [left && truncate(left, maxLength), right && truncate(right, maxLength)]
     : shortenPair(left, right, maxLength);
@@ -108,25 +116,25 @@ export const SchemaChange = ({ before, after }: { before: SchemaRef; after: Sche
 
 function ChangeLine({ pointer, positions, before, after }: DisplayChange) {
   const [isFull, setIsFull] = useState(false);
-  const [old, next] = shortenSides(before, after, isFull ? Infinity : maxValueLength);
+  const [beforeText, afterText] = shortenSides(before, after, isFull ? Infinity : maxValueLength);
   return (
     <li>
       <b>
         <UserText>{formatChangePath({ pointer, positions })}</UserText>
       </b>{' '}
-      {old === undefined ? 'new: ' : next === undefined ? 'removed: ' : ''}
-      {old !== undefined && (
+      {beforeText === undefined ? 'new: ' : afterText === undefined ? 'removed: ' : ''}
+      {beforeText !== undefined && (
         <del>
-          <UserText isCode>{old}</UserText>
+          <UserText isCode>{beforeText}</UserText>
         </del>
       )}
-      {old !== undefined && next !== undefined && ' → '}
-      {next !== undefined && (
+      {beforeText !== undefined && afterText !== undefined && ' → '}
+      {afterText !== undefined && (
         <ins>
-          <UserText isCode>{next}</UserText>
+          <UserText isCode>{afterText}</UserText>
         </ins>
       )}
-      {(old !== before || next !== after) && (
+      {(beforeText !== before || afterText !== after) && (
         <>
           {' '}
           <button type="button" className="link" onClick={() => setIsFull(true)}>
@@ -140,7 +148,7 @@ function ChangeLine({ pointer, positions, before, after }: DisplayChange) {
 
 /** Lists the added, removed and changed values. */
 export function ChangeList({ changes, schemas: [before, after] = [null, null] }: ChangeListProps) {
-  const [isExpanded, setIsExpanded] = useState(changes.length <= collapsedCount + 2);
+  const [isExpanded, setIsExpanded] = useState(changes.length <= maxCollapsedChanges + 2);
   return (
     <ul className="changes">
       {before && after && isSchemaChanged(before, after) && (
@@ -148,7 +156,7 @@ export function ChangeList({ changes, schemas: [before, after] = [null, null] }:
           <SchemaChange before={before} after={after} />
         </li>
       )}
-      {(isExpanded ? changes : changes.slice(0, collapsedCount)).map(formatSecretChange).map((change) => (
+      {(isExpanded ? changes : changes.slice(0, maxCollapsedChanges)).map(formatSecretChange).map((change) => (
         <ChangeLine
           key={`${change.pointer} ${change.before === undefined} ${change.after === undefined}`}
           {...change}
@@ -157,7 +165,7 @@ export function ChangeList({ changes, schemas: [before, after] = [null, null] }:
       {!isExpanded && (
         <li>
           <button type="button" className="link" onClick={() => setIsExpanded(true)}>
-            and {changes.length - collapsedCount} more
+            and {changes.length - maxCollapsedChanges} more
           </button>
         </li>
       )}

@@ -22,7 +22,7 @@ interface ConfirmButtonProps extends ButtonProps {
 export function ConfirmButton({
   label,
   target,
-  question,
+  question: message,
   isReady = true,
   onOpenChange,
   onConfirm,
@@ -32,12 +32,13 @@ export function ConfirmButton({
     onOpen: () => onOpenChange?.(true),
     onClose: () => onOpenChange?.(false),
   });
-  const button = useRef<HTMLButtonElement>(null);
+  const buttonRef = useRef<HTMLButtonElement>(null);
   // The button often disappears with the item it removes. Move the focus to the content, so that keyboard users do not
   // restart at the top of the page.
   useLayoutEffect(
     () => () => {
-      if (document.activeElement === button.current) document.getElementById('content')?.focus({ preventScroll: true });
+      if (document.activeElement === buttonRef.current)
+        document.getElementById('content')?.focus({ preventScroll: true });
     },
     [],
   );
@@ -47,7 +48,7 @@ export function ConfirmButton({
         size="compact-sm"
         variant="default"
         {...props}
-        ref={button}
+        ref={buttonRef}
         onClick={dialog.open}
         aria-label={target === undefined ? undefined : `${label} ${target}`}
       >
@@ -61,7 +62,7 @@ export function ConfirmButton({
         isReady={isReady}
         onConfirm={onConfirm}
       >
-        {question}
+        {message}
       </ConfirmDialog>
     </>
   );

@@ -7,24 +7,28 @@ import { fieldError, incomplete, instantsIn, localOffsetAt } from './local-time'
 
 interface DateTimeInputProps extends Omit<TextInputProps, 'value' | 'onChange'> {
   readonly label: string;
-  /** `2026-12-24T18:00` in the browser's time zone, empty, or `incomplete`. */
+  /** `2026-12-24T18:00` in the browser's time zone, an empty string, or `incompleteDateTime`. */
   readonly value: string;
   readonly onChange: (value: string) => void;
   readonly isClearable?: boolean;
   /**
-   * The timestamp that the value was formatted from. It disambiguates a time that occurs twice when the clocks go back.
+   * The timestamp that the value was formatted from. It disambiguates a time that occurs twice when daylight saving
+   * time ends.
    */
   readonly instant?: string | null | undefined;
 }
 
-/** A date and time field that distinguishes half-filled from empty, and explains skipped and repeated times. */
+/**
+ * A date and time field that distinguishes half-filled from empty, and explains times that a daylight saving change
+ * skips or repeats.
+ */
 export function DateTimeInput({ value, onChange, isClearable = true, instant, ...props }: DateTimeInputProps) {
   const input = useRef<HTMLInputElement>(null);
-  // React treats a half-filled field as empty, so it would not clear it.
+  // A half-filled field has the value `''`, so React sees no change when `value` is cleared. Clear the field directly.
   useEffect(() => {
     if (value === '' && input.current?.validity.badInput) input.current.value = '';
   }, [value]);
-  const read = ({ currentTarget }: SyntheticEvent<HTMLInputElement>): void => {
+  const reportValue = ({ currentTarget }: SyntheticEvent<HTMLInputElement>): void => {
     const next = currentTarget.validity.badInput ? incomplete : currentTarget.value;
     if (next !== value) onChange(next);
   };
@@ -36,13 +40,13 @@ export function DateTimeInput({ value, onChange, isClearable = true, instant, ..
       ref={input}
       type="datetime-local"
       value={value === incomplete ? '' : value}
-      description={describeRepetition(value, instant) ?? props.description}
+      description={describeAmbiguousTime(value, instant) ?? props.description}
       error={fieldError(value) ?? props.error}
-      onChange={read}
+      onChange={reportValue}
       // No change event fires between empty and half-filled. Key down covers Enter, which submits the form.
-      onKeyDown={read}
-      onKeyUp={read}
-      onBlur={read}
+      onKeyDown={reportValue}
+      onKeyUp={reportValue}
+      onBlur={reportValue}
       rightSection={
         isClearable &&
         value !== '' && <CloseButton size="sm" aria-label={`Clear ${props.label}`} onClick={() => onChange('')} />
@@ -51,7 +55,7 @@ export function DateTimeInput({ value, onChange, isClearable = true, instant, ..
   );
 }
 
-function describeRepetition(value: string, instant: string | null | undefined): string | undefined {
+function describeAmbiguousTime(value: string, instant: string | null | undefined): string | undefined {
   const [first, second] = instantsIn(value);
   if (first === undefined || second === undefined) return undefined;
   const isSecond = Math.floor(Date.parse(instant ?? '') / 60_000) * 60_000 === second;

@@ -21,7 +21,7 @@ export function colourOf({ environment }: Pick<Project, 'environment'>): string 
 /** The stage colours in promotion order. Other colours imply no stage. */
 const stageColours = ['indigo', 'teal', 'orange', 'red'];
 
-/** How close an environment is to production, or `NaN` if its name does not say. */
+/** The environment's position in the promotion order, with production last. `NaN` if the name matches no known stage. */
 export const stageOf = (project: Pick<Project, 'environment'>): number =>
   stageColours.includes(colourOf(project)) ? stageColours.indexOf(colourOf(project)) : NaN;
 

@@ -21,11 +21,11 @@ function fieldLabelOf(pointer: string): string {
   return labels[name] ?? name.charAt(0).toUpperCase() + name.slice(1);
 }
 
-/** Shows the node's error message, with a retry button if `onRetry` is set. */
+/** Shows the server's error message, with a retry button if `onRetry` is set. */
 export function ErrorAlert({ error, onRetry, title }: { error: unknown; onRetry?: () => void; title?: string }) {
   const document = error instanceof Problem ? error.document : undefined;
   const lines = (document?.errors ?? []).slice(0, 5).map(({ pointer, parameter, header, message }) => {
-    // Omit the index in a list that the user never sees.
+    // Omit the index into the request's `items`, because the user never sees that list.
     const path = pointer?.replace(/^\/items\/\d+$/, '') ?? (parameter && `/${parameter}`);
     return [path ? fieldLabelOf(path) : header, message].filter(Boolean).join(' ');
   });

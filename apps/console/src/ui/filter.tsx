@@ -12,8 +12,8 @@ interface FilterProps {
 const debounceMs = 250;
 
 /**
- * A debounced filter input. Without debouncing, an earlier value could come back late through the URL and overwrite
- * newer text.
+ * A debounced filter input whose value is stored in the URL. Without debouncing, a delayed URL update could overwrite
+ * text that the user has typed since.
  */
 export function Filter({ label, placeholder, value, onChange }: FilterProps) {
   const [text, setText] = useState(value);

@@ -1,9 +1,6 @@
 import type { SVGProps } from 'react';
 
-/**
- * Outline icons on a 24-pixel grid. Hidden from screen readers, because adjacent text or the button's name says the
- * same.
- */
+/** The SVG paths of the outline icons, on a 24-pixel grid. */
 const paths = {
   activity: 'M3 12h4l3-8 4 16 3-8h4',
   add: 'M12 5v14M5 12h14',
@@ -43,6 +40,7 @@ const paths = {
 
 export type IconName = keyof typeof paths;
 
+/** An icon. It is hidden from screen readers, because adjacent text or the button's label has the same meaning. */
 export const Icon = ({ name, size = 18, ...props }: { name: IconName; size?: number } & SVGProps<SVGSVGElement>) => (
   <svg
     width={size}

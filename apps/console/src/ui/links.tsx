@@ -12,15 +12,17 @@ export const TextLink = createLink((props: WithAnchorProps<AnchorProps>) => <Anc
 export const ButtonLink = createLink((props: WithAnchorProps<ButtonProps>) => <Button component="a" {...props} />);
 export const MenuLink = createLink((props: WithAnchorProps<MenuItemProps>) => <Menu.Item component="a" {...props} />);
 
-interface EntryProps {
+interface NavigationLinkProps {
   readonly icon: IconName;
   readonly children?: ReactNode;
 }
 
-/** A navigation link. */
-export const EntryLink = createLink(({ icon, children, className = '', ...props }: WithAnchorProps<EntryProps>) => (
-  <a {...props} className={`entry ${className}`}>
-    <Icon name={icon} />
-    {children}
-  </a>
-));
+/** A link in the navigation sidebar. */
+export const EntryLink = createLink(
+  ({ icon, children, className = '', ...props }: WithAnchorProps<NavigationLinkProps>) => (
+    <a {...props} className={`entry ${className}`}>
+      <Icon name={icon} />
+      {children}
+    </a>
+  ),
+);

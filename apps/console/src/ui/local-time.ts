@@ -14,16 +14,23 @@ export function toField(time: string | null): string {
   return isValid ? wallClockText(epochMs + localOffsetAt(epochMs)) : incomplete;
 }
 
-/** While the user types the year 2026, the field contains 0002, 0020 and 0202. */
-const wallClockIn = (value: string): number | undefined => (value.startsWith('0') ? undefined : parseWallClock(value));
+/**
+ * Parses a field's value as a wall-clock time. Years with a leading zero are rejected, because the field contains
+ * 0002, 0020 and 0202 while the user types 2026.
+ */
+const parseFieldWallClock = (value: string): number | undefined =>
+  value.startsWith('0') ? undefined : parseWallClock(value);
 
-/** The instants that a field's value can mean: two if the clocks repeat it, none if it is empty or invalid. */
+/**
+ * The instants that a field's value can mean, in epoch milliseconds: two in the hour that repeats when daylight saving
+ * time ends, and none if the value is empty or invalid.
+ */
 export function instantsIn(value: string): readonly number[] {
-  const wallMs = wallClockIn(value);
+  const wallMs = parseFieldWallClock(value);
   return wallMs === undefined ? [] : instantsOf(wallMs, localOffsetAt);
 }
 
-/** The first instant that a field's value can mean. */
+/** Converts a field's value to an ISO timestamp. If the time occurs twice, returns the first occurrence. */
 export function fromField(value: string): string | undefined {
   const [first] = instantsIn(value);
   return first === undefined ? undefined : new Date(first).toISOString();
@@ -32,7 +39,7 @@ export function fromField(value: string): string | undefined {
 /** Why a field's value is not a point in time. An empty field has no error. */
 export function fieldError(value: string): string | undefined {
   if (value === '' || instantsIn(value).length > 0) return undefined;
-  const wallMs = wallClockIn(value);
+  const wallMs = parseFieldWallClock(value);
   if (wallMs === undefined) return 'Enter a complete, valid date and time';
   const nearest = toField(new Date(nearestInstant(wallMs, localOffsetAt)).toISOString());
   return `${value.slice(11)} does not exist on that day because the clocks go forward. Use ${nearest.slice(11)} instead.`;

@@ -5,7 +5,7 @@ import { messageOf } from '../api/problem';
 import { Subject, useSubject } from '../api/subject';
 
 interface Action {
-  /** Names what it undoes, because several notifications may be visible at once. */
+  /** The button's label. It should name what the action affects, because several notifications may be visible at once. */
   readonly label: string;
   readonly run: () => void;
 }
@@ -25,11 +25,11 @@ let lastId = 0;
 
 const showNotice = (notice: Omit<Notice, 'id'>): void =>
   notices.set([...notices.get(), { id: ++lastId, ...notice }].slice(-maxNotices));
-const close = (id: number): void => notices.set(notices.get().filter((notice) => notice.id !== id));
+const dismissNotice = (id: number): void => notices.set(notices.get().filter((notice) => notice.id !== id));
 
 /**
- * Shows a success notification. One with an action stays until dismissed, because there is no telling how long the
- * action is needed.
+ * Shows a success notification. A notification with an action stays until it is dismissed, so that the user has time
+ * to use the action.
  */
 export const notifySuccess = (message: ReactNode, action?: Action, durationMs = 5_000): void =>
   showNotice({ isError: false, message, action, ...(!action && { durationMs }) });
@@ -46,12 +46,12 @@ export const Notices = () => (
   </div>
 );
 
-/** Does not time out while hovered or focused. */
+/** A single notification. It does not time out while it is hovered or focused. */
 function Toast({ id, isError, message, action, durationMs }: Notice) {
   const [isPaused, setIsPaused] = useState(false);
   useEffect(() => {
     if (isPaused || durationMs === undefined) return undefined;
-    const timer = setTimeout(() => close(id), durationMs);
+    const timer = setTimeout(() => dismissNotice(id), durationMs);
     return () => clearTimeout(timer);
   }, [isPaused, id, durationMs]);
   const [pause, resume] = [() => setIsPaused(true), () => setIsPaused(false)];
@@ -71,14 +71,14 @@ function Toast({ id, isError, message, action, durationMs }: Notice) {
           size="compact-sm"
           variant="light"
           onClick={() => {
-            close(id);
+            dismissNotice(id);
             action.run();
           }}
         >
           {action.label}
         </Button>
       )}
-      <CloseButton aria-label="Dismiss" onClick={() => close(id)} />
+      <CloseButton aria-label="Dismiss" onClick={() => dismissNotice(id)} />
     </div>
   );
 }

@@ -2,15 +2,15 @@ import { ago, timeUntil } from './relative-time';
 
 describe('relative times', () => {
   const now = Date.parse('2026-01-31T12:00:00Z');
-  const after = (seconds: number): string => new Date(now + seconds * 1000).toISOString();
+  const timeFromNow = (seconds: number): string => new Date(now + seconds * 1000).toISOString();
 
   it('never shows a future time as “just now”', () => {
-    expect([-2, 3, 59].map((seconds) => timeUntil(after(seconds), now))).toEqual(Array(3).fill('in a moment'));
-    expect(timeUntil(after(300), now)).toBe('in 5 minutes');
+    expect([-2, 3, 59].map((seconds) => timeUntil(timeFromNow(seconds), now))).toEqual(Array(3).fill('in a moment'));
+    expect(timeUntil(timeFromNow(300), now)).toBe('in 5 minutes');
   });
 
   it('shows a recent time as “just now”, allowing for clock skew', () => {
-    expect([-59, 4].map((seconds) => ago(after(seconds), now))).toEqual(['just now', 'just now']);
-    expect(ago(after(-7200), now)).toBe('2 hours ago');
+    expect([-59, 4].map((seconds) => ago(timeFromNow(seconds), now))).toEqual(['just now', 'just now']);
+    expect(ago(timeFromNow(-7200), now)).toBe('2 hours ago');
   });
 });

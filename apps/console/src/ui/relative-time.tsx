@@ -1,15 +1,15 @@
 import { useSyncExternalStore } from 'react';
 
-const units = [
+const secondsPerUnit = [
   ['year', 31_536_000],
   ['month', 2_592_000],
   ['day', 86_400],
   ['hour', 3_600],
   ['minute', 60],
 ] as const;
-const relative = new Intl.RelativeTimeFormat('en', { numeric: 'auto' });
-const exact = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
-const clock = new Intl.DateTimeFormat(undefined, {
+const relativeFormat = new Intl.RelativeTimeFormat('en', { numeric: 'auto' });
+const exactFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
+const formatWithoutYear = new Intl.DateTimeFormat(undefined, {
   month: 'short',
   day: 'numeric',
   hour: 'numeric',
@@ -19,13 +19,13 @@ const clock = new Intl.DateTimeFormat(undefined, {
 
 export function ago(time: string, now = Date.now()): string {
   const seconds = (Date.parse(time) - now) / 1000;
-  for (const [unit, length] of units)
-    if (Math.abs(seconds) >= length) return relative.format(Math.round(seconds / length), unit);
+  for (const [unit, unitSeconds] of secondsPerUnit)
+    if (Math.abs(seconds) >= unitSeconds) return relativeFormat.format(Math.round(seconds / unitSeconds), unit);
   // The node's clock may be a few seconds ahead.
   return seconds > 5 ? 'in a moment' : 'just now';
 }
 
-/** For future times, which are never “just now”, even when they are due. */
+/** Formats the time of an upcoming event. An event that is due or overdue is “in a moment”, never “just now”. */
 export const timeUntil = (time: string, now = Date.now()): string =>
   Date.parse(time) - now < 60_000 ? 'in a moment' : ago(time, now);
 
@@ -36,7 +36,7 @@ let timer: ReturnType<typeof setInterval> | undefined;
 /** All relative times on the page share one timer, because a long list has thousands of them. */
 function subscribe(update: () => void): () => void {
   listeners.add(update);
-  timer ??= setInterval(() => listeners.forEach((each) => each()), refreshIntervalMs);
+  timer ??= setInterval(() => listeners.forEach((listener) => listener()), refreshIntervalMs);
   return () => {
     listeners.delete(update);
     if (listeners.size > 0) return;
@@ -49,7 +49,7 @@ function subscribe(update: () => void): () => void {
 export function RelativeTime({ time, isFuture = false }: { time: string; isFuture?: boolean }) {
   const text = useSyncExternalStore(subscribe, () => (isFuture ? timeUntil(time) : ago(time)));
   return (
-    <time dateTime={time} title={exact.format(new Date(time))}>
+    <time dateTime={time} title={exactFormat.format(new Date(time))}>
       {text}
     </time>
   );
@@ -61,8 +61,8 @@ export function ClockTime({ time }: { time: string }) {
   // oxlint-disable-next-line react/purity -- The current year only selects the date format.
   const isThisYear = date.getFullYear() === new Date().getFullYear();
   return (
-    <time dateTime={time} title={exact.format(date)}>
-      {(isThisYear ? clock : exact).format(date)}
+    <time dateTime={time} title={exactFormat.format(date)}>
+      {(isThisYear ? formatWithoutYear : exactFormat).format(date)}
     </time>
   );
 }

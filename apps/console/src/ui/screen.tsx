@@ -18,15 +18,17 @@ interface ScreenProps {
   readonly children: ReactNode;
 }
 
+/** The layout of a screen: its title, subtitle and actions above the content. It also sets the document title. */
 export function Screen({ title, isUserText = false, back, subtitle, actions, children }: ScreenProps) {
   const { projectId } = useParams({ strict: false });
   const family = useFamily(projectId);
-  // Browser tabs for staging and production must not look alike.
-  const location = family && [
+  // Include the environment and project in the document title, so that browser tabs for staging and production look
+  // different.
+  const projectLabels = family && [
     family.hasEnvironments && environmentOf(family.current),
     (family.parent ?? family.current).name,
   ];
-  useDocumentTitle([title, ...(location ?? []), 'Config Guardian'].filter(Boolean).join(' · '));
+  useDocumentTitle([title, ...(projectLabels ?? []), 'Config Guardian'].filter(Boolean).join(' · '));
   return (
     <Stack gap="md" className="screen">
       <Group justify="space-between" align="flex-start" gap="sm">

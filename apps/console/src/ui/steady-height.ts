@@ -1,14 +1,17 @@
 import { useRef } from 'react';
 
 /**
- * Keeps the content above a row of buttons from shrinking while the pointer is over them. Otherwise a message that
- * disappears after the last keystroke would move a button out from under the mouse, and the click would be lost.
+ * Keeps the content above a row of buttons from shrinking while the pointer is over the buttons. Otherwise a message
+ * that disappears after the last keystroke would move a button out from under the mouse, and the click would be lost.
  */
 export function useSteadyHeight() {
-  const above = useRef<HTMLDivElement>(null);
+  const contentRef = useRef<HTMLDivElement>(null);
   const lockHeight = (isLocked: boolean): void => {
-    const content = above.current;
+    const content = contentRef.current;
     if (content) content.style.minHeight = isLocked ? `${content.offsetHeight}px` : '';
   };
-  return { above, buttons: { onPointerEnter: () => lockHeight(true), onPointerLeave: () => lockHeight(false) } };
+  return {
+    above: contentRef,
+    buttons: { onPointerEnter: () => lockHeight(true), onPointerLeave: () => lockHeight(false) },
+  };
 }

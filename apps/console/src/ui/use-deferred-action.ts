@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 
 /**
- * For a button that depends on validating the latest edit. A click during validation is not lost: `action` runs once
- * validation finishes, and can check its result.
+ * Defers a button's action until the latest edit has been validated, so that a click during validation is not lost.
+ * `action` runs once validation finishes, and can check the result.
  */
 export function useDeferredAction(isValidated: boolean, action: () => void) {
   const [isRequested, setIsRequested] = useState(false);
@@ -16,8 +16,8 @@ export function useDeferredAction(isValidated: boolean, action: () => void) {
 }
 
 /**
- * The attributes for such a button. While validation is running, its last result may be stale, so the button keeps its
- * look but accepts clicks.
+ * Returns the `disabled` attributes for a button that uses `useDeferredAction`. While validation is running, the last
+ * result may be stale, so a blocked button looks disabled but still accepts clicks.
  */
 export const disabledAttributes = (isBlocked: boolean, isValidated: boolean) => ({
   disabled: isBlocked && isValidated,

@@ -21,7 +21,7 @@ type Session = ApiSchemas['SessionDto'];
 /** The session to revoke, or all sessions if there is no ID. */
 type Revocation = { readonly sessionId?: string; readonly createdAt?: string };
 
-const currentFirst = (a: Session, b: Session): number =>
+const compareCurrentFirst = (a: Session, b: Session): number =>
   Number(b.isCurrent) - Number(a.isCurrent) || b.createdAt.localeCompare(a.createdAt);
 
 export function AccountScreen() {
@@ -42,7 +42,7 @@ export function AccountScreen() {
       <QueryView answer={list}>
         {(items) => (
           <Table columns={['Signed in', 'Expires']} hasActions>
-            {items.toSorted(currentFirst).map(({ id, isCurrent, createdAt, expiresAt }) => (
+            {items.toSorted(compareCurrentFirst).map(({ id, isCurrent, createdAt, expiresAt }) => (
               <tr key={id}>
                 <td>
                   <RelativeTime time={createdAt} /> {isCurrent && <span className="tag">this browser</span>}

@@ -5,13 +5,13 @@ import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
 import { ErrorAlert } from '../../ui/error-alert';
 
-const visibility = { 'aria-label': 'Show password', tabIndex: 0 };
+const visibilityToggleProps = { 'aria-label': 'Show password', tabIndex: 0 };
 
 /** Changing the password revokes all sessions, including this one, so the user has to sign in again. */
 export function ChangePassword({ userId }: { userId: string }) {
   const [currentPassword, setCurrentPassword] = useState('');
   const [password, setPassword] = useState('');
-  const change = useChange(
+  const changePassword = useChange(
     (_input: undefined, header) =>
       dataOf(
         api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body: { currentPassword, password } }),
@@ -28,7 +28,7 @@ export function ChangePassword({ userId }: { userId: string }) {
   );
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    change.mutate(undefined);
+    changePassword.mutate(undefined);
   };
   return (
     <form onSubmit={submit}>
@@ -40,7 +40,7 @@ export function ChangePassword({ userId }: { userId: string }) {
           withAsterisk={false}
           value={currentPassword}
           onChange={(event) => setCurrentPassword(event.currentTarget.value)}
-          visibilityToggleButtonProps={visibility}
+          visibilityToggleButtonProps={visibilityToggleProps}
         />
         <PasswordInput
           label="New password"
@@ -49,11 +49,11 @@ export function ChangePassword({ userId }: { userId: string }) {
           withAsterisk={false}
           value={password}
           onChange={(event) => setPassword(event.currentTarget.value)}
-          visibilityToggleButtonProps={visibility}
+          visibilityToggleButtonProps={visibilityToggleProps}
         />
-        {change.error && <ErrorAlert error={change.error} />}
+        {changePassword.error && <ErrorAlert error={changePassword.error} />}
         <Group>
-          <Button type="submit" variant="default" loading={change.isPending}>
+          <Button type="submit" variant="default" loading={changePassword.isPending}>
             Change password
           </Button>
         </Group>

@@ -18,7 +18,7 @@ import { UserText } from '../../ui/user-text';
 /** The API tokens that let automation act as this user. */
 export function Tokens({ userId }: { userId: string }) {
   const list = useInfiniteQuery(tokens(userId));
-  const [isCreating, creating] = useDisclosure();
+  const [isCreating, createDialog] = useDisclosure();
   const revoke = useChange(
     (tokenId: string, header) =>
       dataOf(api.DELETE('/v1/users/{userId}/tokens/{tokenId}', { params: { path: { userId, tokenId }, header } })),
@@ -69,16 +69,16 @@ export function Tokens({ userId }: { userId: string }) {
       </QueryView>
       <LoadMore {...list} />
       <Group>
-        <Button variant="default" onClick={creating.open}>
+        <Button variant="default" onClick={createDialog.open}>
           Create token
         </Button>
       </Group>
-      {isCreating && <CreateToken userId={userId} onClose={creating.close} />}
+      {isCreating && <CreateToken userId={userId} onClose={createDialog.close} />}
     </>
   );
 }
 
-/** The node records days in UTC. */
+/** The server records the day of last use in UTC, so format it in UTC to avoid shifting the date. */
 const dayFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' });
 const formatDay = (date: string): string => dayFormat.format(new Date(date));
 
@@ -91,13 +91,13 @@ function ProjectName({ id }: { id: string }) {
   return data ? <UserText>{data.name}</UserText> : 'one project';
 }
 
-const roles: readonly { readonly value: ApiSchemas['RoleName'] | ''; readonly label: string }[] = [
+const roleOptions: readonly { readonly value: ApiSchemas['RoleName'] | ''; readonly label: string }[] = [
   { value: '', label: 'Same access as me' },
   { value: 'viewer', label: 'Read configs (viewer)' },
   { value: 'editor', label: 'Edit configs (editor)' },
   { value: 'admin', label: 'Manage projects (admin)' },
 ];
-const lifetimes = [7, 30, 90, 365].map((days) => ({ value: String(days), label: `${days} days` }));
+const lifetimeOptions = [7, 30, 90, 365].map((days) => ({ value: String(days), label: `${days} days` }));
 
 function CreateToken({ userId, onClose }: { userId: string; onClose: () => void }) {
   const [name, setName] = useState('');
@@ -151,7 +151,13 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
         value={name}
         onChange={(event) => setName(event.currentTarget.value)}
       />
-      <Select label="Access" data={roles} value={role} allowDeselect={false} onChange={(next) => setRole(next ?? '')} />
+      <Select
+        label="Access"
+        data={roleOptions}
+        value={role}
+        allowDeselect={false}
+        onChange={(next) => setRole(next ?? '')}
+      />
       <Select
         label="Project"
         data={[
@@ -165,7 +171,7 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
       />
       <Select
         label="Expires in"
-        data={lifetimes}
+        data={lifetimeOptions}
         value={days}
         allowDeselect={false}
         onChange={(next) => setDays(next ?? '90')}

@@ -10,64 +10,67 @@ import { environmentOf } from '../../ui/environment';
 import type { ActivitySearch } from './activity-search';
 import { readActivitySearch } from './activity-search';
 
-/** "Last hour" has its own button. */
-const spans = [
+/** The options of the time range menu. "Last hour" is omitted because it has its own button. */
+const timeRangeOptions = [
   { value: 'day', label: 'Last day' },
   { value: 'week', label: 'Last week' },
 ];
 
 interface ActivityFiltersProps {
-  /** Undefined for the feed of all projects. */
+  /** The base project and its environments. Undefined for the feed of all projects. */
   readonly family: Family | undefined;
   readonly search: ActivitySearch;
   readonly entries: readonly Activity[];
 }
 
-/** "Last hour" is always one tap away. The other filters are collapsed on a phone. */
+/** The filters of the activity feed. On a phone, all of them except "Last hour" are collapsed. */
 export function ActivityFilters({ family, search, entries }: ActivityFiltersProps) {
   const navigate = useNavigate();
   const { last, who, where } = search;
-  const [isOpen, filters] = useDisclosure(who !== undefined || where !== undefined);
-  const change = (next: { readonly [Name in keyof ActivitySearch]: string | null }): void =>
+  const [isOpen, filterPanel] = useDisclosure(who !== undefined || where !== undefined);
+  const updateFilters = (next: { readonly [Name in keyof ActivitySearch]: string | null }): void =>
     void navigate({ to: '.', search: readActivitySearch({ ...search, ...nullsToUndefined(next) }), replace: true });
-  const id = family?.parent?.id ?? family?.current.id;
-  const { data: members = [] } = useQuery({ ...allMembers(id ?? ''), enabled: id !== undefined });
+  const baseProjectId = family?.parent?.id ?? family?.current.id;
+  const { data: members = [] } = useQuery({ ...allMembers(baseProjectId ?? ''), enabled: baseProjectId !== undefined });
   const authors = entries.flatMap(({ actorId, actorName }): [string, string][] =>
     actorId !== null && actorName !== null ? [[actorId, actorName]] : [],
   );
-  const users = new Map([...authors, ...members.map(({ userId, email }): [string, string] => [userId, email])]);
-  const nameOf = useDisplayNames([...users.keys()]);
+  const emailsByUserId = new Map([
+    ...authors,
+    ...members.map(({ userId, email }): [string, string] => [userId, email]),
+  ]);
+  const nameOf = useDisplayNames([...emailsByUserId.keys()]);
   return (
     <div className="feed-filters" role="search" aria-label="Filter activity">
       <Button
         variant={last === 'hour' ? 'filled' : 'default'}
         aria-pressed={last === 'hour'}
-        onClick={() => change({ last: last === 'hour' ? null : 'hour' })}
+        onClick={() => updateFilters({ last: last === 'hour' ? null : 'hour' })}
       >
         Last hour
       </Button>
-      <Button variant="default" hiddenFrom="sm" aria-expanded={isOpen} onClick={filters.toggle}>
+      <Button variant="default" hiddenFrom="sm" aria-expanded={isOpen} onClick={filterPanel.toggle}>
         Filter
       </Button>
       <div className="feed-folded" data-open={isOpen || undefined}>
         <Select
           aria-label="Time range"
           placeholder="Any time"
-          data={spans}
+          data={timeRangeOptions}
           clearable
           value={last === 'hour' ? null : (last ?? null)}
-          onChange={(next) => change({ last: next })}
+          onChange={(next) => updateFilters({ last: next })}
         />
         <Select
           aria-label="Author"
           comboboxProps={{ width: 'max-content', position: 'bottom-start' }}
           placeholder="All authors"
-          data={[...users].map(([value, email]) => ({ value, label: nameOf(value) ?? email }))}
+          data={[...emailsByUserId].map(([value, email]) => ({ value, label: nameOf(value) ?? email }))}
           searchable
           clearable
           nothingFoundMessage="No matching users"
           value={who ?? null}
-          onChange={(next) => change({ who: next })}
+          onChange={(next) => updateFilters({ who: next })}
         />
         {family?.hasEnvironments && (
           <Select
@@ -78,7 +81,7 @@ export function ActivityFilters({ family, search, entries }: ActivityFiltersProp
               .map((project) => ({ value: project.id, label: environmentOf(project) }))}
             clearable
             value={where ?? null}
-            onChange={(next) => change({ where: next })}
+            onChange={(next) => updateFilters({ where: next })}
           />
         )}
       </div>

@@ -21,8 +21,8 @@ interface UndoActivityProps {
 }
 
 /**
- * Undoes a change: exactly if nothing has changed since, otherwise field by field. In a protected project, this opens a
- * change request.
+ * The dialog that undoes a change. It reverts the whole change if its configs have not been edited since, and
+ * otherwise only the fields that still have the changed value. In a protected project, it opens a change request.
  */
 function UndoActivity({ change: { index, changesetId, places, undo }, title, onClose }: UndoActivityProps) {
   // Revert the changeset itself, so that the feed marks it as undone.
@@ -55,9 +55,10 @@ interface ActivityRowsProps {
   readonly hasEnvironments: boolean;
 }
 
-const nameOf = ({ title, items, configs }: Activity): string =>
+const describeActivity = ({ title, items, configs }: Activity): string =>
   title ?? (configs === 1 ? String(items[0]?.key) : `${configs} configs`);
 
+/** The table of the activity feed, with an Undo button for each change that can be undone. */
 export function ActivityRows({ entries, ...props }: ActivityRowsProps) {
   const [changeToUndo, setChangeToUndo] = useState<Activity>();
   return (
@@ -68,7 +69,11 @@ export function ActivityRows({ entries, ...props }: ActivityRowsProps) {
         ))}
       </Table>
       {changeToUndo && (
-        <UndoActivity change={changeToUndo} title={nameOf(changeToUndo)} onClose={() => setChangeToUndo(undefined)} />
+        <UndoActivity
+          change={changeToUndo}
+          title={describeActivity(changeToUndo)}
+          onClose={() => setChangeToUndo(undefined)}
+        />
       )}
     </>
   );
@@ -80,8 +85,9 @@ interface RowProps extends Omit<ActivityRowsProps, 'entries'> {
 }
 
 function Row({ change, isSingleProject, hasEnvironments, onUndo }: RowProps) {
+  // `places` lists the affected projects and environments, and `configs` is the number of changed configs.
   const { title, note, places, items, configs, hasMore, isUndone, actorId, actorName, at, undo } = change;
-  const name = nameOf(change);
+  const name = describeActivity(change);
   const changes = previewChanges(change);
   return (
     <tr>

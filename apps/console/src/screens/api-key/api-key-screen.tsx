@@ -36,8 +36,8 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
   const { data: access } = useQuery(permissions(projectId));
   const [isRotating, rotateDialog] = useDisclosure();
   /**
-   * When the previous key expires after a rotation on this screen. Null if there was none, or if the key expired
-   * immediately.
+   * When the previous key expires, after a rotation on this screen. Null if the key has not been rotated here, or if
+   * the previous key expired immediately.
    */
   const [previousExpiresAt, setPreviousExpiresAt] = useState<string | null>(null);
   return (
@@ -81,7 +81,7 @@ interface RotateKeyDialogProps {
 }
 
 function RotateKeyDialog({ projectId, onRotated, onClose }: RotateKeyDialogProps) {
-  const [grace, setGrace] = useState('3600');
+  const [gracePeriod, setGracePeriod] = useState('3600');
   const rotate = useChange(
     (gracePeriodSeconds: number, header) =>
       dataOf(
@@ -109,7 +109,7 @@ function RotateKeyDialog({ projectId, onRotated, onClose }: RotateKeyDialogProps
     <Modal opened onClose={onClose} title="Rotate API key">
       <Stack>
         <PublishTarget projectId={projectId} />
-        <Radio.Group label="When should the current key expire?" value={grace} onChange={setGrace}>
+        <Radio.Group label="When should the current key expire?" value={gracePeriod} onChange={setGracePeriod}>
           <Stack gap="xs" mt="xs">
             {gracePeriods.map(({ seconds, label }) => (
               <Radio key={seconds} value={String(seconds)} label={label} />
@@ -120,7 +120,11 @@ function RotateKeyDialog({ projectId, onRotated, onClose }: RotateKeyDialogProps
           <Button variant="default" onClick={onClose}>
             Cancel
           </Button>
-          <PublishButton projectId={projectId} onClick={() => rotate.mutate(Number(grace))} loading={rotate.isPending}>
+          <PublishButton
+            projectId={projectId}
+            onClick={() => rotate.mutate(Number(gracePeriod))}
+            loading={rotate.isPending}
+          >
             Rotate
           </PublishButton>
         </Group>

@@ -32,20 +32,20 @@ interface AuditFiltersProps {
 }
 
 /**
- * The audit log filters. They are in the URL, so that they can be linked to. On a phone they are collapsed until one is
- * set.
+ * The audit log filters. Their values are stored in the URL, so that a filtered view can be shared. On a phone they
+ * are collapsed unless a filter is set.
  */
 export function AuditFilters({ projectId, search }: AuditFiltersProps) {
   const navigate = useNavigate();
-  const change = (next: AuditSearch): void =>
+  const updateFilters = (next: AuditSearch): void =>
     void navigate({ to: '.', search: readAuditSearch({ ...search, ...next }), replace: true });
   const filteredProjectId = projectId ?? search.project;
   const isFiltered = Object.values(search).some(Boolean);
-  const [isOpen, filters] = useDisclosure(isFiltered);
+  const [isOpen, filterPanel] = useDisclosure(isFiltered);
   return (
     <>
       <Group hiddenFrom="sm">
-        <Button variant="default" aria-expanded={isOpen} onClick={filters.toggle}>
+        <Button variant="default" aria-expanded={isOpen} onClick={filterPanel.toggle}>
           Filter
         </Button>
       </Group>
@@ -57,7 +57,7 @@ export function AuditFilters({ projectId, search }: AuditFiltersProps) {
         aria-label="Filter audit log"
         visibleFrom={isOpen ? undefined : 'sm'}
       >
-        <ActorFilter projectId={projectId} value={search.who ?? ''} onChange={(who) => change({ who })} />
+        <ActorFilter projectId={projectId} value={search.who ?? ''} onChange={(who) => updateFilters({ who })} />
         <Select
           label="Category"
           placeholder="All categories"
@@ -67,29 +67,29 @@ export function AuditFilters({ projectId, search }: AuditFiltersProps) {
           clearable
           clearButtonProps={{ 'aria-label': 'Clear category' }}
           value={search.what ?? null}
-          onChange={(what) => change({ what: what ?? '' })}
+          onChange={(what) => updateFilters({ what: what ?? '' })}
         />
         {projectId === undefined && (
           <ProjectFilter
             value={search.project ?? null}
             // The config filter is specific to a project.
-            onChange={(id) => change({ project: id ?? '', config: '' })}
+            onChange={(id) => updateFilters({ project: id ?? '', config: '' })}
           />
         )}
         {filteredProjectId !== undefined && (
           <ConfigFilter
             projectId={filteredProjectId}
             value={search.config ?? ''}
-            onChange={(config) => change({ config })}
+            onChange={(config) => updateFilters({ config })}
           />
         )}
         <Group gap="sm" align="flex-start" className="minutes">
-          {(['from', 'to'] as const).map((end) => (
+          {(['from', 'to'] as const).map((bound) => (
             <TimeFilter
-              key={end}
-              label={end === 'from' ? 'From' : 'To'}
-              value={minuteOf(search[end], end)}
-              onChange={(minute) => change({ [end]: minute })}
+              key={bound}
+              label={bound === 'from' ? 'From' : 'To'}
+              value={minuteOf(search[bound], bound)}
+              onChange={(minute) => updateFilters({ [bound]: minute })}
             />
           ))}
         </Group>
@@ -108,21 +108,21 @@ export function AuditFilters({ projectId, search }: AuditFiltersProps) {
   );
 }
 
-interface ValueProps {
+interface FilterInputProps {
   readonly value: string;
   readonly onChange: (text: string) => void;
 }
 
-interface ConfigFilterProps extends ValueProps {
+interface ConfigFilterProps extends FilterInputProps {
   readonly projectId: string;
 }
 
-function ActorFilter({ projectId, ...props }: ValueProps & { readonly projectId: string | undefined }) {
+function ActorFilter({ projectId, ...props }: FilterInputProps & { readonly projectId: string | undefined }) {
   const [text, setText] = useSyncedText(props.value);
-  const { data: all = [] } = useInfiniteQuery({ ...users(text), enabled: projectId === undefined });
+  const { data: matchingUsers = [] } = useInfiniteQuery({ ...users(text), enabled: projectId === undefined });
   const { data: members = [] } = useQuery({ ...allMembers(projectId ?? ''), enabled: projectId !== undefined });
-  // Includes users that other screens have already cached.
-  const suggestions = [...new Set([...all, ...members].map(({ email }) => email))];
+  // A disabled query still returns cached data, so this can include users that other screens have loaded.
+  const suggestions = [...new Set([...matchingUsers, ...members].map(({ email }) => email))];
   return (
     <SuggestInput
       {...{ ...props, text, setText, suggestions }}
@@ -135,20 +135,23 @@ function ActorFilter({ projectId, ...props }: ValueProps & { readonly projectId:
 
 function ConfigFilter({ projectId, ...props }: ConfigFilterProps) {
   const [text, setText] = useSyncedText(props.value);
-  const { data: found = [] } = useInfiniteQuery(configs(projectId, { prefix: text }));
-  const suggestions = found.map(({ key }) => key);
+  const { data: matchingConfigs = [] } = useInfiniteQuery(configs(projectId, { prefix: text }));
+  const suggestions = matchingConfigs.map(({ key }) => key);
   return <SuggestInput {...{ ...props, text, setText, suggestions }} label="Config" placeholder="Key" type="text" />;
 }
 
-/** Input state that also follows the URL, which links and the back button can change. */
+/**
+ * Holds an input's text, and resets it when `value` changes, as it does when a link or the back button changes the
+ * URL.
+ */
 function useSyncedText(value: string) {
-  const typed = useState(value);
-  const [, setText] = typed;
+  const textState = useState(value);
+  const [, setText] = textState;
   useEffect(() => setText(value), [value, setText]);
-  return typed;
+  return textState;
 }
 
-interface SuggestInputProps extends ValueProps {
+interface SuggestInputProps extends FilterInputProps {
   readonly label: string;
   readonly placeholder: string;
   readonly type: HTMLInputTypeAttribute;
@@ -188,7 +191,7 @@ function SuggestInput({ text, setText, suggestions, value, onChange, ...props }:
   );
 }
 
-function TimeFilter({ label, value, onChange }: ValueProps & { readonly label: string }) {
+function TimeFilter({ label, value, onChange }: FilterInputProps & { readonly label: string }) {
   const [text, setText] = useSyncedText(value);
   return (
     <DateTimeInput
@@ -209,9 +212,9 @@ interface ProjectFilterProps {
 
 function ProjectFilter({ value, onChange }: ProjectFilterProps) {
   const [text, setText] = useState('');
-  const { data: chosen } = useQuery({ ...project(value ?? ''), enabled: value !== null });
-  const { data: found = [] } = useInfiniteQuery(projects(text === chosen?.name ? '' : text));
-  const others = found.filter(({ id }) => id !== chosen?.id);
+  const { data: selectedProject } = useQuery({ ...project(value ?? ''), enabled: value !== null });
+  const { data: matchingProjects = [] } = useInfiniteQuery(projects(text === selectedProject?.name ? '' : text));
+  const others = matchingProjects.filter(({ id }) => id !== selectedProject?.id);
   return (
     <Select
       label="Project"
@@ -220,7 +223,10 @@ function ProjectFilter({ value, onChange }: ProjectFilterProps) {
       clearable
       clearButtonProps={{ 'aria-label': 'Show all projects' }}
       nothingFoundMessage="No matching projects"
-      data={[...(chosen ? [chosen] : []), ...others].map(({ id, name }) => ({ value: id, label: name }))}
+      data={[...(selectedProject ? [selectedProject] : []), ...others].map(({ id, name }) => ({
+        value: id,
+        label: name,
+      }))}
       searchValue={text}
       onSearchChange={setText}
       value={value}

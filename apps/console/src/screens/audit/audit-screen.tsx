@@ -21,7 +21,10 @@ import { boundOf } from './audit-search';
 import { hasValues, RecordedChange } from './recorded-change';
 import { RecordProjects, RecordSummary } from './record-summary';
 
-function filterOf(projectId: string | undefined, { who, what, project, config, from, to }: AuditSearch): AuditFilter {
+function toAuditFilter(
+  projectId: string | undefined,
+  { who, what, project, config, from, to }: AuditSearch,
+): AuditFilter {
   const [since, until] = [boundOf(from, 'from'), boundOf(to, 'to')];
   const scopeId = projectId ?? project;
   return {
@@ -42,7 +45,7 @@ export function AuditScreen() {
   const { data: currentUser } = useQuery(me());
   const { data: access } = useQuery({ ...permissions(projectId ?? ''), enabled: projectId !== undefined });
   const canRead = projectId === undefined ? currentUser?.isAdmin : access?.permissions.includes('audit.read');
-  if (canRead !== false) return <Records projectId={projectId} />;
+  if (canRead !== false) return <AuditLog projectId={projectId} />;
   return (
     <Empty icon="audit" title="Only administrators can view the audit log">
       {projectId === undefined ? (
@@ -56,10 +59,10 @@ export function AuditScreen() {
   );
 }
 
-function Records({ projectId }: { readonly projectId: string | undefined }) {
+function AuditLog({ projectId }: { readonly projectId: string | undefined }) {
   const search: AuditSearch = useSearch({ strict: false });
   const { data: currentUser } = useQuery(me());
-  const list = useInfiniteQuery(audit(filterOf(projectId, search)));
+  const list = useInfiniteQuery(audit(toAuditFilter(projectId, search)));
   const verify = useMutation({ mutationFn: () => dataOf(api.GET('/v1/audit/verify')) });
   const isFiltered = Object.values(search).some(Boolean) || list.isPlaceholderData;
   return (
@@ -145,7 +148,10 @@ function Row({ record, showsProject }: RowProps) {
   );
 }
 
-/** A sign-in has no actor yet, so show the record's subject. */
+/**
+ * Shows who made the change. A sign-in record has no actor, so it shows the user who signed in, who is the record's
+ * subject.
+ */
 function Actor({ record: { actorId, actorEmail, command, subject } }: { record: ApiSchemas['AuditDto'] }) {
   const name = actorEmail ?? (command.startsWith('session.begin') ? subject.name : null);
   if (name !== null) return <EmailAddress text={name} />;

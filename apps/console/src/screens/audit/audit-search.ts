@@ -1,20 +1,26 @@
 import { stringParams } from '../../shell/search-params';
 import { instantsIn } from '../../ui/local-time';
 
-/** The audit log filters. Times are in the browser's time zone. */
+/**
+ * Reads the audit log filters from the URL. `who` is the actor, `what` is the category, and `from` and `to` are in the
+ * browser's time zone.
+ */
 export const readAuditSearch = (search: Record<string, unknown>) =>
   stringParams(search, 'who', 'what', 'project', 'config', 'from', 'to');
 
 export type AuditSearch = ReturnType<typeof readAuditSearch>;
 
-/** Normalizes to a minute, e.g. `2026-01-31T22:30`. A date without a time means the whole day. */
-export function minuteOf(text: string | undefined, end: 'from' | 'to'): string {
+/**
+ * Normalizes a time filter to minute precision, e.g. `2026-01-31T22:30`. A date without a time becomes the first
+ * minute of the day for `from`, and the last minute for `to`.
+ */
+export function minuteOf(text: string | undefined, bound: 'from' | 'to'): string {
   if (!text) return '';
-  return text.includes('T') ? text.slice(0, 16) : `${text}T${end === 'from' ? '00:00' : '23:59'}`;
+  return text.includes('T') ? text.slice(0, 16) : `${text}T${bound === 'from' ? '00:00' : '23:59'}`;
 }
 
-/** The start of the `from` minute, or the end of the `to` minute. */
-export function boundOf(text: string | undefined, end: 'from' | 'to'): string | undefined {
-  const [first] = instantsIn(minuteOf(text, end));
-  return first === undefined ? undefined : new Date(first + (end === 'from' ? 0 : 59_999)).toISOString();
+/** Converts a time filter to an ISO timestamp: the start of the minute for `from`, and the end of the minute for `to`. */
+export function boundOf(text: string | undefined, bound: 'from' | 'to'): string | undefined {
+  const [startMs] = instantsIn(minuteOf(text, bound));
+  return startMs === undefined ? undefined : new Date(startMs + (bound === 'from' ? 0 : 59_999)).toISOString();
 }

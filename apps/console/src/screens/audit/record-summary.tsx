@@ -7,7 +7,10 @@ import { UserText } from '../../ui/user-text';
 
 type Subject = ApiSchemas['AuditDto']['subject'];
 
-/** Describes a record. The subject's name is a link if it has a screen. */
+/**
+ * Describes an audit record in one sentence. The name of the affected item is a link if the console has a screen for
+ * it.
+ */
 export function RecordSummary({ record }: { record: ApiSchemas['AuditDto'] }) {
   const { command, subject } = record;
   // Older nodes return only the summary.
@@ -78,7 +81,7 @@ function SubjectLink({
 
 const maxProjects = 3;
 
-/** The projects and environments that a record affects. */
+/** The projects and environments that a record affects, which the API calls `places`. */
 export const RecordProjects = ({ subject: { places } }: { subject: Subject }) => (
   <>
     {places.slice(0, maxProjects).map(({ projectId, projectName, environment }, index) => (

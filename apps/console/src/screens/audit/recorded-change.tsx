@@ -13,7 +13,7 @@ import { UserText } from '../../ui/user-text';
 
 type AuditRecord = ApiSchemas['AuditDto'];
 
-/** Whether the values that a record changed are still available. */
+/** Whether the console can show what a record changed. It cannot once the project or schema has been deleted. */
 export const hasValues = ({ outcome, subject, versionBefore, versionAfter }: AuditRecord): boolean =>
   outcome === 'applied' &&
   (subject.type === 'changeset' ||
@@ -31,7 +31,7 @@ export function RecordedChange({ record }: { record: AuditRecord }) {
   return <ConfigChanges projectId={projectId ?? ''} configKey={id} before={before} after={after} />;
 }
 
-/** Null if there is no such version. */
+/** The versions before and after a change. `before` is null for a creation, and `after` is null for a deletion. */
 interface Versions {
   readonly before: number | null;
   readonly after: number | null;
@@ -60,13 +60,16 @@ function ConfigChanges({ projectId, configKey: key, before, after }: ConfigChang
   return (
     <QueryView answer={useQueries({ queries, combine: combineQueries })} height={40}>
       {(items) => {
-        const older = before === null ? undefined : items[0];
-        const newer = after === null ? undefined : items.at(-1);
+        const revisionBefore = before === null ? undefined : items[0];
+        const revisionAfter = after === null ? undefined : items.at(-1);
         return (
           <>
             <ChangeList
-              changes={changesOf(older?.content, newer?.content)}
-              schemas={[older ? schemaOf(older) : null, newer ? schemaOf(newer) : null]}
+              changes={diffContents(revisionBefore?.content, revisionAfter?.content)}
+              schemas={[
+                revisionBefore ? schemaOf(revisionBefore) : null,
+                revisionAfter ? schemaOf(revisionAfter) : null,
+              ]}
             />
             {before !== null && after !== null && (
               <TextLink
@@ -90,7 +93,7 @@ function SchemaChanges({ schemaId, before, after }: Versions & { readonly schema
   return (
     <QueryView answer={useQueries({ queries, combine: combineQueries })} height={40}>
       {(items) => (
-        <ChangeList changes={changesOf(before === null ? undefined : items[0]?.content, items.at(-1)?.content)} />
+        <ChangeList changes={diffContents(before === null ? undefined : items[0]?.content, items.at(-1)?.content)} />
       )}
     </QueryView>
   );
@@ -129,8 +132,8 @@ function ChangesetChanges({ changesetId }: { changesetId: string }) {
 }
 
 /** Lists the differences. Creating or deleting a document counts as one change. */
-function changesOf(before: JsonText | undefined, after: JsonText | undefined) {
-  const [older, newer] = [before, after].map((content) => content && parseJson(content.text).root);
-  if (older && newer) return changesBetween(older, newer);
+function diffContents(before: JsonText | undefined, after: JsonText | undefined) {
+  const [rootBefore, rootAfter] = [before, after].map((content) => content && parseJson(content.text).root);
+  if (rootBefore && rootAfter) return changesBetween(rootBefore, rootAfter);
   return [{ pointer: '', before: before && compact(before.text), after: after && compact(after.text) }];
 }

@@ -22,7 +22,7 @@ type Item = ChangeRequestDetail['items'][number];
 
 export interface EditedItem {
   readonly editSession: EditSession;
-  /** Why it cannot be saved. */
+  /** The reason why the edits cannot be saved, if any. */
   readonly disabledReason: string | undefined;
   readonly isValidated: boolean;
 }
@@ -40,9 +40,9 @@ export function EditItem({ requestId, item, onEdited }: EditItemProps) {
   const fetchVersion = (version: number) => queryClient.fetchQuery(revision(projectId, key, version));
   const baseQuery = useQuery({ ...revision(projectId, key, expectedVersion), enabled: !isNew });
   const currentQuery = useQuery({ ...config(projectId, key), enabled: !isNew });
-  const initial: Published | undefined = isNew ? { version: expectedVersion, content } : baseQuery.data;
+  const baseVersion: Published | undefined = isNew ? { version: expectedVersion, content } : baseQuery.data;
   const draftKey = { projectId: `request ${requestId}`, key: `${projectId} ${key}` };
-  const { editing: editSession, error } = useEditSession(draftKey, initial, fetchVersion, pretty(content.text));
+  const { editing: editSession, error } = useEditSession(draftKey, baseVersion, fetchVersion, pretty(content.text));
   const loadError = baseQuery.error ?? currentQuery.error ?? error;
   const current = isNew ? { projectId, key, version: expectedVersion, content } : currentQuery.data;
   if (loadError && (!editSession || !current)) return <ErrorAlert error={loadError} />;
@@ -60,9 +60,9 @@ function Editor({ item, current, editSession, onEdited }: EditorProps) {
   const { key, schema } = item;
   const { data: bundle, isPending } = useQuery({ ...schemaBundle(schema?.id ?? ''), enabled: schema !== null });
   const state = useEditing(current, editSession, schema?.id ?? undefined);
-  const isUnfinished = useSubject(editSession.document.unfinished).size > 0;
+  const hasIncompleteInput = useSubject(editSession.document.unfinished).size > 0;
   const { isOutdated, isValidated, errors } = state;
-  const disabledReason = isUnfinished
+  const disabledReason = hasIncompleteInput
     ? 'Some fields have incomplete input'
     : isOutdated
       ? 'Merge the newer version first'

@@ -48,18 +48,18 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const [title, setTitle] = useState(request.title);
   const [note, setNote] = useState(request.note ?? '');
   const [times, setTimes] = useState({ publishAt: toField(request.publishAt), until: toField(request.until) });
-  const [edited, setEdited] = useState<ReadonlyMap<string, EditedItem>>(new Map());
+  const [editedItems, setEditedItems] = useState<ReadonlyMap<string, EditedItem>>(new Map());
   const onEdited = useCallback(
-    (item: Item, next: EditedItem) => setEdited((previous) => new Map(previous).set(idOf(item), next)),
+    (item: Item, next: EditedItem) => setEditedItems((previous) => new Map(previous).set(idOf(item), next)),
     [],
   );
-  const [opened, setOpened] = useState<ReadonlySet<string>>(new Set());
+  const [openedItemIds, setOpenedItemIds] = useState<ReadonlySet<string>>(new Set());
   const isOpen = (item: Item): boolean =>
-    items.length <= maxOpenEditors || item.expectedVersion !== item.currentVersion || opened.has(idOf(item));
+    items.length <= maxOpenEditors || item.expectedVersion !== item.currentVersion || openedItemIds.has(idOf(item));
   const close = (): void => void navigate({ to: '.', search: {} });
   const save = useChange(
     (_input: undefined, header) => {
-      const changeItems = items.map((item) => toChangeItem(item, edited.get(idOf(item))));
+      const changeItems = items.map((item) => toChangeItem(item, editedItems.get(idOf(item))));
       return editRequest(id, { title, note: note || null, items: changeItems, ...toRequest(times, request) }, header);
     },
     {
@@ -67,16 +67,16 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
       isQuiet: true,
       done: () => (approvalsNeeded > 0 ? 'Saved. The change request needs to be approved again.' : 'Saved.'),
       onDone: (saved) => {
-        for (const { editSession } of edited.values()) editSession.discard();
+        for (const { editSession } of editedItems.values()) editSession.discard();
         cacheRequest(saved);
         close();
       },
     },
   );
-  const all = [...edited.values()];
-  const itemError = all.find(({ disabledReason }) => disabledReason !== undefined)?.disabledReason;
+  const edits = [...editedItems.values()];
+  const itemError = edits.find(({ disabledReason }) => disabledReason !== undefined)?.disabledReason;
   const disabledReason = title.trim() === '' ? 'Enter a title' : (validateTimes(times, request) ?? itemError);
-  const isValidated = all.every((each) => each.isValidated);
+  const isValidated = edits.every((edit) => edit.isValidated);
   const { trigger, isWaiting } = useDeferredAction(
     isValidated,
     () => void (disabledReason === undefined && save.mutate(undefined)),
@@ -109,7 +109,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
                 variant="default"
                 me="auto"
                 aria-label={`Edit ${item.key}`}
-                onClick={() => setOpened(new Set(opened).add(idOf(item)))}
+                onClick={() => setOpenedItemIds(new Set(openedItemIds).add(idOf(item)))}
               >
                 Edit
               </Button>

@@ -9,7 +9,7 @@ interface RejectRequestProps {
   readonly onClose: () => void;
 }
 
-/** Requires a reason, so that the author knows what to fix. */
+/** The dialog that rejects a change request. It requires a reason, so that the author knows what to fix. */
 export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) {
   const [reason, setReason] = useState('');
   const submit = (event: FormEvent): void => {

@@ -33,12 +33,12 @@ interface RequestActionsProps {
   readonly onReviewed: (hash: string) => void;
 }
 
-/** The actions that the node currently allows the user to take on a change request. */
+/** The buttons for the actions that the server currently allows the user to take on a change request. */
 export function RequestActions({ request, hash, onReviewed }: RequestActionsProps) {
   const { id, title, actions, projectIds } = request;
   const [projectId = ''] = projectIds;
   const navigate = useNavigate();
-  const [isRejecting, rejecting] = useDisclosure();
+  const [isRejecting, rejectDialog] = useDisclosure();
   const [isDecided, setIsDecided] = useState(false);
   const edit = (): void => void navigate({ to: '.', search: { edit: true } });
   const decide = useChange(
@@ -56,7 +56,7 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
     },
   );
   const { error, isPending } = decide;
-  const send = (decision: Decision, note?: string): void =>
+  const submitDecision = (decision: Decision, note?: string): void =>
     decide.mutate(
       { decision, ...(note && { note }) },
       {
@@ -67,7 +67,7 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
         },
       },
     );
-  const sender = (decision: Decision) => () => send(decision);
+  const handlerFor = (decision: Decision) => () => submitDecision(decision);
   // A decision often removes its own button. Move the focus to the content, so that keyboard users do not restart at
   // the top of the page.
   useEffect(() => {
@@ -99,7 +99,7 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
               label="Withdraw"
               size="sm"
               question="It can no longer be approved or published once withdrawn."
-              onConfirm={sender('withdraw')}
+              onConfirm={handlerFor('withdraw')}
             />
           )}
           {can('edit') && (
@@ -109,55 +109,62 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
           )}
           <span className="rest" />
           {can('reject') && (
-            <ChangeButton {...buttonProps} variant="default" onClick={rejecting.open}>
+            <ChangeButton {...buttonProps} variant="default" onClick={rejectDialog.open}>
               Reject
             </ChangeButton>
           )}
           {can('approve') && (
-            <ChangeButton {...buttonProps} onClick={sender('approve')}>
+            <ChangeButton {...buttonProps} onClick={handlerFor('approve')}>
               Approve
             </ChangeButton>
           )}
           {can('update') && (
-            <ChangeButton {...buttonProps} onClick={sender('update')}>
+            <ChangeButton {...buttonProps} onClick={handlerFor('update')}>
               Update to latest
             </ChangeButton>
           )}
           {can('publish') && (
-            <PublishButton {...buttonProps} projectId={projectId} onClick={sender('publish')}>
+            <PublishButton {...buttonProps} projectId={projectId} onClick={handlerFor('publish')}>
               Publish
             </PublishButton>
           )}
           {can('seen') && (
-            <ChangeButton {...buttonProps} onClick={sender('seen')}>
+            <ChangeButton {...buttonProps} onClick={handlerFor('seen')}>
               Acknowledge
             </ChangeButton>
           )}
           {request.state === 'published' && request.emergency === null && (
-            <Undo projectId={projectId} changesetId={id} />
+            <UndoButton projectId={projectId} changesetId={id} />
           )}
         </div>
       )}
       {isRejecting && (
-        <RejectRequest title={title} onReject={(reason) => send('reject', reason)} onClose={rejecting.close} />
+        <RejectRequest
+          title={title}
+          onReject={(reason) => submitDecision('reject', reason)}
+          onClose={rejectDialog.close}
+        />
       )}
     </div>
   );
 }
 
-/** A published change request becomes a changeset with the same ID. */
-function Undo({ projectId, changesetId }: { projectId: string; changesetId: string }) {
-  const { data: published } = useQuery(changeset(changesetId));
-  const { data: can } = useQuery(permissions(projectId));
+/**
+ * The Undo button of a published change request. Publishing creates a changeset with the same ID as the change
+ * request.
+ */
+function UndoButton({ projectId, changesetId }: { projectId: string; changesetId: string }) {
+  const { data: publishedChangeset } = useQuery(changeset(changesetId));
+  const { data: access } = useQuery(permissions(projectId));
   const [isOpen, dialog] = useDisclosure();
-  if (published?.revertedBy) return <span className="tag">undone</span>;
-  if (!published || !can?.permissions.includes('config.update')) return null;
+  if (publishedChangeset?.revertedBy) return <span className="tag">undone</span>;
+  if (!publishedChangeset || !access?.permissions.includes('config.update')) return null;
   return (
     <>
       <Button variant="default" onClick={dialog.open}>
         Undo
       </Button>
-      {isOpen && <UndoChangeset projectId={projectId} changeset={published} onClose={dialog.close} />}
+      {isOpen && <UndoChangeset projectId={projectId} changeset={publishedChangeset} onClose={dialog.close} />}
     </>
   );
 }

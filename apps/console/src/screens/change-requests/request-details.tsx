@@ -25,9 +25,13 @@ export function RequestProblem({ request }: { request: ChangeRequestDetail }) {
   const { state, isBehind } = request;
   const problem = blockingReasonOf(request);
   if (problem === null) return null;
-  const isStuck = isBehind || state === 'rejected' || state === 'failed';
+  const needsAction = isBehind || state === 'rejected' || state === 'failed';
   return (
-    <Alert color={isStuck ? 'orange' : 'indigo'} icon={<Icon name={isStuck ? 'alert' : 'clock'} />} role="status">
+    <Alert
+      color={needsAction ? 'orange' : 'indigo'}
+      icon={<Icon name={needsAction ? 'alert' : 'clock'} />}
+      role="status"
+    >
       <UserText>{problem}</UserText>
     </Alert>
   );

@@ -2,8 +2,9 @@ import type { ChangeRequest } from '../../api/change-requests';
 import { localizeTimestamps } from '../../ui/scheduled-time';
 
 /**
- * Why a change request cannot be published, if anything blocks it. The text comes from the node, unless a user rejected
- * or withdrew the request.
+ * Returns the reason why a change request cannot be published, if any. The server writes this text, and its timestamps
+ * are converted to local time. For a rejected or withdrawn change request, a user wrote the text, so it is left
+ * unchanged.
  */
 export const blockingReasonOf = ({ state, problem }: Pick<ChangeRequest, 'state' | 'problem'>): string | null =>
   problem === null || state === 'rejected' || state === 'withdrawn' ? problem : localizeTimestamps(problem);

@@ -49,10 +49,10 @@ function Row({ request, projectId }: RowProps) {
       </td>
       {projectId === undefined && (
         <td className="where" data-label="In">
-          {projectIds.slice(0, maxProjects).map((each, index) => (
-            <span key={each}>
+          {projectIds.slice(0, maxProjects).map((id, index) => (
+            <span key={id}>
               {index > 0 && ', '}
-              <RequestProject projectId={each} />
+              <RequestProject projectId={id} />
             </span>
           ))}
           {projectIds.length > maxProjects && ` and ${projectIds.length - maxProjects} more`}

@@ -54,7 +54,7 @@ const maxOpenDiffs = 3;
 
 function RequestView({ request }: { request: ChangeRequestDetail }) {
   const { title, items, createdBy, createdByName, createdAt } = request;
-  /** Hash of the content that the user has reviewed, which their decisions apply to. */
+  /** Hash of the content that the user has reviewed. The server rejects a decision if the content has changed since. */
   const [reviewedHash, setReviewedHash] = useState(request.hash);
   return (
     <Screen

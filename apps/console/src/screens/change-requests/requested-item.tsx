@@ -20,11 +20,11 @@ interface RequestedItemProps {
 }
 
 /** The changes that a change request makes to one config. */
-export function RequestedItem({ item, isOpen: isInitiallyOpen }: RequestedItemProps) {
+export function RequestedItem({ item, isOpen: isDiffInitiallyOpen }: RequestedItemProps) {
   const { projectId, key, operation, expectedVersion, currentVersion } = item;
-  const [isOpen, diff] = useDisclosure(isInitiallyOpen);
+  const [isDiffOpen, diff] = useDisclosure(isDiffInitiallyOpen);
   const hasDiff = expectedVersion > 0 && (operation === 'update' || operation === 'rollback');
-  // If the config has changed since, the change request's own notice already says so.
+  // Hide validation errors if the config has a newer version, because the notice above already reports that conflict.
   const errors = expectedVersion === currentVersion ? item.errors : [];
   return (
     <Paper withBorder p="md">
@@ -36,8 +36,8 @@ export function RequestedItem({ item, isOpen: isInitiallyOpen }: RequestedItemPr
           {operationLabels[operation]} <span className="mark">in</span> <RequestProject projectId={projectId} />
         </div>
         <ItemChanges item={{ ...item, errors }} />
-        {hasDiff && isOpen && <FullDiff item={item} />}
-        {hasDiff && !isOpen && (
+        {hasDiff && isDiffOpen && <FullDiff item={item} />}
+        {hasDiff && !isDiffOpen && (
           <Button variant="subtle" size="compact-sm" onClick={diff.open} me="auto">
             Show full diff
           </Button>

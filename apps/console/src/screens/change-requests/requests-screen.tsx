@@ -11,15 +11,17 @@ import { RequestRows } from './request-rows';
 import type { RequestsSearch } from './requests-search';
 import { stateNames } from './requests-search';
 
-const choices = Object.entries(stateNames).map(([value, label]) => ({ value, label }));
+const stateOptions = Object.entries(stateNames).map(([value, label]) => ({ value, label }));
 
 /** Lists the change requests of one project, or of all projects that the user can access. */
 export function RequestsScreen() {
   const { projectId } = useParams({ strict: false });
   const { state }: RequestsSearch = useSearch({ strict: false });
   const navigate = useNavigate();
-  const { data: waiting = [] } = useQuery(waitingRequests());
-  const actionable = waiting.filter(({ projectIds }) => projectId === undefined || projectIds.includes(projectId));
+  const { data: waitingForUser = [] } = useQuery(waitingRequests());
+  const actionable = waitingForUser.filter(
+    ({ projectIds }) => projectId === undefined || projectIds.includes(projectId),
+  );
   const list = useInfiniteQuery(requests({ projectId, state }));
   const actionableIds = new Set(actionable.map(({ id }) => id));
   const isFiltered = state !== undefined || list.isPlaceholderData;
@@ -49,7 +51,7 @@ export function RequestsScreen() {
                   clearable
                   clearButtonProps={{ 'aria-label': 'Clear status' }}
                   maw={280}
-                  data={choices}
+                  data={stateOptions}
                   value={state ?? null}
                   onChange={(next) =>
                     void navigate({ to: '.', search: next ? { state: next as State } : {}, replace: true })

@@ -9,8 +9,9 @@ import { UserText } from '../../ui/user-text';
 import type { CliLoginSearch } from './cli-login-search';
 import { parseCode, isMistyped, machineNameOf, localCallbackOf } from './cli-login-search';
 
-// Never retried automatically: the code is single-use, so the first response would be lost.
-const grant = (code: string, machine: string, isLocal: boolean) =>
+// Authorizes the CLI's login code. The request is never retried automatically, because the code is single-use and a
+// retry would fail.
+const createGrant = (code: string, machine: string, isLocal: boolean) =>
   dataOf(api.POST('/v1/auth/grants', { body: { code, machine, isLocal } }));
 
 interface CliLoginProps {
@@ -35,16 +36,16 @@ interface LocalLoginProps {
 
 /** The CLI runs on the same machine as the browser, and receives the grant through a redirect. */
 function LocalLogin({ machine, code, url, goTo }: LocalLoginProps) {
-  const allow = useMutation({
-    mutationFn: () => grant(code, machine, true),
+  const authorize = useMutation({
+    mutationFn: () => createGrant(code, machine, true),
     onSuccess: ({ answer }) => goTo(`${url}?answer=${encodeURIComponent(answer ?? '')}`),
   });
   return (
     <Stack maw={560}>
       <GrantNotice machine={machine}>Authorize it only if you just ran </GrantNotice>
-      {allow.error && <ErrorAlert error={allow.error} />}
+      {authorize.error && <ErrorAlert error={authorize.error} />}
       <Group>
-        <Button onClick={() => allow.mutate()} loading={allow.isPending || allow.isSuccess}>
+        <Button onClick={() => authorize.mutate()} loading={authorize.isPending || authorize.isSuccess}>
           Authorize
         </Button>
         <Button variant="default" onClick={() => goTo(`${url}?refused=1`)}>
@@ -58,17 +59,17 @@ function LocalLogin({ machine, code, url, goTo }: LocalLoginProps) {
 /** The CLI runs on a machine without a browser, and displays a code. */
 function CodeLogin({ machine }: { machine: string }) {
   const [text, setText] = useState('');
-  const typed = parseCode(text);
-  const code = typed !== undefined && isMistyped(typed) ? undefined : typed;
-  const codeError = typed
+  const parsedCode = parseCode(text);
+  const code = parsedCode !== undefined && isMistyped(parsedCode) ? undefined : parsedCode;
+  const codeError = parsedCode
     ? 'This code has a typo. Compare it with the one in your terminal.'
     : 'The code has 15 characters: digits and the letters a to f';
-  const allow = useMutation({ mutationFn: () => grant(code ?? '', machine, false) });
+  const authorize = useMutation({ mutationFn: () => createGrant(code ?? '', machine, false) });
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (code !== undefined) allow.mutate();
+    if (code !== undefined) authorize.mutate();
   };
-  if (allow.isSuccess)
+  if (authorize.isSuccess)
     return (
       <div role="status">
         <Title order={2}>cg is authorized</Title>
@@ -98,9 +99,9 @@ function CodeLogin({ machine }: { machine: string }) {
           error={text.replace(/[\s-]/g, '').length >= 15 && !code && codeError}
           onChange={(event) => setText(event.currentTarget.value)}
         />
-        {allow.error && <ErrorAlert error={allow.error} />}
+        {authorize.error && <ErrorAlert error={authorize.error} />}
         <Group>
-          <Button type="submit" disabled={!code} loading={allow.isPending}>
+          <Button type="submit" disabled={!code} loading={authorize.isPending}>
             Authorize
           </Button>
         </Group>
@@ -109,6 +110,7 @@ function CodeLogin({ machine }: { machine: string }) {
   );
 }
 
+/** Explains what the user is authorizing. `children` starts the last sentence, which ends with "cg login". */
 function GrantNotice({ machine, children }: { machine: string; children: ReactNode }) {
   const { data: currentUser } = useQuery(me());
   return (

@@ -14,8 +14,8 @@ import { UserText } from '../../ui/user-text';
 const unreachableAfterMs = 5_000;
 
 export function ClusterScreen() {
-  const node = useQuery({ ...cluster(), refetchInterval: 3_000 });
-  const { data } = node;
+  const clusterQuery = useQuery({ ...cluster(), refetchInterval: 3_000 });
+  const { data } = clusterQuery;
   const { data: currentUser } = useQuery(me());
   const transferLeadership = useChange(
     (to: string, header) => dataOf(api.POST('/v1/cluster/leader/transfer', { params: { header }, body: { to } })),
@@ -29,7 +29,7 @@ export function ClusterScreen() {
         `Connected to ${data.nodeId}. Leader: ${data.leaderId === data.nodeId ? 'this node' : (data.leaderId ?? 'none')}. The cluster has ${data.members.length} ${data.members.length === 1 ? 'node' : 'nodes'}.`
       }
     >
-      <QueryView answer={node}>
+      <QueryView answer={clusterQuery}>
         {({ members, commitIndex }) => (
           <Table columns={['Node', 'Role', 'Status', 'Version']} hasActions>
             {members.map(({ id, role, isLeader, matchIndex, lastContactMs, version, apiAddress }) => {

@@ -22,14 +22,18 @@ export function CompareScreen() {
   const navigate = useNavigate();
   const family = useFamily(projectId);
   const [yesterday] = useState(() => hoursAgo(24));
-  const [typed, setTyped] = useState<{ readonly value: string; readonly urlTimes: readonly (string | undefined)[] }>();
+  const [timeInput, setTimeInput] = useState<{
+    readonly value: string;
+    readonly urlTimes: readonly (string | undefined)[];
+  }>();
   const { left, right } = family ? sidesOf(family, search) : { left: '', right: '' };
-  const places = useProjectInfos(family ? [left, right] : []);
+  const projectInfos = useProjectInfos(family ? [left, right] : []);
   if (!family) return <Skeleton h={240} />;
   const at = left === right ? (search.at ?? yesterday) : undefined;
-  // The URL lags behind the input. Any other time in the URL, e.g. from a preset button, replaces the typed text.
-  const field = typed?.urlTimes.includes(at) ? typed.value : toField(at ?? null);
-  const isValid = fieldError(field) === undefined;
+  // The URL is updated after the input, so keep the typed text while the URL has the time from before or after the
+  // last edit. Any other time in the URL, e.g. from a preset button, replaces the typed text.
+  const timeInputValue = timeInput?.urlTimes.includes(at) ? timeInput.value : toField(at ?? null);
+  const isValid = fieldError(timeInputValue) === undefined;
   // oxlint-disable-next-line react/purity -- Each render must compare with the current time.
   const isFuture = at !== undefined && Date.parse(at) > Date.now();
   const updateSearch = (next: CompareSearch): void =>
@@ -39,7 +43,7 @@ export function CompareScreen() {
       search: { left, right, ...(at !== undefined && { at }), ...next },
       replace: true,
     });
-  const [leftPlace, rightPlace] = [places.get(left), places.get(right)];
+  const [leftInfo, rightInfo] = [projectInfos.get(left), projectInfos.get(right)];
   return (
     <Screen
       title="Compare"
@@ -68,10 +72,10 @@ export function CompareScreen() {
             isClearable={false}
             error={isFuture}
             instant={at}
-            value={field}
+            value={timeInputValue}
             onChange={(value) => {
               const next = fromField(value);
-              setTyped({ value: value || incomplete, urlTimes: [at, next ?? at] });
+              setTimeInput({ value: value || incomplete, urlTimes: [at, next ?? at] });
               if (next !== undefined) updateSearch({ at: next });
             }}
           />
@@ -87,8 +91,8 @@ export function CompareScreen() {
           This time is in the future.
         </p>
       )}
-      {leftPlace && rightPlace && isValid && !isFuture && (
-        <Differences key={`${left} ${right} ${at}`} family={family} left={leftPlace} right={rightPlace} at={at} />
+      {leftInfo && rightInfo && isValid && !isFuture && (
+        <Differences key={`${left} ${right} ${at}`} family={family} left={leftInfo} right={rightInfo} at={at} />
       )}
     </Screen>
   );
@@ -106,11 +110,11 @@ function ProjectSelect({ label, family: { current, parent, all }, value, onChang
   const { data: allProjects = [] } = useInfiniteQuery(projects());
   const familyOptions = all.map(({ id, name, environment }) => ({ value: id, label: environment ?? `${name} (base)` }));
   const others = allProjects.filter(({ id }) => !all.some((each) => each.id === id));
-  const known = [...familyOptions, ...others.map(({ id, name }) => ({ value: id, label: name }))];
-  const isKnown = known.some((each) => each.value === value);
-  const place = useProjectInfos(isKnown ? [] : [value]).get(value);
+  const listedOptions = [...familyOptions, ...others.map(({ id, name }) => ({ value: id, label: name }))];
+  const isListed = listedOptions.some((each) => each.value === value);
+  const unlistedProject = useProjectInfos(isListed ? [] : [value]).get(value);
   const otherOptions = [
-    ...(place ? [{ value, label: qualifiedNameOf(place) }] : []),
+    ...(unlistedProject ? [{ value, label: qualifiedNameOf(unlistedProject) }] : []),
     ...others.map(({ id, name }) => ({ value: id, label: name })),
   ];
   return (

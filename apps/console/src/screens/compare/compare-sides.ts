@@ -23,10 +23,13 @@ export const timePresets = [
 
 export const hoursAgo = (hours: number, now = Date.now()): string => new Date(now - hours * hourMs).toISOString();
 
-/** The sides to compare. The default is the next promotion step towards production. */
+/**
+ * Returns the IDs of the projects to compare. If the URL names none, they default to the source and target of the next
+ * promotion towards production.
+ */
 export function sidesOf({ current, all }: Pick<Family, 'current' | 'all'>, { left, right }: CompareSearch): Sides {
   const index = all.findIndex(({ id }) => id === current.id);
   const next = Math.min(index > 0 ? index + 1 : all.length - 1, all.length - 1);
-  const [before, after] = [all[next - 1] ?? current, all[next] ?? current];
-  return { left: left ?? before.id, right: right ?? (left === undefined ? after.id : current.id) };
+  const [source, target] = [all[next - 1] ?? current, all[next] ?? current];
+  return { left: left ?? source.id, right: right ?? (left === undefined ? target.id : current.id) };
 }

@@ -19,41 +19,41 @@ interface ComparedConfigProps {
   readonly showOverrides: boolean;
   /** Undefined if the config cannot be selected. */
   readonly isChosen: boolean | undefined;
-  readonly onChoose: (key: string, isChosen: boolean) => void;
+  readonly onChoose: (key: string, isSelected: boolean) => void;
 }
 
-const collapsedCount = 8;
+const maxCollapsedValues = 8;
 const maxValueLength = 200;
 
 /** The differing values of one config. Memoized, because selecting a config affects only one of many rows. */
 export const ComparedConfig = memo(
-  ({ config, left, right, showOverrides, isChosen, onChoose }: ComparedConfigProps) => {
+  ({ config, left, right, showOverrides, isChosen: isSelected, onChoose: onSelect }: ComparedConfigProps) => {
     const { key } = config;
     const values = valuesOf(config);
-    const [isExpanded, setIsExpanded] = useState(values.length <= collapsedCount + 2);
-    const linked = config.right ? right : left;
+    const [isExpanded, setIsExpanded] = useState(values.length <= maxCollapsedValues + 2);
+    const linkedProject = config.right ? right : left;
     return (
       <tbody>
         <tr className="compared-key">
           <th scope="rowgroup">
             <span className="compared-name">
-              {isChosen !== undefined && (
+              {isSelected !== undefined && (
                 <Checkbox
                   aria-label={key}
-                  checked={isChosen}
-                  onChange={({ currentTarget }) => onChoose(key, currentTarget.checked)}
+                  checked={isSelected}
+                  onChange={({ currentTarget }) => onSelect(key, currentTarget.checked)}
                 />
               )}
-              <TextLink to="/projects/$projectId/configs/$key" params={{ projectId: linked.id, key }} fw={600}>
+              <TextLink to="/projects/$projectId/configs/$key" params={{ projectId: linkedProject.id, key }} fw={600}>
                 <UserText isCode>{key}</UserText>
               </TextLink>
             </span>
           </th>
           <td>
-            <Side side={config.left} showOverrides={showOverrides} />
+            <SideStatus side={config.left} showOverrides={showOverrides} />
           </td>
           <td>
-            <Side side={config.right} showOverrides={showOverrides} />
+            <SideStatus side={config.right} showOverrides={showOverrides} />
           </td>
         </tr>
         {config.left && config.right && config.left.schema.id !== config.right.schema.id && (
@@ -67,7 +67,7 @@ export const ComparedConfig = memo(
             </td>
           </tr>
         )}
-        {(isExpanded ? values : values.slice(0, collapsedCount)).map(truncateSides).map((value) => (
+        {(isExpanded ? values : values.slice(0, maxCollapsedValues)).map(truncateSides).map((value) => (
           <tr key={value.pointer}>
             <th scope="row">
               <UserText>{formatChangePath(value)}</UserText>
@@ -86,7 +86,7 @@ export const ComparedConfig = memo(
           <tr>
             <td colSpan={3}>
               <button type="button" className="link" onClick={() => setIsExpanded(true)}>
-                and {values.length - collapsedCount} more
+                and {values.length - maxCollapsedValues} more
               </button>
             </td>
           </tr>
@@ -96,19 +96,19 @@ export const ComparedConfig = memo(
   },
 );
 
-/** Both tags can apply: an environment can be behind base and also have overrides. */
-function Side({ side, showOverrides }: { side: Compared['left']; showOverrides: boolean }) {
+/** Shows the version and status tags of a config on one side. A config can be behind base and also have overrides. */
+function SideStatus({ side, showOverrides }: { side: Compared['left']; showOverrides: boolean }) {
   if (!side) return <span className="missing">missing</span>;
   const overrideCount = showOverrides ? (side.ownValues?.length ?? 0) : 0;
-  const combined = side.ownValuesCombined;
+  const unlistedOverrideCount = side.ownValuesCombined;
   return (
     <>
       <span className="hint">version {side.version}</span>{' '}
       {showOverrides && side.isOlder && <span className="tag">behind base</span>}{' '}
       {overrideCount > 0 && (
         <span className="tag">
-          {combined
-            ? unlistedOverrides(combined)
+          {unlistedOverrideCount
+            ? unlistedOverrides(unlistedOverrideCount)
             : `${overrideCount} ${overrideCount === 1 ? 'override' : 'overrides'}`}
         </span>
       )}
@@ -128,8 +128,8 @@ function truncateSides(value: SideBySide): SideBySide {
 const Value = ({ text }: { text: SideBySide['left'] }) =>
   text === undefined ? <span className="missing">not set</span> : <UserText isCode>{text}</UserText>;
 
-const OverrideTag = ({ place }: { place: Project }) => (
+const OverrideTag = ({ place: project }: { place: Project }) => (
   <span className="stays">
-    overridden in <UserText>{environmentOf(place)}</UserText>
+    overridden in <UserText>{environmentOf(project)}</UserText>
   </span>
 );

@@ -2,7 +2,7 @@ import type { Compared } from '../../api/comparison';
 import { changesBetween } from '../../json/json-changes';
 import { kindOf, parseJson } from '../../json/json-tree';
 
-/** One value of a config on both sides, as JSON. An absent side has no value. */
+/** One value of a config on both sides, as JSON. `left` or `right` is undefined if the value is not set on that side. */
 export interface SideBySide {
   readonly pointer: string;
   /** Which segments of the pointer are array indexes. */
@@ -35,14 +35,14 @@ export function valuesOf({ changes }: Pick<Compared, 'changes'>): readonly SideB
 type Side = Compared['left'];
 
 /**
- * Whether a value is known to be an override, which a promotion neither copies nor changes. Combined overrides do not
- * identify their values.
+ * Whether a value is known to be an override, which a promotion neither copies nor changes. If there are too many
+ * overrides to list, the API sets `ownValuesCombined` and the individual values are unknown.
  */
 export const isOverride = (side: Side, pointer: string): boolean =>
   side?.ownValuesCombined === undefined &&
   (side?.ownValues?.some((overridePointer) => `${pointer}/`.startsWith(`${overridePointer}/`)) ?? false);
 
-/** Whether promoting from left to right would change anything. */
+/** Whether promoting from left to right would change anything. `ownValues` is the API's name for overrides. */
 export function isPromotable({ left, right, changes }: Compared): boolean {
   if (!left) return right?.baseVersion !== undefined && right.ownValues?.length === 0;
   if (right && left.schema.id !== right.schema.id) return true;

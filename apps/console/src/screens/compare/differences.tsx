@@ -29,10 +29,10 @@ interface DifferencesProps {
 }
 
 /** Lists the differences config by config. Configs that can be promoted or restored are selectable. */
-export function Differences({ family, left: leftPlace, right: rightPlace, at }: DifferencesProps) {
-  const [left, right] = [leftPlace.project, rightPlace.project];
+export function Differences({ family, left: leftInfo, right: rightInfo, at }: DifferencesProps) {
+  const [left, right] = [leftInfo.project, rightInfo.project];
   const list = useInfiniteQuery(comparison(at === undefined ? left.id : `${left.id}@${at}`, right.id));
-  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
+  const [selectedKeys, setSelectedKeys] = useState<ReadonlySet<string>>(new Set());
   const [isOpen, dialog] = useDisclosure();
   /** Environments of one project are identified by their badges; anything else also needs the project name. */
   const isSameFamily = [left, right].every((side) => family.all.some(({ id }) => id === side.id));
@@ -40,14 +40,16 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
   const { data: access } = useQuery({ ...permissions(right.id), enabled: at !== undefined });
   const canRestore = access?.permissions.includes('config.update') === true;
   const canPromote = at === undefined && isSameFamily && isTarget;
-  const canChoose = (config: Compared): boolean => (at === undefined ? canPromote && isPromotable(config) : canRestore);
-  const choose = useCallback(
-    (key: string, isChosen: boolean): void =>
-      setChosen((previous) => new Set(isChosen ? [...previous, key] : [...previous].filter((each) => each !== key))),
+  const canSelect = (config: Compared): boolean => (at === undefined ? canPromote && isPromotable(config) : canRestore);
+  const setSelected = useCallback(
+    (key: string, isSelected: boolean): void =>
+      setSelectedKeys(
+        (previous) => new Set(isSelected ? [...previous, key] : [...previous].filter((each) => each !== key)),
+      ),
     [],
   );
-  const selectable = (list.data ?? []).filter(canChoose).map(({ key }) => key);
-  const keys = selectable.filter((key) => chosen.has(key));
+  const selectableKeys = (list.data ?? []).filter(canSelect).map(({ key }) => key);
+  const keysToApply = selectableKeys.filter((key) => selectedKeys.has(key));
   return (
     <>
       <QueryView answer={list} height={240}>
@@ -61,17 +63,19 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
               <thead>
                 <tr>
                   <th>
-                    {selectable.length > 1 && (
+                    {selectableKeys.length > 1 && (
                       <Checkbox
-                        label={`${keys.length} of ${selectable.length} selected`}
-                        checked={keys.length === selectable.length}
-                        indeterminate={keys.length > 0 && keys.length < selectable.length}
-                        onChange={({ currentTarget }) => setChosen(new Set(currentTarget.checked ? selectable : []))}
+                        label={`${keysToApply.length} of ${selectableKeys.length} selected`}
+                        checked={keysToApply.length === selectableKeys.length}
+                        indeterminate={keysToApply.length > 0 && keysToApply.length < selectableKeys.length}
+                        onChange={({ currentTarget }) =>
+                          setSelectedKeys(new Set(currentTarget.checked ? selectableKeys : []))
+                        }
                       />
                     )}
                   </th>
                   <th>
-                    {isSameFamily ? <EnvironmentBadge project={left} /> : <QualifiedName info={leftPlace} />}
+                    {isSameFamily ? <EnvironmentBadge project={left} /> : <QualifiedName info={leftInfo} />}
                     {at !== undefined && (
                       <span className="mark">
                         <ScheduledTime time={at} timeZone={null} />
@@ -79,7 +83,7 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
                     )}
                   </th>
                   <th>
-                    {isSameFamily ? <EnvironmentBadge project={right} /> : <QualifiedName info={rightPlace} />}
+                    {isSameFamily ? <EnvironmentBadge project={right} /> : <QualifiedName info={rightInfo} />}
                     {at !== undefined && <span className="mark">now</span>}
                   </th>
                 </tr>
@@ -91,8 +95,8 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
                   left={left}
                   right={right}
                   showOverrides={at === undefined && isSameFamily}
-                  isChosen={canChoose(config) ? chosen.has(config.key) : undefined}
-                  onChoose={choose}
+                  isChosen={canSelect(config) ? selectedKeys.has(config.key) : undefined}
+                  onChoose={setSelected}
                 />
               ))}
             </table>
@@ -100,24 +104,28 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
         }
       </QueryView>
       <LoadMore {...list} />
-      {keys.length > 0 && (
+      {keysToApply.length > 0 && (
         <div className="below">
           <div className="edit-bar">
-            <span className="rest">{keys.length} selected</span>
+            <span className="rest">{keysToApply.length} selected</span>
             <Button onClick={dialog.open} maw="100%">
-              {at === undefined ? `Promote ${keys.length} to ${environmentOf(right)}` : `Restore ${keys.length}`}
+              {at === undefined
+                ? `Promote ${keysToApply.length} to ${environmentOf(right)}`
+                : `Restore ${keysToApply.length}`}
             </Button>
           </div>
         </div>
       )}
-      {isOpen && at !== undefined && <RestoreDialog projectId={right.id} at={at} keys={keys} onClose={dialog.close} />}
+      {isOpen && at !== undefined && (
+        <RestoreDialog projectId={right.id} at={at} keys={keysToApply} onClose={dialog.close} />
+      )}
       {isOpen && at === undefined && (
         <PromoteDialog
           family={{ current: left, all: family.all }}
           targets={[right]}
           source={left}
-          keys={keys}
-          onPromoted={() => setChosen(new Set())}
+          keys={keysToApply}
+          onPromoted={() => setSelectedKeys(new Set())}
           onClose={dialog.close}
         />
       )}

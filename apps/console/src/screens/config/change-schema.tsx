@@ -30,13 +30,13 @@ export function ChangeSchema(props: ChangeSchemaProps) {
       <Button variant="default" onClick={dialog.open}>
         Change schema
       </Button>
-      {isOpen && <Dialog {...props} onClose={dialog.close} />}
+      {isOpen && <ChangeSchemaDialog {...props} onClose={dialog.close} />}
     </>
   );
 }
 
-/** Publishes the draft together with the new schema, because often neither is valid without the other. */
-function Dialog({ current, editSession, onClose }: ChangeSchemaProps & { readonly onClose: () => void }) {
+/** Publishes the user's draft together with the new schema, because the new schema often requires different values. */
+function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps & { readonly onClose: () => void }) {
   const { projectId } = current;
   const { text, parsed } = useSubject(editSession.document.view);
   const base = useSubject(editSession.base);

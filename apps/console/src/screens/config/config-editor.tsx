@@ -71,7 +71,7 @@ interface NoSchemaNoticeProps {
 
 /** Shown above the form of a config whose schema accepts anything. */
 function NoSchemaNotice({ editSession, onGenerateSchema }: NoSchemaNoticeProps) {
-  const isFinished = useSubject(editSession.document.unfinished).size === 0;
+  const isInputComplete = useSubject(editSession.document.unfinished).size === 0;
   return (
     <Group gap="sm" mb="md">
       <Text size="sm" c="dimmed" component="span">
@@ -79,7 +79,7 @@ function NoSchemaNotice({ editSession, onGenerateSchema }: NoSchemaNoticeProps) 
         {!onGenerateSchema && ' An administrator can generate one from these values.'}
       </Text>
       {onGenerateSchema && (
-        <Button variant="light" onClick={onGenerateSchema} disabled={!isFinished}>
+        <Button variant="light" onClick={onGenerateSchema} disabled={!isInputComplete}>
           Generate schema from values
         </Button>
       )}
@@ -107,7 +107,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
   // Prefetch these, so that the publish dialog does not have to wait for them.
   useAreInstancesLoaded(projectId);
   useProtection(projectId);
-  const [isReviewing, review] = useDisclosure();
+  const [isReviewing, reviewDialog] = useDisclosure();
   const isReadOnly = access !== undefined && !access.permissions.includes('config.update');
   const canGenerateSchema = canCreateSchema && access?.permissions.includes('config.change-schema') === true;
   const disabledReason = useDisabledReason(editSession, state);
@@ -117,7 +117,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
     if (tab !== 'json') selectTab('json');
   };
   const { trigger, isWaiting } = useDeferredAction(state.isValidated || disabledReason === undefined, () => {
-    if (disabledReason === undefined) review.open();
+    if (disabledReason === undefined) reviewDialog.open();
     else if (state.errors.length > 0) goToError();
   });
   useHotkeys([['mod+S', trigger]], [], true);
@@ -219,7 +219,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
           />
         )}
       </div>
-      {isReviewing && <ReviewDialog current={current} editSession={editSession} onClose={review.close} />}
+      {isReviewing && <ReviewDialog current={current} editSession={editSession} onClose={reviewDialog.close} />}
     </Screen>
   );
 }

@@ -10,11 +10,11 @@ export interface ConfigSearch {
 }
 
 export function readConfigSearch({ tab, from, to }: Record<string, unknown>): ConfigSearch {
-  const version = (value: unknown): number | undefined =>
+  const parseVersion = (value: unknown): number | undefined =>
     Number.isSafeInteger(Number(value)) ? Number(value) : undefined;
   return {
     ...(tabs.includes(tab as ConfigTab) && tab !== 'form' && { tab: tab as ConfigTab }),
-    ...(from !== undefined && { from: version(from) }),
-    ...(to !== undefined && { to: version(to) }),
+    ...(from !== undefined && { from: parseVersion(from) }),
+    ...(to !== undefined && { to: parseVersion(to) }),
   };
 }

@@ -16,7 +16,7 @@ interface EditBarProps {
   readonly isReadOnly: boolean;
   /** Why publishing is currently disabled. */
   readonly disabledReason: string | undefined;
-  /** Whether the review will open as soon as validation finishes. */
+  /** Whether the review dialog will open as soon as validation finishes. */
   readonly isWaiting: boolean;
   readonly onReview: () => void;
   /** Jumps to the first error. */
@@ -25,7 +25,10 @@ interface EditBarProps {
 
 const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-/** Shows the number of changes and errors, and opens the review. */
+/**
+ * The bar below the editor. It shows the number of changes and errors, and has the button that opens the review
+ * dialog.
+ */
 export function EditBar({
   editSession,
   state,
@@ -33,7 +36,7 @@ export function EditBar({
   disabledReason,
   isWaiting,
   onReview,
-  onError,
+  onError: onGoToError,
 }: EditBarProps) {
   const { projectId } = useParams({ from: '/projects/$projectId/configs/$key' });
   const isDraftSaved = useSubject(editSession.isDraftSaved);
@@ -82,7 +85,7 @@ export function EditBar({
         {errors.length > 0 && (
           <>
             {', '}
-            <button type="button" className="link error" onClick={onError}>
+            <button type="button" className="link error" onClick={onGoToError}>
               {pluralize(errors.length, 'error')}
             </button>
           </>

@@ -38,7 +38,7 @@ export function HistoryTab({ current, editSession }: HistoryTabProps) {
   const [rollbackTarget, setRollbackTarget] = useState<number>();
   const { data: access } = useQuery(permissions(projectId));
   const list = useInfiniteQuery(revisions(projectId, key));
-  const chosen = [from, to].filter((version) => version !== undefined);
+  const selectedVersions = [from, to].filter((version) => version !== undefined);
   const compare = (versions: readonly number[]): void => {
     const [older, newer] = versions.toSorted((a, b) => a - b);
     void navigate({
@@ -52,8 +52,12 @@ export function HistoryTab({ current, editSession }: HistoryTabProps) {
       replace: true,
     });
   };
-  const choose = (version: number): void =>
-    compare(chosen.includes(version) ? chosen.filter((other) => other !== version) : [...chosen, version].slice(-2));
+  const toggleVersion = (version: number): void =>
+    compare(
+      selectedVersions.includes(version)
+        ? selectedVersions.filter((other) => other !== version)
+        : [...selectedVersions, version].slice(-2),
+    );
   return (
     <Stack>
       {from !== undefined && to !== undefined ? (
@@ -77,35 +81,35 @@ export function HistoryTab({ current, editSession }: HistoryTabProps) {
       <QueryView answer={list} height={240}>
         {(items) => (
           <Table columns={['Version', 'Change', 'Author', 'When']} hasActions>
-            {items.map((each, index) => (
-              <tr key={each.version}>
+            {items.map((entry, index) => (
+              <tr key={entry.version}>
                 <td className="col-narrow">
                   <Checkbox
-                    label={`Version ${each.version}`}
-                    checked={chosen.includes(each.version)}
-                    disabled={each.operation === 'delete'}
-                    onChange={() => choose(each.version)}
+                    label={`Version ${entry.version}`}
+                    checked={selectedVersions.includes(entry.version)}
+                    disabled={entry.operation === 'delete'}
+                    onChange={() => toggleVersion(entry.version)}
                   />
                 </td>
                 <td className="col-wide">
-                  <RevisionSummary revision={each} before={items[index + 1]} />
+                  <RevisionSummary revision={entry} before={items[index + 1]} />
                 </td>
                 <td data-label="By">
-                  <Person id={each.createdBy} name={each.createdByName} />
+                  <Person id={entry.createdBy} name={entry.createdByName} />
                 </td>
                 <td className="col-narrow">
-                  <ClockTime time={each.createdAt} />
+                  <ClockTime time={entry.createdAt} />
                 </td>
                 <td className="col-narrow">
-                  {each.version !== current.version &&
-                    each.operation !== 'delete' &&
+                  {entry.version !== current.version &&
+                    entry.operation !== 'delete' &&
                     access?.permissions.includes('config.update') && (
                       <Group gap="xs" justify="flex-end">
                         <Button
                           size="compact-sm"
                           variant="default"
-                          onClick={() => setRollbackTarget(each.version)}
-                          aria-label={`Roll back to version ${each.version}`}
+                          onClick={() => setRollbackTarget(entry.version)}
+                          aria-label={`Roll back to version ${entry.version}`}
                         >
                           Roll back
                         </Button>
@@ -131,19 +135,21 @@ export function HistoryTab({ current, editSession }: HistoryTabProps) {
 }
 
 /** The operation, note and changes of a version. `before` is the previous version. */
-function RevisionSummary({ revision: each, before }: { revision: Revision; before: Revision | undefined }) {
-  const changes = toPreviewChanges(each.changes ?? []);
-  const schemas = [before ? schemaOf(before) : null, schemaOf(each)] as const;
+function RevisionSummary({ revision: entry, before }: { revision: Revision; before: Revision | undefined }) {
+  const changes = toPreviewChanges(entry.changes ?? []);
+  const schemas = [before ? schemaOf(before) : null, schemaOf(entry)] as const;
   return (
     <>
-      {each.targetVersion === null ? operationLabels[each.operation] : `rolled back to version ${each.targetVersion}`}
-      {each.note && (
+      {entry.targetVersion === null
+        ? operationLabels[entry.operation]
+        : `rolled back to version ${entry.targetVersion}`}
+      {entry.note && (
         <div className="aside">
-          <UserText>{each.note}</UserText>
+          <UserText>{entry.note}</UserText>
         </div>
       )}
       {(changes.length > 0 || isSchemaChanged(...schemas)) && <ChangeList changes={changes} schemas={schemas} />}
-      {each.hasMoreChanges && <span className="hint">and more changes</span>}
+      {entry.hasMoreChanges && <span className="hint">and more changes</span>}
     </>
   );
 }

@@ -18,9 +18,9 @@ describe('MergeDialog', () => {
   });
 
   it('shows each conflict, and merges once all are resolved', async () => {
-    const decided = jest.fn<void, [ReadonlySet<string>]>();
+    const onResolved = jest.fn<void, [ReadonlySet<string>]>();
     const { user } = renderPage(
-      <MergeDialog outcome={outcome} version={7} onClose={() => undefined} onResolved={decided} />,
+      <MergeDialog outcome={outcome} version={7} onClose={() => undefined} onResolved={onResolved} />,
     );
     const groups = screen.getAllByRole('radiogroup');
     expect(screen.getByRole('dialog').textContent).toMatch(
@@ -31,7 +31,7 @@ describe('MergeDialog', () => {
     expect(button).toHaveProperty('disabled', true);
     await user.click(within(groups[1] as HTMLElement).getByRole('radio', { name: /Version 7/ }));
     await user.click(button);
-    const [[keepMine] = [new Set<string>()]] = decided.mock.calls;
+    const [[keepMine] = [new Set<string>()]] = onResolved.mock.calls;
     expect(JSON.parse(applyMerge(theirs, outcome, keepMine))).toEqual({ port: 81, host: 'theirs', debug: true });
   });
 

@@ -18,7 +18,7 @@ interface MergeDialogProps {
 /** Longer values are too hard to compare by eye. */
 const maxValueLength = 300;
 
-interface SideProps extends Pick<Conflict, 'base'> {
+interface ConflictValueProps extends Pick<Conflict, 'base'> {
   /** Undefined if the value was removed. */
   readonly value: string | undefined;
   /** The value on the other side. */
@@ -26,19 +26,19 @@ interface SideProps extends Pick<Conflict, 'base'> {
 }
 
 /** Shows a short value in full, or the changes within a long one. */
-function Side({ base, value, other }: SideProps) {
+function ConflictValue({ base, value, other }: ConflictValueProps) {
   if (value === undefined) return 'removed';
   const text = formatSecretReferences(value);
   const [before, after] = [base, value].map((json) => (json === undefined ? undefined : parseJson(json).root));
-  const isStructure = /^[[{]/.test(value);
-  if (text.length > maxValueLength && isStructure && before && after)
+  const isObjectOrArray = /^[[{]/.test(value);
+  if (text.length > maxValueLength && isObjectOrArray && before && after)
     return <ChangeList changes={changesBetween(before, after)} />;
   return <UserText isCode>{shortenSides(text, other && formatSecretReferences(other), maxValueLength)[0]}</UserText>;
 }
 
 const isShort = (json: string): boolean => formatSecretReferences(json).length <= maxValueLength;
 
-/** Asks the user to resolve the values that both sides changed. */
+/** Asks the user to resolve each value that both their draft and the newer version changed. */
 export function MergeDialog({
   outcome: { local: localChanges, conflicts },
   version,
@@ -68,7 +68,7 @@ export function MergeDialog({
                 ? 'Was not set'
                 : isShort(conflict.base) && (
                     <>
-                      Was <Side base={undefined} value={conflict.base} />
+                      Was <ConflictValue base={undefined} value={conflict.base} />
                     </>
                   )
             }
@@ -80,7 +80,7 @@ export function MergeDialog({
                 value="mine"
                 label={
                   <>
-                    Yours: <Side base={conflict.base} value={conflict.mine} other={conflict.theirs} />
+                    Yours: <ConflictValue base={conflict.base} value={conflict.mine} other={conflict.theirs} />
                   </>
                 }
               />
@@ -88,7 +88,8 @@ export function MergeDialog({
                 value="theirs"
                 label={
                   <>
-                    Version {version}: <Side base={conflict.base} value={conflict.theirs} other={conflict.mine} />
+                    Version {version}:{' '}
+                    <ConflictValue base={conflict.base} value={conflict.theirs} other={conflict.mine} />
                   </>
                 }
               />

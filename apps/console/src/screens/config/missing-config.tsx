@@ -17,10 +17,10 @@ interface MissingConfigProps {
 
 /** Shown for a config that does not exist. If it was deleted, shows who deleted it and offers to restore it. */
 export function MissingConfig({ draftKey: { projectId, key }, children }: MissingConfigProps) {
-  const { data: [deletion, last] = [] } = useInfiniteQuery(revisions(projectId, key));
+  const { data: [deletion, entryBeforeDeletion] = [] } = useInfiniteQuery(revisions(projectId, key));
   const { data: lastRevision } = useQuery({
-    ...revision(projectId, key, last?.version ?? 0),
-    enabled: last !== undefined,
+    ...revision(projectId, key, entryBeforeDeletion?.version ?? 0),
+    enabled: entryBeforeDeletion !== undefined,
   });
   const { data: access } = useQuery(permissions(projectId));
   const restore = useMutation({

@@ -9,9 +9,9 @@ import { notifySuccess } from '../../ui/notices';
 import { MergeDialog } from './merge-dialog';
 import type { EditingState } from './use-editing';
 
-const mergeId = 'merge-newer-version';
+const mergeButtonId = 'merge-newer-version';
 /** Scrolls the notice into view by focusing its button. */
-export const goToNewerVersion = (): void => document.getElementById(mergeId)?.focus();
+export const goToNewerVersion = (): void => document.getElementById(mergeButtonId)?.focus();
 
 interface NewerVersionProps {
   readonly current: Published;
@@ -39,7 +39,7 @@ export function NewerVersion({ current, editSession, state, children }: NewerVer
           {children}, while you were editing version {state.base.version}. Your draft is intact.
         </span>
         <Button
-          id={mergeId}
+          id={mergeButtonId}
           size="xs"
           onClick={merge}
           disabled={!state.root}

@@ -21,7 +21,7 @@ export interface Publication {
   readonly emergency?: string | undefined;
 }
 
-/** Builds a change request for the same publication. */
+/** Builds a change request that makes the same change as `publishText`. */
 export const buildPublishRequest = (
   { projectId, key }: DraftKey,
   expectedVersion: number,
@@ -65,7 +65,7 @@ export async function publishText(
   return cacheConfig(await retryWrite(write, onRetry));
 }
 
-const restoreNote = (version: number): string => `Restored from version ${version}`;
+const formatRestoreNote = (version: number): string => `Restored from version ${version}`;
 
 /** Republishes an earlier version. For administrators this includes its schema; for editors, only the values. */
 export async function rollBack(
@@ -77,7 +77,7 @@ export async function rollBack(
   const { projectId, key, version: expectedVersion } = current;
   const access = await queryClient.fetchQuery(permissions(projectId));
   if (!access.permissions.includes('config.rollback'))
-    return publishText(current, expectedVersion, { text, note: note || restoreNote(version), emergency });
+    return publishText(current, expectedVersion, { text, note: note || formatRestoreNote(version), emergency });
   const optionalFields = { ...(note && { note }), ...(emergency && { emergency }) };
   const body = { targetVersion: version, expectedVersion, withSchema: true, ...optionalFields };
   return cacheConfig(
@@ -92,17 +92,17 @@ export async function rollBack(
   );
 }
 
-type Deleted = Pick<Config, 'projectId' | 'key' | 'schemaId' | 'version' | 'content'>;
+type DeletedConfig = Pick<Config, 'projectId' | 'key' | 'schemaId' | 'version' | 'content'>;
 
-export const buildRestoreRequest = ({ projectId, key, schemaId, version, content }: Deleted): RequestDraft => ({
+export const buildRestoreRequest = ({ projectId, key, schemaId, version, content }: DeletedConfig): RequestDraft => ({
   title: shortTitle(`Restore ${key}`),
-  note: restoreNote(version),
+  note: formatRestoreNote(version),
   items: [{ projectId, key, operation: 'create', schemaId, content: new JsonText(content.text) }],
 });
 
 /** Recreates a deleted config with its last content. Its history continues. */
-export async function recreateConfig({ projectId, key, schemaId, version, content }: Deleted): Promise<Config> {
-  const body = { key, schemaId, content: new JsonText(content.text), note: restoreNote(version) };
+export async function recreateConfig({ projectId, key, schemaId, version, content }: DeletedConfig): Promise<Config> {
+  const body = { key, schemaId, content: new JsonText(content.text), note: formatRestoreNote(version) };
   const write = (header: { readonly 'Idempotency-Key': string }) =>
     dataOf(api.POST('/v1/projects/{projectId}/configs', { params: { path: { projectId }, header }, body }));
   return cacheConfig(await retryWrite(write));

@@ -14,11 +14,11 @@ const routes = {
   [`GET ${path}/protection`]: { approvals: 0, undoHours: 24, emergency: 'admin' },
   [`GET ${path}/permissions`]: { role: 'admin', isAdmin: false, permissions: [] },
   [`GET ${path}/instances`]: { items: [], unreachableNodes: [] },
-  'POST /v1/schemas': { id: 'made', version: 1, content: {} },
-  'PUT /v1/schemas/made': { id: 'made', version: 2, content: {} },
+  'POST /v1/schemas': { id: 'new-schema', version: 1, content: {} },
+  'PUT /v1/schemas/new-schema': { id: 'new-schema', version: 2, content: {} },
 };
 const published = {
-  [`PUT ${path}/configs/app`]: { ...configFields, schemaId: 'made', version: 2, content: { port: 80 } },
+  [`PUT ${path}/configs/app`]: { ...configFields, schemaId: 'new-schema', version: 2, content: { port: 80 } },
 };
 
 describe('PublishWithSchema', () => {
@@ -34,13 +34,13 @@ describe('PublishWithSchema', () => {
   it('reports a saved schema when publishing fails, and retries only the missing steps', async () => {
     mockApi(routes);
     const editSession = new EditSession({ projectId: 'shop', key: 'app' }, current);
-    const closed = jest.fn();
-    const config = {
+    const onClose = jest.fn();
+    const sharedProps = {
       current,
       editSession,
       text: editSession.document.text,
       base: editSession.base.get(),
-      onClose: closed,
+      onClose,
     };
     const Page = () => {
       const [text, setText] = useState('{"type":"object"}');
@@ -50,29 +50,33 @@ describe('PublishWithSchema', () => {
             Loosen
           </button>
           <PublishWithSchema
-            {...config}
+            {...sharedProps}
             generated={{ name: 'app', text, owner: 'shop', disabledReason: undefined, onSaved: () => undefined }}
           />
         </>
       );
     };
     const { user } = renderPage(<Page />);
-    const press = async () => user.click(await screen.findByRole('button', { name: 'Publish with this schema' }));
+    const clickPublish = async () =>
+      user.click(await screen.findByRole('button', { name: 'Publish with this schema' }));
     const createSchema = ['POST /schemas', { name: 'app', content: { type: 'object' }, projectId: 'shop' }];
-    const change = { content: { port: 80 }, expectedVersion: 1, schemaId: 'made' };
+    const change = { content: { port: 80 }, expectedVersion: 1, schemaId: 'new-schema' };
     const publishConfig = ['PUT /projects/shop/configs/app', change];
 
-    await press();
+    await clickPublish();
     expect((await screen.findByText(/^The schema was saved/)).textContent).toContain('app does not use it yet');
-    await press();
+    await clickPublish();
     await waitFor(() => expect(sentWrites()).toEqual([createSchema, publishConfig, publishConfig]));
-    expect(closed).not.toHaveBeenCalled();
+    expect(onClose).not.toHaveBeenCalled();
 
     mockApi({ ...routes, ...published });
     await user.click(screen.getByRole('button', { name: 'Loosen' }));
-    await press();
-    await waitFor(() => expect(closed).toHaveBeenCalledTimes(1));
-    const updateSchema = ['PUT /schemas/made', { name: 'app', content: {}, projectId: 'shop', expectedVersion: 1 }];
+    await clickPublish();
+    await waitFor(() => expect(onClose).toHaveBeenCalledTimes(1));
+    const updateSchema = [
+      'PUT /schemas/new-schema',
+      { name: 'app', content: {}, projectId: 'shop', expectedVersion: 1 },
+    ];
     expect(sentWrites().slice(-2)).toEqual([updateSchema, publishConfig]);
   });
 });

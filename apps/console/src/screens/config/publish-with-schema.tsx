@@ -21,19 +21,20 @@ interface PublishWithSchemaProps {
   readonly current: ApiSchemas['ConfigDto'];
   readonly editSession: EditSession;
   readonly generated: GeneratedSchema;
-  /** The content to publish. `base` is the version it is based on. */
+  /** The config content to publish. */
   readonly text: string;
+  /** The version that the content is based on. */
   readonly base: Base;
   readonly onClose: () => void;
 }
 
-type Stored = Pick<ApiSchemas['SchemaDto'], 'id' | 'version'> & Pick<GeneratedSchema, 'name' | 'text' | 'owner'>;
+type SavedSchema = Pick<ApiSchemas['SchemaDto'], 'id' | 'version'> & Pick<GeneratedSchema, 'name' | 'text' | 'owner'>;
 
 /** Creates the schema, or updates it if it has changed since it was saved. */
 async function saveSchema(
   { name, text, owner, onSaved }: GeneratedSchema,
-  previous: Stored | undefined,
-): Promise<Stored> {
+  previous: SavedSchema | undefined,
+): Promise<SavedSchema> {
   if (previous?.name === name && previous.text === text && previous.owner === owner) return previous;
   const content = { name, content: new JsonText(text) };
   const result = await retryWrite((header) => {
@@ -49,15 +50,15 @@ async function saveSchema(
 }
 
 /**
- * Publishes a config with a new schema. This takes two requests. Saving the schema affects no config, and is not
- * repeated if publishing fails.
+ * Publishes a config with a new schema. This takes two HTTP requests: one saves the schema, and one publishes the
+ * config. Saving the schema alone affects no config, so if publishing fails, the next attempt reuses the saved schema.
  */
 export function PublishWithSchema({ current, editSession, generated, text, base, onClose }: PublishWithSchemaProps) {
   const { projectId, key } = current;
-  const [stored, setStored] = useState<Stored>();
+  const [savedSchema, setSavedSchema] = useState<SavedSchema>();
   const preparePublication = async () => {
-    const saved = await saveSchema(generated, stored);
-    setStored(saved);
+    const saved = await saveSchema(generated, savedSchema);
+    setSavedSchema(saved);
     return { text, note: '', schemaId: saved.id };
   };
   const publish = useMutation({
@@ -81,10 +82,10 @@ export function PublishWithSchema({ current, editSession, generated, text, base,
           <DiffView before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
         </>
       )}
-      {stored && !publish.isPending && (
+      {savedSchema && !publish.isPending && (
         <Text role="status">
-          The schema was saved as <UserText>{stored.name}</UserText>, but <UserText isCode>{key}</UserText> does not use
-          it yet.
+          The schema was saved as <UserText>{savedSchema.name}</UserText>, but <UserText isCode>{key}</UserText> does
+          not use it yet.
         </Text>
       )}
       <PublishActions

@@ -29,26 +29,33 @@ function RolloutStatus({ projectId, index }: { projectId: string; index: number 
   );
 }
 
-interface Publication {
+interface RecentPublication {
   readonly written: ApiSchemas['ConfigDto'];
   /** The version that an undo rolls back to. */
   readonly before: SeenVersion;
   /** The version that was rolled back to, if this was an undo. */
   readonly rolledBackTo?: number | undefined;
-  /** The environments that it was promoted to from this notice. */
+  /** The environments that the user has promoted this version to, using the notice's Promote button. */
   readonly promotedTo?: readonly string[];
 }
 
 /**
- * The last publication of each config in this tab, so that it can still be undone when the user returns to the config.
+ * The last publication of each config in this browser tab, so that the user can still undo it after leaving the
+ * config's screen and returning.
  */
-const publications = new Subject<ReadonlyMap<string, Publication>>(new Map());
+const publications = new Subject<ReadonlyMap<string, RecentPublication>>(new Map());
 const idOf = ({ projectId, key }: DraftKey): string => `${projectId} ${key}`;
 
-export const notifyPublished = (written: Publication['written'], before: SeenVersion, rolledBackTo?: number): void =>
-  publications.set(new Map(publications.get()).set(idOf(written), { written, before, rolledBackTo }));
+export const notifyPublished = (
+  publishedConfig: RecentPublication['written'],
+  before: SeenVersion,
+  rolledBackTo?: number,
+): void =>
+  publications.set(
+    new Map(publications.get()).set(idOf(publishedConfig), { written: publishedConfig, before, rolledBackTo }),
+  );
 
-function close(draftKey: DraftKey): void {
+function dismissPublication(draftKey: DraftKey): void {
   const others = new Map(publications.get());
   others.delete(idOf(draftKey));
   publications.set(others);
@@ -63,19 +70,19 @@ interface PublishedVersionProps {
 export function PublishedVersion({ current, editSession }: PublishedVersionProps) {
   const publication = useSubject(publications).get(idOf(current));
   const undo = useMutation({
-    mutationFn: ({ written, before }: Publication) => rollBack(written, before, ''),
-    onSuccess: (next, { written, before }) => {
+    mutationFn: ({ written: publishedConfig, before }: RecentPublication) => rollBack(publishedConfig, before, ''),
+    onSuccess: (next, { written: publishedConfig, before }) => {
       const theirs = baseOf(next);
       const outcome = editSession.compareWith(theirs);
       // Merge any edits made in the meantime, unless they conflict.
       if (outcome?.conflicts.length === 0) editSession.mergeInto(theirs, outcome, new Set());
-      notifyPublished(next, baseOf(written), before.version);
+      notifyPublished(next, baseOf(publishedConfig), before.version);
     },
-    onError: (error, { written, before }) =>
+    onError: (error, { written: publishedConfig, before }) =>
       notifyRejection(error, () => {
-        const { key, version } = written;
+        const { key, version } = publishedConfig;
         return buildPublishRequest(
-          written,
+          publishedConfig,
           version,
           { text: before.text, note: '' },
           `Roll back ${key} to version ${before.version}`,
@@ -116,7 +123,7 @@ export function PublishedVersion({ current, editSession }: PublishedVersionProps
             Undo version {current.version}
             {family?.hasEnvironments && ` in ${environmentOf(family.current)}`}
           </PublishButton>
-          <CloseButton aria-label="Dismiss" onClick={() => close(current)} />
+          <CloseButton aria-label="Dismiss" onClick={() => dismissPublication(current)} />
         </>
       )}
     </div>

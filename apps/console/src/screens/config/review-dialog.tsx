@@ -14,7 +14,7 @@ import { NoteInput } from '../../ui/note-input';
 import { buildPublishRequest, type Publication, publishText } from './publication';
 import { notifyPublished } from './published-version';
 
-/** Publishes the draft. While the write is being retried, `retryReason` says why. */
+/** Publishes the draft. While the write is being retried, `retryReason` holds the reason. */
 function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: EditSession, onDone: () => void) {
   const [retryReason, setRetryReason] = useState<string>();
   const publish = useMutation({
@@ -22,15 +22,15 @@ function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: Ed
       publishText({ projectId, key }, editSession.base.get().version, publication, setRetryReason),
     onSettled: () => setRetryReason(undefined),
     onSuccess: (published) => {
-      const before = editSession.base.get();
+      const currentSchema = editSession.base.get();
       editSession.markPublished(baseOf(published));
       onDone();
-      notifyPublished(published, before);
+      notifyPublished(published, currentSchema);
     },
     // Another user published first. Fetch their version, so that the page can offer a merge.
     onError: (error) => hasCode(error, 'version-conflict') && queryClient.invalidateQueries(config(projectId, key)),
   });
-  return { publish, waitsFor: retryReason };
+  return { publish, retryReason };
 }
 
 interface ReviewDialogProps {
@@ -41,8 +41,8 @@ interface ReviewDialogProps {
 
 const maxPaths = 3;
 
-/** For example, `checkout: pool › max, port`. */
-function titleOf(key: string, changes: readonly Change[]): string {
+/** Builds a change request title from the changed paths, for example `checkout: pool › max, port`. */
+function buildRequestTitle(key: string, changes: readonly Change[]): string {
   const paths = changes.slice(0, maxPaths).map(formatChangePath);
   const more = changes.length - paths.length;
   return `${key}: ${paths.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
@@ -51,7 +51,7 @@ function titleOf(key: string, changes: readonly Change[]): string {
 /** Shows the diff, asks for a reason, and publishes. */
 export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProps) {
   const { data: latestSchema } = useQuery(schema(current.schemaId));
-  const before = schemaOf(current);
+  const currentSchema = schemaOf(current);
   const [note, setNote] = useState('');
   // Captured once, so that exactly what the user saw is published.
   const [{ text, base, changes }] = useState(() => ({
@@ -59,20 +59,20 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
     base: editSession.base.get(),
     changes: editSession.changes() ?? [],
   }));
-  const { publish, waitsFor: retryReason } = usePublish(current, editSession, onClose);
-  const button = useRef<HTMLButtonElement>(null);
+  const { publish, retryReason } = usePublish(current, editSession, onClose);
+  const publishButtonRef = useRef<HTMLButtonElement>(null);
   const isConflict = hasCode(publish.error, 'version-conflict');
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
-    button.current?.click();
+    publishButtonRef.current?.click();
   };
   return (
     <Modal opened onClose={onClose} size="xl" title={`Publish ${current.key}`} onKeyDown={onKeyDown}>
       <Stack>
         <ChangeList
           changes={changes}
-          schemas={latestSchema && [before, { ...before, version: latestSchema.version }]}
+          schemas={latestSchema && [currentSchema, { ...currentSchema, version: latestSchema.version }]}
         />
         <DiffView before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
         <PlaintextWarning changes={changes} />
@@ -81,7 +81,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
         <PublishActions
           projectId={current.projectId}
           label="Publish"
-          ref={button}
+          ref={publishButtonRef}
           title="Ctrl+Enter"
           onPublish={(emergency) => publish.mutate({ text, note, emergency })}
           isPublishing={publish.isPending}
@@ -91,7 +91,9 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
               : publish.error
           }
           disabled={isConflict}
-          buildRequest={() => buildPublishRequest(current, base.version, { text, note }, titleOf(current.key, changes))}
+          buildRequest={() =>
+            buildPublishRequest(current, base.version, { text, note }, buildRequestTitle(current.key, changes))
+          }
           onRequested={() => {
             // The draft now lives in the change request, where it can still be edited.
             editSession.discard();

@@ -26,11 +26,13 @@ interface RollbackDialogProps {
 /** Previews and publishes a rollback to an earlier version. The user's draft is not affected. */
 export function RollbackDialog({ current, editSession, version, onClose }: RollbackDialogProps) {
   const { projectId, key } = current;
-  const target = useQuery(revision(projectId, key, version));
+  const targetQuery = useQuery(revision(projectId, key, version));
   return (
     <Modal opened onClose={onClose} size="xl" title={`Roll back ${key} to version ${version}`}>
-      <QueryView answer={target}>
-        {(earlier) => <Preview current={current} editSession={editSession} earlier={earlier} onClose={onClose} />}
+      <QueryView answer={targetQuery}>
+        {(targetRevision) => (
+          <Preview current={current} editSession={editSession} earlier={targetRevision} onClose={onClose} />
+        )}
       </QueryView>
     </Modal>
   );
@@ -38,21 +40,21 @@ export function RollbackDialog({ current, editSession, version, onClose }: Rollb
 
 type PreviewProps = Omit<RollbackDialogProps, 'version'> & { readonly earlier: ApiSchemas['RevisionDto'] };
 
-function Preview({ current, editSession, earlier, onClose }: PreviewProps) {
+function Preview({ current, editSession, earlier: targetRevision, onClose }: PreviewProps) {
   const { projectId } = current;
   const [note, setNote] = useState('');
   const { data: access } = useQuery(permissions(projectId));
-  const { data: earlierSchema } = useQuery(schema(earlier.schemaId));
-  const isEdited = useSubject(editSession.document.view).text !== useSubject(editSession.base).text;
-  const [before, after] = [baseOf(current), baseOf(earlier)];
+  const { data: earlierSchema } = useQuery(schema(targetRevision.schemaId));
+  const hasDraft = useSubject(editSession.document.view).text !== useSubject(editSession.base).text;
+  const [before, after] = [baseOf(current), baseOf(targetRevision)];
   const currentSchema = schemaOf(current);
   // A rollback to an earlier schema uses that schema's latest version.
-  const pastSchema = { ...schemaOf(earlier), version: earlierSchema?.version ?? earlier.schemaVersion };
+  const pastSchema = { ...schemaOf(targetRevision), version: earlierSchema?.version ?? targetRevision.schemaVersion };
   const includesSchema = access?.permissions.includes('config.rollback') ?? false;
   const changes = changesBetween(before.root, after.root);
-  const isSame = changes.length === 0 && !(includesSchema && isSchemaChanged(currentSchema, pastSchema));
+  const isIdentical = changes.length === 0 && !(includesSchema && isSchemaChanged(currentSchema, pastSchema));
   const schemaId = includesSchema && currentSchema.id !== pastSchema.id ? pastSchema.id : null;
-  const target = { text: after.text, note, ...(schemaId !== null && { schemaId }) };
+  const publication = { text: after.text, note, ...(schemaId !== null && { schemaId }) };
   const publish = useMutation({
     mutationFn: (emergency?: string) => rollBack(current, after, note, emergency),
     onSuccess: (published) => {
@@ -62,7 +64,7 @@ function Preview({ current, editSession, earlier, onClose }: PreviewProps) {
   });
   return (
     <Stack>
-      {isSame ? (
+      {isIdentical ? (
         <Text>This version is identical to the current one.</Text>
       ) : (
         <>
@@ -80,17 +82,22 @@ function Preview({ current, editSession, earlier, onClose }: PreviewProps) {
           roll back the schema, so the values are validated against the current one.
         </Text>
       )}
-      {isEdited && <Text>Your unpublished draft is not affected.</Text>}
-      {!isSame && <NoteInput value={note} onChange={setNote} autoFocus />}
+      {hasDraft && <Text>Your unpublished draft is not affected.</Text>}
+      {!isIdentical && <NoteInput value={note} onChange={setNote} autoFocus />}
       <PublishActions
         projectId={projectId}
         label="Publish"
         onPublish={(emergency) => publish.mutate(emergency)}
         isPublishing={publish.isPending}
         error={publish.error}
-        disabled={isSame || access === undefined}
+        disabled={isIdentical || access === undefined}
         buildRequest={() =>
-          buildPublishRequest(current, current.version, target, `Roll back ${current.key} to version ${after.version}`)
+          buildPublishRequest(
+            current,
+            current.version,
+            publication,
+            `Roll back ${current.key} to version ${after.version}`,
+          )
         }
         onRequested={onClose}
         onBack={onClose}

@@ -41,7 +41,10 @@ export function useEditing(
   const [fieldErrors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
   const { byPointer, diagnostics } = useMemo((): LocatedErrors => {
     if (!root)
-      return { byPointer: new Map(), diagnostics: syntaxErrors.map((each) => ({ ...each, severity: 'error' })) };
+      return {
+        byPointer: new Map(),
+        diagnostics: syntaxErrors.map((syntaxError) => ({ ...syntaxError, severity: 'error' })),
+      };
     return locateErrors(root, errors);
     // oxlint-disable-next-line react/exhaustive-deps -- `errors` can be a new array on every render, so list its inputs.
   }, [root, syntaxErrors, validation, changes]);
@@ -51,7 +54,8 @@ export function useEditing(
   const isValidated = !root || changes?.length === 0 || validation?.text === view.text;
 
   const isNewer = current.version > base.version;
-  // The newer version only rotated a referenced secret, so the draft can be rebased onto it unchanged.
+  // Rotating a referenced secret creates a version with the same content. The draft can be rebased onto such a version
+  // unchanged.
   const hasSameContent = isNewer && baseOf(current).text === base.text;
   const isOutdated = isNewer && !hasSameContent;
   useEffect(() => {

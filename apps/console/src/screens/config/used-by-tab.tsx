@@ -7,7 +7,10 @@ import { RelativeTime } from '../../ui/relative-time';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
-/** Lists the connected instances, and whether each has applied this version. */
+/**
+ * Lists the connected instances, and whether each has applied this version. In the API, `lost` means that an instance
+ * has disconnected, and `refused` that its API key was rejected.
+ */
 export function UsedByTab({ current }: { current: ApiSchemas['ConfigDto'] }) {
   const query = useQuery({ ...instances(current.projectId), refetchInterval: 3_000 });
   return (

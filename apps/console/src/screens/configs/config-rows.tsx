@@ -13,11 +13,11 @@ interface ConfigRowsProps {
 }
 
 export function ConfigRows({ projectId, configs }: ConfigRowsProps) {
-  const edited = new Set(useDrafts(projectId).map(({ key }) => key));
+  const keysWithDrafts = new Set(useDrafts(projectId).map(({ key }) => key));
   return (
     <Table columns={['Key', 'Schema', 'Version', 'Updated by', 'Updated']}>
       {configs.map((config) => (
-        <ConfigRow key={config.key} config={config} isEdited={edited.has(config.key)} />
+        <ConfigRow key={config.key} config={config} isEdited={keysWithDrafts.has(config.key)} />
       ))}
     </Table>
   );
@@ -29,7 +29,7 @@ interface ConfigRowProps {
 }
 
 /** Memoized, so that existing rows do not re-render when more are loaded. */
-const ConfigRow = memo(({ config, isEdited }: ConfigRowProps) => {
+const ConfigRow = memo(({ config, isEdited: hasDraft }: ConfigRowProps) => {
   const { projectId, key, schemaName, version, updatedBy, updatedByName, updatedAt } = config;
   return (
     <tr>
@@ -37,7 +37,7 @@ const ConfigRow = memo(({ config, isEdited }: ConfigRowProps) => {
         <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
           <ClampedText text={key} isCode />
         </TextLink>
-        {isEdited && <span className="mark">unpublished draft</span>}
+        {hasDraft && <span className="mark">unpublished draft</span>}
       </td>
       <td className="col-optional">{schemaName !== null && <ClampedText text={schemaName} />}</td>
       <td className="col-narrow" data-label="Version">

@@ -13,7 +13,7 @@ import { ConfigRows } from './config-rows';
 import { DeletedConfigs } from './deleted-configs';
 
 /** `app.*` matches keys that start with `app.`. Any other text is searched for in keys and values. */
-const filterOf = (text: string) => (text.endsWith('*') ? { prefix: text.slice(0, -1) } : { q: text });
+const parseFilter = (text: string) => (text.endsWith('*') ? { prefix: text.slice(0, -1) } : { q: text });
 
 export function ConfigsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/configs' });
@@ -24,7 +24,7 @@ export function ConfigsScreen() {
   const count = list.data?.length;
   const navigate = useNavigate();
   const isFiltered = Boolean(search.q || search.prefix) || list.isPlaceholderData;
-  const create = access?.permissions.includes('config.create') && (
+  const createButton = access?.permissions.includes('config.create') && (
     <ButtonLink to="/projects/$projectId/new-config" params={{ projectId }} leftSection={<Icon name="add" />}>
       Create config
     </ButtonLink>
@@ -39,7 +39,7 @@ export function ConfigsScreen() {
           </span>
         )
       }
-      actions={count !== 0 && create}
+      actions={count !== 0 && createButton}
     >
       {(isFiltered || (count ?? 0) > 0) && (
         <Filter
@@ -50,7 +50,7 @@ export function ConfigsScreen() {
             void navigate({
               to: '/projects/$projectId/configs',
               params: { projectId },
-              search: filterOf(text),
+              search: parseFilter(text),
               replace: true,
             })
           }
@@ -75,7 +75,7 @@ export function ConfigsScreen() {
                     A config is a JSON value stored under a key. Every change is validated and creates a version that
                     you can roll back to.
                   </p>
-                  {create}
+                  {createButton}
                 </>
               )}
             </Empty>

@@ -16,12 +16,12 @@ interface DeletedConfigsProps {
 
 /** Lists deleted configs on demand, below the config list. Each links to its own screen, where it can be restored. */
 export function DeletedConfigs({ projectId }: DeletedConfigsProps) {
-  const [isShown, setIsShown] = useState(false);
-  const list = useInfiniteQuery({ ...deletedConfigs(projectId), enabled: isShown });
-  if (!isShown)
+  const [isExpanded, setIsExpanded] = useState(false);
+  const list = useInfiniteQuery({ ...deletedConfigs(projectId), enabled: isExpanded });
+  if (!isExpanded)
     return (
       <div>
-        <Button variant="subtle" color="gray" px="xs" onClick={() => setIsShown(true)}>
+        <Button variant="subtle" color="gray" px="xs" onClick={() => setIsExpanded(true)}>
           Deleted configs
         </Button>
       </div>

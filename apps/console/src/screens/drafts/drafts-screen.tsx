@@ -18,7 +18,7 @@ import { PublishDrafts } from './publish-drafts';
 import { UndoChangeset } from './undo-changeset';
 import { undoTitle } from './undo-title';
 
-/** Lists this tab's unpublished drafts and the project's published changesets. */
+/** Lists the unpublished drafts in this browser tab, and the project's published changesets. */
 export function DraftsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/changes' });
   const drafts = useDrafts(projectId);
@@ -58,7 +58,10 @@ interface ChangesetsProps {
 function Changesets({ projectId, changesets: items }: ChangesetsProps) {
   const { data: access } = useQuery(permissions(projectId));
   const [changesetToUndo, setChangesetToUndo] = useState<ApiSchemas['ChangesetDto']>();
-  /** Titles for the changesets that undid others. The node's own titles for them use different wording. */
+  /**
+   * Maps the ID of each changeset that undid another to an "Undo: …" title, which replaces the title that the server
+   * generated.
+   */
   const undoTitles = new Map(items.map(({ revertedBy, title }) => [revertedBy, undoTitle(title)]));
   return (
     <>

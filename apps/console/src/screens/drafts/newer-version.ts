@@ -1,6 +1,6 @@
 import type { JsonText } from '../../json/json-text';
 
-interface Stored {
+interface ConfigVersion {
   readonly version: number;
   readonly content: JsonText;
 }
@@ -11,8 +11,8 @@ interface Stored {
  */
 export function newerVersion(
   baseVersion: number,
-  base: Pick<Stored, 'content'> | undefined,
-  current: Stored | undefined,
+  base: Pick<ConfigVersion, 'content'> | undefined,
+  current: ConfigVersion | undefined,
 ): number | undefined {
   if (!current || current.version <= baseVersion) return undefined;
   return current.content.text === base?.content.text ? undefined : current.version;

@@ -31,29 +31,31 @@ interface PublishInput {
 }
 
 /** Deletes the published drafts, except those that were edited again in the meantime. */
-const deletePublishedDrafts = (sent: readonly Draft[]): void =>
-  sent.filter((draft) => draftOf(draft)?.text === draft.text).forEach(deleteDraft);
+const deletePublishedDrafts = (submittedDrafts: readonly Draft[]): void =>
+  submittedDrafts.filter((draft) => draftOf(draft)?.text === draft.text).forEach(deleteDraft);
 
 /** Shows each draft's changes, and publishes the selected drafts as one changeset. */
 export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
-  const [excluded, setExcluded] = useState<ReadonlySet<string>>(new Set());
+  const [excludedKeys, setExcludedKeys] = useState<ReadonlySet<string>>(new Set());
   const [title, setTitle] = useState('');
   const family = useFamily(projectId);
   const isBase = family?.hasEnvironments === true && family.current.parentId === null;
   const [note, setNote] = useState('');
-  const bases = useQueries({ queries: drafts.map(({ key, baseVersion }) => revision(projectId, key, baseVersion)) });
-  const current = useQueries({ queries: drafts.map(({ key }) => config(projectId, key)) });
+  const baseQueries = useQueries({
+    queries: drafts.map(({ key, baseVersion }) => revision(projectId, key, baseVersion)),
+  });
+  const currentQueries = useQueries({ queries: drafts.map(({ key }) => config(projectId, key)) });
   /** For each draft, the version published since its base, if any. */
-  const newer = drafts.map(({ baseVersion }, index) =>
-    newerVersion(baseVersion, bases[index]?.data, current[index]?.data),
+  const newerVersions = drafts.map(({ baseVersion }, index) =>
+    newerVersion(baseVersion, baseQueries[index]?.data, currentQueries[index]?.data),
   );
   const isReady = ({ text }: Draft, index: number): boolean =>
-    newer[index] === undefined && parseJson(text).root !== undefined;
-  const chosen = drafts.filter((draft, index) => !excluded.has(draft.key) && isReady(draft, index));
-  const changesetOf = (sent: readonly Draft[]) => ({
+    newerVersions[index] === undefined && parseJson(text).root !== undefined;
+  const selectedDrafts = drafts.filter((draft, index) => !excludedKeys.has(draft.key) && isReady(draft, index));
+  const buildChangeset = (submittedDrafts: readonly Draft[]) => ({
     title,
     ...(note && { note }),
-    items: sent.map(({ key, baseVersion, text }) => ({
+    items: submittedDrafts.map(({ key, baseVersion, text }) => ({
       projectId,
       key,
       operation: 'update' as const,
@@ -62,23 +64,25 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
     })),
   });
   const publish = useChange(
-    ({ sent, emergency }: PublishInput, header) => {
-      const body = { ...changesetOf(sent), ...(emergency && { emergency }) };
+    ({ sent: submittedDrafts, emergency }: PublishInput, header) => {
+      const body = { ...buildChangeset(submittedDrafts), ...(emergency && { emergency }) };
       return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
     },
     {
       changes: [['project', projectId]],
-      done: (_result, { sent }) =>
-        (sent.length === 1 ? `Published ${sent[0]?.key}` : `Published ${sent.length} configs`) +
+      done: (_result, { sent: submittedDrafts }) =>
+        (submittedDrafts.length === 1
+          ? `Published ${submittedDrafts[0]?.key}`
+          : `Published ${submittedDrafts.length} configs`) +
         (isBase ? ' in base. Not promoted to any environment yet.' : '.'),
-      onDone: (_result, { sent }) => deletePublishedDrafts(sent),
+      onDone: (_result, { sent: submittedDrafts }) => deletePublishedDrafts(submittedDrafts),
       isQuiet: true,
     },
   );
   const toggle = (key: string): void => {
-    const next = new Set(excluded);
+    const next = new Set(excludedKeys);
     if (!next.delete(key)) next.add(key);
-    setExcluded(next);
+    setExcludedKeys(next);
   };
   return (
     <Paper withBorder p="md" component="form" onSubmit={(event: FormEvent) => event.preventDefault()}>
@@ -86,14 +90,14 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
         <Title order={2}>Unpublished drafts</Title>
         {drafts.map((draft, index) => {
           const { key, text } = draft;
-          const before = bases[index]?.data && parseJson(bases[index].data.content.text).root;
+          const before = baseQueries[index]?.data && parseJson(baseQueries[index].data.content.text).root;
           const { root: after, syntaxErrors } = parseJson(text);
           return (
             <Stack key={key} gap={4}>
               <Group gap="sm">
                 <Checkbox
                   aria-label={`Publish ${key}`}
-                  checked={chosen.includes(draft)}
+                  checked={selectedDrafts.includes(draft)}
                   disabled={!isReady(draft, index)}
                   onChange={() => toggle(key)}
                 />
@@ -107,9 +111,9 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
                   onConfirm={() => deleteDraft(draft)}
                 />
               </Group>
-              {newer[index] !== undefined && (
+              {newerVersions[index] !== undefined && (
                 <span className="error">
-                  Version {newer[index]} has been published since. Open the config to merge it.
+                  Version {newerVersions[index]} has been published since. Open the config to merge it.
                 </span>
               )}
               {after ? (
@@ -140,8 +144,8 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
         </Group>
         <PublishActions
           projectId={projectId}
-          label={`Publish ${chosen.length > 1 ? `all ${chosen.length}` : 'draft'}`}
-          onPublish={(emergency) => publish.mutate({ sent: chosen, emergency })}
+          label={`Publish ${selectedDrafts.length > 1 ? `all ${selectedDrafts.length}` : 'draft'}`}
+          onPublish={(emergency) => publish.mutate({ sent: selectedDrafts, emergency })}
           isPublishing={publish.isPending}
           error={
             hasCode(publish.error, 'version-conflict')
@@ -149,10 +153,14 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
               : publish.error
           }
           disabledReason={
-            chosen.length === 0 ? 'Select at least one config' : title.trim() === '' ? 'Enter a title' : undefined
+            selectedDrafts.length === 0
+              ? 'Select at least one config'
+              : title.trim() === ''
+                ? 'Enter a title'
+                : undefined
           }
-          buildRequest={() => changesetOf(chosen)}
-          onRequested={() => deletePublishedDrafts(chosen)}
+          buildRequest={() => buildChangeset(selectedDrafts)}
+          onRequested={() => deletePublishedDrafts(selectedDrafts)}
         />
       </Stack>
     </Paper>

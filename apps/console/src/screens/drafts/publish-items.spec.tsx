@@ -42,8 +42,8 @@ describe('PublishItems', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const validationError = { pointer: '/content/host', message: 'must match the pattern' };
-  const invalid = [preview('shop', 'a'), preview('live', 'a'), preview('live', 'b', [validationError])];
-  const open = (isAllChosen: boolean, previews = invalid) => {
+  const previewsWithOneInvalid = [preview('shop', 'a'), preview('live', 'a'), preview('live', 'b', [validationError])];
+  const renderDialog = (isInitiallySelected: boolean, previews = previewsWithOneInvalid) => {
     const projectRoutes = Object.fromEntries(
       ['live', 'shop'].flatMap((id) => [
         [`GET /v1/projects/${id}/protection`, { approvals: 0, undoHours: 24, emergency: 'admin' }],
@@ -57,7 +57,7 @@ describe('PublishItems', () => {
       'POST /v1/changesets': { id: 'c1' },
       'POST /v1/requests': { id: 'r1', state: 'open', projectIds: ['live'], approvals: [], approvalsNeeded: 1 },
     });
-    const closed = jest.fn();
+    const onClose = jest.fn();
     const proposal = {
       items: [item('shop', 'a'), item('live', 'a'), item('live', 'b')],
       preview: previews,
@@ -72,11 +72,11 @@ describe('PublishItems', () => {
         noun="the replacement"
         done={(subject) => `replaced in ${subject}`}
         emptyMessage="Nothing"
-        selectAll={isAllChosen}
-        onClose={closed}
+        selectAll={isInitiallySelected}
+        onClose={onClose}
       />
     );
-    return { ...renderPage(dialog), closed };
+    return { ...renderPage(dialog), onClose };
   };
 
   /** Waits for the button with this name to be enabled. */
@@ -87,7 +87,7 @@ describe('PublishItems', () => {
   };
 
   it('publishes only the selected items, and never one that fails validation', async () => {
-    const { user, closed } = open(false);
+    const { user, onClose } = renderDialog(false);
     await screen.findByText('Select at least one config');
     // Production comes first.
     await screen.findByText('production');
@@ -96,7 +96,7 @@ describe('PublishItems', () => {
     screen.getByText(/must match/);
     await user.click(live as HTMLElement);
     await user.click(await enabledButton('Replace in 1'));
-    await waitFor(() => expect(closed).toHaveBeenCalledTimes(1));
+    await waitFor(() => expect(onClose).toHaveBeenCalledTimes(1));
     expect(postedBodies()).toMatchObject([
       { title: 'Replace old with new', note: 'Replace old with new', items: [{ projectId: 'live', key: 'a' }] },
     ]);
@@ -105,7 +105,7 @@ describe('PublishItems', () => {
 
   it('opens a change request if any item requires approval', async () => {
     const approval = { keyword: 'approval-required', message: 'needs an approval' };
-    const { user } = open(true, [preview('shop', 'a'), preview('live', 'a', [approval]), preview('live', 'b')]);
+    const { user } = renderDialog(true, [preview('shop', 'a'), preview('live', 'a', [approval]), preview('live', 'b')]);
     await user.click(await enabledButton('Request approval'));
     await waitFor(() => expect(postedBodies('requests')).toHaveLength(1));
     expect(postedBodies()).toEqual([]);
@@ -115,7 +115,7 @@ describe('PublishItems', () => {
   });
 
   it('can start with every item selected, and deselect them all', async () => {
-    const { user } = open(true);
+    const { user } = renderDialog(true);
     await screen.findByText('production');
     await screen.findByRole('button', { name: 'Replace in 2' });
     await user.click(screen.getByRole('checkbox', { name: '2 of 3 configs' }));
@@ -124,7 +124,7 @@ describe('PublishItems', () => {
 
   it('shows how many of the selected configs will be deleted', async () => {
     const deleted = { ...preview('live', 'a'), operation: 'delete', changes: [] };
-    const { user } = open(true, [preview('shop', 'a'), deleted]);
+    const { user } = renderDialog(true, [preview('shop', 'a'), deleted]);
     await screen.findByText('Deletes 1 config. Services will no longer be able to read it.');
     await user.click(screen.getByRole('checkbox', { name: /will be deleted/ }));
     await waitFor(() => expect(screen.queryByText(/^Deletes/)).toBeNull());

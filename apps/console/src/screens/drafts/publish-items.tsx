@@ -23,29 +23,32 @@ import { buildUndoRequest } from './undo-request';
 type Item = ApiSchemas['DryRunItemDto'];
 type ConfigRef = Pick<Item, 'projectId' | 'key'>;
 
-/** Changes proposed by the node, each with a dry-run preview. */
+/** Changes proposed by the server, each with a dry-run preview. */
 export type Proposal = ApiSchemas['ProposedChangesDto'];
 
-interface PublishItemsProps {
-  /** The proposal's query key. */
-  readonly name: QueryKey;
-  /** Fetches the proposal. Called again after a version conflict. */
-  readonly propose: () => Promise<Proposal>;
+interface PublishOptions {
   /** The changeset title. Also used as the note if the user does not enter one. */
   readonly title: string;
-  /** The button's verb, e.g. `Restore`. */
+  /** The label of the submit button, e.g. `Restore`. */
   readonly verb: string;
   /** Completes the notification's "Undo …" label, e.g. `restore`. If absent, there is no undo button. */
   readonly noun?: string;
   /** Builds the success message from a config key or count. */
-  readonly done: (describeItems: string) => string;
+  readonly done: (subject: string) => string;
+  /** Whether all items start out selected. */
+  readonly selectAll: boolean;
+  readonly onClose: () => void;
+}
+
+interface PublishItemsProps extends PublishOptions {
+  /** The proposal's query key. */
+  readonly name: QueryKey;
+  /** Fetches the proposal. Called again after a version conflict. */
+  readonly propose: () => Promise<Proposal>;
   /** Shown if there is nothing to change. */
   readonly emptyMessage: string;
   /** Shown above the list. */
   readonly remark?: ReactNode;
-  /** Whether all items start out selected. */
-  readonly selectAll: boolean;
-  readonly onClose: () => void;
 }
 
 const idOf = ({ projectId, key }: ConfigRef): string => `${projectId} ${key}`;
@@ -57,13 +60,19 @@ const pageSize = 50;
 const maxProjects = 3;
 
 /** Previews config changes across projects, and publishes the selected ones atomically. */
-export function PublishItems({ name, propose, emptyMessage, remark, ...props }: PublishItemsProps) {
+export function PublishItems({
+  name: queryKey,
+  propose: fetchProposal,
+  emptyMessage,
+  remark: intro,
+  ...props
+}: PublishItemsProps) {
   const query = useQuery({
-    queryKey: ['proposal', ...name],
+    queryKey: ['proposal', ...queryKey],
     staleTime: 0,
     gcTime: 0,
     refetchOnWindowFocus: false,
-    queryFn: propose,
+    queryFn: fetchProposal,
   });
   return (
     <QueryView answer={query}>
@@ -72,7 +81,7 @@ export function PublishItems({ name, propose, emptyMessage, remark, ...props }: 
           <p>{emptyMessage}</p>
         ) : (
           <Stack>
-            {remark}
+            {intro}
             {proposal.hasMore && (
               <p>Showing the first {proposal.items.length}. Publish these, then repeat for the rest.</p>
             )}
@@ -84,7 +93,7 @@ export function PublishItems({ name, propose, emptyMessage, remark, ...props }: 
   );
 }
 
-interface ItemSelectionProps extends Omit<PublishItemsProps, 'name' | 'propose' | 'emptyMessage' | 'remark'> {
+interface ItemSelectionProps extends PublishOptions {
   readonly proposal: Proposal;
   readonly onOutdated: () => void;
 }
@@ -92,60 +101,66 @@ interface ItemSelectionProps extends Omit<PublishItemsProps, 'name' | 'propose' 
 function ItemSelection({
   proposal: { items, preview: previews },
   title,
-  verb,
-  noun,
-  done,
-  selectAll,
+  verb: submitLabel,
+  noun: undoLabel,
+  done: successMessage,
+  selectAll: isInitiallySelected,
   onOutdated,
   onClose,
 }: ItemSelectionProps) {
   /** The items whose selection differs from the initial state. */
-  const [toggled, setToggled] = useState<ReadonlySet<string>>(new Set());
+  const [toggledIds, setToggledIds] = useState<ReadonlySet<string>>(new Set());
   const [note, setNote] = useState('');
   const [visibleCount, setVisibleCount] = useState(pageSize);
-  const places = useProjectInfos(previews.map(({ projectId }) => projectId));
-  const isSelected = (item: Item): boolean => !wouldBeRejected(item) && selectAll !== toggled.has(idOf(item));
-  const selectable = previews.filter((item) => !wouldBeRejected(item));
-  const chosen = selectable.filter(isSelected);
-  const choose = (group: readonly Item[], isChosen: boolean): void => {
-    const next = new Set(toggled);
+  const projectInfos = useProjectInfos(previews.map(({ projectId }) => projectId));
+  const isSelected = (item: Item): boolean =>
+    !wouldBeRejected(item) && isInitiallySelected !== toggledIds.has(idOf(item));
+  const selectableItems = previews.filter((item) => !wouldBeRejected(item));
+  const selectedItems = selectableItems.filter(isSelected);
+  const setSelected = (group: readonly Item[], shouldSelect: boolean): void => {
+    const next = new Set(toggledIds);
     for (const item of group)
-      if (isChosen === selectAll) next.delete(idOf(item));
+      if (shouldSelect === isInitiallySelected) next.delete(idOf(item));
       else next.add(idOf(item));
-    setToggled(next);
+    setToggledIds(next);
   };
-  const inProduction = (id: string): boolean => isInProduction(places.get(id));
+  const inProduction = (id: string): boolean => isInProduction(projectInfos.get(id));
   const projectIds = [...new Set(previews.map(({ projectId }) => projectId))].toSorted(
     (a, b) => Number(inProduction(b)) - Number(inProduction(a)),
   );
-  const changed = projectIds.filter((id) => chosen.some(({ projectId }) => projectId === id));
-  // The project whose protection applies: one that requires approval, otherwise production first.
-  const strictest = chosen.find(needsApproval)?.projectId ?? changed[0] ?? projectIds[0] ?? '';
-  const names = new Set(chosen.map(idOf));
+  const affectedProjectIds = projectIds.filter((id) => selectedItems.some(({ projectId }) => projectId === id));
+  // The footer follows the protection settings of one project. Prefer a project that requires approval, then a
+  // production one.
+  const strictestProjectId =
+    selectedItems.find(needsApproval)?.projectId ?? affectedProjectIds[0] ?? projectIds[0] ?? '';
+  const selectedIds = new Set(selectedItems.map(idOf));
   const buildChangeset = () => ({
     title: shortTitle(title),
     note: note || truncate(title, 500),
-    items: items.filter((item) => names.has(idOf(item))),
+    items: items.filter((item) => selectedIds.has(idOf(item))),
   });
-  const changes = [...projectIds.map((id) => ['project', id]), ['activity'], ['found']];
+  const affectedQueryKeys = [...projectIds.map((id) => ['project', id]), ['activity'], ['found']];
   const publish = useChange(
     (emergency: string | undefined, header) => {
       const body = { ...buildChangeset(), ...(emergency && { emergency }) };
       return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
     },
     {
-      changes,
+      changes: affectedQueryKeys,
       isQuiet: true,
       onDone: (created) => {
         onClose();
-        const message = done(describeItems(chosen));
+        const message = successMessage(describeItems(selectedItems));
         const undo = () =>
           undoChangesets('id' in created ? [created.id] : [], {
-            changes,
-            done: `Undid the change to ${describeItems(chosen)}.`,
+            changes: affectedQueryKeys,
+            done: `Undid the change to ${describeItems(selectedItems)}.`,
             buildRequest: (id) => buildUndoRequest(id, { title: `Undo: ${title}`, note: '' }),
           });
-        notifySuccess(message, noun === undefined ? undefined : { label: `Undo ${noun}`, run: () => void undo() });
+        notifySuccess(
+          message,
+          undoLabel === undefined ? undefined : { label: `Undo ${undoLabel}`, run: () => void undo() },
+        );
       },
     },
   );
@@ -153,29 +168,29 @@ function ItemSelection({
   // oxlint-disable-next-line react/exhaustive-deps -- Report a conflict once; `onOutdated` is new on every render.
   useEffect(() => void (isOutdated && onOutdated()), [isOutdated]);
   const projectOrder = ({ projectId }: Item): number => projectIds.indexOf(projectId);
-  const visible = new Set(previews.toSorted((a, b) => projectOrder(a) - projectOrder(b)).slice(0, visibleCount));
+  const visibleItems = new Set(previews.toSorted((a, b) => projectOrder(a) - projectOrder(b)).slice(0, visibleCount));
   return (
     <>
       {previews.length > 1 && (
         <Checkbox
-          label={`${chosen.length} of ${describeItems(previews)}`}
-          checked={chosen.length === selectable.length && selectable.length > 0}
-          indeterminate={chosen.length > 0 && chosen.length < selectable.length}
-          disabled={selectable.length === 0}
-          onChange={({ currentTarget }) => choose(selectable, currentTarget.checked)}
+          label={`${selectedItems.length} of ${describeItems(previews)}`}
+          checked={selectedItems.length === selectableItems.length && selectableItems.length > 0}
+          indeterminate={selectedItems.length > 0 && selectedItems.length < selectableItems.length}
+          disabled={selectableItems.length === 0}
+          onChange={({ currentTarget }) => setSelected(selectableItems, currentTarget.checked)}
         />
       )}
       {projectIds.map((id) => {
-        const [place, projectItems] = [
-          places.get(id),
-          previews.filter((item) => item.projectId === id && visible.has(item)),
+        const [projectInfo, projectItems] = [
+          projectInfos.get(id),
+          previews.filter((item) => item.projectId === id && visibleItems.has(item)),
         ];
         return (
           projectItems.length > 0 && (
             <Stack key={id} gap="xs" component="section">
-              {place && (
+              {projectInfo && (
                 <div>
-                  <QualifiedName info={place} />
+                  <QualifiedName info={projectInfo} />
                 </div>
               )}
               {projectItems.map((item) => (
@@ -184,7 +199,7 @@ function ItemSelection({
                   item={item}
                   isChosen={isSelected(item)}
                   isLocked={wouldBeRejected(item)}
-                  onChoose={previews.length > 1 ? (isChosen) => choose([item], isChosen) : undefined}
+                  onChoose={previews.length > 1 ? (shouldSelect) => setSelected([item], shouldSelect) : undefined}
                 />
               ))}
             </Stack>
@@ -196,11 +211,11 @@ function ItemSelection({
           Show more
         </Button>
       )}
-      <DeletionWarning items={chosen} />
+      <DeletionWarning items={selectedItems} />
       <NoteInput value={note} onChange={setNote} />
       <PublishActions
-        projectId={strictest}
-        label={previews.length > 1 ? `${verb} ${chosen.length}` : verb}
+        projectId={strictestProjectId}
+        label={previews.length > 1 ? `${submitLabel} ${selectedItems.length}` : submitLabel}
         onPublish={(emergency) => publish.mutate(emergency)}
         isPublishing={publish.isPending}
         error={
@@ -210,23 +225,25 @@ function ItemSelection({
               )
             : publish.error
         }
-        needsApproval={chosen.some(needsApproval)}
+        needsApproval={selectedItems.some(needsApproval)}
         disabledReason={
-          selectable.length === 0
+          selectableItems.length === 0
             ? 'None of these configs can be changed'
-            : chosen.length === 0
+            : selectedItems.length === 0
               ? 'Select at least one config'
               : undefined
         }
-        disabled={chosen.length === 0}
+        disabled={selectedItems.length === 0}
         buildRequest={buildChangeset}
         onRequested={onClose}
         onBack={onClose}
       >
-        {changed.slice(0, maxProjects).map((id) => (
+        {affectedProjectIds.slice(0, maxProjects).map((id) => (
           <PublishTarget key={id} projectId={id} />
         ))}
-        {changed.length > maxProjects && <span className="hint">and {changed.length - maxProjects} more projects</span>}
+        {affectedProjectIds.length > maxProjects && (
+          <span className="hint">and {affectedProjectIds.length - maxProjects} more projects</span>
+        )}
       </PublishActions>
     </>
   );

@@ -6,7 +6,7 @@ import { shortTitle } from '../../publishing/request-notices';
 type Item = ApiSchemas['ChangesetDto']['items'][number];
 
 /** The item that returns one config to its state before the changeset. */
-async function inverseOf({ projectId, key, operation, version, previousVersion }: Item): Promise<ChangeItem> {
+async function buildInverseItem({ projectId, key, operation, version, previousVersion }: Item): Promise<ChangeItem> {
   const target = { projectId, key, expectedVersion: version };
   if (previousVersion === null || operation === 'create') return { ...target, operation: 'delete' };
   const { content, schemaId } = await queryClient.fetchQuery(revision(projectId, key, previousVersion));
@@ -19,5 +19,5 @@ export async function buildUndoRequest(
   { title, note }: { readonly title: string; readonly note: string },
 ): Promise<RequestDraft> {
   const { items } = await queryClient.fetchQuery(changeset(changesetId));
-  return { title: shortTitle(title), note: note || null, items: await Promise.all(items.map(inverseOf)) };
+  return { title: shortTitle(title), note: note || null, items: await Promise.all(items.map(buildInverseItem)) };
 }

@@ -28,27 +28,28 @@ export interface GridRow {
   readonly environments: readonly (EnvironmentConfig | null)[];
 }
 
+/** The read position in the comparison of one environment with the base project. */
 interface ListCursor {
   /** Configs that have been fetched but are not shown yet. */
   readonly rest: readonly Compared[];
-  /** Null at the end of the list. */
+  /** The API cursor of the next page. Undefined before the first page, and null after the last. */
   readonly cursor: string | null | undefined;
 }
 
-interface Comparison {
+interface GridPage {
   readonly configs: readonly GridRow[];
   readonly next: readonly ListCursor[] | undefined;
 }
 
 const initialCursor: ListCursor = { rest: [], cursor: undefined };
 
-async function fetchMore(
+async function refillBuffer(
   left: string,
   right: string,
-  { rest, cursor }: ListCursor,
+  { rest: buffered, cursor }: ListCursor,
   signal: AbortSignal,
 ): Promise<ListCursor> {
-  if (rest.length > 0 || cursor === null) return { rest, cursor };
+  if (buffered.length > 0 || cursor === null) return { rest: buffered, cursor };
   const query = { left, right, limit: 100, ...(cursor && { cursor }) };
   const page = await dataOf(api.GET('/v1/compare', { params: { query }, signal }));
   return { rest: page.items, cursor: page.nextCursor };
@@ -59,7 +60,7 @@ function toEnvironmentConfig(compared: Compared | undefined): EnvironmentConfig 
   const { differs, changes, right } = compared;
   const textAt = (pointer: string): string | undefined =>
     changes.find((change) => change.pointer === pointer && change.after !== undefined)?.after?.text;
-  // A config that was never promoted from the base is one override as a whole.
+  // If the config was never promoted from the base project, its whole content counts as a single override.
   const pointers = right.baseVersion === undefined ? [''] : (right.ownValues ?? []);
   return {
     version: right.version,
@@ -72,23 +73,25 @@ function toEnvironmentConfig(compared: Compared | undefined): EnvironmentConfig 
 
 /**
  * Compares a project's configs with those of all its environments, page by page, including configs that exist only in
- * an environment. Each list is sorted by key and fetched once; rows are shown up to the last key that all lists have
- * reached.
+ * an environment. The API returns one list per environment, sorted by key. A row is complete only once every list has
+ * been read up to its key, so later entries stay buffered for the next page.
  */
 export const comparedConfigs = (currentProjectId: string, parentId: string, environmentIds: readonly string[]) =>
   infiniteQueryOptions({
     queryKey: ['project', currentProjectId, 'configs', 'compared', parentId, ...environmentIds],
     initialPageParam: environmentIds.map(() => initialCursor) as readonly ListCursor[],
-    getNextPageParam: ({ next }: Comparison) => next,
+    getNextPageParam: ({ next }: GridPage) => next,
     select: ({ pages }) => pages.flatMap(({ configs }) => configs),
-    queryFn: async ({ pageParam, signal }): Promise<Comparison> => {
+    queryFn: async ({ pageParam, signal }): Promise<GridPage> => {
       const lists = await Promise.all(
-        pageParam.map((list, index) => fetchMore(parentId, environmentIds[index] ?? '', list, signal)),
+        pageParam.map((list, index) => refillBuffer(parentId, environmentIds[index] ?? '', list, signal)),
       );
-      const reached = lists.flatMap(({ rest, cursor }) => (cursor === null ? [] : (rest.at(-1)?.key ?? '')));
-      const isReached = (key: string): boolean => reached.every((last) => key <= last);
-      const byKey = lists.map(({ rest }) => new Map(rest.map((config) => [config.key, config])));
-      const keys = new Set(lists.flatMap(({ rest }) => rest.map(({ key }) => key)).filter(isReached));
+      const lastFetchedKeys = lists.flatMap(({ rest: buffered, cursor }) =>
+        cursor === null ? [] : (buffered.at(-1)?.key ?? ''),
+      );
+      const isRowComplete = (key: string): boolean => lastFetchedKeys.every((last) => key <= last);
+      const byKey = lists.map(({ rest: buffered }) => new Map(buffered.map((config) => [config.key, config])));
+      const keys = new Set(lists.flatMap(({ rest: buffered }) => buffered.map(({ key }) => key)).filter(isRowComplete));
       return {
         configs: [...keys].sort().map((key) => {
           const perEnvironment = byKey.map((configs) => configs.get(key));
@@ -96,9 +99,12 @@ export const comparedConfigs = (currentProjectId: string, parentId: string, envi
           return { key, version, environments: perEnvironment.map(toEnvironmentConfig) };
         }),
         next:
-          reached.length === 0
+          lastFetchedKeys.length === 0
             ? undefined
-            : lists.map(({ rest, cursor }) => ({ rest: rest.filter(({ key }) => !isReached(key)), cursor })),
+            : lists.map(({ rest: buffered, cursor }) => ({
+                rest: buffered.filter(({ key }) => !isRowComplete(key)),
+                cursor,
+              })),
       };
     },
   });

@@ -62,7 +62,7 @@ interface RowProps extends Omit<ConfigGridProps, 'currentProjectId'> {
 }
 
 /** Memoized, so that existing rows do not re-render when more are loaded. */
-const Row = memo(({ config: { key, version, environments: environmentConfig }, parent, environments }: RowProps) => (
+const Row = memo(({ config: { key, version, environments: environmentConfigs }, parent, environments }: RowProps) => (
   <tr>
     <td>
       <ClampedText text={key} isCode />
@@ -78,7 +78,7 @@ const Row = memo(({ config: { key, version, environments: environmentConfig }, p
     </td>
     {environments.map(({ id, environment }, index) => (
       <td key={id} data-label={revealBidiControls(environment ?? '')}>
-        <Cell projectId={id} configKey={key} environmentConfig={environmentConfig[index] ?? null} />
+        <Cell projectId={id} configKey={key} environmentConfig={environmentConfigs[index] ?? null} />
       </td>
     ))}
   </tr>
@@ -96,7 +96,7 @@ interface CellProps {
 
 function Cell({ projectId, configKey: key, environmentConfig }: CellProps) {
   if (!environmentConfig) return <span className="missing">missing</span>;
-  const { version, differs, isOlder: isBehind, overrides, combined } = environmentConfig;
+  const { version, differs, isOlder: isBehindBase, overrides, combined: unlistedOverrideCount } = environmentConfig;
   return (
     <>
       <TextLink
@@ -108,21 +108,25 @@ function Cell({ projectId, configKey: key, environmentConfig }: CellProps) {
         version {version}
       </TextLink>{' '}
       {!differs && <span className="mark">same as base</span>}
-      {differs && isBehind && <span className="tag">behind base</span>}
+      {differs && isBehindBase && <span className="tag">behind base</span>}
       {overrides.length > 0 &&
-        (combined ? <span className="aside">{unlistedOverrides(combined)}</span> : <Overrides overrides={overrides} />)}
+        (unlistedOverrideCount ? (
+          <span className="aside">{unlistedOverrides(unlistedOverrideCount)}</span>
+        ) : (
+          <Overrides overrides={overrides} />
+        ))}
     </>
   );
 }
 
 /** The environment's overrides, which promotions do not change. */
 function Overrides({ overrides }: { overrides: readonly Override[] }) {
-  const shown = overrides.slice(0, maxOverrides);
+  const visibleOverrides = overrides.slice(0, maxOverrides);
   return (
     <span className="aside" title={overrides.map(({ pointer }) => formatPointer(pointer)).join('\n')}>
       {overrides.length} {overrides.length === 1 ? 'override' : 'overrides'}:{' '}
       <UserText isCode>
-        {shown
+        {visibleOverrides
           .map(({ pointer, text = '' }) =>
             `${formatPointer(pointer)} ${shorten(formatSecretReferences(text), maxValueLength)}`.trim(),
           )

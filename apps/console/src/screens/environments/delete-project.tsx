@@ -27,12 +27,12 @@ export function DeleteProject({ project }: { project: Project }) {
     {
       changes: [['projects'], ['me']],
       onDone: () => {
-        const next =
+        const navigation =
           parentId === null
             ? navigate({ to: '/' })
             : navigate({ to: '/projects/$projectId/environments', params: { projectId: parentId } });
         // Invalidate only after navigating away, or this screen would refetch the deleted project.
-        void next.then(() => queryClient.invalidateQueries({ queryKey: ['project', parentId ?? projectId] }));
+        void navigation.then(() => queryClient.invalidateQueries({ queryKey: ['project', parentId ?? projectId] }));
         notifySuccess(`Deleted ${name}.`, {
           label: 'Undo delete',
           run: () => void restoreDeleted(deletedProject(project)),

@@ -16,7 +16,7 @@ import { CreateEnvironment } from './create-environment';
 import { DeleteProject } from './delete-project';
 
 /** With more environments than this, there is a single button and the dialog asks for the target. */
-const maxButtons = 3;
+const maxPromoteButtons = 3;
 
 /** Compares the configs of a project with those of its environments, and promotes them. */
 export function EnvironmentsScreen() {
@@ -24,8 +24,8 @@ export function EnvironmentsScreen() {
   const family = useFamily(projectId);
   const parentId = family?.parent?.id;
   const { data: access } = useQuery({ ...permissions(parentId ?? ''), enabled: parentId !== undefined });
-  const [isCreating, creating] = useDisclosure();
-  const [chosen, setChosen] = useState<readonly Project[]>([]);
+  const [isCreating, createDialog] = useDisclosure();
+  const [promotionTargets, setPromotionTargets] = useState<readonly Project[]>([]);
   const targets = useTargets(family);
   if (!family) return <Skeleton h={240} />;
   const { current, parent, all, inaccessible } = family;
@@ -35,8 +35,8 @@ export function EnvironmentsScreen() {
         To see the base project that its configs come from, you need a role there.
       </Empty>
     );
-  const create = access?.permissions.includes('project.update') && (
-    <Button leftSection={<Icon name="add" />} onClick={creating.open}>
+  const createButton = access?.permissions.includes('project.update') && (
+    <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
       Create environment
     </Button>
   );
@@ -50,7 +50,7 @@ export function EnvironmentsScreen() {
       actions={
         <>
           <DeleteProject key={current.id} project={current} />
-          {environments.length > 0 && create}
+          {environments.length > 0 && createButton}
         </>
       }
     >
@@ -66,19 +66,22 @@ export function EnvironmentsScreen() {
                 : `${inaccessibleNames ? `You have no role in ${inaccessibleNames}` : 'There may be some that you cannot see'}. Each ` +
                   'environment has its own members, and its administrators can add you.'}
             </p>
-            {create}
+            {createButton}
           </Empty>
         )
       ) : (
         <>
           <Group gap="sm">
-            {targets.length > maxButtons ? (
-              <Button variant="default" onClick={() => setChosen(targets.filter(({ id }) => id !== current.id))}>
+            {targets.length > maxPromoteButtons ? (
+              <Button
+                variant="default"
+                onClick={() => setPromotionTargets(targets.filter(({ id }) => id !== current.id))}
+              >
                 Promote
               </Button>
             ) : (
               targets.map((environment) => (
-                <Button key={environment.id} variant="default" onClick={() => setChosen([environment])}>
+                <Button key={environment.id} variant="default" onClick={() => setPromotionTargets([environment])}>
                   Promote to {environment.environment}
                 </Button>
               ))
@@ -88,8 +91,10 @@ export function EnvironmentsScreen() {
           {inaccessibleNames && <p>You have no role in {inaccessibleNames}. Ask an administrator there to add you.</p>}
         </>
       )}
-      {isCreating && <CreateEnvironment parentId={parent.id} onClose={creating.close} />}
-      {chosen.length > 0 && <PromoteDialog family={family} targets={chosen} onClose={() => setChosen([])} />}
+      {isCreating && <CreateEnvironment parentId={parent.id} onClose={createDialog.close} />}
+      {promotionTargets.length > 0 && (
+        <PromoteDialog family={family} targets={promotionTargets} onClose={() => setPromotionTargets([])} />
+      )}
     </Screen>
   );
 }

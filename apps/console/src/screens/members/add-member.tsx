@@ -19,11 +19,15 @@ export function AddMember({ projectId }: { projectId: string }) {
   const [email, setEmail] = useState('');
   const [role, setRole] = useState<Role>('viewer');
   const { data: currentProject } = useQuery(project(projectId));
-  const { data: all = [] } = useQuery({ ...environments(projectId), enabled: currentProject?.parentId === null });
+  const { data: allEnvironments = [] } = useQuery({
+    ...environments(projectId),
+    enabled: currentProject?.parentId === null,
+  });
   const { data: currentUser } = useQuery(me());
-  const manageable = all.filter(
+  const manageableEnvironments = allEnvironments.filter(
     ({ id }) =>
-      currentUser?.isAdmin || currentUser?.roles.some((mine) => mine.projectId === id && mine.role === 'admin'),
+      currentUser?.isAdmin ||
+      currentUser?.roles.some((membership) => membership.projectId === id && membership.role === 'admin'),
   );
   /** The environments in which to also grant the role. None is selected by default. */
   const [environmentIds, setEnvironmentIds] = useState<string[]>([]);
@@ -35,7 +39,7 @@ export function AddMember({ projectId }: { projectId: string }) {
       return grantRole(projectId, member);
     },
     {
-      changes: [['project', projectId, 'roles'], ...manageable.map(({ id }) => ['project', id, 'roles'])],
+      changes: [['project', projectId, 'roles'], ...manageableEnvironments.map(({ id }) => ['project', id, 'roles'])],
       done: ({ email: added }) => `Added ${added} as a member.`,
       onDone: () => {
         setEmail('');
@@ -73,7 +77,7 @@ export function AddMember({ projectId }: { projectId: string }) {
           Add
         </Button>
       </Group>
-      {manageable.length > 0 && (
+      {manageableEnvironments.length > 0 && (
         <Checkbox.Group
           mt="xs"
           label="Also add to"
@@ -82,7 +86,7 @@ export function AddMember({ projectId }: { projectId: string }) {
           onChange={setEnvironmentIds}
         >
           <Group gap="md" mt={6} className="choices">
-            {manageable.map(({ id, environment }) => (
+            {manageableEnvironments.map(({ id, environment }) => (
               <Checkbox key={id} value={id} label={<UserText>{environment}</UserText>} />
             ))}
           </Group>

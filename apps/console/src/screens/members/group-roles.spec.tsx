@@ -9,7 +9,7 @@ const path = '/v1/projects/p1';
 describe('GroupRoles', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const open = (groups: readonly string[], permissions: readonly string[], provider?: string) => {
+  const renderGroupRoles = (groups: readonly string[], permissions: readonly string[], provider?: string) => {
     login.provider.set(provider === undefined ? undefined : { name: provider, passwords: 'everybody' });
     mockApi({
       [`GET ${path}`]: { id: 'p1', parentId: null },
@@ -19,20 +19,20 @@ describe('GroupRoles', () => {
     });
     return renderPage(<GroupRoles projectId="p1" />);
   };
-  const loaded = () => waitFor(() => expect(jest.mocked(fetch).mock.calls.length).toBeGreaterThanOrEqual(2));
+  const waitUntilLoaded = () => waitFor(() => expect(jest.mocked(fetch).mock.calls.length).toBeGreaterThanOrEqual(2));
 
   it('is hidden without an identity provider, unless some groups already have roles', async () => {
-    const { unmount } = open([], ['role.change']);
-    await loaded();
+    const { unmount } = renderGroupRoles([], ['role.change']);
+    await waitUntilLoaded();
     expect(screen.queryByText('Groups')).toBeNull();
     unmount();
-    open(['/shop'], ['role.change']);
+    renderGroupRoles(['/shop'], ['role.change']);
     await screen.findByText('/shop');
     expect(screen.queryByLabelText('Add a group')).toBeNull();
   });
 
   it('lets project admins add a group by its name at the identity provider', async () => {
-    const { user } = open([], ['role.change'], 'Example');
+    const { user } = renderGroupRoles([], ['role.change'], 'Example');
     await user.type(await screen.findByLabelText('Add a group'), '/shop');
     await user.click(screen.getByRole('button', { name: 'Add group' }));
     await waitFor(() => expect(screen.getByLabelText('Add a group')).toHaveProperty('value', ''));
@@ -41,7 +41,7 @@ describe('GroupRoles', () => {
   });
 
   it('trims a pasted name but does not truncate a long one', async () => {
-    const { user } = open([], ['role.change'], 'Example');
+    const { user } = renderGroupRoles([], ['role.change'], 'Example');
     const tooLong = 'g'.repeat(251);
     await user.click(await screen.findByLabelText('Add a group'));
     await user.paste(` ${tooLong} `);
@@ -52,7 +52,7 @@ describe('GroupRoles', () => {
   });
 
   it('is read-only for other members', async () => {
-    open(['/shop'], [], 'Example');
+    renderGroupRoles(['/shop'], [], 'Example');
     await screen.findByText('/shop');
     expect([screen.queryByLabelText('Add a group'), screen.queryByRole('button')]).toEqual([null, null]);
   });

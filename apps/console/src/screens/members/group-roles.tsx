@@ -19,17 +19,20 @@ interface GroupRole {
   readonly role: Role;
 }
 
-const groupRoles = (projectId: string) =>
+const groupRolesQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'roles', 'groups'],
     queryFn: ({ signal }) =>
       dataOf(api.GET('/v1/projects/{projectId}/group-roles', { params: { path: { projectId } }, signal })),
   });
 
-/** The SSO groups that have a role in this project. Hidden if there are none and none can be added. */
+/**
+ * Lists the SSO groups that have a role in this project. Renders nothing if there are no such groups and the user
+ * cannot add any.
+ */
 export function GroupRoles({ projectId }: { projectId: string }) {
   const provider = useSubject(login.provider);
-  const { data, error } = useQuery(groupRoles(projectId));
+  const { data, error } = useQuery(groupRolesQuery(projectId));
   const { data: access } = useQuery(permissions(projectId));
   const groups = data?.items ?? [];
   const canEdit = access?.permissions.includes('role.change') ?? false;
@@ -42,21 +45,21 @@ export function GroupRoles({ projectId }: { projectId: string }) {
         is higher.
       </Text>
       {error && <ErrorAlert error={error} />}
-      {groups.length > 0 && <Rows projectId={projectId} groups={groups} canEdit={canEdit} />}
+      {groups.length > 0 && <GroupRoleTable projectId={projectId} groups={groups} canEdit={canEdit} />}
       {canEdit && provider && <AddGroup projectId={projectId} provider={provider.name} />}
     </Stack>
   );
 }
 
-interface RowsProps {
+interface GroupRoleTableProps {
   readonly projectId: string;
   readonly groups: readonly GroupRole[];
   readonly canEdit: boolean;
 }
 
-function Rows({ projectId, groups, canEdit }: RowsProps) {
+function GroupRoleTable({ projectId, groups, canEdit }: GroupRoleTableProps) {
   const { data: currentProject } = useQuery(project(projectId));
-  const change = useChange(
+  const changeRole = useChange(
     ({ group, role }: GroupRole, header) =>
       dataOf(
         api.PATCH('/v1/projects/{projectId}/group-roles', {
@@ -90,7 +93,7 @@ function Rows({ projectId, groups, canEdit }: RowsProps) {
                 value={role}
                 allowDeselect={false}
                 w={248}
-                onChange={(next) => next && change.mutate({ group, role: next as Role })}
+                onChange={(next) => next && changeRole.mutate({ group, role: next as Role })}
               />
             ) : (
               role

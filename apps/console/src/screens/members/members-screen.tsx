@@ -30,8 +30,8 @@ export function MembersScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/members' });
   const list = useQuery({ ...allMembers(projectId), staleTime: 10_000 });
   const { data: access } = useQuery(permissions(projectId));
-  const changes = [['project', projectId, 'roles']];
-  const change = useChange(
+  const affectedQueryKeys = [['project', projectId, 'roles']];
+  const changeRole = useChange(
     ({ userId, role }: MemberRole, header) =>
       dataOf(
         api.PATCH('/v1/projects/{projectId}/roles/{userId}', {
@@ -40,13 +40,13 @@ export function MembersScreen() {
         }),
       ),
     {
-      changes,
-      onDone: ({ email, role }, { userId, before }) =>
+      changes: affectedQueryKeys,
+      onDone: ({ email, role }, { userId, before: previousRole }) =>
         notifySuccess(
           `${email} now has the ${role} role.`,
-          before && {
-            label: `Change ${email} back to ${before}`,
-            run: () => change.mutate({ userId, role: before }),
+          previousRole && {
+            label: `Change ${email} back to ${previousRole}`,
+            run: () => changeRole.mutate({ userId, role: previousRole }),
           },
         ),
     },
@@ -84,7 +84,7 @@ export function MembersScreen() {
                         value={role}
                         allowDeselect={false}
                         w={248}
-                        onChange={(next) => next && change.mutate({ userId, role: next as Role, before: role })}
+                        onChange={(next) => next && changeRole.mutate({ userId, role: next as Role, before: role })}
                       />
                     ) : (
                       role

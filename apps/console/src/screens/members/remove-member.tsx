@@ -28,8 +28,8 @@ interface LostRole {
 /** Removes a member from a project and its environments. Lists the roles that they will lose, and offers an undo. */
 export function RemoveMember({ projectId, member: { userId, email } }: RemoveMemberProps) {
   const [isConfirming, setIsConfirming] = useState(false);
-  const { lost, closed, error, isKnown } = useLostRoles(projectId, userId, isConfirming);
-  const changes = (places: readonly LostRole[]) => places.map(({ project }) => ['project', project.id, 'roles']);
+  const { lostRoles, inaccessibleEnvironments, error, isLoaded } = useLostRoles(projectId, userId, isConfirming);
+  const roleQueryKeys = (roles: readonly LostRole[]) => roles.map(({ project }) => ['project', project.id, 'roles']);
   const restoreRoles = async (roles: readonly LostRole[]): Promise<void> => {
     try {
       for (const { project, role } of roles) await grantRole(project.id, { userId, role });
@@ -37,7 +37,7 @@ export function RemoveMember({ projectId, member: { userId, email } }: RemoveMem
     } catch (failure) {
       notifyError(failure);
     } finally {
-      for (const queryKey of changes(roles)) void queryClient.invalidateQueries({ queryKey });
+      for (const queryKey of roleQueryKeys(roles)) void queryClient.invalidateQueries({ queryKey });
     }
   };
   const remove = useChange(
@@ -46,7 +46,7 @@ export function RemoveMember({ projectId, member: { userId, email } }: RemoveMem
         api.DELETE('/v1/projects/{projectId}/roles/{userId}', { params: { path: { projectId, userId }, header } }),
       ),
     {
-      changes: [['project', projectId, 'roles'], ...changes(lost)],
+      changes: [['project', projectId, 'roles'], ...roleQueryKeys(lostRoles)],
       onDone: (_result, roles) =>
         notifySuccess(`Removed ${email}.`, { label: 'Undo removal', run: () => void restoreRoles(roles) }),
     },
@@ -56,7 +56,7 @@ export function RemoveMember({ projectId, member: { userId, email } }: RemoveMem
       label="Remove"
       target={email}
       onOpenChange={setIsConfirming}
-      isReady={isKnown}
+      isReady={isLoaded}
       question={
         error ? (
           <ErrorAlert error={error} />
@@ -64,7 +64,7 @@ export function RemoveMember({ projectId, member: { userId, email } }: RemoveMem
           <>
             <UserText>{email}</UserText> will lose
             <ul className="changes">
-              {lost.map(({ project, role }) => (
+              {lostRoles.map(({ project, role }) => (
                 <li key={project.id}>
                   the {role} role in{' '}
                   {project.environment === null ? (
@@ -74,33 +74,35 @@ export function RemoveMember({ projectId, member: { userId, email } }: RemoveMem
                   )}
                 </li>
               ))}
-              {closed.length > 0 && (
+              {inaccessibleEnvironments.length > 0 && (
                 <li>
-                  any role in {closed.map(({ environment }) => environment).join(' and ')}, whose members you cannot see
+                  any role in {inaccessibleEnvironments.map(({ environment }) => environment).join(' and ')}, whose
+                  members you cannot see
                 </li>
               )}
             </ul>
           </>
         )
       }
-      onConfirm={() => remove.mutate(lost)}
+      onConfirm={() => remove.mutate(lostRoles)}
     />
   );
 }
 
+/** Loads the roles that the user would lose, once the confirmation dialog is open. */
 function useLostRoles(projectId: string, userId: string, isConfirming: boolean) {
   const family = useFamily(projectId);
   const isParent = family?.current.parentId === null;
-  const places = family && isConfirming ? (isParent ? family.all : [family.current]) : [];
-  const results = useQueries({ queries: places.map(({ id }) => ({ ...allMembers(id), staleTime: 0 })) });
-  const lost = places.flatMap((project, index): readonly LostRole[] => {
+  const projects = family && isConfirming ? (isParent ? family.all : [family.current]) : [];
+  const results = useQueries({ queries: projects.map(({ id }) => ({ ...allMembers(id), staleTime: 0 })) });
+  const lostRoles = projects.flatMap((project, index): readonly LostRole[] => {
     const role = results[index]?.data?.find((member) => member.userId === userId)?.role;
     return role ? [{ project, role }] : [];
   });
   return {
-    lost,
-    closed: isParent && family ? family.inaccessible : [],
+    lostRoles,
+    inaccessibleEnvironments: isParent && family ? family.inaccessible : [],
     error: results.find(({ error }) => error)?.error ?? null,
-    isKnown: places.length > 0 && results.every(({ data, isFetching }) => data !== undefined && !isFetching),
+    isLoaded: projects.length > 0 && results.every(({ data, isFetching }) => data !== undefined && !isFetching),
   };
 }

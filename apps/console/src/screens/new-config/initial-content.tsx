@@ -42,16 +42,16 @@ export interface Validity {
 export function InitialContent(props: InitialContentProps) {
   return (
     <QueryView answer={useQuery(schemaBundle(props.schemaId))}>
-      {(bundle) => <Content {...props} bundle={bundle} />}
+      {(bundle) => <ContentEditor {...props} bundle={bundle} />}
     </QueryView>
   );
 }
 
-function Content({
+function ContentEditor({
   schemaId,
   bundle,
   draftKey,
-  onEditing,
+  onEditing: onEditSessionCreated,
   onValidated,
   onGenerateSchema,
 }: InitialContentProps & { readonly bundle: SchemaBundle }) {
@@ -66,24 +66,27 @@ function Content({
   useEffect(() => editSession.autosave(), [editSession]);
   const [fieldErrors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
   const { text, parsed } = useSubject(document.view);
-  const isFinished = useSubject(document.unfinished).size === 0;
+  const isInputComplete = useSubject(document.unfinished).size === 0;
   const check = useMemo(() => checkAgainstSchema(schemaId), [schemaId]);
   const validation = useValidation(parsed.root && text, check);
   const { byPointer, diagnostics } = useMemo((): LocatedErrors => {
     if (parsed.root) return locateErrors(parsed.root, validation?.errors ?? []);
-    return { byPointer: new Map(), diagnostics: parsed.syntaxErrors.map((each) => ({ ...each, severity: 'error' })) };
+    return {
+      byPointer: new Map(),
+      diagnostics: parsed.syntaxErrors.map((syntaxError) => ({ ...syntaxError, severity: 'error' })),
+    };
   }, [parsed, validation]);
   useEffect(() => fieldErrors.set(byPointer), [fieldErrors, byPointer]);
-  useEffect(() => onEditing(editSession), [editSession, onEditing]);
+  useEffect(() => onEditSessionCreated(editSession), [editSession, onEditSessionCreated]);
   const [error] = validation?.errors ?? [];
   const disabledReason = !parsed.root
     ? `Invalid JSON: ${diagnostics[0]?.message}`
-    : !isFinished
+    : !isInputComplete
       ? 'Some fields have incomplete input'
       : error
         ? formatErrorWithPath(error)
         : undefined;
-  const isValidated = !parsed.root || !isFinished || validation?.text === text;
+  const isValidated = !parsed.root || !isInputComplete || validation?.text === text;
   useEffect(() => onValidated({ disabledReason, isValidated }), [disabledReason, isValidated, onValidated]);
   return (
     <Tabs defaultValue="form" keepMounted={false}>
@@ -110,7 +113,7 @@ function Content({
       </Tabs.Panel>
       {onGenerateSchema && acceptsAnything(bundle) && (
         <Group gap="sm" mt="lg">
-          <Button variant="light" onClick={onGenerateSchema} disabled={!parsed.root || !isFinished}>
+          <Button variant="light" onClick={onGenerateSchema} disabled={!parsed.root || !isInputComplete}>
             Generate schema from values
           </Button>
           <Text size="sm" c="dimmed" className="grow">

@@ -29,7 +29,7 @@ export function NewConfigScreen() {
   const draftKeyOf = (field: string) => ({ projectId: `new config in ${projectId}`, key: field });
   const [key, setKey] = useDraftText(draftKeyOf('key'));
   const [schemaId, setSchemaId] = useDraftText(draftKeyOf('schema'));
-  const [editSession, setEditing] = useState<EditSession>();
+  const [editSession, setEditSession] = useState<EditSession>();
   const [validity, setValidity] = useState<Validity>({ disabledReason: undefined, isValidated: false });
   const canGenerateSchema = useSchemaRights().canEdit(useOwnerFor(projectId));
   const [isGeneratingSchema, setIsGeneratingSchema] = useState(false);
@@ -50,8 +50,8 @@ export function NewConfigScreen() {
       notifySuccess(`Version ${created.version} published.`);
     },
   });
-  // Passed to `mutate`, which skips it once the user has left this screen, so a late response cannot navigate them away
-  // from another screen.
+  // This callback is passed to `mutate`, which skips it if this screen has unmounted. A late response therefore cannot
+  // navigate the user away from another screen.
   const onSuccess = (created: { readonly key: string }): void =>
     void navigate({
       to: '/projects/$projectId/configs/$key',
@@ -67,7 +67,7 @@ export function NewConfigScreen() {
   const switchToSchema = (newSchemaId: string): void => {
     saveDraft({ ...draftKeyOf(`content by ${newSchemaId}`), baseVersion: 0, text: editSession?.document.text ?? '' });
     deleteDraft(draftKeyOf(`content by ${schemaId}`));
-    setEditing(undefined);
+    setEditSession(undefined);
     setSchemaId(newSchemaId);
     setIsGeneratingSchema(false);
   };
@@ -113,10 +113,10 @@ export function NewConfigScreen() {
         <SchemaChoice
           projectId={projectId}
           value={schemaId || null}
-          onChange={(chosen) => {
+          onChange={(selectedSchemaId) => {
             // The content was written for the previous schema.
-            setEditing(undefined);
-            setSchemaId(chosen ?? '');
+            setEditSession(undefined);
+            setSchemaId(selectedSchemaId ?? '');
           }}
         />
         {!schemaId && canGenerateSchema && (
@@ -131,7 +131,7 @@ export function NewConfigScreen() {
                 key={schemaId}
                 schemaId={schemaId}
                 draftKey={draftKeyOf(`content by ${schemaId}`)}
-                onEditing={setEditing}
+                onEditing={setEditSession}
                 onValidated={setValidity}
                 onGenerateSchema={canGenerateSchema ? () => setIsGeneratingSchema(true) : undefined}
               />

@@ -10,23 +10,28 @@ import { TextLink } from '../../ui/links';
 import { notifyError } from '../../ui/notices';
 import { useOwnerFor, useSchemaRights, ownedBy, useOwnerName } from '../schemas/owners';
 
-const permissiveName = 'Anything';
-const description = 'Accepts any value. For configs that have no schema yet.';
+const permissiveSchemaName = 'Anything';
+const permissiveSchemaDescription = 'Accepts any value. For configs that have no schema yet.';
 
 /** Selects the schema that accepts any value, creating it first if there is none and the user is allowed to. */
 function usePermissiveSchema(projectId: string, onChoose: (schemaId: string) => void) {
   const { isAdmin, canEdit } = useSchemaRights();
-  const base = useOwnerFor(projectId);
-  const baseName = useOwnerName(base);
-  const { data: found = [] } = useInfiniteQuery(schemas(permissiveName));
-  const permissive = found.filter(({ name, content }) => name.startsWith(permissiveName) && content.text === 'true');
-  // Ignore those of other projects, which may add constraints to them later.
+  const baseProjectId = useOwnerFor(projectId);
+  const baseProjectName = useOwnerName(baseProjectId);
+  const { data: matchingSchemas = [] } = useInfiniteQuery(schemas(permissiveSchemaName));
+  const permissiveSchemas = matchingSchemas.filter(
+    ({ name, content }) => name.startsWith(permissiveSchemaName) && content.text === 'true',
+  );
+  // Ignore schemas that other projects own, because their admins may add constraints later.
   const existing =
-    permissive.find((each) => each.projectId === null) ?? permissive.find((each) => each.projectId === base);
+    permissiveSchemas.find((schema) => schema.projectId === null) ??
+    permissiveSchemas.find((schema) => schema.projectId === baseProjectId);
   const create = useMutation({
     mutationFn: () => {
-      const owned = isAdmin ? { name: permissiveName } : { name: `${permissiveName} in ${baseName}`, ...ownedBy(base) };
-      const body = { ...owned, description, content: new JsonText('true') };
+      const nameAndOwner = isAdmin
+        ? { name: permissiveSchemaName }
+        : { name: `${permissiveSchemaName} in ${baseProjectName}`, ...ownedBy(baseProjectId) };
+      const body = { ...nameAndOwner, description: permissiveSchemaDescription, content: new JsonText('true') };
       return retryWrite((header) => dataOf(api.POST('/v1/schemas', { params: { header }, body })));
     },
     onSuccess: ({ id }) => {
@@ -36,7 +41,7 @@ function usePermissiveSchema(projectId: string, onChoose: (schemaId: string) => 
     onError: notifyError,
   });
   return {
-    isPossible: existing !== undefined || canEdit(base),
+    isPossible: existing !== undefined || canEdit(baseProjectId),
     choose: () => (existing ? onChoose(existing.id) : create.mutate()),
   };
 }
@@ -54,12 +59,12 @@ export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) 
   const [selectedLabel, setSelectedLabel] = useState<string>();
   const query = search === selectedLabel ? '' : search;
   const [debouncedQuery] = useDebouncedValue(query, 200);
-  const { data: found = [], isPlaceholderData } = useInfiniteQuery(schemas(debouncedQuery));
-  // The node also searches descriptions. Until it responds, filter the list by name, so that Enter cannot pick a stale
-  // result.
+  const { data: matchingSchemas = [], isPlaceholderData } = useInfiniteQuery(schemas(debouncedQuery));
+  // The server also searches descriptions, so its results are shown unfiltered. Until it responds, filter the previous
+  // results by name, so that Enter cannot pick a stale one.
   const isFresh = query === debouncedQuery && !isPlaceholderData;
   const canCreate = useSchemaRights().canEdit(useOwnerFor(projectId));
-  const noSchema = usePermissiveSchema(projectId, onChange);
+  const permissiveSchema = usePermissiveSchema(projectId, onChange);
   return (
     <div>
       <Select
@@ -70,7 +75,7 @@ export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) 
         clearable
         clearButtonProps={{ 'aria-label': 'Clear schema' }}
         nothingFoundMessage={query ? 'No matching schemas' : 'No schemas yet'}
-        data={found.map(({ id, name }) => ({ value: id, label: name }))}
+        data={matchingSchemas.map(({ id, name }) => ({ value: id, label: name }))}
         filter={isFresh ? ({ options }) => options : undefined}
         searchValue={search}
         onSearchChange={setSearch}
@@ -80,15 +85,15 @@ export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) 
           onChange(schemaId);
         }}
       />
-      {value === null && (canCreate || noSchema.isPossible) && (
+      {value === null && (canCreate || permissiveSchema.isPossible) && (
         <Group gap="md" mt={6}>
           {canCreate && (
             <TextLink to="/new-schema" search={{ project: projectId }} size="sm">
               Create a schema
             </TextLink>
           )}
-          {noSchema.isPossible && (
-            <Anchor component="button" type="button" size="sm" onClick={noSchema.choose}>
+          {permissiveSchema.isPossible && (
+            <Anchor component="button" type="button" size="sm" onClick={permissiveSchema.choose}>
               Continue without a schema
             </Anchor>
           )}

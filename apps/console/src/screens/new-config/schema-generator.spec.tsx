@@ -11,7 +11,7 @@ describe('SchemaGenerator', () => {
 
   it('keeps edits to the generated schema across a reload, until the values change', async () => {
     mockApi({});
-    const open = (values: string) => {
+    const renderGenerator = (values: string) => {
       const Page = () => (
         <SchemaGenerator
           projectId="shop"
@@ -29,14 +29,14 @@ describe('SchemaGenerator', () => {
     const isRequired = async (): Promise<boolean> =>
       (await screen.findByRole<HTMLInputElement>('checkbox', { name: 'port is required' })).checked;
 
-    const first = open('{"port":80}');
+    const first = renderGenerator('{"port":80}');
     expect(await isRequired()).toBe(true);
     await first.user.click(screen.getByRole('checkbox', { name: 'port is required' }));
     first.unmount();
-    const second = open('{"port":80}');
+    const second = renderGenerator('{"port":80}');
     expect(await isRequired()).toBe(false);
     second.unmount();
-    open('{"port":80,"host":"shop"}');
+    renderGenerator('{"port":80,"host":"shop"}');
     expect(await isRequired()).toBe(true);
   });
 });

@@ -26,7 +26,7 @@ export interface GeneratedSchema {
   /** As JSON. */
   readonly text: string;
   readonly owner: Owner | undefined;
-  /** Why it cannot be saved yet. */
+  /** The reason why the schema cannot be saved yet, if any. */
   readonly disabledReason: string | undefined;
   /** Call after saving the schema, to delete its draft. */
   readonly onSaved: (saved: Published) => void;
@@ -46,30 +46,30 @@ interface SchemaGeneratorProps {
 }
 
 /** Hashes the generated schema into a pseudo version, because a draft is identified by its base version. */
-const versionOf = (schema: string): number =>
+const hashSchema = (schema: string): number =>
   [...schema].reduce((sum, character) => (Math.imul(sum, 31) + (character.codePointAt(0) ?? 0)) | 0, 0);
 
 /** Generates a schema from a config's values, and lets the user edit it before it is saved. */
 export function SchemaGenerator(props: SchemaGeneratorProps) {
-  const { projectId, name: suggestedName, draftKey, values, about, children } = props;
+  const { projectId, name: suggestedName, draftKey, values, about: subtitle, children } = props;
   const [name, setName] = useState(suggestedName);
   const [owner, setOwner] = useNewOwner(projectId);
   const [search, setSearch] = useState<SchemaSearch>({});
-  const [{ editing: editSession, previewValues }] = useState(() => {
+  const [{ editSession, previewValues }] = useState(() => {
     // Services receive a string in place of each secret reference, so infer a string there.
     const resolved = withSecretPlaceholders(textOf(values));
     const inferred = JSON.stringify(schemaFromValues([parseJson(resolved).root ?? values]));
-    const version = versionOf(inferred);
-    // Edits to this generated schema survive a reload. A draft made for other values would hide the new schema, so drop
-    // it.
+    const version = hashSchema(inferred);
+    // The draft keeps the user's edits to this generated schema across a reload. A draft of a schema that was
+    // generated from other values would hide the new schema, so delete such a draft.
     if (draftOf(draftKey)?.baseVersion !== version) deleteDraft(draftKey);
     return {
-      editing: new EditSession(draftKey, { version, content: new JsonText(inferred) }),
+      editSession: new EditSession(draftKey, { version, content: new JsonText(inferred) }),
       previewValues: resolved,
     };
   });
   const { text, parsed } = useSubject(editSession.document.view);
-  const isFinished = useSubject(editSession.document.unfinished).size === 0;
+  const isInputComplete = useSubject(editSession.document.unfinished).size === 0;
   const diagnostics = useSyntaxDiagnostics(parsed);
   useEffect(() => editSession.autosave(), [editSession]);
   // This screen replaces a form that may have been scrolled to its end.
@@ -78,13 +78,13 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
     ? 'Enter a name'
     : !parsed.root
       ? 'Invalid JSON'
-      : !isFinished
+      : !isInputComplete
         ? 'Some fields have incomplete input'
         : owner === undefined
           ? 'Select an owner'
           : undefined;
   return (
-    <Screen title="Generated schema" subtitle={about}>
+    <Screen title="Generated schema" subtitle={subtitle}>
       <Stack>
         <Group align="flex-start">
           <TextInput

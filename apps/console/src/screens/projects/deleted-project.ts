@@ -2,7 +2,7 @@ import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import type { Restorable } from '../../shell/restore-deleted';
 
-/** Restoring a project also restores its environments. */
+/** Describes how to restore a deleted project. Restoring it also restores its environments. */
 export const deletedProject = ({ id, name }: Pick<Restorable, 'id' | 'name'>): Restorable => ({
   id,
   name,

@@ -27,12 +27,15 @@ interface DeletedEnvironmentProps {
   readonly parentId: string | null;
 }
 
-/** Environment names repeat across projects, so also show the project's name if the user has access to it. */
+/**
+ * The name of a deleted environment. Environment names repeat across projects, so this also shows the project's name
+ * if the user has access to it.
+ */
 function DeletedEnvironment({ environment, parentId }: DeletedEnvironmentProps) {
   const { data: currentUser } = useQuery(me());
-  const canSee =
+  const canSeeParent =
     currentUser?.isAdmin === true || currentUser?.roles.some(({ projectId }) => projectId === parentId) === true;
-  const { data: parent } = useQuery({ ...project(parentId ?? ''), enabled: parentId !== null && canSee });
+  const { data: parent } = useQuery({ ...project(parentId ?? ''), enabled: parentId !== null && canSeeParent });
   return (
     <>
       <EnvironmentBadge project={{ environment }} />
@@ -49,7 +52,7 @@ function DeletedEnvironment({ environment, parentId }: DeletedEnvironmentProps) 
 type LastChange = ApiSchemas['LastChangeDto'];
 const batchSize = 100;
 
-/** The latest change in each project. The list renders without waiting for these. */
+/** Loads the latest change in each project. The project list renders without waiting for the result. */
 function useLastChanges(projectIds: readonly string[]): ReadonlyMap<string, LastChange> {
   const batches = Array.from({ length: Math.ceil(projectIds.length / batchSize) }, (_, batch) =>
     projectIds.slice(batch * batchSize, (batch + 1) * batchSize),
@@ -78,21 +81,21 @@ const describeLastChange = (change: LastChange | undefined) =>
 export function ProjectsScreen() {
   const { q = '' } = useSearch({ from: '/' });
   const navigate = useNavigate();
-  const [isCreating, creating] = useDisclosure();
+  const [isCreating, createDialog] = useDisclosure();
   const { data: currentUser } = useQuery(me());
   const list = useInfiniteQuery(projects(q));
   const count = list.data?.length;
-  const last = useLastChanges(list.data?.map(({ id }) => id) ?? []);
+  const lastChangeByProject = useLastChanges(list.data?.map(({ id }) => id) ?? []);
   const canCreate = currentUser?.isAdmin ?? false;
   // The list may still belong to the previous filter, so an empty list does not mean that there are no projects.
   const isFiltered = q !== '' || list.isPlaceholderData;
-  const create = (
-    <Button leftSection={<Icon name="add" />} onClick={creating.open}>
+  const createButton = (
+    <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
       Create project
     </Button>
   );
   return (
-    <Screen title="Projects" actions={canCreate && count !== 0 && create}>
+    <Screen title="Projects" actions={canCreate && count !== 0 && createButton}>
       {(isFiltered || (count ?? 0) > 10) && (
         <Filter
           label="Filter projects"
@@ -110,7 +113,7 @@ export function ProjectsScreen() {
               ) : canCreate ? (
                 <>
                   <p>A project holds the configs of one product or team, and has an API key for its services.</p>
-                  {create}
+                  {createButton}
                 </>
               ) : (
                 'You are not a member of any project yet. Ask an administrator to add you.'
@@ -135,7 +138,7 @@ export function ProjectsScreen() {
                       {myRole ?? 'administrator'}
                     </td>
                   )}
-                  <td data-label="Last change">{describeLastChange(last.get(id))}</td>
+                  <td data-label="Last change">{describeLastChange(lastChangeByProject.get(id))}</td>
                 </tr>
               ))}
             </Table>
@@ -150,7 +153,7 @@ export function ProjectsScreen() {
           environment !== null && <DeletedEnvironment environment={environment} parentId={parentId} />
         }
       />
-      <CreateProject isOpen={isCreating} onClose={creating.close} />
+      <CreateProject isOpen={isCreating} onClose={createDialog.close} />
     </Screen>
   );
 }

@@ -46,8 +46,8 @@ export const operationLabels: Readonly<Record<string, string>> = {
 
 const emptyObject = parseJson('{}').root;
 
-/** The node returns a new config as a single change. Split it into fields, which are easier to read. */
-function displayedChanges({ operation, changes }: Pick<Item, 'operation' | 'changes'>) {
+/** The server returns a new config as a single change. Split it into fields, which are easier to read. */
+function toDisplayChanges({ operation, changes }: Pick<Item, 'operation' | 'changes'>) {
   const added = operation === 'create' ? parseJson(changes[0]?.after?.text ?? '').root : undefined;
   return emptyObject && added && kindOf(added) === 'object' ? changesBetween(emptyObject, added) : toChanges(changes);
 }
@@ -58,26 +58,29 @@ interface ItemChangesProps {
 }
 
 /** The changes to one config, and any validation errors. */
-export function ItemChanges({ item, isChosen = true }: ItemChangesProps) {
+export function ItemChanges({ item, isChosen: isSelected = true }: ItemChangesProps) {
   const { operation, previousSchema, schema, sourceUntil } = item;
   const reasons = rejectionReasons(item);
   return (
     <>
-      {operation !== 'delete' && <ChangeList schemas={[previousSchema, schema]} changes={displayedChanges(item)} />}
+      {operation !== 'delete' && <ChangeList schemas={[previousSchema, schema]} changes={toDisplayChanges(item)} />}
       {sourceUntil !== undefined && (
         <span className="error">
           In the source, this change expires at <ScheduledTime time={sourceUntil} timeZone={null} />. Here it would be
           permanent.
         </span>
       )}
-      {isChosen && reasons.length > 0 && (
+      {isSelected && reasons.length > 0 && (
         <ErrorAlert title="This change would be rejected" error={new Error(reasons.join('. '))} />
       )}
     </>
   );
 }
 
-/** Compact, because many configs may be rejected for the same reason. */
+/**
+ * Lists the rejection reasons as one line of text rather than an alert, because many configs may be rejected for the
+ * same reason.
+ */
 const RejectionReasons = ({ item }: { readonly item: Pick<Item, 'errors'> }) => (
   <span className="error">
     {rejectionReasons(item).map((reason) => (
@@ -89,7 +92,12 @@ const RejectionReasons = ({ item }: { readonly item: Pick<Item, 'errors'> }) => 
 );
 
 /** One config in a preview: its changes, its schema and any validation errors. */
-export function ConfigPreview({ item, isChosen, onChoose, isLocked = false }: ConfigPreviewProps) {
+export function ConfigPreview({
+  item,
+  isChosen: isSelected,
+  onChoose: onSelect,
+  isLocked = false,
+}: ConfigPreviewProps) {
   const { key, operation } = item;
   const name = (
     <>
@@ -101,18 +109,18 @@ export function ConfigPreview({ item, isChosen, onChoose, isLocked = false }: Co
   );
   return (
     <div>
-      {onChoose ? (
+      {onSelect ? (
         <Checkbox
           label={name}
-          checked={isChosen}
+          checked={isSelected}
           disabled={isLocked}
-          onChange={({ currentTarget }) => onChoose(currentTarget.checked)}
+          onChange={({ currentTarget }) => onSelect(currentTarget.checked)}
         />
       ) : (
         name
       )}
-      <div className={onChoose && 'chosen'}>
-        {isLocked ? <RejectionReasons item={item} /> : <ItemChanges item={item} isChosen={isChosen} />}
+      <div className={onSelect && 'chosen'}>
+        {isLocked ? <RejectionReasons item={item} /> : <ItemChanges item={item} isChosen={isSelected} />}
       </div>
     </div>
   );

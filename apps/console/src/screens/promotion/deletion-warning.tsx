@@ -2,7 +2,10 @@ import type { ApiSchemas } from '../../api/client';
 
 type Item = Pick<ApiSchemas['DryRunItemDto'], 'operation'>;
 
-/** Shown next to the button, because deletions are easy to miss in a long list of changes. */
+/**
+ * Warns that a change deletes configs. It is shown next to the publish button, because deletions are easy to miss in a
+ * long list of changes.
+ */
 export function DeletionWarning({ items }: { items: readonly Item[] }) {
   const count = items.filter(({ operation }) => operation === 'delete').length;
   if (count === 0) return null;

@@ -49,7 +49,7 @@ const pageSize = 100;
 const describeKeys = (keys: readonly string[]): string =>
   keys.length === 1 ? String(keys[0]) : `${keys.length} configs`;
 
-const choicesOf = (projects: readonly Project[]) =>
+const toSelectOptions = (projects: readonly Project[]) =>
   projects.map((project) => ({ value: project.id, label: environmentOf(project) }));
 
 /** Previews a promotion, including the overrides that the target keeps, and promotes the selected configs. */
@@ -58,12 +58,13 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
   const [targetId, setTargetId] = useState(targets[0]?.id ?? '');
   const target = targets.find(({ id }) => id === targetId);
   /** Undefined until the user picks a source other than the default. */
-  const [chosenSource, setChosenSource] = useState(fixedSource?.id);
-  const others = all.filter(({ id }) => id !== targetId);
+  const [selectedSourceId, setSelectedSourceId] = useState(fixedSource?.id);
+  const possibleSources = all.filter(({ id }) => id !== targetId);
   const source =
-    others.find(({ id }) => id === chosenSource) ?? (target ? defaultSourceFor(target, current, all) : current);
+    possibleSources.find(({ id }) => id === selectedSourceId) ??
+    (target ? defaultSourceFor(target, current, all) : current);
   const from = source.environment;
-  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
+  const [selectedKeys, setSelectedKeys] = useState<ReadonlySet<string>>(new Set());
   const [note, setNote] = useState('');
   const [visibleCount, setVisibleCount] = useState(pageSize);
   const hasDrafts = useDrafts(source.id).some(({ key }) => keys?.includes(key) ?? true);
@@ -73,18 +74,19 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
     staleTime: 0,
     queryFn: () => promote(targetId, { ...scope, dryRun: true }),
   });
-  const items = preview.data?.changesets.filter(isDryRun).flatMap(({ items: each }) => each) ?? [];
-  const isChosen = (key: string): boolean => keys !== undefined || selected.has(key);
-  const chosen = items.filter(({ key }) => isChosen(key));
+  const items = preview.data?.changesets.filter(isDryRun).flatMap(({ items: changesetItems }) => changesetItems) ?? [];
+  const isKeySelected = (key: string): boolean => keys !== undefined || selectedKeys.has(key);
+  const selectedItems = items.filter(({ key }) => isKeySelected(key));
   // List invalid configs first, because they block the whole promotion.
   const sorted = [...items.filter(wouldBeRejected), ...items.filter((item) => !wouldBeRejected(item))];
-  const subject = describeKeys(keys ?? chosen.map(({ key }) => key));
-  // The base project and the other environments also display this one, so refetch their data too.
-  const changes = all.map(({ id }) => ['project', id]);
+  const subject = describeKeys(keys ?? selectedItems.map(({ key }) => key));
+  // The screens of the base project and the other environments also show the target's configs, so refetch their data
+  // too.
+  const affectedQueryKeys = all.map(({ id }) => ['project', id]);
   const promotion = useChange(
     (emergency: string | undefined, header) => {
       // Makes the promotion fail if a config has changed since the preview.
-      const expected = chosen.map(({ key, baseVersion, previousVersion }) => ({
+      const expected = selectedItems.map(({ key, baseVersion, previousVersion }) => ({
         key,
         baseVersion: Number(baseVersion),
         previousVersion,
@@ -93,7 +95,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
       return promote(targetId, body, header);
     },
     {
-      changes,
+      changes: affectedQueryKeys,
       isQuiet: true,
       onDone: ({ changesets }) => {
         onClose();
@@ -103,7 +105,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
           label: 'Undo promotion',
           run: () =>
             void undoChangesets(ids, {
-              changes,
+              changes: affectedQueryKeys,
               done: `Undid the promotion to ${target?.environment}.`,
               buildRequest: (id) =>
                 buildUndoRequest(id, { title: `Undo promotion to ${target?.environment}`, note: '' }),
@@ -115,16 +117,16 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
   const isOutdated = hasCode(promotion.error, 'version-conflict');
   // oxlint-disable-next-line react/exhaustive-deps -- Refetch once per conflict; `preview` changes with every fetch.
   useEffect(() => void (isOutdated && preview.refetch()), [isOutdated]);
-  const kept = (preview.data?.kept ?? []).filter(({ key }) => isChosen(key));
+  const keptOverrides = (preview.data?.kept ?? []).filter(({ key }) => isKeySelected(key));
   const title = ['Promote', keys && describeKeys(keys), targets.length === 1 && `to ${target?.environment}`]
     .filter(Boolean)
     .join(' ');
-  const choose = (keys: readonly string[], isSelected: boolean): void => {
-    const next = new Set(selected);
+  const updateSelection = (keys: readonly string[], isSelected: boolean): void => {
+    const next = new Set(selectedKeys);
     for (const key of keys)
       if (isSelected) next.add(key);
       else next.delete(key);
-    setSelected(next);
+    setSelectedKeys(next);
   };
   return (
     <Modal opened onClose={onClose} size="xl" title={title}>
@@ -132,27 +134,27 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
         {targets.length > 1 && (
           <Select
             label="To"
-            data={choicesOf(targets)}
+            data={toSelectOptions(targets)}
             value={targetId}
             allowDeselect={false}
             onChange={(next) => {
               if (!next) return;
               setTargetId(next);
               // The selection applied to the previous preview.
-              setSelected(new Set());
+              setSelectedKeys(new Set());
             }}
           />
         )}
-        {others.length > 1 && !fixedSource && (
+        {possibleSources.length > 1 && !fixedSource && (
           <Select
             label="From"
-            data={choicesOf(others)}
+            data={toSelectOptions(possibleSources)}
             value={source.id}
             allowDeselect={false}
             onChange={(next) => {
               if (!next) return;
-              setChosenSource(next);
-              setSelected(new Set());
+              setSelectedSourceId(next);
+              setSelectedKeys(new Set());
             }}
           />
         )}
@@ -168,11 +170,11 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
         )}
         {!keys && items.length > 1 && (
           <Checkbox
-            label={`${chosen.length} of ${items.length} configs`}
-            checked={chosen.length === items.length}
-            indeterminate={chosen.length > 0 && chosen.length < items.length}
+            label={`${selectedItems.length} of ${items.length} configs`}
+            checked={selectedItems.length === items.length}
+            indeterminate={selectedItems.length > 0 && selectedItems.length < items.length}
             onChange={({ currentTarget }) =>
-              choose(
+              updateSelection(
                 items.map(({ key }) => key),
                 currentTarget.checked,
               )
@@ -183,8 +185,8 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
           <ConfigPreview
             key={item.key}
             item={item}
-            isChosen={isChosen(item.key)}
-            onChoose={keys ? undefined : (isSelected) => choose([item.key], isSelected)}
+            isChosen={isKeySelected(item.key)}
+            onChoose={keys ? undefined : (isSelected) => updateSelection([item.key], isSelected)}
           />
         ))}
         {visibleCount < items.length && (
@@ -192,28 +194,28 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
             Show more
           </Button>
         )}
-        {kept.length > 0 && (
+        {keptOverrides.length > 0 && (
           <div>
             <b>Not promoted, because overridden in {target?.environment}</b>
             <ul className="changes">
-              {kept.slice(0, pageSize).map(({ key, pointer, value, combines, isCut }) => (
+              {keptOverrides.slice(0, pageSize).map(({ key, pointer, value, combines, isCut }) => (
                 <li key={key + pointer}>
                   <UserText isCode>{formatPointer(`/${key}${pointer}`)}</UserText>{' '}
                   {combines ? unlistedOverrides(combines) : isCut && '(values omitted)'}
                   {value && !combines && <UserText isCode>{shorten(formatSecretReferences(value.text), 200)}</UserText>}
                 </li>
               ))}
-              {kept.length > pageSize && <li>and {kept.length - pageSize} more</li>}
+              {keptOverrides.length > pageSize && <li>and {keptOverrides.length - pageSize} more</li>}
             </ul>
           </div>
         )}
         {hasDrafts && <Text>Your unpublished drafts are not included.</Text>}
-        <DeletionWarning items={chosen} />
+        <DeletionWarning items={selectedItems} />
         {items.length > 0 && <NoteInput value={note} onChange={setNote} />}
         <PublishActions
           key={targetId}
           projectId={targetId}
-          label={`${!keys && chosen.length > 0 ? `Promote ${chosen.length}` : 'Promote'} to ${target?.environment}`}
+          label={`${!keys && selectedItems.length > 0 ? `Promote ${selectedItems.length}` : 'Promote'} to ${target?.environment}`}
           onPublish={(emergency) => promotion.mutate(emergency)}
           isPublishing={promotion.isPending}
           error={
@@ -223,12 +225,12 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
                 )
               : promotion.error
           }
-          disabledReason={items.length > 0 && chosen.length === 0 ? 'Select at least one config' : undefined}
-          disabled={chosen.length === 0 || chosen.some(wouldBeRejected)}
+          disabledReason={items.length > 0 && selectedItems.length === 0 ? 'Select at least one config' : undefined}
+          disabled={selectedItems.length === 0 || selectedItems.some(wouldBeRejected)}
           buildRequest={() => ({
             title: shortTitle(`Promote ${subject} to ${target?.environment}`),
             note: note || null,
-            promotion: { projectId: targetId, ...(from && { from }), keys: chosen.map(({ key }) => key) },
+            promotion: { projectId: targetId, ...(from && { from }), keys: selectedItems.map(({ key }) => key) },
           })}
           onRequested={onClose}
           onBack={onClose}

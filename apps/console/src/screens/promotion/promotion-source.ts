@@ -6,8 +6,8 @@ import { stageOf } from '../../ui/environment';
  * or the base project.
  */
 export function defaultSourceFor(target: Project, current: Project, all: readonly Project[]): Project {
-  const isBefore = (project: Project): boolean => stageOf(project) < stageOf(target);
-  if (current.parentId !== null && isBefore(current)) return current;
-  const [nearest] = all.filter(isBefore).toSorted((a, b) => stageOf(b) - stageOf(a));
+  const precedesTarget = (project: Project): boolean => stageOf(project) < stageOf(target);
+  if (current.parentId !== null && precedesTarget(current)) return current;
+  const [nearest] = all.filter(precedesTarget).toSorted((a, b) => stageOf(b) - stageOf(a));
   return nearest ?? all.find(({ parentId }) => parentId === null) ?? current;
 }

@@ -3,8 +3,8 @@ import { me } from '../../api/queries';
 import type { Family, Project } from '../../shell/family';
 
 /**
- * The environments that the user can promote to: those they can edit, provided they also have access to the base
- * project.
+ * Returns the environments that the user can promote to. The user must be able to edit the environment, and must have
+ * access to the base project.
  */
 export function useTargets(family: Family | undefined): readonly Project[] {
   const { data: currentUser } = useQuery(me());

@@ -6,30 +6,30 @@ import { ProtectionForm } from './protection-form';
 describe('ProtectionForm', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const open = (access: 'strengthen' | 'weaken') => {
+  const renderForm = (access: 'strengthen' | 'weaken') => {
     mockApi({ 'PUT /v1/projects/p1/protection': {} });
     return renderPage(
       <ProtectionForm projectId="p1" current={{ approvals: 2, undoHours: 24, emergency: 'admin' }} access={access} />,
     );
   };
-  const save = () => screen.getByRole('button', { name: 'Save' });
+  const getSaveButton = () => screen.getByRole('button', { name: 'Save' });
 
   it('lets project admins strengthen protection but not weaken it', async () => {
-    const { user } = open('strengthen');
+    const { user } = renderForm('strengthen');
     const hours = screen.getByLabelText('Undo window (hours)');
     await user.type(hours, '0');
-    expect(save()).toHaveProperty('disabled', true);
+    expect(getSaveButton()).toHaveProperty('disabled', true);
     screen.getByText('Only a system administrator can weaken protection');
     await user.clear(hours);
     await user.type(hours, '2');
     await user.click(screen.getByRole('radio', { name: 'No one' }));
-    await user.click(save());
+    await user.click(getSaveButton());
     const [, sent] = jest.mocked(fetch).mock.calls.find(([, { method } = {}]) => method === 'PUT') ?? [];
     expect(JSON.parse(String(sent?.body))).toEqual({ approvals: 2, undoHours: 2, emergency: 'nobody' });
   });
 
   it('shows the valid range of the undo window', async () => {
-    const { user } = open('weaken');
+    const { user } = renderForm('weaken');
     await user.type(screen.getByLabelText('Undo window (hours)'), '00');
     screen.getByText('The undo window must be a whole number from 0 to 720');
   });

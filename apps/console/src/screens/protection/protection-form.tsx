@@ -41,7 +41,7 @@ interface ProtectionFormProps {
 }
 
 export function ProtectionForm({ projectId, current, access }: ProtectionFormProps) {
-  const [next, setNext] = useState(current);
+  const [formValues, setFormValues] = useState(current);
   const [hours, setHours] = useState(String(current.undoHours));
   const params = { path: { projectId } };
   const save = useChange(
@@ -57,14 +57,15 @@ export function ProtectionForm({ projectId, current, access }: ProtectionFormPro
       isQuiet: true,
     },
   );
-  const isProtected = next.approvals > 0;
+  const isProtected = formValues.approvals > 0;
   const isValidHours = /^\d+$/.test(hours) && Number(hours) <= maxUndoHours;
-  const requested = { ...next, undoHours: Number(hours) };
-  const isSame = JSON.stringify(requested) === JSON.stringify(current) || requested.approvals + current.approvals === 0;
+  const requested = { ...formValues, undoHours: Number(hours) };
+  const isUnchanged =
+    JSON.stringify(requested) === JSON.stringify(current) || requested.approvals + current.approvals === 0;
   const disabledReason =
     isProtected && !isValidHours
       ? `The undo window must be a whole number from 0 to ${maxUndoHours}`
-      : isSame
+      : isUnchanged
         ? 'No changes'
         : access !== 'weaken' && isWeaker(current, requested)
           ? 'Only a system administrator can weaken protection'
@@ -81,8 +82,8 @@ export function ProtectionForm({ projectId, current, access }: ProtectionFormPro
           description="Authors cannot approve their own changes, even if they are administrators."
           data={approvalOptions}
           allowDeselect={false}
-          value={String(next.approvals)}
-          onChange={(count) => setNext({ ...next, approvals: Number(count) })}
+          value={String(formValues.approvals)}
+          onChange={(count) => setFormValues({ ...formValues, approvals: Number(count) })}
         />
         {isProtected && (
           <>
@@ -96,8 +97,10 @@ export function ProtectionForm({ projectId, current, access }: ProtectionFormPro
             <Radio.Group
               label="Who can make emergency changes"
               description="An emergency change bypasses approval. It requires a reason, and stays flagged until another editor acknowledges it."
-              value={next.emergency}
-              onChange={(emergency) => setNext({ ...next, emergency: emergency as Protection['emergency'] })}
+              value={formValues.emergency}
+              onChange={(emergency) =>
+                setFormValues({ ...formValues, emergency: emergency as Protection['emergency'] })
+              }
             >
               <Stack gap="xs" mt="xs">
                 {emergencyOptions.map(({ value, label }) => (

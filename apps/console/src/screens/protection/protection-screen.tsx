@@ -14,8 +14,8 @@ function ProtectionSummary({
 }: {
   readonly current: ApiSchemas['ProtectionDto'];
 }) {
-  const labelOf = (choices: readonly { readonly value: string; readonly label: string }[], chosen: string) =>
-    choices.find(({ value }) => value === chosen)?.label;
+  const labelOf = (choices: readonly { readonly value: string; readonly label: string }[], selectedValue: string) =>
+    choices.find(({ value }) => value === selectedValue)?.label;
   return (
     <Stack>
       <dl className="facts">

@@ -16,7 +16,10 @@ interface ChangeOwnerProps {
   readonly onDone: (updated: ApiSchemas['SchemaDto']) => void;
 }
 
-/** Transfers a schema. Shown only to system administrators and admins of several projects. */
+/**
+ * A button that transfers a schema to another owner. It is shown only to system administrators and admins of several
+ * projects.
+ */
 export function ChangeOwner(props: ChangeOwnerProps) {
   const { isAdmin, own: adminProjects } = useSchemaRights();
   const [isOpen, dialog] = useDisclosure();
@@ -26,15 +29,15 @@ export function ChangeOwner(props: ChangeOwnerProps) {
       <Button variant="default" onClick={dialog.open}>
         Change owner
       </Button>
-      {isOpen && <Dialog {...props} onClose={dialog.close} />}
+      {isOpen && <ChangeOwnerDialog {...props} onClose={dialog.close} />}
     </>
   );
 }
 
-function Dialog({ schema, onDone, onClose }: ChangeOwnerProps & { readonly onClose: () => void }) {
+function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { readonly onClose: () => void }) {
   const { id: schemaId, name, projectId, version: expectedVersion } = schema;
   const [owner, setOwner] = useState<Owner>(projectId);
-  const change = useChange(
+  const changeOwner = useChange(
     (next: Owner, header) => {
       const body = { content: new JsonText(schema.content.text), projectId: next, expectedVersion };
       return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId }, header }, body }));
@@ -55,12 +58,16 @@ function Dialog({ schema, onDone, onClose }: ChangeOwnerProps & { readonly onClo
         <div>
           <OwnerChoice value={owner} onChange={setOwner} />
         </div>
-        {change.error && <ErrorAlert error={change.error} />}
+        {changeOwner.error && <ErrorAlert error={changeOwner.error} />}
         <Group justify="flex-end">
           <Button variant="default" onClick={onClose}>
             Cancel
           </Button>
-          <Button onClick={() => change.mutate(owner)} loading={change.isPending} disabled={owner === projectId}>
+          <Button
+            onClick={() => changeOwner.mutate(owner)}
+            loading={changeOwner.isPending}
+            disabled={owner === projectId}
+          >
             Save
           </Button>
         </Group>

@@ -10,7 +10,7 @@ import { DeletionDialog } from '../../shell/deletion-dialog';
 import { notifySuccess } from '../../ui/notices';
 import { deletedSchema } from './deleted-schema';
 
-/** If any configs use the schema, the dialog lists them and blocks the deletion. */
+/** A button that deletes a schema. If any configs use the schema, the dialog lists them and blocks the deletion. */
 export function DeleteSchema({ schema }: { schema: ApiSchemas['SchemaDto'] }) {
   const { id: schemaId, name } = schema;
   const [isConfirming, dialog] = useDisclosure();

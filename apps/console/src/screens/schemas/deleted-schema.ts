@@ -2,7 +2,7 @@ import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import type { Restorable } from '../../shell/restore-deleted';
 
-/** Restoring a schema also restores its versions. */
+/** Describes how to restore a deleted schema. Restoring it also restores its versions. */
 export const deletedSchema = ({ id, name }: Pick<Restorable, 'id' | 'name'>): Restorable => ({
   id,
   name,

@@ -10,22 +10,23 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
 
 const debounceMs = 500;
-/** The node lists at most this many invalid configs. */
-const maxListed = 100;
+/** The server lists at most this many invalid configs. */
+const maxListedConfigs = 100;
 
-function summarizeImpact(broken: number, checked: number): string {
-  if (checked === 0) return 'No configs use this schema';
-  if (checked === 1) return `The config that uses this schema ${broken === 0 ? 'stays valid' : 'would become invalid'}`;
-  if (broken === 0) return `All ${checked} configs that use this schema stay valid`;
-  return `${broken < maxListed ? broken : `${maxListed} or more`} of ${checked} configs would become invalid`;
+function summarizeImpact(invalidCount: number, checkedCount: number): string {
+  if (checkedCount === 0) return 'No configs use this schema';
+  if (checkedCount === 1)
+    return `The config that uses this schema ${invalidCount === 0 ? 'stays valid' : 'would become invalid'}`;
+  if (invalidCount === 0) return `All ${checkedCount} configs that use this schema stay valid`;
+  return `${invalidCount < maxListedConfigs ? invalidCount : `${maxListedConfigs} or more`} of ${checkedCount} configs would become invalid`;
 }
 
 /** For configs that the user cannot access, only the count is known. */
-const describeHidden = (count: number): string =>
+const describeInaccessibleConfigs = (count: number): string =>
   `This schema is used by ${count === 1 ? '1 config' : `${count} configs`} that you cannot access, so you can ` +
   'only loosen it. Any other change needs a system administrator.';
 
-interface ImpactProps {
+interface SchemaImpactProps {
   readonly schemaId: string;
   readonly text: string;
   readonly onChecked: (result: ImpactResult) => void;
@@ -40,8 +41,8 @@ export interface ImpactResult {
 
 export const noImpact: ImpactResult = { isBreaking: false, isValidated: true };
 
-/** Shows which configs would become invalid, as the user types. */
-export function Impact({ schemaId, text, onChecked }: ImpactProps) {
+/** Shows which configs the edited schema would make invalid, and updates as the user types. */
+export function Impact({ schemaId, text, onChecked }: SchemaImpactProps) {
   const [debouncedText] = useDebouncedValue(text, debounceMs);
   const { data, error, isFetching, isPlaceholderData } = useQuery({
     queryKey: ['schema', schemaId, 'impact', debouncedText],
@@ -87,7 +88,7 @@ export function Impact({ schemaId, text, onChecked }: ImpactProps) {
           ))}
         </ul>
       )}
-      {hidden > 0 && <p>{describeHidden(hidden)}</p>}
+      {hidden > 0 && <p>{describeInaccessibleConfigs(hidden)}</p>}
       {warnings.map(({ pointer, message }) => (
         <div key={pointer + message}>
           <UserText>{`${pointer}: ${message}`}</UserText>

@@ -17,7 +17,7 @@ import { OwnerChoice } from './owner-choice';
 import { ownedBy, useNewOwner } from './owners';
 import { useSyntaxDiagnostics } from './use-syntax-diagnostics';
 
-const example = pretty(
+const exampleSchema = pretty(
   JSON.stringify({
     type: 'object',
     properties: {
@@ -40,12 +40,12 @@ export function NewSchemaScreen() {
   const [name, setName] = useDraftText(draftKeyOf('name'));
   const [description, setDescription] = useDraftText(draftKeyOf('description'));
   const [editSession] = useState(
-    () => new EditSession(draftKeyOf('content'), { version: 0, content: new JsonText(example) }),
+    () => new EditSession(draftKeyOf('content'), { version: 0, content: new JsonText(exampleSchema) }),
   );
   useEffect(() => editSession.autosave(), [editSession]);
   const { text, parsed } = useSubject(editSession.document.view);
   const diagnostics = useSyntaxDiagnostics(parsed);
-  const isFinished = useSubject(editSession.document.unfinished).size === 0;
+  const isInputComplete = useSubject(editSession.document.unfinished).size === 0;
   const { project, ...search } = useSearch({ from: '/new-schema' });
   const [owner, setOwner] = useNewOwner(project);
   const navigate = useNavigate();
@@ -73,13 +73,13 @@ export function NewSchemaScreen() {
       isQuiet: true,
     },
   );
-  // Passed to `mutate`, which skips it once the user has left this screen, so a late response cannot navigate them away
-  // from another screen.
+  // This callback is passed to `mutate`, which skips it if this screen has unmounted. A late response therefore cannot
+  // navigate the user away from another screen.
   const onSuccess = ({ id: schemaId }: { readonly id: string }): void =>
     void navigate({ to: '/schemas/$schemaId', params: { schemaId }, replace: true });
   const disabledReason = !name
     ? 'Enter a name'
-    : !isFinished
+    : !isInputComplete
       ? 'Some fields have incomplete input'
       : !parsed.root
         ? 'Invalid JSON'
@@ -130,7 +130,7 @@ export function NewSchemaScreen() {
           >
             Create schema
           </Button>
-          {(name || description || text !== example) && (
+          {(name || description || text !== exampleSchema) && (
             <Button variant="subtle" color="gray" onClick={discard}>
               Discard
             </Button>

@@ -4,11 +4,11 @@ import { mockApi, renderPage } from '../../../test/render-page';
 import { OwnerChoice } from './owner-choice';
 import { useNewOwner } from './owners';
 
-const role = (projectId: string, more: object = {}) => ({
+const role = (projectId: string, overrides: object = {}) => ({
   projectId,
   projectName: `the ${projectId}`,
   role: 'admin',
-  ...more,
+  ...overrides,
 });
 const [shop, mail] = [role('shop'), role('mail')];
 const staging = role('staging', { parentId: 'shop' });
@@ -16,7 +16,7 @@ const staging = role('staging', { parentId: 'shop' });
 describe('the owner of a new schema', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const open = async (currentUser: object, forProjectId?: string) => {
+  const renderOwnerChoice = async (currentUser: object, forProjectId?: string) => {
     mockApi({
       'GET /v1/auth/me': { isAdmin: false, roles: [], ...currentUser },
       'GET /v1/projects/staging': { id: 'staging', name: 'staging', parentId: 'shop' },
@@ -24,10 +24,10 @@ describe('the owner of a new schema', () => {
       'GET /v1/projects?sort=name&limit=100': { items: [{ id: 'shop', name: 'the shop' }], nextCursor: null },
     });
     const Field = () => {
-      const [owner, choose] = useNewOwner(forProjectId);
+      const [owner, setOwner] = useNewOwner(forProjectId);
       return (
         <>
-          <OwnerChoice value={owner} onChange={choose} />
+          <OwnerChoice value={owner} onChange={setOwner} />
           <output>{String(owner)}</output>
         </>
       );
@@ -35,32 +35,32 @@ describe('the owner of a new schema', () => {
     const { user } = renderPage(<Field />);
     return { user, owner: (name: string) => screen.findByText(name, { selector: 'output' }) };
   };
-  const choice = () => screen.queryByRole('combobox', { name: 'Owner' });
+  const queryOwnerSelect = () => screen.queryByRole('combobox', { name: 'Owner' });
 
   it('is the only project that the user administers, with no prompt', async () => {
-    const { owner } = await open({ roles: [shop, staging, role('mail', { role: 'editor' })] });
+    const { owner } = await renderOwnerChoice({ roles: [shop, staging, role('mail', { role: 'editor' })] });
     await owner('shop');
-    expect(choice()).toBeNull();
+    expect(queryOwnerSelect()).toBeNull();
   });
 
   it('defaults to the base project of the environment, and can be changed', async () => {
-    const { user, owner } = await open({ roles: [mail, shop] }, 'staging');
+    const { user, owner } = await renderOwnerChoice({ roles: [mail, shop] }, 'staging');
     await owner('shop');
-    await user.click(choice() as HTMLElement);
+    await user.click(queryOwnerSelect() as HTMLElement);
     await user.click(await screen.findByRole('option', { name: 'the mail' }));
     await owner('mail');
   });
 
   it('must be selected if the user administers several projects', async () => {
-    const { owner } = await open({ roles: [mail, shop] });
+    const { owner } = await renderOwnerChoice({ roles: [mail, shop] });
     await owner('undefined');
-    expect(choice()).not.toBeNull();
+    expect(queryOwnerSelect()).not.toBeNull();
   });
 
   it('defaults to the system for system administrators, who can pick any project', async () => {
-    const { user, owner } = await open({ isAdmin: true });
+    const { user, owner } = await renderOwnerChoice({ isAdmin: true });
     await owner('null');
-    await user.click(choice() as HTMLElement);
+    await user.click(queryOwnerSelect() as HTMLElement);
     await user.click(await screen.findByRole('option', { name: 'the shop' }));
     await owner('shop');
   });

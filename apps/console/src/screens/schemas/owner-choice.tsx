@@ -12,7 +12,7 @@ interface OwnerChoiceProps {
   readonly onChange: (owner: Owner) => void;
 }
 
-const system = { value: 'system', label: 'System administrators' };
+const systemOption = { value: 'system', label: 'System administrators' };
 
 /** Selects the project whose admins can edit a schema. Hidden if the user has only one option. */
 export function OwnerChoice({ value, onChange }: OwnerChoiceProps) {
@@ -20,13 +20,13 @@ export function OwnerChoice({ value, onChange }: OwnerChoiceProps) {
   const name = useOwnerName(value);
   const [search, setSearch] = useState('');
   // The input also displays the selected option, which is not a search query.
-  const [query] = useDebouncedValue(search === name || search === system.label ? '' : search, 200);
-  const { data: found = [] } = useInfiniteQuery({ ...projects(query), enabled: isAdmin });
+  const [query] = useDebouncedValue(search === name || search === systemOption.label ? '' : search, 200);
+  const { data: matchingProjects = [] } = useInfiniteQuery({ ...projects(query), enabled: isAdmin });
   if (!isAdmin && adminProjects.length < 2) return null;
-  const all = isAdmin
-    ? [system, ...found.map(({ id, name: label }) => ({ value: id, label }))]
+  const options = isAdmin
+    ? [systemOption, ...matchingProjects.map(({ id, name: label }) => ({ value: id, label }))]
     : adminProjects.map(({ projectId, projectName }) => ({ value: projectId, label: projectName }));
-  const isListed = !value || !name || all.some((each) => each.value === value);
+  const isListed = !value || !name || options.some((option) => option.value === value);
   return (
     <Select
       label="Owner"
@@ -37,11 +37,13 @@ export function OwnerChoice({ value, onChange }: OwnerChoiceProps) {
       searchable
       allowDeselect={false}
       nothingFoundMessage="No matching projects"
-      data={isListed ? all : [...all, { value, label: name }]}
+      data={isListed ? options : [...options, { value, label: name }]}
       searchValue={search}
       onSearchChange={setSearch}
-      value={value === null ? system.value : (value ?? null)}
-      onChange={(chosen) => chosen !== null && onChange(chosen === system.value ? null : chosen)}
+      value={value === null ? systemOption.value : (value ?? null)}
+      onChange={(selectedValue) =>
+        selectedValue !== null && onChange(selectedValue === systemOption.value ? null : selectedValue)
+      }
     />
   );
 }

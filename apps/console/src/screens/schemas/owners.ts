@@ -24,30 +24,34 @@ export function useSchemaRights() {
 }
 
 /**
- * The project that would own a schema: an environment's base project, or the project itself. Undefined while loading.
+ * Returns the ID of the project that would own a schema created for `projectId`: the base project of an environment,
+ * or otherwise the project itself. Undefined while loading.
  */
 export function useOwnerFor(projectId: string | undefined): string | undefined {
   const { data: current } = useQuery({ ...project(projectId ?? ''), enabled: projectId !== undefined });
   return current && (current.parentId ?? current.id);
 }
 
-/** Null if the user has no access to the owner, undefined while loading. */
+/**
+ * Returns the name of the project that owns a schema. Null if the user has no access to that project, and undefined
+ * while loading.
+ */
 export function useOwnerName(owner: Owner | undefined): string | null | undefined {
   const { data: currentUser } = useQuery(me());
   const membership = currentUser?.roles.find(({ projectId }) => projectId === owner);
   const shouldFetch = Boolean(owner) && membership === undefined && currentUser?.isAdmin === true;
-  const { data: found } = useQuery({ ...project(owner ?? ''), enabled: shouldFetch });
-  return membership?.projectName ?? found?.name ?? (currentUser && !shouldFetch ? null : undefined);
+  const { data: ownerProject } = useQuery({ ...project(owner ?? ''), enabled: shouldFetch });
+  return membership?.projectName ?? ownerProject?.name ?? (currentUser && !shouldFetch ? null : undefined);
 }
 
 /** The owner of a new schema, and a setter. The owner is undefined if the user has to select one. */
 export function useNewOwner(forProjectId: string | undefined) {
-  const [chosen, choose] = useState<Owner>();
+  const [selectedOwner, setSelectedOwner] = useState<Owner>();
   const { isAdmin, own: adminProjects, canEdit } = useSchemaRights();
-  const base = useOwnerFor(forProjectId);
+  const baseProjectId = useOwnerFor(forProjectId);
   const defaultOwner = isAdmin ? null : adminProjects.length === 1 ? adminProjects[0]?.projectId : undefined;
-  const proposed = forProjectId === undefined ? defaultOwner : canEdit(base) ? base : undefined;
-  return [chosen === undefined ? proposed : chosen, choose] as const;
+  const suggestedOwner = forProjectId === undefined ? defaultOwner : canEdit(baseProjectId) ? baseProjectId : undefined;
+  return [selectedOwner === undefined ? suggestedOwner : selectedOwner, setSelectedOwner] as const;
 }
 
 /** The owner field of a create-schema request. */

@@ -76,7 +76,7 @@ interface EditorProps {
 
 function Editor({ current, editSession }: EditorProps) {
   const { id: schemaId, name, version, updatedAt, draft, projectId: owner } = current;
-  const rights = useSchemaRights();
+  const schemaPermissions = useSchemaRights();
   const { data: bundle } = useQuery(schemaBundle(schemaId));
   const search = useSearch({ from: '/schemas/$schemaId' });
   const navigate = useNavigate();
@@ -90,15 +90,15 @@ function Editor({ current, editSession }: EditorProps) {
   /** The version that the edit is based on, so that publishing cannot overwrite a newer one. */
   const base = useSubject(editSession.base);
   const diagnostics = useSyntaxDiagnostics(parsed);
-  const isFinished = useSubject(editSession.document.unfinished).size === 0;
+  const isInputComplete = useSubject(editSession.document.unfinished).size === 0;
   // Forms show fields in schema order, so reordering counts as a change.
-  const isPublished = text === base.text || (parsed.root !== undefined && compact(text) === compact(base.text));
-  const isChanged = parsed.root !== undefined && !isPublished;
+  const matchesBase = text === base.text || (parsed.root !== undefined && compact(text) === compact(base.text));
+  const isChanged = parsed.root !== undefined && !matchesBase;
   const isOutdated = version > base.version;
   useEffect(() => editSession.autosave(), [editSession]);
   useEffect(() => {
-    if (isOutdated && isPublished) editSession.fastForward(baseOf(current));
-  }, [isOutdated, isPublished, current, editSession]);
+    if (isOutdated && matchesBase) editSession.fastForward(baseOf(current));
+  }, [isOutdated, matchesBase, current, editSession]);
   const save = useChange(
     (_input: undefined, header) =>
       dataOf(
@@ -120,23 +120,23 @@ function Editor({ current, editSession }: EditorProps) {
   const isConflict = hasCode(save.error, 'version-conflict');
   // Another user published first. Fetch their version, so that the page can offer a merge.
   useEffect(() => void (isConflict && queryClient.invalidateQueries(schema(schemaId))), [isConflict, schemaId]);
-  // An error from a previous base version is stale.
+  // Clear the last error when the base version changes, because the error no longer applies.
   // oxlint-disable-next-line react/exhaustive-deps -- Depending on `save` would clear each error as soon as it appears.
   useEffect(() => save.reset(), [base]);
   const disabledReason = [
-    !isFinished && 'Some fields have incomplete input',
-    isPublished && 'No changes',
+    !isInputComplete && 'Some fields have incomplete input',
+    matchesBase && 'No changes',
     !parsed.root && 'Invalid JSON',
     isOutdated && 'Merge the newer version first',
     impact.isBreaking && 'Fix these configs or loosen the schema first',
-  ].find((each) => each !== false);
+  ].find((reason) => reason !== false);
   const { trigger, isWaiting } = useDeferredAction(impact.isValidated, () => {
     if (disabledReason === undefined) save.mutate(undefined);
   });
   const { above, buttons } = useSteadyHeight();
-  const canPublish = rights.canEdit(owner);
+  const canPublish = schemaPermissions.canEdit(owner);
   // Stay editable while the user's permissions load, so that no keystrokes are lost.
-  const isReadOnly = rights.isLoaded && !canPublish;
+  const isReadOnly = schemaPermissions.isLoaded && !canPublish;
   return (
     <Screen
       title={name}
@@ -164,7 +164,7 @@ function Editor({ current, editSession }: EditorProps) {
         )
       }
     >
-      {isOutdated && !isPublished && (
+      {isOutdated && !matchesBase && (
         <NewerVersion current={current} editSession={editSession} state={{ base, root: parsed.root }}>
           By another user
         </NewerVersion>
@@ -200,7 +200,7 @@ function Editor({ current, editSession }: EditorProps) {
               value={note}
               onChange={(event) => setNote(event.currentTarget.value)}
             />
-            {!isPublished && (
+            {!matchesBase && (
               <Button variant="subtle" color="gray" onClick={() => editSession.discard()}>
                 Discard
               </Button>

@@ -25,7 +25,7 @@ export function SchemasScreen() {
   const list = useInfiniteQuery(schemas(q));
   const count = list.data?.length;
   const isFiltered = q !== '' || list.isPlaceholderData;
-  const create = canCreate && (
+  const createButton = canCreate && (
     <ButtonLink to="/new-schema" leftSection={<Icon name="add" />}>
       Create schema
     </ButtonLink>
@@ -34,7 +34,7 @@ export function SchemasScreen() {
     <Screen
       title="Schemas"
       subtitle={`Schemas validate configs and are shared by all projects.${isLoaded && !canCreate ? ' Project admins can create them.' : ''}`}
-      actions={count !== 0 && create}
+      actions={count !== 0 && createButton}
     >
       {(isFiltered || (count ?? 0) > 10) && (
         <Filter
@@ -49,7 +49,7 @@ export function SchemasScreen() {
           items.length === 0 ? (
             <Empty icon="schemas" title={isFiltered ? 'No matching schemas' : 'No schemas yet'}>
               <p>A schema defines which values a config can have, and provides the labels and hints for its form.</p>
-              {create}
+              {createButton}
             </Empty>
           ) : (
             <Table columns={['Name', 'Editable by', 'Version', 'Updated']}>

@@ -17,12 +17,12 @@ interface Replacement {
 
 /** Finds and replaces text in config values across all projects, with a preview. */
 export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
-  const [typed, setTyped] = useState<Replacement>({ find, replace: '' });
+  const [input, setInput] = useState<Replacement>({ find, replace: '' });
   const [submitted, setSubmitted] = useState<Replacement>();
-  const isSubmitted = submitted?.find === typed.find && submitted.replace === typed.replace;
+  const isSubmitted = submitted?.find === input.find && submitted.replace === input.replace;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    setSubmitted(typed);
+    setSubmitted(input);
   };
   return (
     <Modal opened onClose={onClose} size="xl" title="Replace in all projects">
@@ -35,18 +35,18 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
               required
               withAsterisk={false}
               maxLength={200}
-              value={typed.find}
-              onChange={(event) => setTyped({ ...typed, find: event.currentTarget.value })}
+              value={input.find}
+              onChange={(event) => setInput({ ...input, find: event.currentTarget.value })}
             />
             <TextInput
               label="Replace with"
               className="grow"
               maxLength={200}
               data-autofocus
-              value={typed.replace}
-              onChange={(event) => setTyped({ ...typed, replace: event.currentTarget.value })}
+              value={input.replace}
+              onChange={(event) => setInput({ ...input, replace: event.currentTarget.value })}
             />
-            <Button type="submit" variant={isSubmitted ? 'default' : 'filled'} disabled={typed.find === typed.replace}>
+            <Button type="submit" variant={isSubmitted ? 'default' : 'filled'} disabled={input.find === input.replace}>
               Preview changes
             </Button>
           </Group>

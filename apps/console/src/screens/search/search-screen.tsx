@@ -20,16 +20,16 @@ export function SearchScreen() {
   const { q = '' } = useSearch({ from: '/search' });
   const navigate = useNavigate();
   const list = useInfiniteQuery({ ...pagedConfigSearch(q), enabled: q !== '' });
-  const places = useProjectInfos((list.data ?? []).map(({ projectId }) => projectId));
+  const projectInfos = useProjectInfos((list.data ?? []).map(({ projectId }) => projectId));
   const words = searchTermsOf(q);
-  const [isReplacing, replacing] = useDisclosure();
+  const [isReplacing, replaceDialog] = useDisclosure();
   return (
     <Screen
       title="Search"
       subtitle="Searches keys, field names and values in all your projects, production first. Secrets are not searched."
       actions={
         (list.data?.length ?? 0) > 0 && (
-          <Button variant="default" onClick={replacing.open}>
+          <Button variant="default" onClick={replaceDialog.open}>
             Replace
           </Button>
         )
@@ -55,7 +55,7 @@ export function SearchScreen() {
             ) : (
               <Table columns={['Config', 'Matches', 'Project']}>
                 {items.map(({ projectId, key, matches = [] }) => {
-                  const place = places.get(projectId);
+                  const projectInfo = projectInfos.get(projectId);
                   return (
                     <tr key={`${projectId} ${key}`}>
                       <td className="row-link">
@@ -66,7 +66,7 @@ export function SearchScreen() {
                       <td className="col-wide">
                         {matches.length > 0 && <SearchMatches values={matches} words={words} />}
                       </td>
-                      <td>{place && <QualifiedName info={place} />}</td>
+                      <td>{projectInfo && <QualifiedName info={projectInfo} />}</td>
                     </tr>
                   );
                 })}
@@ -76,7 +76,7 @@ export function SearchScreen() {
         </QueryView>
       )}
       {q !== '' && <LoadMore {...list} />}
-      {isReplacing && <ReplaceDialog find={q} onClose={replacing.close} />}
+      {isReplacing && <ReplaceDialog find={q} onClose={replaceDialog.close} />}
     </Screen>
   );
 }

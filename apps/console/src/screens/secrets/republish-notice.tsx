@@ -14,8 +14,8 @@ interface RepublishNoticeProps {
 }
 
 /**
- * A config published before the project's first secret holds its references as plain content. Republishing the same
- * text activates them.
+ * Offers to republish a config that was published before the project had any secrets. The server treats the secret
+ * references in such a config as plain content until the same text is published again.
  */
 export function RepublishNotice({ projectId, configKey: key, secret }: RepublishNoticeProps) {
   const fetchConfig = () => queryClient.fetchQuery({ ...config(projectId, key), staleTime: 0 });

@@ -17,6 +17,7 @@ interface SecretRowProps {
 }
 
 export function SecretRow({ secret, missingIn, canEdit, onRotate }: SecretRowProps) {
+  // `namedBy` lists the configs that contain a reference to this secret which is not resolved yet.
   const { projectId, name, version, usedBy, namedBy, updatedBy, updatedByName, updatedAt } = secret;
   const remove = useDeleteSecret(secret);
   return (

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { TextLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 
-const collapsedCount = 5;
+const maxCollapsedKeys = 5;
 
 interface SecretUsagesProps {
   readonly projectId: string;
@@ -11,11 +11,11 @@ interface SecretUsagesProps {
 
 /** The configs that reference a secret. */
 export function SecretUsages({ projectId, keys }: SecretUsagesProps) {
-  const [isExpanded, setIsExpanded] = useState(keys.length <= collapsedCount + 1);
+  const [isExpanded, setIsExpanded] = useState(keys.length <= maxCollapsedKeys + 1);
   if (keys.length === 0) return <span className="missing">unused</span>;
   return (
     <>
-      {(isExpanded ? keys : keys.slice(0, collapsedCount)).map((key, index) => (
+      {(isExpanded ? keys : keys.slice(0, maxCollapsedKeys)).map((key, index) => (
         <span key={key}>
           {index > 0 && ', '}
           <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} underline="always">
@@ -25,7 +25,7 @@ export function SecretUsages({ projectId, keys }: SecretUsagesProps) {
       ))}
       {!isExpanded && (
         <button type="button" className="link" onClick={() => setIsExpanded(true)}>
-          and {keys.length - collapsedCount} more
+          and {keys.length - maxCollapsedKeys} more
         </button>
       )}
     </>

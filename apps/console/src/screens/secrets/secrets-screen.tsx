@@ -17,14 +17,14 @@ import { Table } from '../../ui/table';
 import { MissingSecrets } from './missing-secrets';
 import { SecretRow } from './secret-row';
 
-/** The secrets of the given projects, as far as the user can access them. */
-const useSecretsOf = (places: readonly Project[]) =>
+/** Loads the secrets of the given projects. Projects whose secrets are not loaded or not accessible are omitted. */
+const useSecretsOf = (projects: readonly Project[]) =>
   useQueries({
-    queries: places.map(({ id }) => secrets(id)),
+    queries: projects.map(({ id }) => secrets(id)),
     combine: (results) =>
-      places.flatMap((place, index) => {
+      projects.flatMap((project, index) => {
         const { data } = results[index] ?? {};
-        return data ? [{ place, secrets: data, names: new Set(data.map(({ name }) => name)) }] : [];
+        return data ? [{ project, secrets: data, names: new Set(data.map(({ name }) => name)) }] : [];
       }),
   });
 
@@ -38,15 +38,18 @@ export function SecretsScreen() {
   const list = useQuery(secrets(projectId));
   const { data: access } = useQuery(permissions(projectId));
   const family = useFamily(projectId);
-  const others = useSecretsOf((family?.all ?? []).filter(({ id }) => id !== projectId));
+  const relatedProjects = useSecretsOf((family?.all ?? []).filter(({ id }) => id !== projectId));
   const [dialog, setDialog] = useState<DialogState>();
   const canEdit = access?.permissions.includes('config.update') === true;
   const isEnvironment = family !== undefined && family.current.parentId !== null;
-  const base = isEnvironment ? others.find(({ place }) => place.id === family.parent?.id) : undefined;
-  const missing = base?.secrets.filter(({ name }) => list.data?.every((local) => local.name !== name) === true) ?? [];
+  const base = isEnvironment ? relatedProjects.find(({ project }) => project.id === family.parent?.id) : undefined;
+  const missingSecrets =
+    base?.secrets.filter(({ name }) => list.data?.every((local) => local.name !== name) === true) ?? [];
   const missingIn = (name: string): readonly string[] =>
-    isEnvironment ? [] : others.flatMap(({ place, names }) => (names.has(name) ? [] : environmentOf(place)));
-  const add = canEdit && (
+    isEnvironment
+      ? []
+      : relatedProjects.flatMap(({ project, names }) => (names.has(name) ? [] : environmentOf(project)));
+  const addButton = canEdit && (
     <Button leftSection={<Icon name="add" />} onClick={() => setDialog({})}>
       Add secret
     </Button>
@@ -56,7 +59,7 @@ export function SecretsScreen() {
     <Screen
       title="Secrets"
       subtitle="Configs reference passwords and keys by name. Only services receive the values."
-      actions={!(isEmpty && missing.length === 0) && add}
+      actions={!(isEmpty && missingSecrets.length === 0) && addButton}
     >
       <QueryView answer={list}>
         {(items) =>
@@ -73,17 +76,17 @@ export function SecretsScreen() {
               ))}
             </Table>
           ) : (
-            missing.length === 0 && (
+            missingSecrets.length === 0 && (
               <Empty icon="secret" title="No secrets yet">
                 <p>Store a password or key here, then reference it by name in a config.</p>
-                {add}
+                {addButton}
               </Empty>
             )
           )
         }
       </QueryView>
-      {missing.length > 0 && (
-        <MissingSecrets secrets={missing} canEdit={canEdit} onCreate={(name) => setDialog({ name })} />
+      {missingSecrets.length > 0 && (
+        <MissingSecrets secrets={missingSecrets} canEdit={canEdit} onCreate={(name) => setDialog({ name })} />
       )}
       {dialog && <PutSecret projectId={projectId} {...dialog} onClose={() => setDialog(undefined)} />}
     </Screen>

@@ -14,7 +14,7 @@ interface LinkAccountProps {
   readonly onCancel: () => void;
 }
 
-/** Asks once for the password of a user who predates SSO, to link the two accounts. */
+/** Links an existing password user to their SSO identity, by asking for the password once. */
 export function LinkAccount({ email, provider, onCancel }: LinkAccountProps) {
   const [password, setPassword] = useState('');
   const link = useMutation({

@@ -3,7 +3,7 @@ import { useDocumentTitle } from '@mantine/hooks';
 import { login } from '../../api/login';
 import { useSubject } from '../../api/subject';
 import { hasDrafts } from '../../document/drafts';
-import mark from '../../icon.svg';
+import logoUrl from '../../icon.svg';
 import { ssoResult } from './sso-result';
 import { LinkAccount } from './link-account';
 import { SsoError } from './sso-error';
@@ -26,7 +26,7 @@ export function SignInScreen({ blockedReason, signedOutElsewhere = false }: Sign
       <Paper withBorder p="xl" w="100%" maw={400} shadow="sm">
         <Stack>
           <Stack gap={6} align="center">
-            <img src={mark} width={44} height={44} alt="" />
+            <img src={logoUrl} width={44} height={44} alt="" />
             <Title order={1}>Config Guardian</Title>
           </Stack>
           {blockedReason ? (

@@ -7,7 +7,7 @@ interface Advice {
   readonly next: string;
 }
 
-const advice: Readonly<Record<string, (provider: string) => Advice>> = {
+const adviceByCode: Readonly<Record<string, (provider: string) => Advice>> = {
   'provider-away': (provider) => ({
     title: `${provider} is not responding`,
     next: 'Try again in a few minutes. In the meantime, administrators can sign in with their password.',
@@ -29,16 +29,16 @@ interface SsoErrorProps {
 }
 
 /**
- * The reason comes from the URL, which anyone can craft. It is therefore shown as a quotation, and never used as
- * advice.
+ * Shows why an SSO sign-in failed. The reason comes from the URL, which anyone can craft, so it is shown as a
+ * quotation and never as advice.
  */
 export function SsoError({ failure: { code, reason }, provider }: SsoErrorProps) {
-  const { title, next } =
-    (Object.hasOwn(advice, code) ? advice[code] : undefined)?.(provider) ?? defaultAdvice(provider);
+  const { title, next: nextStep } =
+    (Object.hasOwn(adviceByCode, code) ? adviceByCode[code] : undefined)?.(provider) ?? defaultAdvice(provider);
   return (
     <Alert color="orange" title={title} role="alert">
       <Stack gap="xs">
-        <p>{next}</p>
+        <p>{nextStep}</p>
         {reason !== '' && (
           <p>
             Reason:{' '}

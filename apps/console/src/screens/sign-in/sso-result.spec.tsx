@@ -2,18 +2,18 @@
 import { consoleUrl } from '../../urls';
 import { resolveReturnPath, ssoUrl, readSsoResult } from './sso-result';
 
-const start = consoleUrl.href;
+const startPageUrl = consoleUrl.href;
 
 describe('the redirect back from SSO', () => {
   it.each([
-    ['/console/projects/x?tab=json#a', `${start}projects/x?tab=json#a`],
-    ['/console/', start],
-    ['', start],
-    ['https://elsewhere.example/console/', start],
-    ['//elsewhere.example/console/', start],
-    ['@elsewhere.example/console/', start],
-    ['/console/../v1/projects', start],
-    ['/docs', start],
+    ['/console/projects/x?tab=json#a', `${startPageUrl}projects/x?tab=json#a`],
+    ['/console/', startPageUrl],
+    ['', startPageUrl],
+    ['https://elsewhere.example/console/', startPageUrl],
+    ['//elsewhere.example/console/', startPageUrl],
+    ['@elsewhere.example/console/', startPageUrl],
+    ['/console/../v1/projects', startPageUrl],
+    ['/docs', startPageUrl],
   ])('resolves the return path %s to %s', (to, expected) => expect(resolveReturnPath(to)).toBe(expected));
 
   it("reads a failure or a link prompt only on the console's start page", () => {

@@ -1,7 +1,7 @@
 import { consoleUrl, nodeUrl } from '../../urls';
 import { Subject } from '../../api/subject';
 
-/** The outcome of an SSO sign-in that did not succeed outright. */
+/** The outcome of an SSO sign-in that failed (`refused`) or needs another step (`unlinked`). */
 export type SsoResult =
   | { readonly status: 'refused'; readonly code: string; readonly reason: string }
   /** A user with a password already has the SSO identity's email address. */
@@ -26,7 +26,8 @@ export function readSsoResult({ pathname, search }: Pick<Location, 'pathname' | 
 
 export const ssoResult = new Subject(readSsoResult(location));
 
-// Replace the URL with that of the requested page, which is shown after sign-in.
+// After SSO, the server redirects to the start page with the requested page in `to`. Restore that page's URL, so that
+// it is shown after sign-in.
 const returnPath = location.pathname === consoleUrl.pathname ? new URLSearchParams(location.search).get('to') : null;
 if (returnPath !== null) history.replaceState({}, '', resolveReturnPath(returnPath));
 

@@ -24,7 +24,7 @@ export function EditUser({ user, onClose }: EditUserProps) {
     ...(password && { password }),
     ...(isAdmin !== user.isAdmin && { isAdmin }),
   };
-  const change = useChange(
+  const updateUser = useChange(
     (_input: undefined, header) =>
       dataOf(api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body })),
     { changes: [['users'], ['me']], done: () => `Updated ${email}.`, onDone: onClose, isQuiet: true },
@@ -34,8 +34,8 @@ export function EditUser({ user, onClose }: EditUserProps) {
       title={`Edit ${email}`}
       submitLabel="Save"
       canSubmit={Object.keys(body).length > 0}
-      mutation={change}
-      onSubmit={() => change.mutate(undefined)}
+      mutation={updateUser}
+      onSubmit={() => updateUser.mutate(undefined)}
       onClose={onClose}
     >
       <TextInput

@@ -25,7 +25,7 @@ import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { EditUser } from './edit-user';
 
-const deletedUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'email'>): Restorable => ({
+const toRestorableUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'email'>): Restorable => ({
   id,
   name: email,
   nameLabel: 'New email',
@@ -56,7 +56,7 @@ function AllUsers() {
   const { q = '' } = useSearch({ from: '/users' });
   const navigate = useNavigate();
   const list = useInfiniteQuery(users(q));
-  const [isCreating, creating] = useDisclosure();
+  const [isCreating, createDialog] = useDisclosure();
   const [userToEdit, setUserToEdit] = useState<ApiSchemas['UserDto']>();
   const [userToDelete, setUserToDelete] = useState<ApiSchemas['UserDto']>();
   const remove = useChange(
@@ -67,7 +67,7 @@ function AllUsers() {
       onDone: (_result, user) =>
         notifySuccess('User deleted.', {
           label: 'Undo delete',
-          run: () => void restoreDeleted(deletedUser(user)),
+          run: () => void restoreDeleted(toRestorableUser(user)),
         }),
     },
   );
@@ -76,7 +76,7 @@ function AllUsers() {
       title="Users"
       subtitle="Everyone who can sign in. Their access is set on each project's Members page."
       actions={
-        <Button leftSection={<Icon name="add" />} onClick={creating.open}>
+        <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
           Create user
         </Button>
       }
@@ -135,8 +135,8 @@ function AllUsers() {
         }
       </QueryView>
       <LoadMore {...list} />
-      <DeletedList query={deletedUsers()} toRestorable={deletedUser} />
-      {isCreating && <CreateUser onClose={creating.close} />}
+      <DeletedList query={deletedUsers()} toRestorable={toRestorableUser} />
+      {isCreating && <CreateUser onClose={createDialog.close} />}
       {userToDelete && (
         <DeletionDialog
           kind="other"

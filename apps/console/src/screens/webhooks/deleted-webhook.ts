@@ -4,6 +4,7 @@ import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import type { Restorable } from '../../shell/restore-deleted';
 
+/** Describes how to restore a deleted webhook. */
 export const deletedWebhook = ({
   id,
   projectId,

@@ -32,15 +32,15 @@ export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
   return (
     <>
       <QueryView answer={list}>
-        {(item) =>
-          item.length === 0 ? (
+        {(items) =>
+          items.length === 0 ? (
             <Empty icon="webhooks" title="No deliveries yet">
               Send a test event, or change a config.
             </Empty>
           ) : (
             <Table columns={['Event', 'Status', 'Response', 'Last attempt']} hasActions>
-              {item.map((each) => (
-                <Row key={each.id} projectId={projectId} webhookId={webhookId} url={url} item={each} />
+              {items.map((item) => (
+                <Row key={item.id} projectId={projectId} webhookId={webhookId} url={url} item={item} />
               ))}
             </Table>
           )
@@ -69,10 +69,10 @@ function Row({ projectId, webhookId, url, item }: DeliveriesProps & { readonly i
           </button>
         </td>
         <td>
-          <Progress {...item} />
+          <DeliveryStatus {...item} />
         </td>
         <td data-label="Response">
-          <Result {...item} />
+          <DeliveryResult {...item} />
         </td>
         <td className="col-narrow">{item.lastAttemptAt && <RelativeTime time={item.lastAttemptAt} />}</td>
         <td className="col-narrow">
@@ -95,7 +95,7 @@ function Row({ projectId, webhookId, url, item }: DeliveriesProps & { readonly i
 }
 
 /** The status of a delivery and the time of its next retry. */
-function Progress({ status, attempts, nextAttemptAt }: Delivery) {
+function DeliveryStatus({ status, attempts, nextAttemptAt }: Delivery) {
   if (status === 'delivered') return 'delivered';
   if (attempts === 0) return nextAttemptAt ? 'pending' : 'waiting for the webhook to be enabled';
   return (
@@ -113,7 +113,7 @@ function Progress({ status, attempts, nextAttemptAt }: Delivery) {
 }
 
 /** The status code of the last response, or the reason why there was none. */
-const Result = ({ lastResult }: Pick<Delivery, 'lastResult'>) =>
+const DeliveryResult = ({ lastResult }: Pick<Delivery, 'lastResult'>) =>
   lastResult !== null && (
     <span className="tag" data-is={/^2\d\d$/.test(lastResult) ? undefined : 'error'}>
       <UserText>{lastResult}</UserText>
@@ -138,7 +138,7 @@ function DeliveryDetails({ projectId, webhookId, url, item }: DeliveriesProps & 
             </pre>
           </dd>
           <dt>Response</dt>
-          <dd>{lastResult === null ? 'none yet' : <Result lastResult={lastResult} />}</dd>
+          <dd>{lastResult === null ? 'none yet' : <DeliveryResult lastResult={lastResult} />}</dd>
           {lastDurationMs !== null && (
             <>
               <dt>Duration</dt>

@@ -11,11 +11,11 @@ interface EditWebhookProps {
   readonly onClose: () => void;
 }
 
-/** Editing keeps the signing secret, so the receiver needs no changes. */
+/** The dialog that edits a webhook. Editing keeps the signing secret, so the receiver needs no changes. */
 export function EditWebhook({ webhook, onClose }: EditWebhookProps) {
   const { projectId, id: webhookId, url, description, events, format, includeEnvironments } = webhook;
   const maskedUrl = format === 'slack' ? webhookLabel(webhook) : undefined;
-  const change = useChange(
+  const updateWebhook = useChange(
     (input: WebhookInput, header) =>
       dataOf(
         api.PATCH('/v1/projects/{projectId}/webhooks/{webhookId}', {
@@ -43,9 +43,9 @@ export function EditWebhook({ webhook, onClose }: EditWebhookProps) {
           includeEnvironments,
         }}
         label="Save"
-        onSubmit={(input) => change.mutate(input)}
-        isPending={change.isPending}
-        error={change.error}
+        onSubmit={(input) => updateWebhook.mutate(input)}
+        isPending={updateWebhook.isPending}
+        error={updateWebhook.error}
       />
     </Modal>
   );

@@ -19,10 +19,13 @@ export const eventLabels: Readonly<Record<EventType, string>> = {
   'webhook.disabled': 'A failing webhook is disabled',
 };
 
-const names: Readonly<Record<string, string>> = { ...eventLabels, 'webhook.test': 'Test event' };
+const allEventLabels: Readonly<Record<string, string>> = { ...eventLabels, 'webhook.test': 'Test event' };
 
-/** A newer node may send events that this page does not know. */
-export const eventName = (type: string): string => names[type] ?? type;
+/**
+ * Returns an event's label. Falls back to the raw type, because a newer server may send events that this console does
+ * not know.
+ */
+export const eventName = (type: string): string => allEventLabels[type] ?? type;
 
 const orList = new Intl.ListFormat('en', { type: 'disjunction' });
 

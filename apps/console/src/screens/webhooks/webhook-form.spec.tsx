@@ -4,7 +4,7 @@ import { mockApi, renderPage } from '../../../test/render-page';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';
 
-const first: WebhookInput = {
+const initialInput: WebhookInput = {
   url: 'https://chat.example.com/',
   description: '',
   events: ['config.changed'],
@@ -22,7 +22,14 @@ describe('WebhookForm', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const form = (projectId: string, onSubmit = jest.fn()) => (
-    <WebhookForm projectId={projectId} initial={first} label="Add" onSubmit={onSubmit} isPending={false} error={null} />
+    <WebhookForm
+      projectId={projectId}
+      initial={initialInput}
+      label="Add"
+      onSubmit={onSubmit}
+      isPending={false}
+      error={null}
+    />
   );
 
   it('submits a chat webhook for change requests that includes environments', async () => {
@@ -33,12 +40,13 @@ describe('WebhookForm', () => {
     await user.click(screen.getByLabelText('A change request is published'));
     await user.click(screen.getByRole('button', { name: 'Add' }));
     const events = ['config.changed', 'request.published'];
-    expect(onSubmit).toHaveBeenCalledWith({ ...first, events, format: 'slack', includeEnvironments: true });
+    expect(onSubmit).toHaveBeenCalledWith({ ...initialInput, events, format: 'slack', includeEnvironments: true });
   });
 
   it('offers to include environments only in a base project', async () => {
-    renderPage([form('live'), form('shop')].map((each) => <div key={each.props.projectId}>{each}</div>));
-    // The environment's form loads first, so it has already rendered by then.
+    renderPage([form('live'), form('shop')].map((element) => <div key={element.props.projectId}>{element}</div>));
+    // The environment's project is fetched first, so its form has finished rendering when the base project's checkbox
+    // appears.
     expect(await screen.findAllByLabelText(/Include events from/)).toHaveLength(1);
   });
 });

@@ -5,7 +5,7 @@ import type { ApiSchemas } from '../../api/client';
 import { project } from '../../api/queries';
 import { DialogForm } from '../../ui/form-dialog';
 import type { EventType } from './event-labels';
-import { eventLabels as known } from './event-labels';
+import { eventLabels } from './event-labels';
 
 type Format = ApiSchemas['WebhookFormat'];
 
@@ -73,7 +73,7 @@ export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, is
       </Radio.Group>
       <Checkbox.Group label="Trigger when" value={events} onChange={setEvents}>
         <Stack gap="xs" mt="xs">
-          {Object.entries(known).map(([type, eventLabel]) => (
+          {Object.entries(eventLabels).map(([type, eventLabel]) => (
             <Checkbox key={type} value={type} label={eventLabel} />
           ))}
         </Stack>

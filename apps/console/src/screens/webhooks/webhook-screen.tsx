@@ -50,25 +50,25 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
   const [isDeleting, deleteDialog] = useDisclosure();
   const navigate = useNavigate();
   const path = { projectId, webhookId };
-  const changes = [
+  const affectedQueryKeys = [
     ['project', projectId, 'webhooks'],
     ['project', projectId, 'deliveries', webhookId],
   ];
   const route = '/v1/projects/{projectId}/webhooks/{webhookId}';
   const setEnabled = useChange(
     (next: boolean, header) => dataOf(api.PATCH(route, { params: { path, header }, body: { enabled: next } })),
-    { changes, done: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.') },
+    { changes: affectedQueryKeys, done: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.') },
   );
-  const test = useChange(
+  const sendTestEvent = useChange(
     (_input: undefined, header) => dataOf(api.POST(`${route}/test`, { params: { path, header } })),
     {
-      changes,
+      changes: affectedQueryKeys,
       done: () => 'Test event queued.',
     },
   );
   const rotateSecret = useChange(
     (_input: undefined, header) => dataOf(api.POST(`${route}/rotate-secret`, { params: { path, header } })),
-    { changes },
+    { changes: affectedQueryKeys },
   );
   const remove = useChange((_input: undefined, header) => dataOf(api.DELETE(route, { params: { path, header } })), {
     changes: [],
@@ -111,7 +111,7 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
       }
       actions={
         <>
-          <Button variant="default" onClick={() => test.mutate(undefined)} loading={test.isPending}>
+          <Button variant="default" onClick={() => sendTestEvent.mutate(undefined)} loading={sendTestEvent.isPending}>
             Send test event
           </Button>
           <Button variant="default" onClick={() => setEnabled.mutate(!enabled)} loading={setEnabled.isPending}>

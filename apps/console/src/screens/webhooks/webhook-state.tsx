@@ -1,6 +1,6 @@
 import type { ApiSchemas } from '../../api/client';
 
-const reasons: Readonly<Record<string, string>> = {
+const disabledReasonLabels: Readonly<Record<string, string>> = {
   paused: 'paused',
   gone: 'disabled: endpoint is gone',
   failing: 'disabled: failed for too long',
@@ -13,7 +13,7 @@ export function WebhookState({ webhook }: { webhook: ApiSchemas['WebhookDto'] })
   const isUnhealthy = enabled ? failingSince !== null : disabledReason !== 'paused';
   return (
     <span className="tag" data-is={isUnhealthy ? 'error' : undefined}>
-      {enabled ? (failingSince ? 'failing' : 'active') : (reasons[disabledReason ?? ''] ?? 'disabled')}
+      {enabled ? (failingSince ? 'failing' : 'active') : (disabledReasonLabels[disabledReason ?? ''] ?? 'disabled')}
     </span>
   );
 }

@@ -22,9 +22,9 @@ import { WebhookState } from './webhook-state';
 export function WebhooksScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/webhooks' });
   const list = useQuery(webhooks(projectId));
-  const [isCreating, creating] = useDisclosure();
-  const create = (
-    <Button leftSection={<Icon name="add" />} onClick={creating.open}>
+  const [isCreating, createDialog] = useDisclosure();
+  const createButton = (
+    <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
       Add webhook
     </Button>
   );
@@ -32,14 +32,14 @@ export function WebhooksScreen() {
     <Screen
       title="Webhooks"
       subtitle="Notify other systems when something changes in this project."
-      actions={list.data?.length !== 0 && create}
+      actions={list.data?.length !== 0 && createButton}
     >
       <QueryView answer={list}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="webhooks" title="No webhooks yet">
               <p>A webhook sends an HTTP request to your endpoint whenever a config changes.</p>
-              {create}
+              {createButton}
             </Empty>
           ) : (
             <Table columns={['URL', 'Triggers', 'Status']}>
@@ -72,7 +72,7 @@ export function WebhooksScreen() {
         }
       </QueryView>
       <DeletedList query={deletedWebhooks(projectId)} toRestorable={deletedWebhook} />
-      {isCreating && <CreateWebhook projectId={projectId} onClose={creating.close} />}
+      {isCreating && <CreateWebhook projectId={projectId} onClose={createDialog.close} />}
     </Screen>
   );
 }
