@@ -11,7 +11,7 @@ import { apiKeys, projects } from '../../apps/server/src/projects/projects.table
 import { FrameReader } from '../../apps/server/src/read/workers/frames';
 import type { FromNode } from '../../apps/server/src/read/workers/messages';
 import { ReadFeed } from '../../apps/server/src/read/workers/read-feed';
-import type { SecretValues } from '../../apps/server/src/secrets/core/secret-values';
+import type { ServedConfigs } from '../../apps/server/src/read/served-configs';
 import { Replica } from '../../apps/server/src/read/workers/replica';
 import { WorkerChannel } from '../../apps/server/src/read/workers/worker-channel';
 import type { MachineWithLog } from './state-machine';
@@ -41,7 +41,7 @@ interface PendingBarrier {
 }
 
 /** The configs here reference no secrets. */
-const noSecrets = { tryResolve: (row: object) => row } as unknown as SecretValues;
+const noSecrets = { tryResolve: (row: object) => row } as unknown as ServedConfigs;
 
 /** A node with an in-memory log, and the read workers that it feeds. */
 export class FedWorkers {
@@ -65,7 +65,7 @@ export class FedWorkers {
 
   constructor(
     readonly machine: MachineWithLog,
-    secrets = noSecrets,
+    servedConfigs = noSecrets,
   ) {
     this.gate.open();
     this.#applied = machine.index;
@@ -83,7 +83,7 @@ export class FedWorkers {
       barrier: { wasConfirmed: true, ageMs: 0, confirm: () => Promise.resolve(this.beforeConfirmed.shift()?.()) },
       onApplied: (listener: (applied: Applied) => void) => this.#listeners.push(listener),
     };
-    this.#feed = new ReadFeed(node as unknown as ConsensusNode, this.gate, this.#events, secrets);
+    this.#feed = new ReadFeed(node as unknown as ConsensusNode, this.gate, this.#events, servedConfigs);
     this.#states.set(machine.index, this.#state());
   }
 

@@ -19,6 +19,7 @@ import { ReadLimit } from '../../apps/server/src/read/read-limit';
 import { ReadEndpoint } from '../../apps/server/src/read/read-endpoint';
 import { ReadController } from '../../apps/server/src/read/read.controller';
 import { ReadService } from '../../apps/server/src/read/read.service';
+import { ServedConfigs } from '../../apps/server/src/read/served-configs';
 import { LongPolls } from '../../apps/server/src/read/watch/long-polls';
 import { Watchers } from '../../apps/server/src/read/watch/watchers';
 import { SecretValues } from '../../apps/server/src/secrets/core/secret-values';
@@ -50,6 +51,7 @@ export async function aReadApp(machine: MachineWithLog): Promise<ReadApp> {
       ReadLimit,
       ReadEndpoint,
       ReadService,
+      ServedConfigs,
       ResponseCache,
       ProjectRevisions,
       ApiKeyAuthentication,

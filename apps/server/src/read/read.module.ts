@@ -1,7 +1,6 @@
 import { Module } from '@nestjs/common';
 import { AuthModule } from '../auth/auth.module';
 import { ProjectsModule } from '../projects/projects.module';
-import { SecretValues } from '../secrets/core/secret-values';
 import { SecretsCoreModule } from '../secrets/core/secrets-core.module';
 import { DomainEvents } from '../consensus/domain-events';
 import { SETTINGS } from '../common/settings/settings';
@@ -18,6 +17,7 @@ import { ReadEndpoint } from './read-endpoint';
 import { ReadLimit } from './read-limit';
 import { ReadController } from './read.controller';
 import { ReadService } from './read.service';
+import { ServedConfigs } from './served-configs';
 import { ReadFeed } from './workers/read-feed';
 import { ReadWorkers } from './workers/read-workers';
 import { ChangeRing } from './watch/change-ring';
@@ -37,6 +37,7 @@ import { Watchers } from './watch/watchers';
     ReadLimit,
     ReadEndpoint,
     ReadService,
+    ServedConfigs,
     ResponseCache,
     ProjectRevisions,
     NodeReadSource,
@@ -62,9 +63,9 @@ import { Watchers } from './watch/watchers';
     LongPolls,
     {
       provide: ChangeRing,
-      useFactory: (events: DomainEvents, secrets: SecretValues) =>
-        ChangeRing.from(events, undefined, (config) => secrets.tryResolve(config)?.content ?? null),
-      inject: [DomainEvents, SecretValues],
+      useFactory: (events: DomainEvents, servedConfigs: ServedConfigs) =>
+        ChangeRing.from(events, undefined, (config) => servedConfigs.tryResolve(config)?.content ?? null),
+      inject: [DomainEvents, ServedConfigs],
     },
   ],
   exports: [ReadAdmission, ReadWorkers, Watchers, WatchStreams],

@@ -7,7 +7,6 @@ import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { TableView } from '../consensus/state/table-view';
 import { shortHash } from '../projects/project-fingerprint';
-import { SecretValues } from '../secrets/core/secret-values';
 import type { LargeResponse } from './large-response';
 import type { CachedResponse, Representation } from './response-cache';
 import { ResponseCache } from './response-cache';
@@ -15,6 +14,7 @@ import type { ProjectRevision } from './project-revisions';
 import { ProjectRevisions } from './project-revisions';
 import { projectChunks } from './project-json';
 import type { ProjectHead } from './project-json';
+import { ServedConfigs } from './served-configs';
 import type { Audience } from './watch/event-frames';
 
 /** The number of key lists to cache responses for. Most instances of a service request the same list. */
@@ -33,12 +33,12 @@ export class ReadService {
     private readonly consensus: ConsensusService,
     private readonly revisions: ProjectRevisions,
     private readonly cache: ResponseCache,
-    private readonly secrets: SecretValues,
+    private readonly servedConfigs: ServedConfigs,
   ) {}
 
   config(projectId: string, key: string, representation: Representation): CachedResponse {
     const config = requireConfig(this.consensus.state, projectId, key);
-    return this.cache.config(this.secrets.resolve(config), representation);
+    return this.cache.config(this.servedConfigs.resolve(config), representation);
   }
 
   project(projectId: string, ifNoneMatch?: string): CachedResponse | LargeResponse {
@@ -76,7 +76,7 @@ export class ReadService {
     ifNoneMatch?: string,
   ): CachedResponse | LargeResponse | undefined {
     const stored = this.#storedRows(projectId, keys);
-    const resolved = stored.map((row) => this.secrets.tryResolve(row));
+    const resolved = stored.map((row) => this.servedConfigs.tryResolve(row));
     const unavailable = stored.filter((_row, n) => !resolved[n]).map(({ key }) => key);
     if (unavailable.length === 0) return undefined;
     // Config keys cannot contain spaces, so this never collides with a complete selection.
@@ -101,7 +101,7 @@ export class ReadService {
 
   /** Rejects if this node lacks an encryption key needed to resolve the secrets in these configs. */
   requireSecrets(projectId: string, keys: ReadonlySet<string> | null): void {
-    this.secrets.requireKeys(projectId, () => this.#storedRows(projectId, keys));
+    this.servedConfigs.requireResolvable(projectId, () => this.#storedRows(projectId, keys));
   }
 
   /** Returns the JSON for the given configs, or for all of them, in chunks. Users get secret references unresolved. */
@@ -121,13 +121,13 @@ export class ReadService {
   }
 
   #resolvedRows(projectId: string, keys: ReadonlySet<string>): readonly ConfigEntity[] {
-    return rowsOf(this.consensus.state.of(configs), projectId, keys).map((row) => this.secrets.resolve(row));
+    return rowsOf(this.consensus.state.of(configs), projectId, keys).map((row) => this.servedConfigs.resolve(row));
   }
 
   #projectResponse(projectId: string): CachedResponse | LargeResponse {
     const revision = this.revisions.of(projectId);
     const rows = (): readonly ConfigEntity[] =>
-      Array.from(this.consensus.state.of(configs).list('byProject', [projectId]), (row) => this.secrets.resolve(row));
+      Array.from(this.consensus.state.of(configs).list('byProject', [projectId]), (row) => this.servedConfigs.resolve(row));
     return this.cache.project(revision, etagOf(revision), { index: revision.index }, rows);
   }
 }

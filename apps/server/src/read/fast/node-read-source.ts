@@ -4,9 +4,9 @@ import { configs } from '../../configs/configs.table';
 import { ConsensusNode } from '../../consensus/consensus-node';
 import { observedRound } from '../../consensus/observed-barrier';
 import { ApiKeys } from '../../projects/api-keys';
-import { SecretValues } from '../../secrets/core/secret-values';
 import type { CachedResponse, ServedConfig } from '../response-cache';
 import { ReadService } from '../read.service';
+import { ServedConfigs } from '../served-configs';
 import type { ReadSource } from './read-source';
 
 /** Serves fast reads from the state in the node's main process. */
@@ -17,7 +17,7 @@ export class NodeReadSource implements ReadSource {
     private readonly apiKeys: ApiKeys,
     private readonly readiness: Readiness,
     private readonly reads: ReadService,
-    private readonly secrets: SecretValues,
+    private readonly servedConfigs: ServedConfigs,
   ) {}
 
   get isServing(): boolean {
@@ -62,7 +62,7 @@ export class NodeReadSource implements ReadSource {
 
   config(projectId: string, key: string): ServedConfig | undefined {
     const config = this.node.machine.state.of(configs).get(projectId, key);
-    return config?.secrets ? this.secrets.tryResolve(config) : config;
+    return config && this.servedConfigs.tryResolve(config);
   }
 
   cachedProject(projectId: string, ifNoneMatch: string | undefined): CachedResponse | undefined {

@@ -3,8 +3,8 @@ import type { ConfigEntity } from '../../configs/config.entity';
 import type { Applied } from '../../consensus/state-machine';
 import type { ApiKeyEntity } from '../../projects/api-key.entity';
 import { apiKeys } from '../../projects/projects.table';
-import type { SecretValues } from '../../secrets/core/secret-values';
 import type { ServedConfig } from '../response-cache';
+import type { ServedConfigs } from '../served-configs';
 import type { ApiKeyState, ConfigState } from './messages';
 
 /**
@@ -17,8 +17,8 @@ const maxGrowth = 16 * 1024;
  * Returns the fields that reads need, with secrets resolved. Returns null if they cannot be resolved, so that workers
  * forward reads of this config to the node.
  */
-export function toServedConfig(config: ConfigEntity, secrets: Pick<SecretValues, 'tryResolve'>): ServedConfig | null {
-  const resolved = secrets.tryResolve(config, maxGrowth);
+export function toServedConfig(config: ConfigEntity, servedConfigs: ServedConfigs): ServedConfig | null {
+  const resolved = servedConfigs.tryResolve(config, maxGrowth);
   if (!resolved) return null;
   const { key, version, content, modIndex } = resolved;
   return { key, version, content, modIndex };
@@ -34,7 +34,7 @@ export class PendingChanges {
   #configs = new Map<string, ConfigState>();
   #apiKeys = new Map<string, ApiKeyState>();
 
-  constructor(private readonly secrets: Pick<SecretValues, 'tryResolve'>) {}
+  constructor(private readonly servedConfigs: ServedConfigs) {}
 
   add({ changes }: Pick<Applied, 'changes'>): void {
     for (const { table, key, before, after } of changes) {
@@ -53,7 +53,7 @@ export class PendingChanges {
 
   #stateOf(before: object | undefined, after: object | undefined): ConfigState {
     const row = (after ?? before) as ConfigEntity;
-    return [row.projectId, row.key, after === undefined ? null : toServedConfig(row, this.secrets)];
+    return [row.projectId, row.key, after === undefined ? null : toServedConfig(row, this.servedConfigs)];
   }
 
   drain(): ServedRows {

@@ -11,7 +11,7 @@ import { hashApiKey } from '../../projects/api-key';
 import { deleteProject } from '../../projects/commands/delete-project.command';
 import { regenerateApiKey } from '../../projects/commands/regenerate-api-key.command';
 import { restoreProject } from '../../projects/commands/restore-project.command';
-import type { SecretValues } from '../../secrets/core/secret-values';
+import type { ServedConfigs } from '../served-configs';
 import type { Replica } from './replica';
 
 /** Long enough that each config is sent in its own batch during a full sync. */
@@ -197,7 +197,7 @@ it('keeps the batches of a full sync small even if secrets expand the configs', 
   addSchema(machine, 's');
   for (const key of keys) addConfig(machine, 'p1', key, 's');
   const tryResolve = (row: object) => ({ ...row, content: `"${filler}${filler}"` });
-  const workers = new FedWorkers(machine, { tryResolve } as unknown as SecretValues);
+  const workers = new FedWorkers(machine, { tryResolve } as unknown as ServedConfigs);
   workers.join();
   while (!workers.replicas[0]?.isServing) await turn();
   expect(workers.replicas[0].config('p1', 'd')?.content).toContain(filler);

@@ -14,7 +14,7 @@ import { TableWalk } from '../../consensus/state/table-walk';
 import type { ApiKeyEntity } from '../../projects/api-key.entity';
 import { projectDeleted, projectRestored } from '../../projects/project.events';
 import { apiKeys } from '../../projects/projects.table';
-import { SecretValues } from '../../secrets/core/secret-values';
+import { ServedConfigs } from '../served-configs';
 import { frame } from './frames';
 import type { ConfigState, Freshness, FromNode } from './messages';
 import { monotonicMs } from './messages';
@@ -45,9 +45,9 @@ export class ReadFeed implements OnModuleDestroy {
     private readonly node: ConsensusNode,
     private readonly readiness: Readiness,
     events: DomainEvents,
-    private readonly secrets: SecretValues,
+    private readonly servedConfigs: ServedConfigs,
   ) {
-    this.#pending = new PendingChanges(secrets);
+    this.#pending = new PendingChanges(servedConfigs);
     node.onApplied((applied) => {
       if (this.#channels.size === 0) return;
       this.#pending.add(applied);
@@ -158,7 +158,7 @@ export class ReadFeed implements OnModuleDestroy {
 
   async #sync(channel: WorkerChannel): Promise<void> {
     const isCurrent = channel.beginSync();
-    for (const rows of batchesOf(() => this.node.machine.state, this.secrets)) {
+    for (const rows of batchesOf(() => this.node.machine.state, this.servedConfigs)) {
       const { applied, issuedIndexes } = this.node;
       const position = { index: applied.value, firstOwnIndex: issuedIndexes.firstOwnIndex };
       channel.send({ type: 'changes', ...position, configs: [], apiKeys: [], ...rows });
@@ -177,7 +177,7 @@ export class ReadFeed implements OnModuleDestroy {
  * Yields the rows that reads need, in batches. Each batch reflects the state at that moment, so it must be sent before
  * the next entry is applied.
  */
-function* batchesOf(state: () => StateView, secrets: SecretValues): Generator<Partial<ServedRows>> {
+function* batchesOf(state: () => StateView, servedConfigs: ServedConfigs): Generator<Partial<ServedRows>> {
   const keyWalk = new TableWalk<ApiKeyEntity>(batchRows, ({ hash }) => hash);
   do {
     const rows = keyWalk.next(state().of(apiKeys));
@@ -188,7 +188,7 @@ function* batchesOf(state: () => StateView, secrets: SecretValues): Generator<Pa
     const served: ConfigState[] = [];
     let characters = 0;
     configWalk.next(state().of(configs), (row) => {
-      const config = toServedConfig(row, secrets);
+      const config = toServedConfig(row, servedConfigs);
       served.push([row.projectId, row.key, config]);
       // Count the resolved content, which may be much longer than the references.
       return (characters += config?.content.length ?? 0) >= batchCharacters;
