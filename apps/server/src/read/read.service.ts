@@ -127,7 +127,9 @@ export class ReadService {
   #projectResponse(projectId: string): CachedResponse | LargeResponse {
     const revision = this.revisions.of(projectId);
     const rows = (): readonly ConfigEntity[] =>
-      Array.from(this.consensus.state.of(configs).list('byProject', [projectId]), (row) => this.servedConfigs.resolve(row));
+      Array.from(this.consensus.state.of(configs).list('byProject', [projectId]), (row) =>
+        this.servedConfigs.resolve(row),
+      );
     return this.cache.project(revision, etagOf(revision), { index: revision.index }, rows);
   }
 }

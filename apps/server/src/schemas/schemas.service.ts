@@ -1,36 +1,48 @@
-import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import { SETTINGS } from '../common/settings/settings';
-import type { Settings } from '../common/settings/settings';
+import { JsonText, type JsonValue, parseStored } from '@config-guardian/values';
+import { Inject, Injectable } from '@nestjs/common';
 import { namedPage } from '../common/http/named-page';
 import type { Page } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
-import { JsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
 import { reject } from '../common/problems/rejected';
+import { SETTINGS, type Settings } from '../common/settings/settings';
+import { type OptionalNote, noteOf, commandFor } from '../consensus/command-note';
 import { ConsensusService } from '../consensus/consensus.service';
-import type { OptionalNote } from '../consensus/command-note';
-import { noteOf, commandFor } from '../consensus/command-note';
-import { toDeletionView } from '../consensus/deletions/deletion.rules';
+import type { DeletionEntity } from '../consensus/deletions/deletion.entity';
+import { toDeletionView, deletedRows } from '../consensus/deletions/deletion.rules';
 import { History } from '../consensus/history';
+import type { StateView } from '../consensus/state/state';
 import { actorName } from '../roles/actor-name.rules';
-import { truncateResult } from './truncate-result';
-import { validateAndPropose } from './validate-and-propose';
+import { type CreateSchemaCycle, createSchemaCycle } from './commands/create-schema-cycle.command';
 import { createSchema } from './commands/create-schema.command';
-import type { CreateSchemaCycle } from './commands/create-schema-cycle.command';
-import { createSchemaCycle } from './commands/create-schema-cycle.command';
-import { deletedSchemas } from './deleted-schema.rules';
 import { candidatesOf, declaredUri } from './schema-bundle';
 import { candidateOf, SchemaChecks } from './schema-checks';
+import { mayChangeSchema, ownedSchemas, ownerOf, withOwner } from './schema-owner.rules';
 import { SchemaVersionEntity } from './schema-version.entity';
 import type { SchemaEntity } from './schema.entity';
-import { mayChangeSchema, ownedSchemas, ownerOf, withOwner } from './schema-owner.rules';
-import { requireSchema, summaryOf } from './schema.rules';
+import { requireSchema, summaryOf, type SchemaVersionRef, versionOf } from './schema.rules';
 import type { CreateSchemaDto, ListSchemasQuery } from './schemas.dto';
-import { schemas } from './schemas.table';
+import { schemas, schemaReferences } from './schemas.table';
+import { truncateResult } from './truncate-result';
+import { validateAndPropose } from './validate-and-propose';
 import type { ValidationError } from './validation/validation.types';
-import type { VersionsQuery } from './version-page';
-import { toResponseContent, readVersionPage } from './version-page';
+import { type VersionsQuery, toResponseContent, readVersionPage } from './version-page';
+
+/** A deleted schema with its original name and `$id`, which other schemas may have reused since. */
+interface DeletedSchema extends SchemaEntity {
+  readonly references: readonly SchemaVersionRef[];
+  readonly deletion: DeletionEntity;
+}
+
+/** Yields deleted schemas in ID order. */
+function* deletedSchemas(state: StateView, after?: string): Generator<DeletedSchema> {
+  for (const { deletion, row } of deletedRows(state, schemas, after)) {
+    const references = Array.from(state.withDeleted(schemaReferences).list('bySchema', [row.id]), ({ referredId }) =>
+      state.withDeleted(schemas).get(referredId),
+    ).flatMap((referred) => (referred ? [versionOf(referred)] : []));
+    yield { ...row, name: deletion.name, schemaUri: declaredUri(parseStored(row.content)), references, deletion };
+  }
+}
 
 /** A schema as returned by the API. */
 export type SchemaResponse = ReturnType<typeof withOwner> & { readonly content: JsonValue | JsonText };

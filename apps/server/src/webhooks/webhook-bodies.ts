@@ -1,6 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { SETTINGS } from '../common/settings/settings';
-import type { Settings } from '../common/settings/settings';
+import { SETTINGS, type Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { StateView } from '../consensus/state/state';
 import { findDeletedProject } from '../projects/deleted-project.rules';
@@ -8,10 +7,24 @@ import { parseProjectName } from '../projects/environment.rules';
 import { projects } from '../projects/projects.table';
 import { actorName } from '../roles/actor-name.rules';
 import { formatChatMessage } from './chat-text';
-import { linkTo } from './console-links';
-import type { WebhookEvent } from './webhook-message';
-import { bodyOf } from './webhook-message';
+import { type WebhookEvent, bodyOf } from './webhook-message';
 import type { WebhookRow } from './webhook.rules';
+
+/** Returns the URL of the console page for an event. */
+function linkTo(publicUrl: string, event: WebhookEvent): string {
+  return `${publicUrl}/console/${pageOf(event)}`;
+}
+
+function pageOf({ type, projectId, webhookId, changes = [], request }: WebhookEvent): string {
+  if (request) return `requests/${request.id}`;
+  const project = `projects/${projectId}`;
+  if (webhookId !== undefined) return `${project}/webhooks/${webhookId}`;
+  if (type === 'project.api-key-regenerated') return `${project}/api-key`;
+  if (type.startsWith('protection.')) return `${project}/protection`;
+  if (type === 'secret.rotated') return `${project}/secrets`;
+  const [only, other] = changes;
+  return only && !other ? `projects/${only.projectId ?? projectId}/configs/${only.key}` : `${project}/changes`;
+}
 
 /** Builds message bodies in each webhook's format. */
 @Injectable()
