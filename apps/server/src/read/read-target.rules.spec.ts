@@ -43,7 +43,7 @@ describe('findTarget', () => {
   );
 
   it.each([[[]], [['app']]])('rejects a missing API key and explains where to send it: path %j', (path) =>
-    expect(() => readTarget(undefined, path)).toThrow(/^Send the API key in the header X-API-Key/),
+    expect(() => readTarget(undefined, path)).toThrow(/Send it in the X-API-Key header/),
   );
 });
 

@@ -37,10 +37,10 @@ export function findWatchTarget(header: Header, pathApiKey?: string): ReadTarget
 /** Returns the target, or rejects with an explanation of where to send the API key. */
 export function requireTarget(target: ReadTarget | ApiKeyProblem): ReadTarget {
   if (target === 'none')
-    reject('invalid-api-key', 'Send the API key in the header X-API-Key or as the next part of the path.');
+    reject('invalid-api-key', 'The API key is missing. Send it in the X-API-Key header or in the path.');
   if (target === 'both')
     reject('validation-failed', {
-      errors: [{ header: 'X-API-Key', message: 'must not be sent when the path holds an API key' }],
+      errors: [{ header: 'X-API-Key', message: 'must not be sent when the path contains an API key' }],
     });
   return target;
 }

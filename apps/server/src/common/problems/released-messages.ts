@@ -56,7 +56,6 @@ const currentWording: Readonly<Record<string, string>> = {
   'is no config of this project, and never was one': 'is not a current or former config of this project',
   'is no command; there are %': 'is not a command; valid commands: %',
   'needs projectId beside it: each project has its own keys': 'requires projectId, because keys are per project',
-  'goes with waitIndex': 'requires waitIndex',
 
   'It could be brought back for a day.': 'It can no longer be restored: deletions are kept for 24 hours.',
   'It can still be brought back.': 'It can still be restored.',

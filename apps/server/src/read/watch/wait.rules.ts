@@ -16,7 +16,7 @@ export function parseWait(query: { readonly waitIndex?: string; readonly wait?: 
   const { waitIndex, wait } = query;
   if (waitIndex === undefined) {
     if (wait !== undefined)
-      reject('validation-failed', { errors: [{ parameter: 'wait', message: 'goes with waitIndex' }] });
+      reject('validation-failed', { errors: [{ parameter: 'wait', message: 'requires waitIndex' }] });
     return undefined;
   }
   const waitMs = wait === undefined ? defaultWaitMs : (parseDuration(wait) ?? Number.NaN);
