@@ -11,7 +11,7 @@ function aRegistry() {
   const registry = new InstanceRegistry(() => time.now);
   const listed = () =>
     registry.list('p').map(({ instance, presence, appliedIndex }) => [instance, presence, appliedIndex]);
-  return { registry, time, seen: listed };
+  return { registry, time, listed };
 }
 
 function aStream(appliedIndex: number): InstanceStream {
@@ -21,7 +21,7 @@ function aStream(appliedIndex: number): InstanceStream {
 
 describe('InstanceRegistry', () => {
   it('lists an instance while it streams, marks it lost for a minute, and then removes it', () => {
-    const { registry, time, seen: listed } = aRegistry();
+    const { registry, time, listed } = aRegistry();
     const onClose = registry.join('p', shop, 'sdk', aStream(5));
     expect(registry.acknowledge('p', shop, 7)).toBe(true);
     time.now += 3_600 * second;
@@ -35,7 +35,7 @@ describe('InstanceRegistry', () => {
   });
 
   it('does not mark an instance lost if it reconnects before the old stream ends, or leaves cleanly', () => {
-    const { registry, seen: listed } = aRegistry();
+    const { registry, listed } = aRegistry();
     const onClose = registry.join('p', shop, 'sdk', aStream(5));
     const onSecondClose = registry.join('p', shop, 'sdk', aStream(6));
     onClose();
@@ -46,7 +46,7 @@ describe('InstanceRegistry', () => {
   });
 
   it('lists an instance that polls, and marks it lost when it stops', () => {
-    const { registry, time, seen: listed } = aRegistry();
+    const { registry, time, listed } = aRegistry();
     expect(registry.acknowledge('p', shop, 7)).toBe(false);
     registry.report('p', shop, 'sdk', 7);
     time.now += 29 * second;
@@ -58,7 +58,7 @@ describe('InstanceRegistry', () => {
   });
 
   it('marks an instance refused from its first request with an invalid key until it uses a valid one', () => {
-    const { registry, time, seen: listed } = aRegistry();
+    const { registry, time, listed } = aRegistry();
     const onClose = registry.join('p', shop, 'sdk', aStream(5));
     expect(registry.refuse(shop)).toBe(false);
     onClose();

@@ -6,22 +6,26 @@ export interface InstanceStream {
   acknowledge(index: number): void;
 }
 
-interface Entry extends InstanceIdentity {
+interface InstanceEntry extends InstanceIdentity {
   readonly sdk: string;
   connectedSince: string;
   stream: InstanceStream | undefined;
   /** The index from the latest report made without a stream. */
   reportedIndex: number;
   lastSeenAt: number;
-  /** Whether the instance's latest request had an invalid API key. */
+  /** Whether the instance's latest request was rejected because its API key is invalid. */
   isRefused: boolean;
 }
 
 const maxInstancesPerProject = 10_000;
-/** A polling client polls every 10 seconds, and in between may spend 15 seconds trying to open a stream. */
+/**
+ * An instance counts as lost after this long without contact. A polling client polls every 10 seconds, and in between
+ * may spend 15 seconds trying to open a stream.
+ */
 const lostAfterMs = 30_000;
+/** How long a lost instance stays in the list. */
 const lostRetentionMs = 60_000;
-/** Clients reconnect within ten seconds. */
+/** Clients reconnect within ten seconds, so the list is complete this long after startup. */
 const warmUpMs = 15_000;
 
 const keyOf = ({ app, instance, client }: InstanceIdentity): string => JSON.stringify([app, instance, client]);
@@ -30,7 +34,7 @@ const keyOf = ({ app, instance, client }: InstanceIdentity): string => JSON.stri
  * The instances that are connected to this node or have reported to it. Kept only in memory, with a limit per project.
  */
 export class InstanceRegistry {
-  readonly #byProject = new Map<string, Map<string, Entry>>();
+  readonly #byProject = new Map<string, Map<string, InstanceEntry>>();
 
   #openedAt: number | undefined;
 
@@ -49,7 +53,8 @@ export class InstanceRegistry {
   /** Registers a stream. Returns a function to call when it ends. */
   join(projectId: string, identity: InstanceIdentity, sdk: string, stream: InstanceStream): () => void {
     const entry = this.#findOrCreate(projectId, identity, sdk);
-    // The project is full, so the instance is not listed. Streams have their own limit.
+    // The project has reached its instance limit, so this instance is not listed. Its stream stays open, because
+    // streams have a separate limit.
     if (!entry) return () => undefined;
     entry.stream = stream;
     entry.isRefused = false;
@@ -58,8 +63,8 @@ export class InstanceRegistry {
       if (entry.stream !== stream) return;
       entry.reportedIndex = stream.appliedIndex;
       entry.stream = undefined;
-      // An instance that shuts down cleanly reports that first. This one did not, so it counts as lost until its next
-      // contact.
+      // An instance that shuts down cleanly reports this before it closes its stream. This instance did not, so it
+      // counts as lost until its next contact.
       entry.lastSeenAt = this.now() - lostAfterMs;
     };
   }
@@ -89,9 +94,9 @@ export class InstanceRegistry {
    * searched. Returns false if the instance is unknown or has a stream.
    */
   refuse(identity: InstanceIdentity): boolean {
-    const name = keyOf(identity);
+    const instanceKey = keyOf(identity);
     for (const entries of this.#byProject.values()) {
-      const entry = entries.get(name);
+      const entry = entries.get(instanceKey);
       if (!entry || entry.stream) continue;
       entry.isRefused = true;
       entry.lastSeenAt = this.now();
@@ -111,7 +116,8 @@ export class InstanceRegistry {
     return [...(this.#byProject.get(projectId)?.values() ?? [])].map((entry) => {
       const { app, instance, client, sdk, connectedSince, stream, reportedIndex } = entry;
       const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
-      // A rejected client waits up to a minute before it retries.
+      // A client with an invalid key waits up to a minute before it retries, so its silence does not mean that it is
+      // lost.
       const offlinePresence = entry.isRefused ? 'refused' : silentMs < lostAfterMs ? 'polling' : 'lost';
       const presence = stream ? 'streaming' : offlinePresence;
       const appliedIndex = stream?.appliedIndex ?? reportedIndex;
@@ -119,15 +125,19 @@ export class InstanceRegistry {
     });
   }
 
-  #findOrCreate(projectId: string, { app, instance, client }: InstanceIdentity, sdk: string): Entry | undefined {
-    const entries = this.#byProject.get(projectId) ?? new Map<string, Entry>();
-    const name = keyOf({ app, instance, client });
-    const existing = entries.get(name);
+  #findOrCreate(
+    projectId: string,
+    { app, instance, client }: InstanceIdentity,
+    sdk: string,
+  ): InstanceEntry | undefined {
+    const entries = this.#byProject.get(projectId) ?? new Map<string, InstanceEntry>();
+    const instanceKey = keyOf({ app, instance, client });
+    const existing = entries.get(instanceKey);
     if (existing) return existing;
     if (entries.size >= maxInstancesPerProject) this.#prune(projectId);
     if (entries.size >= maxInstancesPerProject) return undefined;
     const connectedSince = new Date().toISOString();
-    const entry = {
+    const entry: InstanceEntry = {
       app,
       instance,
       client,
@@ -138,14 +148,14 @@ export class InstanceRegistry {
       lastSeenAt: this.now(),
       isRefused: false,
     };
-    this.#byProject.set(projectId, entries.set(name, entry));
+    this.#byProject.set(projectId, entries.set(instanceKey, entry));
     return entry;
   }
 
   #prune(projectId: string): void {
     const entries = this.#byProject.get(projectId);
-    for (const [name, { stream, lastSeenAt }] of entries ?? [])
-      if (!stream && this.now() - lastSeenAt >= lostAfterMs + lostRetentionMs) entries?.delete(name);
+    for (const [instanceKey, { stream, lastSeenAt }] of entries ?? [])
+      if (!stream && this.now() - lastSeenAt >= lostAfterMs + lostRetentionMs) entries?.delete(instanceKey);
     if (entries?.size === 0) this.#byProject.delete(projectId);
   }
 }

@@ -8,7 +8,7 @@ export interface InstanceIdentity {
   readonly client: string;
 }
 
-/** An instance as seen by one node. */
+/** An instance as seen by one node. Sent between nodes. */
 export interface SeenInstance extends InstanceIdentity {
   /** The SDK's User-Agent. */
   readonly sdk: string;

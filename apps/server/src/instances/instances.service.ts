@@ -23,10 +23,13 @@ export interface Report extends InstanceIdentity {
 
 /** One node's view of a project's instances. Sent between nodes. */
 interface NodeInstances {
+  /** The instances that the node knows of. */
   readonly seen: readonly SeenInstance[];
+  /** True shortly after the node started, while instances may still be reconnecting. */
   readonly isFilling: boolean;
 }
 
+// Peer protocol methods. A "refusal" reports that an instance sent an invalid API key.
 const [listMethod, reportMethod, refusalMethod] = ['instances/list', 'instances/report', 'instances/refusal'];
 const peerTimeoutMs = 2_000;
 
@@ -53,7 +56,7 @@ export class InstancesService implements OnModuleInit {
     });
     this.authentication.onInvalidKey(({ headers }) => {
       const identity = identityOf(headers);
-      if (identity && !this.#registry.refuse(identity)) void this.#askPeers(refusalMethod, identity);
+      if (identity && !this.#registry.refuse(identity)) void this.#requestFromPeers(refusalMethod, identity);
     });
     this.network.on(refusalMethod, (body) => ({ isKnown: this.#registry.refuse(body as InstanceIdentity) }));
     this.network.on(listMethod, (body) => this.#listLocal((body as { projectId: string }).projectId));
@@ -67,15 +70,15 @@ export class InstancesService implements OnModuleInit {
   async report(report: Report, sdk: string): Promise<void> {
     const isKnown = this.#record(report);
     if (isKnown && !report.isLeaving) return;
-    const { answers } = await this.#askPeers<{ readonly isKnown: boolean }>(reportMethod, report);
-    if (report.isLeaving || answers.some(([, answer]) => answer.isKnown)) return;
+    const { responses } = await this.#requestFromPeers<{ readonly isKnown: boolean }>(reportMethod, report);
+    if (report.isLeaving || responses.some(([, response]) => response.isKnown)) return;
     if (!this.#registry.report(report.projectId, report, sdk, report.index))
       reject('overloaded', { detail: 'This project has too many instances.', retryAfterSeconds: 10 });
   }
 
   async list(projectId: string): Promise<InstancesDto> {
-    const { answers, unreachable } = await this.#askPeers<NodeInstances>(listMethod, { projectId });
-    const all = [[this.network.identity.nodeId, this.#listLocal(projectId)] as const, ...answers];
+    const { responses, unreachable } = await this.#requestFromPeers<NodeInstances>(listMethod, { projectId });
+    const all = [[this.network.identity.nodeId, this.#listLocal(projectId)] as const, ...responses];
     const instances = all.flatMap(([node, { seen }]) =>
       seen.map((instance): InstanceAtNode => ({ ...instance, node })),
     );
@@ -106,23 +109,24 @@ export class InstancesService implements OnModuleInit {
     return isKnown;
   }
 
-  async #askPeers<PeerResponse>(
+  /** Sends the request to all other nodes. Returns their responses by node ID, and the IDs of the nodes that failed. */
+  async #requestFromPeers<PeerResponse>(
     method: string,
     body: object,
-  ): Promise<{ readonly answers: readonly (readonly [string, PeerResponse])[]; readonly unreachable: string[] }> {
+  ): Promise<{ readonly responses: readonly (readonly [string, PeerResponse])[]; readonly unreachable: string[] }> {
     const { nodeId, incarnation } = this.network.identity;
     const peers = this.consensus.status().members.filter(({ member }) => member !== memberId(nodeId, incarnation));
-    const answers: [string, PeerResponse][] = [];
+    const responses: [string, PeerResponse][] = [];
     const unreachable: string[] = [];
     await Promise.all(
       peers.map(async ({ nodeId: peerId }) => {
         try {
-          answers.push([peerId, await this.network.request<PeerResponse>(peerId, method, body, peerTimeoutMs)]);
+          responses.push([peerId, await this.network.request<PeerResponse>(peerId, method, body, peerTimeoutMs)]);
         } catch {
           unreachable.push(peerId);
         }
       }),
     );
-    return { answers, unreachable: unreachable.sort() };
+    return { responses, unreachable: unreachable.sort() };
   }
 }

@@ -4,7 +4,12 @@ export interface InstanceAtNode extends SeenInstance {
   readonly node: string;
 }
 
-const ranks: Readonly<Record<SeenInstance['presence'], number>> = { streaming: 0, polling: 1, refused: 2, lost: 3 };
+const presenceRanks: Readonly<Record<SeenInstance['presence'], number>> = {
+  streaming: 0,
+  polling: 1,
+  refused: 2,
+  lost: 3,
+};
 
 /**
  * Deduplicates instances, keeping the view of the node with the most recent contact. An instance that moved to another
@@ -12,17 +17,20 @@ const ranks: Readonly<Record<SeenInstance['presence'], number>> = { streaming: 0
  */
 export function mergeInstances(instances: readonly InstanceAtNode[]): readonly InstanceAtNode[] {
   const newest = new Map<string, InstanceAtNode>();
-  for (const a of instances) {
-    const name = JSON.stringify([a.app, a.instance, a.client]);
-    const b = newest.get(name);
-    if (!b || isNewer(a, b)) newest.set(name, a);
+  for (const candidate of instances) {
+    const instanceKey = JSON.stringify([candidate.app, candidate.instance, candidate.client]);
+    const current = newest.get(instanceKey);
+    if (!current || isNewer(candidate, current)) newest.set(instanceKey, candidate);
   }
   return [...newest.values()].sort((a, b) => compare(sortKey(a), sortKey(b)));
 }
 
-/** If both have a stream, one of them is a stale connection that its node has not closed yet. */
+/**
+ * Whether view `a` is more recent than view `b`. If both have a stream, one stream is a stale connection that its node
+ * has not closed yet, so the higher applied index wins.
+ */
 function isNewer(a: SeenInstance, b: SeenInstance): boolean {
-  if (a.presence !== b.presence) return ranks[a.presence] < ranks[b.presence];
+  if (a.presence !== b.presence) return presenceRanks[a.presence] < presenceRanks[b.presence];
   return a.silentMs === b.silentMs ? a.appliedIndex > b.appliedIndex : a.silentMs < b.silentMs;
 }
 

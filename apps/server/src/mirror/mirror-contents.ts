@@ -11,7 +11,7 @@ import type { MirrorChange } from './mirror-store';
 const maxBatchRows = 100;
 const maxBatchCharacters = 256 * 1024;
 /** Rows scanned per turn of the event loop. */
-const scanRows = 1_000;
+const maxScannedRows = 1_000;
 
 export const toMirrorChange = ({ projectId, key, version, content, modIndex }: ConfigEntity): MirrorChange => ({
   projectId,
@@ -40,9 +40,10 @@ export function* changesSince(state: () => StateView, since: number): Generator<
   const keyOf = ({ projectId, key }: { readonly projectId: string; readonly key: string }) =>
     encodeKey([projectId, key]);
   const isNew = ({ modIndex }: { readonly modIndex: number }): boolean => modIndex > since;
+  // The fence is the log index that Redis compares to reject stale writes (see `MirrorChange.fence`).
   const fenceOf = ({ projectId, modIndex }: ConfigEntity): number =>
     Math.max(modIndex, state().of(projects).get(projectId)?.modIndex ?? 0);
-  const liveWalk = new TableWalk<ConfigEntity>(scanRows, keyOf);
+  const liveWalk = new TableWalk<ConfigEntity>(maxScannedRows, keyOf);
   do {
     let [count, characters] = [0, 0];
     const rows = liveWalk.next(state().of(configs), (row) => {

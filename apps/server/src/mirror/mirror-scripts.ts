@@ -16,16 +16,16 @@ declare module 'ioredis' {
 
 /** Deletes a key whose type was changed externally, because every command on it would fail. */
 const deleteIfWrongType = `
-local function deleteIfWrongType(key, kind)
-  local found = redis.call('type', key).ok
-  if found ~= 'none' and found ~= kind then redis.call('del', key) end
+local function deleteIfWrongType(key, expectedType)
+  local actualType = redis.call('type', key).ok
+  if actualType ~= 'none' and actualType ~= expectedType then redis.call('del', key) end
 end`;
 
 /**
  * Returns the mirror's cluster ID, its generation, and the index up to which it is complete. Starting a new generation
  * locks out all earlier writers.
  */
-const claim = `${deleteIfWrongType}
+const claimScript = `${deleteIfWrongType}
 if ARGV[2] == '1' then
   deleteIfWrongType(KEYS[1], 'hash')
   deleteIfWrongType(KEYS[2], 'set')
@@ -47,7 +47,7 @@ return redis.call('hmget', KEYS[1], 'cluster', 'generation', 'index')`;
  * Returns 1 if it wrote, 0 if the mirror already has this or a newer change, and -1 if the generation differs. A key's
  * fence outlives the key, so a late write cannot restore an older value.
  */
-const change = `${deleteIfWrongType}
+const changeScript = `${deleteIfWrongType}
 if redis.call('hget', KEYS[1], 'generation') ~= ARGV[1] then return -1 end
 if ARGV[5] == '1' then
   deleteIfWrongType(KEYS[2], 'hash')
@@ -55,9 +55,9 @@ if ARGV[5] == '1' then
 end
 local index = tonumber(ARGV[4])
 local fence = tonumber(redis.call('hget', KEYS[2], ARGV[3]) or '-1')
-local isThere = redis.call('exists', KEYS[4]) == 1
+local keyExists = redis.call('exists', KEYS[4]) == 1
 local isPut = #ARGV == 9
-if ARGV[5] ~= '1' and (index < fence or (index == fence and isThere == isPut)) then return 0 end
+if ARGV[5] ~= '1' and (index < fence or (index == fence and keyExists == isPut)) then return 0 end
 if isPut then
   redis.call('hset', KEYS[4], 'version', ARGV[7], 'index', ARGV[9], 'content', ARGV[8])
 else
@@ -65,10 +65,11 @@ else
 end
 redis.call('hset', KEYS[2], ARGV[3], ARGV[4])
 redis.call('sadd', KEYS[3], ARGV[2])
-if index ~= fence or isThere ~= isPut then redis.call('publish', 'cfg:changes:' .. ARGV[2], ARGV[6]) end
+if index ~= fence or keyExists ~= isPut then redis.call('publish', 'cfg:changes:' .. ARGV[2], ARGV[6]) end
 return 1`;
 
-const advance = `
+/** Raises the index up to which the mirror is complete. Returns -1 if the generation differs. */
+const advanceScript = `
 if redis.call('hget', KEYS[1], 'generation') ~= ARGV[1] then return -1 end
 if tonumber(ARGV[2]) > tonumber(redis.call('hget', KEYS[1], 'index') or '0') then
   redis.call('hset', KEYS[1], 'index', ARGV[2])
@@ -76,7 +77,7 @@ end
 return 1`;
 
 export function defineMirrorScripts({ client }: RedisConnection): void {
-  client.defineCommand('mirrorClaim', { numberOfKeys: 2, lua: claim });
-  client.defineCommand('mirrorChange', { numberOfKeys: 4, lua: change });
-  client.defineCommand('mirrorAdvance', { numberOfKeys: 1, lua: advance });
+  client.defineCommand('mirrorClaim', { numberOfKeys: 2, lua: claimScript });
+  client.defineCommand('mirrorChange', { numberOfKeys: 4, lua: changeScript });
+  client.defineCommand('mirrorAdvance', { numberOfKeys: 1, lua: advanceScript });
 }

@@ -3,20 +3,24 @@ import { defineMirrorScripts } from './mirror-scripts';
 
 const metaKey = 'cfg-mirror';
 const projectsKey = 'cfg-projects';
-const fencesOf = (projectId: string): string => `cfg-fences:${projectId}`;
+const fencesKeyOf = (projectId: string): string => `cfg-fences:${projectId}`;
 
 /** The state of one config at a log index. `value` is absent after a deletion. */
 export interface MirrorChange {
   readonly projectId: string;
   readonly key: string;
   readonly index: number;
-  /** Changes with a lower fence cannot overwrite this one. Defaults to `index`. */
+  /**
+   * The log index that Redis stores with the key to reject stale writes: a change with a lower fence cannot overwrite
+   * this change. Defaults to `index`.
+   */
   readonly fence?: number;
   readonly value?: { readonly version: number; readonly content: string };
 }
 
 export interface MirrorPosition {
   readonly clusterId: string;
+  /** A counter that each rebuild increments. Redis rejects writes that carry an earlier generation. */
   readonly generation: string;
   /** The mirror contains every change up to this index. */
   readonly index: number;
@@ -32,14 +36,14 @@ export class MirrorStore {
   }
 
   /**
-   * Returns the mirror's position, creating the mirror if needed. `isNew` starts a new generation owned by this
-   * cluster.
+   * Returns the mirror's position, creating the mirror if needed. With `startNewGeneration`, this cluster takes over
+   * the mirror and locks out all earlier writers.
    */
-  async claim(ownClusterId: string, isNew: boolean): Promise<MirrorPosition> {
-    const claimed = await this.redis.run((client) =>
-      client.mirrorClaim(metaKey, projectsKey, ownClusterId, isNew ? '1' : '0'),
+  async claim(ownClusterId: string, startNewGeneration: boolean): Promise<MirrorPosition> {
+    const reply = await this.redis.run((client) =>
+      client.mirrorClaim(metaKey, projectsKey, ownClusterId, startNewGeneration ? '1' : '0'),
     );
-    const [clusterId, generation, index] = claimed;
+    const [clusterId, generation, index] = reply;
     return { clusterId, generation, index: Number(index) };
   }
 
@@ -53,7 +57,7 @@ export class MirrorStore {
       for (const { projectId, key, index, fence = index, value } of changes)
         pipeline.mirrorChange(
           metaKey,
-          fencesOf(projectId),
+          fencesKeyOf(projectId),
           projectsKey,
           `cfg:${projectId}:${key}`,
           generation,
@@ -87,7 +91,7 @@ export class MirrorStore {
   /** Returns every key of the project that was ever mirrored, unless the fences were overwritten externally. */
   keysOf(projectId: string): Promise<readonly string[]> {
     return this.redis.run(async (client) => {
-      const fences = fencesOf(projectId);
+      const fences = fencesKeyOf(projectId);
       return (await client.type(fences)) === 'hash' ? client.hkeys(fences) : [];
     });
   }
@@ -95,7 +99,7 @@ export class MirrorStore {
   /** Removes a project from the mirror. Its fences are kept for as long as a late writer could restore an old value. */
   async removeProject(projectId: string): Promise<void> {
     await this.redis.runAll((pipeline) =>
-      pipeline.srem(projectsKey, projectId).expire(fencesOf(projectId), 7 * 86_400),
+      pipeline.srem(projectsKey, projectId).expire(fencesKeyOf(projectId), 7 * 86_400),
     );
   }
 }

@@ -34,7 +34,8 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
   /** The number of changes sent to Redis but not yet acknowledged. */
   #inFlight = 0;
   /**
-   * `behind`: changes are not buffered. `copying`: new changes are buffered while older ones are read from the state.
+   * The sync stage. `behind`: a catch-up is needed, and changes are not buffered. `copying`: new changes are buffered
+   * while earlier changes are read from the state. `current`: only the buffered changes remain to be written.
    */
   #stage: 'behind' | 'copying' | 'current' = 'behind';
   #isRebuildRequested = false;
@@ -42,12 +43,12 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
   #index = 0;
   #upToDateAt = performance.now();
   #checkedAt = 0;
-  #written = 0;
+  #writtenChanges = 0;
   #rebuilds = 0;
   #foreignClusterId: string | null = null;
   #round: Promise<void> | undefined;
   #timer: NodeJS.Timeout | undefined;
-  #isWorkScheduled = false;
+  #isRoundScheduled = false;
   #isStopped = false;
 
   constructor(
@@ -60,17 +61,17 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     const { mirror } = connections;
     if (!mirror) return;
     this.#store = new MirrorStore(mirror);
-    const resync = (): void => this.#fallBehind();
+    const resync = (): void => this.#requestCatchUp();
     mirror.onReady(resync);
     events.onReplaced(resync);
-    // Projects can be of any size, so they are copied and removed in batches by a catch-up.
+    // A project can be too large to buffer, so a catch-up copies or removes its configs in batches.
     events.on(projectDeleted, resync);
     events.on(projectRestored, resync);
     node.onApplied((applied) => {
       if (this.#stage === 'behind' || !this.#isLeader) return;
       for (const change of mirrorChanges(applied)) this.#pending.set(`${change.projectId} ${change.key}`, change);
-      if (this.#pending.size > maxPending) this.#fallBehind();
-      else if (this.#pending.size > 0) this.#scheduleWork();
+      if (this.#pending.size > maxPending) this.#requestCatchUp();
+      else if (this.#pending.size > 0) this.#scheduleRound();
     });
   }
 
@@ -85,24 +86,24 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
       index: isWriting && this.#stage === 'current' ? this.#index : null,
       pendingChanges,
       behindMs: isWriting && !isUpToDate ? Math.round(performance.now() - this.#upToDateAt) : 0,
-      writtenChanges: this.#written,
+      writtenChanges: this.#writtenChanges,
       rebuilds: this.#rebuilds,
       foreignClusterId: this.#foreignClusterId,
     };
   }
 
   /**
-   * Rewrites everything, regardless of what Redis contains, in a new generation that locks out writes still in flight
-   * to the old one.
+   * Rewrites all configs, regardless of what Redis contains. The rebuild starts a new generation, so Redis rejects
+   * writes that are still in flight for the previous generation.
    */
   rebuild(): void {
     if (!this.#store) reject('mirror-off');
     this.#isRebuildRequested = true;
-    this.#scheduleWork();
+    this.#scheduleRound();
   }
 
   onApplicationBootstrap(): void {
-    if (this.#store) this.#timer = setInterval(() => void this.#work(), tickMs).unref();
+    if (this.#store) this.#timer = setInterval(() => void this.#runRound(), tickMs).unref();
   }
 
   onModuleDestroy(): void {
@@ -114,9 +115,9 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     return this.node.isStarted && this.node.log.status().role === 'leader';
   }
 
-  #fallBehind(): void {
+  #requestCatchUp(): void {
     this.#reset();
-    this.#scheduleWork();
+    this.#scheduleRound();
   }
 
   /** Returns true if nothing has failed since this round started. */
@@ -126,21 +127,21 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     [this.#stage, this.#pending, this.#inFlight] = ['behind', new Map(), 0];
   }
 
-  #scheduleWork(): void {
-    if (this.#isWorkScheduled) return;
-    this.#isWorkScheduled = true;
+  #scheduleRound(): void {
+    if (this.#isRoundScheduled) return;
+    this.#isRoundScheduled = true;
     setImmediate(() => {
-      this.#isWorkScheduled = false;
-      void this.#work();
+      this.#isRoundScheduled = false;
+      void this.#runRound();
     });
   }
 
-  #work(): Promise<void> {
-    this.#round ??= this.#tryWork().finally(() => (this.#round = undefined));
+  #runRound(): Promise<void> {
+    this.#round ??= this.#sync().finally(() => (this.#round = undefined));
     return this.#round;
   }
 
-  async #tryWork(): Promise<void> {
+  async #sync(): Promise<void> {
     if (!this.#store || this.#isStopped || !this.node.isStarted || this.readiness.reason !== null) return;
     if (!this.#isLeader && !this.#isRebuildRequested) {
       this.#reset();
@@ -161,27 +162,27 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
   async #catchUp(store: MirrorStore): Promise<void> {
     await this.node.barrier.confirm();
     const { clusterId } = this.node.log.status();
-    let stored = await store.claim(clusterId, this.#isRebuildRequested);
-    const isForeign = stored.clusterId !== clusterId;
+    let position = await store.claim(clusterId, this.#isRebuildRequested);
+    const isForeign = position.clusterId !== clusterId;
     if (isForeign && this.#foreignClusterId === null)
-      this.logger.warn({ clusterId: stored.clusterId }, "Redis contains another cluster's mirror, not writing to it");
-    this.#foreignClusterId = isForeign ? stored.clusterId : null;
+      this.logger.warn({ clusterId: position.clusterId }, "Redis contains another cluster's mirror, not writing to it");
+    this.#foreignClusterId = isForeign ? position.clusterId : null;
     if (isForeign) return;
     // A valid mirror cannot be ahead of the committed index, so this one comes from a different history.
-    const isRebuild = this.#isRebuildRequested || stored.index > this.node.applied.value;
-    if (isRebuild && !this.#isRebuildRequested) stored = await store.claim(clusterId, true);
-    this.#generation = stored.generation;
+    const isRebuild = this.#isRebuildRequested || position.index > this.node.applied.value;
+    if (isRebuild && !this.#isRebuildRequested) position = await store.claim(clusterId, true);
+    this.#generation = position.generation;
     // Buffer changes from here on, so that none is missed while the state is being scanned.
     [this.#stage, this.#pending] = ['copying', new Map()];
     const index = this.node.applied.value;
-    const since = isRebuild ? -1 : stored.index;
+    const since = isRebuild ? -1 : position.index;
     for (const batch of changesSince(() => this.node.machine.state, since)) {
-      this.#written += await store.write(this.#generation, batch, isRebuild);
+      this.#writtenChanges += await store.write(this.#generation, batch, isRebuild);
       await turn();
     }
     await this.#dropDeleted(store, index, isRebuild);
     await store.advance(this.#generation, index, this.#isUninterrupted);
-    [this.#stage, this.#index] = ['current', Math.max(index, stored.index)];
+    [this.#stage, this.#index] = ['current', Math.max(index, position.index)];
     if (!isRebuild) return;
     [this.#isRebuildRequested, this.#rebuilds] = [false, this.#rebuilds + 1];
     this.logger.info({ index, generation: this.#generation }, 'rebuilt the Redis mirror');
@@ -199,7 +200,8 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
         (key) => isDeleted || this.node.machine.state.of(configs).get(projectId, key) === undefined,
       );
       const deletions = keys.map((key) => ({ projectId, key, index }));
-      for (const batch of toBatches(deletions)) this.#written += await store.write(this.#generation, batch, isRebuild);
+      for (const batch of toBatches(deletions))
+        this.#writtenChanges += await store.write(this.#generation, batch, isRebuild);
       if (isDeleted) await store.removeProject(projectId);
     }
   }
@@ -208,7 +210,7 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     const changes = [...this.#pending.values()];
     const index = this.node.applied.value;
     [this.#pending, this.#inFlight] = [new Map(), changes.length];
-    for (const batch of toBatches(changes)) this.#written += await store.write(this.#generation, batch);
+    for (const batch of toBatches(changes)) this.#writtenChanges += await store.write(this.#generation, batch);
     await store.advance(this.#generation, index, this.#isUninterrupted);
     [this.#index, this.#inFlight] = [index, 0];
   }

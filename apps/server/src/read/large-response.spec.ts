@@ -7,12 +7,12 @@ const rowsOf = (count: number, content: (n: number) => string): readonly ConfigE
   Array.from({ length: count }, (_, n) => ({ key: `key-${n}`, version: n + 1, content: content(n) }) as ConfigEntity);
 const textOf = (rows: readonly ConfigEntity[]): string =>
   `{"index":7,"items":[${rows.map(({ key, version, content }) => `{"key":"${key}","version":${version},"content":${content}}`).join()}]}`;
-const aResponse = (rows: readonly ConfigEntity[], kept?: number) =>
-  new LargeResponse('"7"', { index: 7 }, rows, () => undefined, kept);
+const aResponse = (rows: readonly ConfigEntity[], maxCachedBytes?: number) =>
+  new LargeResponse('"7"', { index: 7 }, rows, () => undefined, maxCachedBytes);
 
-async function collect(pieces: AsyncIterable<Buffer> | Iterable<Buffer>): Promise<readonly Buffer[]> {
+async function collect(chunks: AsyncIterable<Buffer> | Iterable<Buffer>): Promise<readonly Buffer[]> {
   const all: Buffer[] = [];
-  for await (const chunk of pieces) all.push(chunk);
+  for await (const chunk of chunks) all.push(chunk);
   return all;
 }
 
@@ -24,19 +24,19 @@ const formats = {
 } as const;
 
 it('builds the chunks of a large response lazily', () => {
-  let read = 0;
+  let contentReads = 0;
   const rows = small.map(({ content, ...row }) => ({
     ...row,
     get content() {
-      read++;
+      contentReads++;
       return content;
     },
   })) as ConfigEntity[];
-  const pieces = aResponse(rows).text();
-  pieces.next();
-  expect(read).toBeLessThan(rows.length / 2);
-  for (const chunk of pieces) expect(chunk.length).toBeGreaterThan(0);
-  expect(read).toBe(rows.length);
+  const chunks = aResponse(rows).text();
+  chunks.next();
+  expect(contentReads).toBeLessThan(rows.length / 2);
+  for (const chunk of chunks) expect(chunk.length).toBeGreaterThan(0);
+  expect(contentReads).toBe(rows.length);
 });
 
 describe.each(['text', 'gzip'] as const)('a large response as %s', (format) => {
@@ -69,9 +69,9 @@ describe.each(['text', 'gzip'] as const)('a large response as %s', (format) => {
     const response = aResponse(small, 140 * kibibyte);
     const [first, second] = [await collect(response[format]()), await collect(response[format]())];
     expect(Buffer.concat(second)).toEqual(Buffer.concat(first));
-    const kept = second.filter((chunk) => first.includes(chunk)).reduce((sum, { length }) => sum + length, 0);
-    expect(kept).toBeGreaterThan(0);
-    expect(kept).toBeLessThanOrEqual(140 * kibibyte);
+    const cachedBytes = second.filter((chunk) => first.includes(chunk)).reduce((sum, { length }) => sum + length, 0);
+    expect(cachedBytes).toBeGreaterThan(0);
+    expect(cachedBytes).toBeLessThanOrEqual(140 * kibibyte);
   });
 
   it('is valid JSON even with no configs', async () => {

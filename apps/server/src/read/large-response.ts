@@ -36,8 +36,8 @@ function gzipTrailer({ crc, textBytes }: Pick<DeflatedChunk, 'crc' | 'textBytes'
  * compressed forms, are cached for the next client, so the cost grows gradually with the size.
  */
 export class LargeResponse {
-  readonly #text = new Map<number, ProjectChunk>();
-  readonly #deflated = new Map<number, Promise<DeflatedChunk>>();
+  readonly #textChunks = new Map<number, ProjectChunk>();
+  readonly #deflatedChunks = new Map<number, Promise<DeflatedChunk>>();
   #cachedBytes = 0;
 
   constructor(
@@ -57,7 +57,7 @@ export class LargeResponse {
     let next = 0;
     do {
       const chunk = this.#textFrom(next);
-      if (!this.#text.has(next) && this.#tryReserve(chunk)) this.#text.set(next, chunk);
+      if (!this.#textChunks.has(next) && this.#tryReserve(chunk)) this.#textChunks.set(next, chunk);
       next = chunk.next;
       yield chunk.bytes;
     } while (next < this.rows.length);
@@ -75,19 +75,19 @@ export class LargeResponse {
   }
 
   #textFrom(firstRow: number): ProjectChunk {
-    return this.#text.get(firstRow) ?? buildProjectChunk(this.head, this.rows, firstRow);
+    return this.#textChunks.get(firstRow) ?? buildProjectChunk(this.head, this.rows, firstRow);
   }
 
-  /** Concurrent callers share the work. */
+  /** Returns the compressed chunk that follows `last`. Concurrent callers share one compression. */
   #deflateAfter(last: Omit<DeflatedChunk, 'bytes'>): Promise<DeflatedChunk> {
     const firstRow = last.next;
-    const cached = this.#deflated.get(firstRow);
+    const cached = this.#deflatedChunks.get(firstRow);
     if (cached) return cached;
     const deflating = this.#deflate(last);
-    this.#deflated.set(firstRow, deflating);
+    this.#deflatedChunks.set(firstRow, deflating);
     deflating.then(
-      (chunk) => void (this.#tryReserve(chunk) || this.#deflated.delete(firstRow)),
-      () => this.#deflated.delete(firstRow),
+      (chunk) => void (this.#tryReserve(chunk) || this.#deflatedChunks.delete(firstRow)),
+      () => this.#deflatedChunks.delete(firstRow),
     );
     return deflating;
   }

@@ -42,7 +42,7 @@ export class ProjectRevisions {
     const cached = this.#revisions.get(projectId);
     if (cached?.project === project) return cached;
     // The project row itself may have changed more recently than its configs.
-    const index = cached ? Math.max(cached.index, project.modIndex) : this.#lastChange(project);
+    const index = cached ? Math.max(cached.index, project.modIndex) : this.#lastChangeIndex(project);
     const revision = { index, project };
     this.#revisions.set(projectId, revision);
     return revision;
@@ -52,7 +52,7 @@ export class ProjectRevisions {
    * Scans the rows for the latest change. Tombstones cover deleted configs, and the project's own index covers an empty
    * project.
    */
-  #lastChange({ id, modIndex }: ProjectEntity): number {
+  #lastChangeIndex({ id, modIndex }: ProjectEntity): number {
     let last = modIndex;
     for (const table of [configs, configTombstones]) {
       for (const row of this.consensus.state.of<{ modIndex: number }, 'byProject'>(table).list('byProject', [id]))

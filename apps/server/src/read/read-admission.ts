@@ -8,7 +8,7 @@ import { ApiKeyAuthentication } from '../projects/api-key-authentication';
 import { ApiKeys } from '../projects/api-keys';
 import { ReadLimit } from './read-limit';
 
-/** Admits requests to the read API: waits for the barrier, checks the API key and applies the rate limit. */
+/** Admits requests to the read API: waits for the read barrier, checks the API key and applies the rate limit. */
 @Injectable()
 export class ReadAdmission {
   constructor(
@@ -32,8 +32,8 @@ export class ReadAdmission {
   }
 
   /**
-   * A client without a valid key waits for at most one barrier round, never for an index of its choice. That round is
-   * needed because an unknown key may have just been created on another node.
+   * A client without a valid key waits for at most one read barrier round, so it cannot tie up the node with a high
+   * `minIndex`. That one round is needed because an unknown key may have just been created on another node.
    */
   async #waitForRead(read: ReadConsistency, apiKey: string, deadline: Deadline): Promise<void> {
     const mustWait = read.minIndex !== null && read.minIndex > this.consensus.appliedIndex;

@@ -25,7 +25,7 @@ export class ReadEndpoint {
     private readonly admission: ReadAdmission,
     private readonly apiKeys: ApiKeys,
     private readonly reads: ReadService,
-    private readonly waiting: LongPolls,
+    private readonly longPolls: LongPolls,
   ) {}
 
   /** `first` and `second` are the path segments after `/v1/read`. */
@@ -45,7 +45,7 @@ export class ReadEndpoint {
     const { apiKey, key } = target;
     const respond = (isUnchanged: boolean): void | Promise<void> =>
       this.#respond(request, response, target, query, isUnchanged);
-    if (wait && key !== null) await this.waiting.wait(request, response, { apiKey, key }, wait, respond);
+    if (wait && key !== null) await this.longPolls.wait(request, response, { apiKey, key }, wait, respond);
     else await respond(false);
   }
 
@@ -64,15 +64,15 @@ export class ReadEndpoint {
     // The key may have been rotated during authentication.
     const projectId = this.apiKeys.projectOf(apiKey) ?? reject('invalid-api-key');
     const ifNoneMatch = request.headers['if-none-match'];
-    const selected = keys === undefined ? null : new Set(keys.split(','));
+    const selectedKeys = keys === undefined ? null : new Set(keys.split(','));
     const acceptsPartial = key === null && request.headers['x-config-partial'] === 'true';
-    const partial = acceptsPartial ? this.reads.partial(projectId, selected, ifNoneMatch) : undefined;
+    const partial = acceptsPartial ? this.reads.partial(projectId, selectedKeys, ifNoneMatch) : undefined;
     if (partial) return sendResponse(request, response.vary('X-Config-Partial'), partial);
     const result =
       key !== null
         ? this.reads.config(projectId, key, raw === 'true' ? 'raw' : 'plain')
-        : selected
-          ? this.reads.selection(projectId, selected, ifNoneMatch)
+        : selectedKeys
+          ? this.reads.selection(projectId, selectedKeys, ifNoneMatch)
           : this.reads.project(projectId, ifNoneMatch);
     return sendResponse(request, response, result, isUnchanged);
   }

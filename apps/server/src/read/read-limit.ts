@@ -9,7 +9,7 @@ import { hashApiKey } from '../projects/api-key';
 
 type Header = readonly [name: string, value: string];
 
-const unlimited: readonly Header[] = [];
+const noHeaders: readonly Header[] = [];
 
 /** Limits reads per minute for each API key, on both the fast path and the routes. */
 @Injectable()
@@ -33,7 +33,7 @@ export class ReadLimit {
    * exceeded.
    */
   countNow(apiKey: string): readonly Header[] | undefined {
-    if (!this.#limit) return unlimited;
+    if (!this.#limit) return noHeaders;
     const allowance = this.#limit.consumeNow(hashApiKey(apiKey));
     return allowance && rateLimitHeaders(allowance);
   }

@@ -32,13 +32,13 @@ const config = { $ref: getSchemaPath(ReadConfigDto) };
 const project = { $ref: getSchemaPath(ReadSnapshotDto) };
 const raw = { description: 'With `raw=true`, only the content, which can be any JSON value.' };
 
-const shapes = {
+const responseSchemas = {
   config: [config, raw],
   project: [project],
   either: [config, raw, project],
 } as const;
 
-/** The header is not needed if the path contains the API key, and optional if it may. */
+/** The OpenAPI security requirement for each way of sending the API key: the header is required, unused or optional. */
 const security: Readonly<Record<ReadRouteDocs['credential'], Record<string, string[]>[]>> = {
   header: [{ apiKey: [] }],
   path: [],
@@ -49,14 +49,14 @@ export interface ReadRouteDocs {
   readonly operationId: string;
   readonly summary: string;
   readonly description: string;
-  readonly returns: keyof typeof shapes;
+  readonly returns: keyof typeof responseSchemas;
   /** Where the API key is sent. */
   readonly credential: 'header' | 'path' | 'either';
 }
 
 /** Documents one route of the read API. */
 export function ReadRoute({ operationId, summary, description, returns, credential }: ReadRouteDocs) {
-  const schema = returns === 'project' ? project : { anyOf: [...shapes[returns]] };
+  const schema = returns === 'project' ? project : { anyOf: [...responseSchemas[returns]] };
   return applyDecorators(
     ApiExtraModels(ReadConfigDto, ReadSnapshotDto),
     ApiOperation({ operationId, summary, description, security: security[credential] }),

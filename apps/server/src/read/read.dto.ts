@@ -6,9 +6,9 @@ import type { BooleanString } from '../common/http/true-or-false';
 import { BooleanStringProperty } from '../common/http/true-or-false';
 import { AnyJson } from '../schemas/any-json';
 
-const key = keyPattern.source.slice(1, -1);
+const keySource = keyPattern.source.slice(1, -1);
 /** Matches a comma-separated list of config keys. */
-export const keyListPattern = new RegExp(`^${key}(,${key}){0,199}$`);
+export const keyListPattern = new RegExp(`^${keySource}(,${keySource}){0,199}$`);
 
 export class ReadProjectQuery extends ReadQuery {
   @ApiPropertyOptional({

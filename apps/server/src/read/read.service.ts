@@ -17,7 +17,10 @@ import type { ProjectHead } from './project-json';
 import { ServedConfigs } from './served-configs';
 import type { Audience } from './watch/event-frames';
 
-/** The number of key lists to cache responses for. Most instances of a service request the same list. */
+/**
+ * A selection is a read of specific config keys. Responses are cached for this many selections, which is enough
+ * because most instances of a service request the same keys.
+ */
 const maxCachedSelections = 1_000;
 
 /** The ETag of a selection also depends on its keys, so that a client that requests more keys does not get a 304. */
@@ -27,6 +30,7 @@ const etagOf = ({ index }: Pick<ProjectRevision, 'index'>, selection?: readonly 
 /** Builds read API responses synchronously from the current state. */
 @Injectable()
 export class ReadService {
+  /** One object per selection and revision, because `ResponseCache` looks up responses by object identity. */
   readonly #selections = new LRUCache<string, object>({ max: maxCachedSelections });
 
   constructor(
@@ -57,18 +61,19 @@ export class ReadService {
   /** Returns the configs with these keys, omitting any that do not exist. */
   selection(projectId: string, keys: ReadonlySet<string>, ifNoneMatch?: string): CachedResponse | LargeResponse {
     const revision = this.revisions.of(projectId);
-    const selected = [projectId, ...[...keys].sort()];
+    const selectionId = [projectId, ...[...keys].sort()];
     return this.#selectionResponse(
       { index: revision.index },
-      selected,
+      selectionId,
       () => this.#resolvedRows(projectId, keys),
       ifNoneMatch,
     );
   }
 
   /**
-   * Returns the configs that this node can decrypt, plus the keys of the others, or undefined if it can decrypt all of
-   * them. Clients must opt in, because older ones would treat an omitted config as deleted.
+   * Returns a response with the configs that this node can decrypt and the keys of the configs that it cannot. Returns
+   * undefined if every config can be decrypted. Clients must opt in, because older clients would treat an omitted
+   * config as deleted.
    */
   partial(
     projectId: string,
@@ -80,23 +85,23 @@ export class ReadService {
     const unavailable = stored.filter((_row, n) => !resolved[n]).map(({ key }) => key);
     if (unavailable.length === 0) return undefined;
     // Config keys cannot contain spaces, so this never collides with a complete selection.
-    const selected = [projectId, ...[...(keys ?? [])].sort(), `without ${shortHash(unavailable.join())}`];
+    const selectionId = [projectId, ...[...(keys ?? [])].sort(), `without ${shortHash(unavailable.join())}`];
     const head = { index: this.revisions.of(projectId).index, unavailable };
-    return this.#selectionResponse(head, selected, () => resolved.filter((row) => row !== undefined), ifNoneMatch);
+    return this.#selectionResponse(head, selectionId, () => resolved.filter((row) => row !== undefined), ifNoneMatch);
   }
 
   #selectionResponse(
     head: ProjectHead,
-    selected: readonly string[],
+    selectionId: readonly string[],
     rows: () => readonly ConfigEntity[],
     ifNoneMatch?: string,
   ): CachedResponse | LargeResponse {
-    const etag = etagOf(head, selected);
+    const etag = etagOf(head, selectionId);
     if (listsEtag(ifNoneMatch, etag)) return this.cache.withoutBody(etag);
-    const name = [head.index, ...selected].join();
-    const selection = this.#selections.get(name) ?? {};
-    this.#selections.set(name, selection);
-    return this.cache.project(selection, etag, head, rows);
+    const lookupKey = [head.index, ...selectionId].join();
+    const cacheKey = this.#selections.get(lookupKey) ?? {};
+    this.#selections.set(lookupKey, cacheKey);
+    return this.cache.project(cacheKey, etag, head, rows);
   }
 
   /** Rejects if this node lacks an encryption key needed to resolve the secrets in these configs. */

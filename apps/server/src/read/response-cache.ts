@@ -18,20 +18,21 @@ export interface CachedResponse {
 /** The fields of a config that appear in responses. */
 export type ServedConfig = Pick<ConfigEntity, 'key' | 'version' | 'content' | 'modIndex'>;
 
+/** `plain` wraps the content in an object with its key and version. `raw` is the content alone. */
 export type Representation = 'plain' | 'raw';
 
 const mebibyte = 1024 ** 2;
-const cacheBytes = 64 * mebibyte;
+const maxCacheBytes = 64 * mebibyte;
 /** Limit on the total content size. Larger projects are streamed in chunks, without a Content-Length. */
-const maxBufferedContent = 8 * mebibyte;
-const entryOverhead = 300;
+const maxBufferedCharacters = 8 * mebibyte;
+const entryOverheadBytes = 300;
 const emptyBody = Buffer.alloc(0);
 
 /** An LRU cache with a size limit in bytes, including compressed bodies. */
 class BoundedCache<Key extends object> {
   readonly #entries = new LRUCache<Key, CachedResponse>({
-    maxSize: cacheBytes,
-    sizeCalculation: ({ body, compressed }) => body.length + compressed.bytes + entryOverhead,
+    maxSize: maxCacheBytes,
+    sizeCalculation: ({ body, compressed }) => body.length + compressed.bytes + entryOverheadBytes,
   });
 
   constructor(private readonly compressor: Compressor) {}
@@ -52,8 +53,8 @@ class BoundedCache<Key extends object> {
 }
 
 /**
- * Caches responses by the object identity of their row or revision. Those are immutable (a new version is a new
- * object), so entries never go stale. Entries for deleted objects are evicted when the cache is full.
+ * Caches responses by the object identity of their row or revision. Rows and revisions are immutable (a new version is
+ * a new object), so entries never go stale. Entries for deleted objects are evicted when the cache is full.
  */
 @Injectable()
 export class ResponseCache {
@@ -65,9 +66,9 @@ export class ResponseCache {
   };
 
   readonly #projects = new BoundedCache<object>(this.#compressor);
-  readonly #largeResponses = new LRUCache<object, { readonly answer: LargeResponse }>({
-    maxSize: cacheBytes,
-    sizeCalculation: ({ answer: response }) => response.memoryBytes,
+  readonly #largeResponses = new LRUCache<object, { readonly response: LargeResponse }>({
+    maxSize: maxCacheBytes,
+    sizeCalculation: ({ response }) => response.memoryBytes,
   });
 
   readonly #emptyCompressed = new CompressedBodies(emptyBody, this.#compressor, () => undefined);
@@ -93,20 +94,19 @@ export class ResponseCache {
     head: ProjectHead,
     rows: () => readonly ConfigEntity[],
   ): CachedResponse | LargeResponse {
-    const cached = this.#projects.get(revision) ?? this.#largeResponses.get(revision)?.answer;
+    const cached = this.#projects.get(revision) ?? this.#largeResponses.get(revision)?.response;
     if (cached) return cached;
-    const all = rows();
+    const allRows = rows();
     // Stop at the limit, because reading `content` resolves its secret references.
     let characters = 0;
-    if (all.every(({ content }) => (characters += content.length) <= maxBufferedContent))
-      return this.#projects.add(revision, etag, toUnpooled(Buffer.concat([...projectChunks(head, all)])));
+    if (allRows.every(({ content }) => (characters += content.length) <= maxBufferedCharacters))
+      return this.#projects.add(revision, etag, toUnpooled(Buffer.concat([...projectChunks(head, allRows)])));
     const onGrown = (): void => {
       // lru-cache recomputes the size only when it is given a new object.
-      if (this.#largeResponses.peek(revision)?.answer === response)
-        this.#largeResponses.set(revision, { answer: response });
+      if (this.#largeResponses.peek(revision)?.response === response) this.#largeResponses.set(revision, { response });
     };
-    const response = new LargeResponse(etag, head, all, onGrown);
-    this.#largeResponses.set(revision, { answer: response });
+    const response = new LargeResponse(etag, head, allRows, onGrown);
+    this.#largeResponses.set(revision, { response });
     return response;
   }
 

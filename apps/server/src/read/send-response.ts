@@ -12,17 +12,17 @@ import type { CachedResponse } from './response-cache';
 export function sendResponse(
   request: Request,
   response: Response,
-  prepared: CachedResponse | LargeResponse,
+  result: CachedResponse | LargeResponse,
   isUnchanged = false,
 ): void | Promise<void> {
   const accepted = acceptedCodings(request.headers['accept-encoding']);
-  if (!('body' in prepared)) return sendLarge(request, response, prepared, accepted, isUnchanged);
+  if (!('body' in result)) return sendLarge(request, response, result, accepted, isUnchanged);
   const send = ({ etag, coding, body }: { etag: string; coding: Coding | null; body: Buffer }): void => {
-    if (response.headersSent || !writeHeaders(request, response, prepared.etag, { etag, coding }, isUnchanged)) return;
+    if (response.headersSent || !writeHeaders(request, response, result.etag, { etag, coding }, isUnchanged)) return;
     response.setHeader('Content-Length', body.length).end(body);
   };
-  const ready = readyRepresentation(prepared, accepted);
-  return ready ? send(ready) : awaitRepresentation(prepared, accepted).then(send);
+  const ready = readyRepresentation(result, accepted);
+  return ready ? send(ready) : awaitRepresentation(result, accepted).then(send);
 }
 
 /** Sets the status and headers, and returns whether a body should follow. Node omits the body for HEAD. */
@@ -47,17 +47,17 @@ function writeHeaders(
 function sendLarge(
   request: Request,
   response: Response,
-  prepared: LargeResponse,
+  result: LargeResponse,
   { preferred }: AcceptedCodings,
   isUnchanged: boolean,
 ): void {
   // Prefer gzip, whose chunks are cached for the next client. Brotli would have to compress again for each client.
   const coding = preferred.includes('gzip') ? 'gzip' : (preferred[0] ?? null);
-  const { etag } = prepared;
+  const { etag } = result;
   if (!writeHeaders(request, response, etag, { etag: etagWithCoding(etag, coding), coding }, isUnchanged)) return;
   if (request.method === 'HEAD') return void response.end();
   // Backpressure ensures that each chunk is built only after the client has read the previous one.
-  const chunks = Readable.from(coding === 'gzip' ? prepared.gzip() : prepared.text());
+  const chunks = Readable.from(coding === 'gzip' ? result.gzip() : result.text());
   // Ignore errors: the client has closed the connection.
   const onEnded = (): void => undefined;
   if (coding === 'br') pipeline(chunks, createCompressionStream(coding), response, onEnded);

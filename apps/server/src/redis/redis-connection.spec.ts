@@ -9,7 +9,7 @@ import { Circuit } from '../common/resilience/circuit';
 import { RedisConnection } from './redis-connection';
 
 /** A fake Redis that, like the real one, echoes the arguments of a disabled or unknown command in its error. */
-const createEchoingServer = (known: readonly string[]): Server =>
+const createEchoingServer = (supportedCommands: readonly string[]): Server =>
   createServer((socket) => {
     socket.on('error', () => undefined);
     socket.on('data', (bytes) => {
@@ -18,7 +18,7 @@ const createEchoingServer = (known: readonly string[]): Server =>
         .split(/^\*\d+\r\n/m)
         .slice(1)) {
         const [name = '', ...args] = command.split('\r\n').filter((_, line) => line % 2 === 1);
-        if (known.includes(name)) socket.write('+OK\r\n');
+        if (supportedCommands.includes(name)) socket.write('+OK\r\n');
         else socket.write(`-ERR unknown command '${name}', with args beginning with: '${args.join("' '")}' \r\n`);
       }
     });
@@ -38,8 +38,8 @@ describe('the error for an unknown Redis command', () => {
   let server: Server;
   let redis: RedisConnection;
 
-  async function connectTo(known: readonly string[], event: 'ready' | 'close'): Promise<void> {
-    server = createEchoingServer(known).listen(0, '127.0.0.1');
+  async function connectTo(supportedCommands: readonly string[], event: 'ready' | 'close'): Promise<void> {
+    server = createEchoingServer(supportedCommands).listen(0, '127.0.0.1');
     await once(server, 'listening');
     const url = `redis://shop:hidden-word@127.0.0.1:${(server.address() as AddressInfo).port}`;
     redis = new RedisConnection({ url, ca: null, name: 'test' }, createCircuit());

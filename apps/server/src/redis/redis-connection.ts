@@ -23,7 +23,7 @@ const disconnectTimeoutMs = 100;
  */
 export class RedisConnection {
   readonly #client: Redis;
-  #isSettled = false;
+  #hasFirstAttemptEnded = false;
   #lastError: string | undefined;
 
   constructor(
@@ -43,7 +43,7 @@ export class RedisConnection {
       retryStrategy: (times) => backoffMs(times),
       ...tlsOptions(url, ca),
     });
-    for (const event of ['ready', 'close']) this.#client.on(event, () => (this.#isSettled = true));
+    for (const event of ['ready', 'close']) this.#client.on(event, () => (this.#hasFirstAttemptEnded = true));
     this.#client.on('close', () => dropStaleTimer(this.#client));
     // Subscribers react to `close`. Without this listener, ioredis would print the error.
     this.#client.on('error', (error: Error) => (this.#lastError = withoutArguments(error).message));
@@ -54,9 +54,9 @@ export class RedisConnection {
     return this.#client.status === 'ready' && this.circuit.status === 'closed';
   }
 
-  /** False during the first connection attempt. */
+  /** Whether Redis is known to be down. False during the first connection attempt. */
   get isUnavailable(): boolean {
-    return this.#isSettled && !this.isHealthy;
+    return this.#hasFirstAttemptEnded && !this.isHealthy;
   }
 
   /** The last Redis or connection error, or a generic reason if there was none. */
@@ -68,7 +68,7 @@ export class RedisConnection {
     return this.#client;
   }
 
-  /** Does not wait, because Redis may be unavailable. */
+  /** Starts connecting without waiting for the result, because Redis may be unavailable. */
   connect(): void {
     this.#client.connect().catch(() => undefined);
   }
@@ -151,4 +151,4 @@ function dropStaleTimer(client: Redis): void {
 }
 
 /** Exponential backoff with jitter, so that nodes that lost the same Redis do not reconnect together. */
-const backoffMs = (times: number): number => Math.min(maxBackoffMs, 50 * 2 ** times) * (0.5 + Math.random() / 2);
+const backoffMs = (attempt: number): number => Math.min(maxBackoffMs, 50 * 2 ** attempt) * (0.5 + Math.random() / 2);

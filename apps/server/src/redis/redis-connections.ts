@@ -11,8 +11,8 @@ type ConnectionPolicy = Omit<CircuitOptions, 'to'>;
 type RedisSettings = Pick<Settings, 'redisUrl' | 'redisTlsCa' | 'redisMirror' | 'nodeId'>;
 
 /**
- * Requests may wait for these commands, so the timeout is short. They are not retried, because the next sync follows
- * soon.
+ * The policy for rate limit commands. Requests may wait for these commands, so the timeout is short. They are not
+ * retried, because the next sync follows soon.
  */
 const limitsPolicy: ConnectionPolicy = {
   use: 'limits',
@@ -23,7 +23,7 @@ const limitsPolicy: ConnectionPolicy = {
   maxConcurrent: 64,
   maxQueued: 0,
 };
-/** These commands may be large, and no request waits for them. */
+/** The policy for mirror commands, which may be large. No request waits for them. */
 const mirrorPolicy: ConnectionPolicy = {
   use: 'mirror',
   timeoutMs: 2_500,
@@ -34,7 +34,7 @@ const mirrorPolicy: ConnectionPolicy = {
   maxQueued: 8,
 };
 
-/** A Redis that rejects writes still answers pings, so it must stay healthy this long to count as recovered. */
+/** A Redis that rejects writes still responds to pings, so it must stay healthy this long to count as recovered. */
 const recoveryDelayMs = 3_000;
 
 /**

@@ -48,8 +48,8 @@ export const candidatesOf = (candidates: readonly SchemaCandidate[]): SchemaCand
   new Map(candidates.map((candidate) => [candidate.uri, candidate]));
 
 /**
- * Looks up stored schemas by `$id` during an asynchronous inspection. Lookups are cached, so the inspection sees stable
- * versions, and those versions can be listed afterwards.
+ * Looks up stored schemas by `$id` while the validator inspects a schema asynchronously. Lookups are cached, so the
+ * inspection sees stable versions, and those versions can be listed afterwards.
  */
 export class SchemaCatalogue implements StoredSchemas {
   readonly #cache = new Map<string, SchemaSource | undefined>();
@@ -57,7 +57,7 @@ export class SchemaCatalogue implements StoredSchemas {
 
   constructor(
     private readonly state: StateView,
-    /** These replace stored schemas with the same `$id`. */
+    /** Schemas that are about to be stored. A candidate takes precedence over a stored schema with the same `$id`. */
     private readonly candidates: SchemaCandidates = new Map(),
   ) {}
 

@@ -31,8 +31,9 @@ export interface InspectedSchema {
   readonly references: readonly string[];
   /** The versions of all schemas that it references, transitively. */
   readonly closure: readonly SchemaVersionRef[];
+  /** The texts of the schemas in `closure`. */
   readonly sources: readonly SchemaSource[];
-  /** Their pointers start with /content. */
+  /** Keywords that have no effect. Their pointers start with /content. */
   readonly warnings: readonly ValidationError[];
 }
 
@@ -52,10 +53,12 @@ export class SchemaChecks {
     @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
+  /** Returns the schema as canonical JSON. Rejects if it is too large. */
   schemaText(content: JsonValue): string {
     return this.#toCanonicalText(content, this.settings.maxSchemaBytes, 'MAX_SCHEMA_BYTES');
   }
 
+  /** Returns the content as canonical JSON. Rejects if it is too large. */
   contentText(content: JsonValue): string {
     return this.#toCanonicalText(content, this.settings.maxContentBytes, 'MAX_CONTENT_BYTES');
   }
@@ -72,26 +75,30 @@ export class SchemaChecks {
   }
 
   /**
-   * Rejects a schema that cannot be stored. `self` is the stored schema being replaced, whose old version cannot be
-   * referenced. `others` are schemas that will be stored together with this one.
+   * Inspects a schema and rejects it if it cannot be stored. `replaced` is the stored schema that it replaces, whose
+   * old version cannot be referenced. `candidates` are schemas that will be stored together with it.
    */
   async requireStorable(
     content: JsonValue,
-    self: SchemaEntity | null,
-    others?: SchemaCandidates,
+    replaced: SchemaEntity | null,
+    candidates?: SchemaCandidates,
   ): Promise<InspectedSchema> {
     const { state } = this.consensus;
-    let catalogue = new SchemaCatalogue(state, others);
+    let catalogue = new SchemaCatalogue(state, candidates);
     let inspection = await this.inspect(content, catalogue);
     const { schemaUri } = inspection;
     requireUsableUri(schemaUri);
-    requireFreeUri(state, schemaUri, self?.id);
-    const ownUri = self?.schemaUri ?? null;
-    if (self && schemaUri !== ownUri) requireUnreferenced(state, self.id);
-    if (self && ownUri !== null && inspection.closure.some(({ uri }) => uri === ownUri)) {
-      if (schemaUri !== ownUri) rejectUri(`was changed, but the schema still references the old one, ${ownUri}`);
+    requireFreeUri(state, schemaUri, replaced?.id);
+    const previousUri = replaced?.schemaUri ?? null;
+    if (replaced && schemaUri !== previousUri) requireUnreferenced(state, replaced.id);
+    if (replaced && previousUri !== null && inspection.closure.some(({ uri }) => uri === previousUri)) {
+      if (schemaUri !== previousUri)
+        rejectUri(`was changed, but the schema still references the old one, ${previousUri}`);
       // The schema references itself through other schemas, which must resolve to the new content.
-      catalogue = new SchemaCatalogue(state, candidatesOf([candidateOf(self.id, ownUri, canonicalText(content))]));
+      catalogue = new SchemaCatalogue(
+        state,
+        candidatesOf([candidateOf(replaced.id, previousUri, canonicalText(content))]),
+      );
       inspection = await this.inspect(content, catalogue);
     }
     const references = catalogue.idsOf(inspection.references.filter((uri) => uri !== schemaUri));
@@ -111,8 +118,8 @@ export class SchemaChecks {
   }
 
   /**
-   * Rejects invalid content and returns the schema versions used. Waits while the schema is on hold, so use this only
-   * for content that is about to be proposed.
+   * Rejects invalid content, and otherwise returns the schema versions that validated it. Waits while an update of the
+   * schema pauses config writes (see `SchemaHolds`), so use this only for content that is about to be proposed.
    */
   async requireValid(schemaId: string, content: JsonValue): Promise<readonly SchemaVersionRef[]> {
     await this.holds.untilReleased(schemaId);
@@ -134,7 +141,7 @@ export class SchemaChecks {
   }
 
   #toCanonicalText(content: JsonValue, maxBytes: number, setting: string): string {
-    const text = requireWithin(canonicalText(content), maxBytes, setting);
+    const text = requireWithinSize(canonicalText(content), maxBytes, setting);
     if (this.consensus.state.clusterVersion < exactNumbersSince) requireDoubleSafeNumbers(text);
     return text;
   }
@@ -165,7 +172,7 @@ function describeCause(errors: readonly ValidationError[]): string | undefined {
   return `${pointer === '' ? 'The content' : pointer} ${message}`;
 }
 
-function requireWithin(text: string, maxBytes: number, setting: string): string {
+function requireWithinSize(text: string, maxBytes: number, setting: string): string {
   const bytes = Buffer.byteLength(text);
   if (bytes > maxBytes) {
     reject('payload-too-large', `The content is ${bytes} bytes as canonical JSON; ${setting} allows ${maxBytes}.`);

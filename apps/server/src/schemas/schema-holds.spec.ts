@@ -15,7 +15,7 @@ function twoNodes() {
   return { machine, requester: aNode(), other: aNode() };
 }
 
-const isHeld = async (holds: SchemaHolds, schemaId: string): Promise<boolean> => {
+const isPaused = async (holds: SchemaHolds, schemaId: string): Promise<boolean> => {
   const released = holds.untilReleased(schemaId).then(() => false);
   return Promise.race([released, setImmediate(true)]);
 };
@@ -25,13 +25,13 @@ describe('SchemaHolds', () => {
     const { machine, requester, other } = twoNodes();
     await requester.hold('base');
     for (const node of [requester, other])
-      expect(await Promise.all(['base', 'top', 'alone'].map((id) => isHeld(node, id)))).toEqual([true, true, false]);
+      expect(await Promise.all(['base', 'top', 'alone'].map((id) => isPaused(node, id)))).toEqual([true, true, false]);
     const waiting = other.untilReleased('top');
     const change = { schemaId: 'base', content: 'true', draft: '2020-12', schemaUri: 'https://example.com/base' };
     const validation = { references: [], closure: [], checkedIndex: machine.index };
     machine.run(updateSchema, { ...change, ...validation, ...noPrecondition }, root);
     await waiting;
-    expect(await isHeld(requester, 'base')).toBe(false);
+    expect(await isPaused(requester, 'base')).toBe(false);
   });
 
   it('resumes writes when the hold is released without an update', async () => {
@@ -41,7 +41,7 @@ describe('SchemaHolds', () => {
     const waiting = other.untilReleased('top');
     await requester.release('base');
     await waiting;
-    expect(await isHeld(other, 'base')).toBe(false);
+    expect(await isPaused(other, 'base')).toBe(false);
   });
 
   it('lets a hold expire if the node that requested it stops responding', async () => {
@@ -52,9 +52,9 @@ describe('SchemaHolds', () => {
       jest.advanceTimersByTime(4_000);
       await requester.hold('base');
       jest.advanceTimersByTime(4_000);
-      expect(await isHeld(other, 'top')).toBe(true);
+      expect(await isPaused(other, 'top')).toBe(true);
       jest.advanceTimersByTime(1_000);
-      expect(await isHeld(other, 'top')).toBe(false);
+      expect(await isPaused(other, 'top')).toBe(false);
     } finally {
       jest.useRealTimers();
     }
@@ -65,6 +65,6 @@ describe('SchemaHolds', () => {
     const { index } = machine;
     machine.state.clusterVersion = 1;
     await requester.hold('base');
-    expect([machine.index, await isHeld(requester, 'base')]).toEqual([index, false]);
+    expect([machine.index, await isPaused(requester, 'base')]).toEqual([index, false]);
   });
 });

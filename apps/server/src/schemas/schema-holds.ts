@@ -5,11 +5,12 @@ import { holdSchema } from './commands/hold-schema.command';
 import { schemaHeld, schemaUpdated } from './schema.events';
 
 /**
- * A hold expires in case the requesting node dies. Long enough for several round trips through a slow log, and shorter
- * than the request timeout.
+ * A hold expires after this time, in case the node that requested it dies. This is long enough for several round trips
+ * through a slow log, and shorter than the request timeout.
  */
 const holdMs = 5_000;
 
+/** A pause of the writes to all configs that use one of the schemas. */
 class Hold {
   end: () => void = () => undefined;
   readonly released = new Promise<void>((resolve) => (this.end = resolve));
@@ -20,7 +21,8 @@ class Hold {
 
 /**
  * Pauses config writes while their schema is being updated, so that the final validation round can finish even under
- * heavy write load. Holds are only advisory: `requireNoChangesSince` is what guarantees that no config becomes invalid.
+ * heavy write load. Such a pause is called a hold. Holds are only advisory: `requireNoChangesSince` is what guarantees
+ * that no config becomes invalid.
  */
 @Injectable()
 export class SchemaHolds {
@@ -35,7 +37,7 @@ export class SchemaHolds {
     events.on(schemaUpdated, ({ payload }) => this.#end(payload.schema.id));
   }
 
-  /** Resolves once this node has applied all writes that reached the log before the hold. */
+  /** Starts a hold. Resolves once this node has applied all writes that reached the log before the hold. */
   async hold(schemaId: string): Promise<void> {
     // Nodes on an older release do not support the command, so validation must then succeed without a hold.
     if (this.consensus.state.clusterVersion < (holdSchema.since ?? 1)) return;

@@ -36,7 +36,7 @@ export function mayChangeSchema(state: StateView, caller: Caller, schema: Pick<S
   return requireActor(state, caller).isAdmin || (owner !== null && isProjectAdmin(state, caller, owner));
 }
 
-/** Also finds deleted schemas, because their admins may restore them. */
+/** Rejects unless the caller may change the schema. Also finds deleted schemas, because their admins may restore them. */
 export function requireSchemaAdmin(state: StateView, caller: Caller, schemaId: string): void {
   const schema = state.withDeleted(schemas).get(schemaId);
   if (!schema || ownerOf(state, schema) === null) return requireSystemAdmin(state, caller);
@@ -58,6 +58,7 @@ export function requireNewOwner(state: StateView, caller: Caller, projectId: str
   requireProjectRole(state, caller, projectId, 'admin');
 }
 
+/** Builds the `forbidden` message, which lists the projects that the caller could choose as the owner. */
 function describeOwners(state: StateView, caller: Caller): string {
   if (state.clusterVersion < ownedSchemas.since) return needsSystemAdmin;
   const names: string[] = [];

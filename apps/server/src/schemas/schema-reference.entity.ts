@@ -13,6 +13,7 @@ export class SchemaReferenceEntity {
   })
   readonly schemaId: string;
 
+  /** The ID of the referenced schema. */
   @PrimaryColumn({ name: 'referred_id', type: 'text' })
   @ForeignKey(() => SchemaEntity, {
     name: 'schema_references_referred_fk',

@@ -23,7 +23,8 @@ export function requireSchema(state: StateView, schemaId: string): SchemaEntity 
 }
 
 /**
- * A placeholder longer than any valid name. A leading space is not enough here, because schema names may start with
+ * Returns the placeholder name that a schema has while it is deleted, which frees its real name. The placeholder is
+ * longer than any valid name. A leading space, as other tables use, is not enough, because schema names may start with
  * whitespace.
  */
 export const nameOfDeletedSchema = (schemaId: string): string => ' '.repeat(200) + nameWhileDeleted(schemaId);
@@ -71,24 +72,27 @@ export function directDependentsOf(state: StateView, schemaId: string): readonly
  * others must be able to resolve it.
  */
 export function referencesOf(state: StateView, schemaId: string): readonly SchemaEntity[] {
-  return reachable(schemaId, (id) => directReferencesOf(state, id));
+  return findReachable(schemaId, (id) => directReferencesOf(state, id));
 }
 
 /** Returns all schemas that reference this one, transitively. A change can affect their configs too. */
 export function dependentsOf(state: StateView, schemaId: string): readonly SchemaEntity[] {
-  return reachable(schemaId, (id) => directDependentsOf(state, id));
+  return findReachable(schemaId, (id) => directDependentsOf(state, id));
 }
 
-function reachable(start: string, next: (schemaId: string) => readonly SchemaEntity[]): readonly SchemaEntity[] {
-  const found = new Map(next(start).map((schema) => [schema.id, schema]));
+function findReachable(start: string, next: (schemaId: string) => readonly SchemaEntity[]): readonly SchemaEntity[] {
+  const visited = new Map(next(start).map((schema) => [schema.id, schema]));
   // Breadth-first search: Map iteration also visits the entries added during the loop.
-  for (const schemaId of found.keys()) {
-    for (const other of next(schemaId)) if (!found.has(other.id)) found.set(other.id, other);
+  for (const schemaId of visited.keys()) {
+    for (const other of next(schemaId)) if (!visited.has(other.id)) visited.set(other.id, other);
   }
-  return [...found.values()];
+  return [...visited.values()];
 }
 
-/** Returns the schema followed by all schemas that it references, which together validate a content. */
+/**
+ * Returns the schema's closure: the schema itself, followed by all schemas that it references. Validating a config
+ * needs all of them.
+ */
 export function closureOf(state: StateView, schemaId: string): readonly SchemaEntity[] {
   const others = referencesOf(state, schemaId).filter(({ id }) => id !== schemaId);
   return [requireSchema(state, schemaId), ...others];
@@ -111,11 +115,11 @@ export function writeReferences(
   modIndex: number,
 ): void {
   const references = state.of(schemaReferences);
-  const missing = new Set(referredIds);
+  const idsToAdd = new Set(referredIds);
   for (const { referredId } of references.list('bySchema', [schemaId])) {
-    if (!missing.delete(referredId)) references.delete(schemaId, referredId);
+    if (!idsToAdd.delete(referredId)) references.delete(schemaId, referredId);
   }
-  for (const referredId of missing) references.put({ schemaId, referredId, modIndex });
+  for (const referredId of idsToAdd) references.put({ schemaId, referredId, modIndex });
 }
 
 export function appendVersion(state: WritableState, schema: SchemaEntity, noteFields: OptionalNote): void {
@@ -128,8 +132,9 @@ export function summaryOf(state: StateView, { content: _content, ...schema }: Sc
 }
 
 /**
- * The response includes the versions of referenced schemas, which change independently. Versions only increase, so
- * their sum changes whenever one does. The ETag also covers the owner, which is hidden while its project is deleted.
+ * The response includes the versions of referenced schemas, which change independently, so the ETag must cover them.
+ * Versions only increase, so their sum changes whenever any version does. The ETag also covers the owner, which is
+ * hidden while its project is deleted.
  */
 export function schemaEtag({
   modIndex,
@@ -143,11 +148,11 @@ export function schemaEtag({
 
 /** While other schemas reference this one, it cannot be deleted and its `$id` cannot change. */
 export function requireUnreferenced(state: StateView, schemaId: string): void {
-  const others = directDependentsOf(state, schemaId);
-  if (others.length > 0) {
+  const dependents = directDependentsOf(state, schemaId);
+  if (dependents.length > 0) {
     reject(
       'schema-in-use',
-      `Other schemas refer to it: ${listNames(others.map(({ id, name }) => `"${name}" (${id})`))}.`,
+      `Other schemas refer to it: ${listNames(dependents.map(({ id, name }) => `"${name}" (${id})`))}.`,
     );
   }
 }

@@ -29,8 +29,8 @@ export const schemaContent = {
 };
 export const contentToValidate = { description: 'The JSON value to validate.', example: exampleContent };
 
-const name = { ...nameSchema, example: 'database' };
-const description = { type: String, nullable: true, maxLength: 2000, example: 'Database connection settings.' };
+const nameProperty = { ...nameSchema, example: 'database' };
+const descriptionProperty = { type: String, nullable: true, maxLength: 2000, example: 'Database connection settings.' };
 
 export const ownerProperty = {
   type: String,
@@ -40,11 +40,11 @@ export const ownerProperty = {
 };
 
 export class CreateSchemaDto {
-  @ApiProperty({ ...name, description: 'A unique name for the schema.' })
+  @ApiProperty({ ...nameProperty, description: 'A unique name for the schema.' })
   @IsName()
   readonly name: string;
 
-  @ApiPropertyOptional(description)
+  @ApiPropertyOptional(descriptionProperty)
   @IsOptional()
   @IsString()
   @MaxLength(2000)
@@ -82,7 +82,7 @@ export class ListSchemasQuery extends SearchQuery {
 }
 
 export class RestoreSchemaDto {
-  @ApiPropertyOptional({ ...name, description: 'A new name, in case the old one has been reused.' })
+  @ApiPropertyOptional({ ...nameProperty, description: 'A new name, in case the old one has been reused.' })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsName()
   readonly name?: string;
@@ -105,10 +105,10 @@ export class SchemaDto extends RestorableDto {
   @ApiProperty({ example: exampleSchemaId })
   readonly id: string;
 
-  @ApiProperty({ example: name.example })
+  @ApiProperty({ example: nameProperty.example })
   readonly name: string;
 
-  @ApiProperty(description)
+  @ApiProperty(descriptionProperty)
   readonly description: string | null;
 
   @ApiProperty({
@@ -149,6 +149,7 @@ export class ContentErrorDto extends PickType(InputErrorDto, ['missing', 'types'
   readonly message: string;
 }
 
+/** The response to a write: the schema and its warnings. */
 export class WrittenSchemaDto extends SchemaDto {
   @ApiProperty({
     type: [ContentErrorDto],
@@ -189,6 +190,7 @@ export class SchemaVersionItemDto extends OmitType(SchemaVersionDto, ['content']
   readonly content?: JsonValue;
 }
 
+/** The result of validating a value against a schema. */
 export class VerdictDto {
   @ApiProperty({ example: false })
   readonly valid: boolean;

@@ -39,7 +39,7 @@ function* deletedSchemas(state: StateView, after?: string): Generator<DeletedSch
   for (const { deletion, row } of deletedRows(state, schemas, after)) {
     const references = Array.from(state.withDeleted(schemaReferences).list('bySchema', [row.id]), ({ referredId }) =>
       state.withDeleted(schemas).get(referredId),
-    ).flatMap((referred) => (referred ? [versionOf(referred)] : []));
+    ).flatMap((referenced) => (referenced ? [versionOf(referenced)] : []));
     yield { ...row, name: deletion.name, schemaUri: declaredUri(parseStored(row.content)), references, deletion };
   }
 }
@@ -50,6 +50,7 @@ export type SchemaResponse = ReturnType<typeof withOwner> & { readonly content: 
 /** The response to a write, with warnings about keywords that have no effect. */
 export type WrittenSchema = SchemaResponse & { readonly warnings: readonly ValidationError[] };
 
+/** Lists, reads and creates schemas. Updates and deletions affect configs, so they are in `configs/`. */
 @Injectable()
 export class SchemasService {
   constructor(
@@ -76,11 +77,11 @@ export class SchemasService {
   /** Lists the deleted schemas that the caller may restore. */
   #listDeleted(query: ListSchemasQuery, context: RequestContext): Page<SchemaResponse> {
     const { state } = this.consensus;
-    const restorable = function* (after: string | undefined) {
+    const listRestorable = function* (after: string | undefined) {
       for (const schema of deletedSchemas(state, after)) if (mayChangeSchema(state, context, schema)) yield schema;
     };
     return namedPage(query, this.settings.maxResponseBytes, {
-      rowsAfter: (after) => this.#filterByProject(query, restorable(after)),
+      rowsAfter: (after) => this.#filterByProject(query, listRestorable(after)),
       nameOf: ({ name }) => name,
       searchableTexts: ({ name, description, schemaUri }) => [name, description, schemaUri],
       present: ({ deletion, content, ...schema }) => {
@@ -161,10 +162,10 @@ export class SchemasService {
 
   async version(schemaId: string, version: number, { deadline }: RequestContext) {
     const { modIndex } = requireSchema(this.consensus.state, schemaId);
-    const found = await this.history.at(modIndex, deadline, (transaction) =>
+    const row = await this.history.at(modIndex, deadline, (transaction) =>
       transaction.findOneBy(SchemaVersionEntity, { schemaId, version }),
     );
-    return toVersionDto(found ?? reject('schema-version-not-found'));
+    return toVersionDto(row ?? reject('schema-version-not-found'));
   }
 
   validate(schemaId: string, content: JsonValue) {

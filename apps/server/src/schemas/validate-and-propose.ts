@@ -5,7 +5,10 @@ import { reject, Rejected } from '../common/problems/rejected';
 import type { CommandDefinition, CommandResult } from '../consensus/command';
 import type { ConsensusService, Executed } from '../consensus/consensus.service';
 
-/** A schema is very unlikely to change this often during one request. Beyond this, the client is asked to retry. */
+/**
+ * Schemas are very unlikely to change this often during one request. After this many attempts, the client is told to
+ * retry.
+ */
 const maxAttempts = 20;
 const retryDelayMs = 5;
 const contentionDetail = {

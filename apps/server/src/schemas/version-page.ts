@@ -37,7 +37,7 @@ export async function readVersionPage<Row extends VersionRow, Item>(
   filter: FindOptionsWhere<Row>,
   { limit, cursor, content }: VersionsQuery,
   maxBytes: number,
-  present: (row: Row) => Item,
+  toItem: (row: Row) => Item,
 ): Promise<Page<Item>> {
   const before = cursor === undefined ? undefined : parseCursorVersion(cursor);
   const order = { version: 'DESC' } as never;
@@ -45,23 +45,23 @@ export async function readVersionPage<Row extends VersionRow, Item>(
     const columns = repository.metadata.columns.map(({ propertyName }) => [propertyName, propertyName !== 'content']);
     const select = Object.fromEntries(columns) as FindOptionsSelect<Row>;
     const where = { ...filter, ...(before !== undefined && { version: LessThan(before) }) };
-    const found = await repository.find({ select, where, order, take: limit + 1 });
-    return pageOf(found.slice(0, limit), found.length > limit, present);
+    const rows = await repository.find({ select, where, order, take: limit + 1 });
+    return pageOf(rows.slice(0, limit), rows.length > limit, toItem);
   }
-  const found = await sizesOf(repository, filter, limit + 1, before);
-  const taken = takeWithinBytes(found.slice(0, limit), maxBytes);
-  const [newest, oldest] = [taken[0], taken.at(-1)];
+  const sizes = await readSizes(repository, filter, limit + 1, before);
+  const sizesOnPage = takeWithinBytes(sizes.slice(0, limit), maxBytes);
+  const [newest, oldest] = [sizesOnPage[0], sizesOnPage.at(-1)];
   if (!newest || !oldest) return { items: [], nextCursor: null };
   const rows = await repository.find({ where: { ...filter, version: Between(oldest.version, newest.version) }, order });
-  return pageOf(rows, taken.length < found.length, present);
+  return pageOf(rows, sizesOnPage.length < sizes.length, toItem);
 }
 
 const pageOf = <Row extends VersionRow, Item>(
   rows: readonly Row[],
   hasMore: boolean,
-  present: (row: Row) => Item,
+  toItem: (row: Row) => Item,
 ): Page<Item> => ({
-  items: rows.map(present),
+  items: rows.map(toItem),
   nextCursor: hasMore ? encodeCursor([rows.at(-1)?.version ?? 0]) : null,
 });
 
@@ -71,7 +71,7 @@ interface VersionSize {
 }
 
 /** Reads the sizes before the contents, so that no more is loaded into memory than fits in the response. */
-function sizesOf<Row extends VersionRow>(
+function readSizes<Row extends VersionRow>(
   repository: Repository<Row>,
   filter: FindOptionsWhere<Row>,
   limit: number,

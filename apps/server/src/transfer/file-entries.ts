@@ -15,7 +15,7 @@ export type FileEntry =
 
 const fileFieldsHint = 'the top-level fields are format, project, schemas and configs';
 const maxNameLength = 200;
-/** Limited because all names are held in memory while the file is read. */
+/** The limit on entries per file, because the names of all entries are held in memory while the file is read. */
 const maxEntries = 1_000_000;
 
 /** Validates the parts of a file and yields its entries. Rejects with all errors and their line numbers. */
@@ -55,8 +55,8 @@ export async function* parseEntries(
 
 async function parsePart({ path, text, place }: FilePart, limits: ParseLimits): Promise<JsonValue> {
   try {
-    // A config entry has the same shape as a request body, so a large one is parsed by the same worker and its content
-    // stays text.
+    // A config entry has the same shape as a request body, so a large entry is parsed by the worker that parses large
+    // bodies, and its content stays text.
     const isLongConfig = path.length === 2 && path[0] === 'configs' && text.length >= largeBodyBytes;
     if (isLongConfig) return (await largeBodyParser.read({ bytes: Buffer.from(text), ...limits })) as JsonValue;
     return parseReceived(text, limits);

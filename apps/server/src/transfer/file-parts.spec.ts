@@ -10,8 +10,8 @@ import type { YamlThread } from './yaml-thread';
 
 /** Runs the YAML worker's code inline, without starting a thread. */
 const thread = {
-  read: (mappings: readonly string[], anchors: readonly RetainedAnchor[], mostKept: number) => {
-    const reply = handleYamlRequest({ kind: 'read', mappings, anchors, mostKept });
+  read: (mappings: readonly string[], anchors: readonly RetainedAnchor[], maxAnchorChars: number) => {
+    const reply = handleYamlRequest({ kind: 'read', mappings, anchors, mostKept: maxAnchorChars });
     return Promise.resolve(reply.kind === 'read' ? reply.mappings : []);
   },
 } as unknown as YamlThread;
@@ -60,8 +60,8 @@ describe('a JSON file', () => {
       fc.asyncProperty(entries, fc.integer({ min: 1, max: 40 }), async (configs, size) => {
         const texts = configs.map(({ name, written }) => `${JSON.stringify(name)} :${written.sent}`);
         const text = `{"format" : 1,\r\n "configs":{${texts.join(' , ')} }\n}\n`;
-        const found = await read(text, size);
-        expect(found.map(([path, value]) => [path, value])).toEqual([
+        const parts = await read(text, size);
+        expect(parts.map(([path, value]) => [path, value])).toEqual([
           ['format', '1'],
           ...configs.map(({ name, written }) => [`configs / ${name}`, written.sent]),
         ]);
@@ -152,8 +152,8 @@ describe('a YAML file', () => {
     ['comments after document markers', '--- # ours\nconfigs:\n  a: {x: [1]}\n  b: 2\n... # the end\n'],
     ['block scalars that look like entries', 'configs:\n  a: {x: [1]}\n  b: 2\n  c: |\n    d: 1\n     }\n    # e\n'],
   ])('may have %s', async (_name, text) => {
-    const found = (await read(text)).map(([path, value]) => [path, value]);
-    expect(found.filter(([path]) => path !== 'project')).toEqual([
+    const parts = (await read(text)).map(([path, value]) => [path, value]);
+    expect(parts.filter(([path]) => path !== 'project')).toEqual([
       ['configs / a', '{"x":[1]}'],
       ['configs / b', '2'],
       ...(text.includes('|') ? [['configs / c', String.raw`"d: 1\n }\n# e\n"`]] : []),
@@ -183,8 +183,8 @@ describe('YAML anchors', () => {
     Array.from({ length: count }, (_, n) => `  k${n}: &a${n} {text: ${'x'.repeat(letters)}}\n`).join('');
 
   it('are available to all later entries', async () => {
-    const found = await read(`configs:\n${configs(400, 2_000)}  last: [*a0, *a300]\n`, 100_000);
-    expect(found.at(-1)?.[1]).toBe(
+    const parts = await read(`configs:\n${configs(400, 2_000)}  last: [*a0, *a300]\n`, 100_000);
+    expect(parts.at(-1)?.[1]).toBe(
       `[${Array(2)
         .fill(`{"text":"${'x'.repeat(2_000)}"}`)
         .join(',')}]`,

@@ -11,12 +11,12 @@ const maxLeadingWhitespace = 1024 ** 2;
 const yamlStart = /^(?:#|---|%YAML|(["']?)[\w-]+\1[ \t]*:(?:\s|$))/;
 
 /**
- * Splits a file into its parts. The format is detected from the content; `type`, the media type, decides if that is
- * ambiguous.
+ * Splits a file into its parts (see `FilePart`). The format is detected from the content. If that is ambiguous,
+ * `mediaType` decides.
  */
 export async function* splitFile(
   chunks: AsyncIterable<string>,
-  type: string,
+  mediaType: string,
   thread: YamlThread,
 ): AsyncGenerator<FilePart, void> {
   const rest = chunks[Symbol.asyncIterator]();
@@ -28,12 +28,12 @@ export async function* splitFile(
     head += value;
   }
   if (head.trim() === '') reject('malformed-file', 'The file is empty.');
-  const whole = { [Symbol.asyncIterator]: () => prepend(head, rest) };
-  yield* isYaml(head.trimStart(), type) ? yamlParts(whole, thread) : jsonParts(whole);
+  const allChunks = { [Symbol.asyncIterator]: () => prepend(head, rest) };
+  yield* isYaml(head.trimStart(), mediaType) ? yamlParts(allChunks, thread) : jsonParts(allChunks);
 }
 
-const isYaml = (text: string, type: string): boolean =>
-  !text.startsWith('{') && (yamlStart.test(text) || /\byaml\b/i.test(type));
+const isYaml = (text: string, mediaType: string): boolean =>
+  !text.startsWith('{') && (yamlStart.test(text) || /\byaml\b/i.test(mediaType));
 
 async function* prepend(head: string, rest: AsyncIterator<string>): AsyncGenerator<string, void> {
   yield head;

@@ -6,13 +6,13 @@ import type { StateView } from '../consensus/state/state';
 import { schemas } from '../schemas/schemas.table';
 import { isSameValue } from './same-value';
 
-/** Limited because new schemas are held in memory until they are created. */
+/** The limit on the total size of new schemas, because they are held in memory until they are created. */
 const maxNewSchemaChars = 16 * 1024 ** 2;
 
 /** Compares the schemas in a file with the stored schemas of the same name. */
 export class FileSchemas {
-  readonly #missing = new Map<string, JsonValue>();
-  readonly #differing: InputError[] = [];
+  readonly #newSchemas = new Map<string, JsonValue>();
+  readonly #conflicts: InputError[] = [];
   #characters = 0;
 
   constructor(private readonly state: () => StateView) {}
@@ -27,16 +27,19 @@ export class FileSchemas {
           'payload-too-large',
           `The file has more than ${maxNewSchemaChars} characters of new schemas. Create them before importing.`,
         );
-      this.#missing.set(name, content);
+      this.#newSchemas.set(name, content);
     } else if (!isSameValue(stored.content, text)) {
       const message = `differs from the existing schema with this name (version ${stored.version})`;
-      this.#differing.push({ pointer: pointerOf(['schemas', name]), message });
+      this.#conflicts.push({ pointer: pointerOf(['schemas', name]), message });
     }
   }
 
-  /** Returns the schemas that do not exist yet. Rejects if an existing one differs. */
+  /**
+   * Returns the schemas that do not exist yet. Rejects if a schema in the file differs from the stored schema of that
+   * name.
+   */
   requireNoConflicts(): ReadonlyMap<string, JsonValue> {
-    if (this.#differing.length > 0) reject('import-differs', { errors: this.#differing });
-    return this.#missing;
+    if (this.#conflicts.length > 0) reject('import-differs', { errors: this.#conflicts });
+    return this.#newSchemas;
   }
 }

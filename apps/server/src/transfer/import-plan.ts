@@ -21,7 +21,7 @@ const createStep = -1;
 export class ImportPlan {
   /** For each config in the file: `skipStep`, `createStep`, or the version to replace. */
   readonly #steps: number[] = [];
-  readonly #differing: InputError[] = [];
+  readonly #conflicts: InputError[] = [];
 
   constructor(
     private readonly projectId: string,
@@ -31,9 +31,9 @@ export class ImportPlan {
     private readonly state: () => StateView,
   ) {}
 
-  /** The existing configs that differ from the file. */
+  /** One error for each existing config that differs from the file. */
   get differing(): readonly InputError[] {
-    return this.#differing;
+    return this.#conflicts;
   }
 
   /**
@@ -41,7 +41,7 @@ export class ImportPlan {
    * file.
    */
   async build(onConflict: ConflictRule): Promise<void> {
-    const slices = new TimeSlicer();
+    const timeSlicer = new TimeSlicer();
     const unknownSchemaErrors: InputError[] = [];
     for await (const config of this.file) {
       if (this.#schemaIdOf(config) === undefined)
@@ -51,7 +51,7 @@ export class ImportPlan {
         });
       if (unknownSchemaErrors.length === maxErrors) break;
       this.#steps.push(this.#stepFor(config, onConflict));
-      await slices.next();
+      await timeSlicer.next();
     }
     if (unknownSchemaErrors.length > 0) reject('schema-not-found', { errors: unknownSchemaErrors });
   }
@@ -82,12 +82,12 @@ export class ImportPlan {
     const hasOtherSchema = current.schemaId !== this.#schemaIdOf(config);
     if (!hasOtherSchema && isSameValue(current.content, config.content)) return skipStep;
     if (onConflict === 'skip') return skipStep;
-    if (onConflict === 'fail' && this.#differing.length < maxErrors) {
+    if (onConflict === 'fail' && this.#conflicts.length < maxErrors) {
       const conflict = hasOtherSchema
         ? 'already exists with a different schema'
         : 'already exists with different content';
       const message = `${conflict} (version ${current.version})`;
-      this.#differing.push({ pointer: pointerOf(['configs', config.key]), message, currentVersion: current.version });
+      this.#conflicts.push({ pointer: pointerOf(['configs', config.key]), message, currentVersion: current.version });
     }
     return current.version;
   }

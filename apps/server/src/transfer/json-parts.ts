@@ -8,27 +8,28 @@ import { maxPartChars, sections } from './file-part';
 const errorContextChars = 1_000;
 
 /**
- * Splits streaming JSON into its parts. It only finds where each part ends; the parts are parsed later. Throws
- * `MalformedJson`.
+ * Splits streaming JSON into its parts (see `FilePart`). It only finds where each part ends; the parts are parsed
+ * later. Throws `MalformedJson`.
  */
 export async function* jsonParts(chunks: AsyncIterable<string>): AsyncGenerator<FilePart, void> {
-  const text = new JsonStreamReader(chunks);
-  for await (const name of text.fieldNames()) {
-    if (!sections.has(name) || (await text.peek()) !== '{') yield { path: [name], ...(await text.value([name])) };
+  const reader = new JsonStreamReader(chunks);
+  for await (const name of reader.fieldNames()) {
+    if (!sections.has(name) || (await reader.peek()) !== '{') yield { path: [name], ...(await reader.value([name])) };
     else
-      for await (const entryName of text.fieldNames())
-        yield { path: [name, entryName], ...(await text.value([name, entryName])) };
+      for await (const entryName of reader.fieldNames())
+        yield { path: [name, entryName], ...(await reader.value([name, entryName])) };
   }
-  if ((await text.peek()) !== undefined) await text.fail('the end of the text');
+  if ((await reader.peek()) !== undefined) await reader.fail('the end of the text');
 }
 
+/** Reads JSON from a stream one field at a time, buffering little more than the current value. */
 class JsonStreamReader {
   readonly #chunks: AsyncIterator<string>;
   #text = '';
-  #at = 0;
-  #start: TextPosition = startPosition;
+  #offset = 0;
+  #bufferStart: TextPosition = startPosition;
   /** The last offset that was converted to a line and column. Counting resumes from there. */
-  #lastLocated = { at: 0, place: startPosition };
+  #lastLocated = { at: 0, position: startPosition };
 
   constructor(chunks: AsyncIterable<string>) {
     this.#chunks = chunks[Symbol.asyncIterator]();
@@ -54,7 +55,7 @@ class JsonStreamReader {
     const first = await this.peek();
     if (first === undefined || first === '}' || first === ',') await this.fail('a value');
     this.#discardConsumed();
-    const [place, from] = [this.#locate(), this.#at];
+    const [position, from] = [this.#locate(), this.#offset];
     const scan: ValueScan = { at: from, depth: 0 };
     let isComplete = scanToEnd(this.#text, scan);
     while (!isComplete && (await this.#doubleFrom(from))) {
@@ -62,18 +63,18 @@ class JsonStreamReader {
         reject('payload-too-large', `/${path.join('/')} is longer than ${maxPartChars} characters.`);
       isComplete = scanToEnd(this.#text, scan);
     }
-    this.#at = isComplete ? scan.at : this.#text.length;
-    const text = this.#text.slice(from, this.#at);
+    this.#offset = isComplete ? scan.at : this.#text.length;
+    const text = this.#text.slice(from, this.#offset);
     // The value is unterminated, so let the parser report the exact error.
-    if (!isComplete) assertValidSyntax(text, place);
-    return { text, place };
+    if (!isComplete) assertValidSyntax(text, position);
+    return { text, place: position };
   }
 
   /** Returns the next non-whitespace character without consuming it, or undefined at the end. */
   async peek(): Promise<string | undefined> {
     for (;;) {
-      for (; this.#at < this.#text.length; this.#at++) {
-        const char = this.#text.charAt(this.#at);
+      for (; this.#offset < this.#text.length; this.#offset++) {
+        const char = this.#text.charAt(this.#offset);
         if (char !== ' ' && char !== '\n' && char !== '\r' && char !== '\t') return char;
       }
       this.#discardConsumed();
@@ -83,8 +84,8 @@ class JsonStreamReader {
 
   async fail(expected: string): Promise<never> {
     // Read ahead, because the following text helps to diagnose the error.
-    while (this.#text.length - this.#at < errorContextChars && (await this.#readChunk()));
-    throw malformedAt(this.#text, this.#at, expected, this.#start);
+    while (this.#text.length - this.#offset < errorContextChars && (await this.#readChunk()));
+    throw malformedAt(this.#text, this.#offset, expected, this.#bufferStart);
   }
 
   async #expect(char: string, expected: string): Promise<void> {
@@ -93,14 +94,14 @@ class JsonStreamReader {
   }
 
   #locate(): TextPosition {
-    const { at, place } = this.#lastLocated;
-    const found = positionOf(this.#text.slice(at, this.#at), this.#at - at, place);
-    this.#lastLocated = { at: this.#at, place: found };
-    return found;
+    const { at, position: previous } = this.#lastLocated;
+    const position = positionOf(this.#text.slice(at, this.#offset), this.#offset - at, previous);
+    this.#lastLocated = { at: this.#offset, position };
+    return position;
   }
 
   #advance(): void {
-    this.#at += 1;
+    this.#offset += 1;
   }
 
   async #readChunk(): Promise<boolean> {
@@ -119,12 +120,12 @@ class JsonStreamReader {
   }
 
   #discardConsumed(): void {
-    if (this.#at < 64 * errorContextChars) return;
-    const from = this.#at - errorContextChars;
-    this.#start = positionOf(this.#text, from, this.#start);
+    if (this.#offset < 64 * errorContextChars) return;
+    const from = this.#offset - errorContextChars;
+    this.#bufferStart = positionOf(this.#text, from, this.#bufferStart);
     this.#text = this.#text.slice(from);
-    this.#at = errorContextChars;
-    this.#lastLocated = { at: 0, place: this.#start };
+    this.#offset = errorContextChars;
+    this.#lastLocated = { at: 0, position: this.#bufferStart };
   }
 }
 

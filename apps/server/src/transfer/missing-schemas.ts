@@ -20,7 +20,7 @@ import type { SchemaBundle, SchemaSource } from '../schemas/validation/validatio
 import { requireActor } from '../users/users.permissions';
 import { ErrorList } from '../common/problems/input-errors';
 
-/** A schema that is not stored yet but can already validate contents. */
+/** A schema from the import file that is not stored yet, but can already validate contents. */
 export interface MissingSchema {
   readonly name: string;
   readonly content: JsonValue;
@@ -56,7 +56,7 @@ export class MissingSchemas {
     const candidates = candidatesOf([...sources.values()]);
     const inspected: MissingSchema[] = [];
     const errors = new ErrorList();
-    let first: Rejected | undefined;
+    let firstRejection: Rejected | undefined;
     for (const [name, source] of sources) {
       const content = contents.get(name) ?? null;
       try {
@@ -65,12 +65,12 @@ export class MissingSchemas {
         inspected.push({ name, content, bundle: { root: source, references } });
       } catch (error) {
         if (!(error instanceof Rejected) || error.code === 'overloaded') throw error;
-        first ??= error;
+        firstRejection ??= error;
         errors.addAll(toFileErrors(name, error));
-        if (errors.isFull) reject(first.code, { errors: errors.toUnfinishedArray() });
+        if (errors.isFull) reject(firstRejection.code, { errors: errors.toUnfinishedArray() });
       }
     }
-    if (first) reject(first.code, { errors: errors.toArray() });
+    if (firstRejection) reject(firstRejection.code, { errors: errors.toArray() });
     return groupByCycle(inspected).flat();
   }
 
@@ -101,7 +101,10 @@ export class MissingSchemas {
     }
   }
 
-  /** Schemas imported by a system administrator have no owner. Otherwise the target's base project owns them. */
+  /**
+   * Schemas imported by a system administrator have no owner. Otherwise the target project owns them, or its base
+   * project if the target is an environment.
+   */
   #ownerFor(projectId: string, context: RequestContext): { readonly projectId?: string } {
     const { state } = this.consensus;
     if (requireActor(state, context).isAdmin) return {};
@@ -122,29 +125,31 @@ export class MissingSchemas {
 
 /** Schemas reference each other by `$id`, so it must also be unique within the file. */
 function requireUniqueUri({ uri, schemaId: name }: SchemaCandidate, candidates: SchemaCandidates): void {
-  const holder = candidates.get(uri)?.schemaId;
-  if (uri !== '' && holder !== name)
-    reject('schema-id-taken', `The $id ${uri} is also used by the schema "${holder}" in the file.`);
+  const otherName = candidates.get(uri)?.schemaId;
+  if (uri !== '' && otherName !== name)
+    reject('schema-id-taken', `The $id ${uri} is also used by the schema "${otherName}" in the file.`);
 }
 
 /** Groups schemas into strongly connected components, in dependency order. */
 function groupByCycle(missing: readonly MissingSchema[]): readonly (readonly MissingSchema[])[] {
   const keyOf = ({ bundle }: MissingSchema): string => bundle.root.key;
-  const all = new Set(missing.map(keyOf));
-  const reached = new Map(
+  const missingKeys = new Set(missing.map(keyOf));
+  const reachableKeys = new Map(
     missing.map((schema) => {
-      const keys = schema.bundle.references.map(({ key }) => key).filter((key) => all.has(key));
+      const keys = schema.bundle.references.map(({ key }) => key).filter((key) => missingKeys.has(key));
       return [keyOf(schema), new Set([keyOf(schema), ...keys])];
     }),
   );
-  const reachOf = (key: string): ReadonlySet<string> => reached.get(key) ?? new Set();
+  const reachableFrom = (key: string): ReadonlySet<string> => reachableKeys.get(key) ?? new Set();
   const cycles = new Map<string, MissingSchema[]>();
-  // A schema reaches more schemas than any dependency outside its own cycle, so sorting by reach gives dependency
-  // order.
-  for (const schema of [...missing].sort((a, b) => reachOf(keyOf(a)).size - reachOf(keyOf(b)).size)) {
+  // A schema can reach more schemas than any of its dependencies outside its own cycle can, so sorting by the number
+  // of reachable schemas gives dependency order.
+  for (const schema of [...missing].sort((a, b) => reachableFrom(keyOf(a)).size - reachableFrom(keyOf(b)).size)) {
     const key = keyOf(schema);
-    const other = [...reachOf(key)].find((candidate) => cycles.has(candidate) && reachOf(candidate).has(key));
-    const cycle = cycles.get(other ?? '') ?? [];
+    const cycleMember = [...reachableFrom(key)].find(
+      (candidate) => cycles.has(candidate) && reachableFrom(candidate).has(key),
+    );
+    const cycle = cycles.get(cycleMember ?? '') ?? [];
     cycle.push(schema);
     cycles.set(key, cycle);
   }

@@ -48,18 +48,18 @@ export class ProjectExport {
   #snapshot(projectId: string, prefix: string): ProjectFile {
     const { state } = this.consensus;
     const rows = [...state.of(configs).list('byProject', [projectId], { prefix })];
-    const used = new Set(rows.map(({ schemaId }) => schemaId));
-    const reached = new Map(
-      [...used].flatMap((id) => closureOf(state, id)).map(({ name, content }) => [name, content]),
+    const usedSchemaIds = new Set(rows.map(({ schemaId }) => schemaId));
+    const schemaContentsByName = new Map(
+      [...usedSchemaIds].flatMap((id) => closureOf(state, id)).map(({ name, content }) => [name, content]),
     );
-    const names = new Map([...used].map((id) => [id, closureOf(state, id)[0]?.name ?? '']));
+    const schemaNamesById = new Map([...usedSchemaIds].map((id) => [id, closureOf(state, id)[0]?.name ?? '']));
     const configOf = ({ key, schemaId, content }: ConfigEntity): YamlEntry => [
       key,
-      `{"schema":${JSON.stringify(names.get(schemaId))},"content":${content}}`,
+      `{"schema":${JSON.stringify(schemaNamesById.get(schemaId))},"content":${content}}`,
     ];
     return {
       project: parseProjectName(requireProject(state, projectId)).name,
-      schemas: [...reached].sort(([one], [other]) => (one < other ? -1 : 1)),
+      schemas: [...schemaContentsByName].sort(([a], [b]) => (a < b ? -1 : 1)),
       configs: {
         *[Symbol.iterator]() {
           for (const row of rows) yield configOf(row);

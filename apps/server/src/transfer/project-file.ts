@@ -21,19 +21,19 @@ const yamlEntryIndent = '  ';
 
 /** Generates the JSON lazily, in chunks. The output is deterministic. */
 export async function* jsonFile({ project, ...sections }: ProjectFile): AsyncGenerator<string, void> {
-  const slices = new TimeSlicer();
+  const timeSlicer = new TimeSlicer();
   yield `{\n  "format": 1,\n  "project": ${JSON.stringify(project)}`;
   for (const [section, entries] of Object.entries(sections)) {
     let [text, isFirst] = [`,\n  "${section}": {`, true];
     for (const [name, value] of entries) {
       text += `${isFirst ? '' : ','}\n${entryIndent}${JSON.stringify(name)}: `;
       isFirst = false;
-      for (const part of isTooDeepToIndent(value) ? [value] : indentedChunks(value, entryIndent)) {
-        text += part;
+      for (const chunk of isTooDeepToIndent(value) ? [value] : indentedChunks(value, entryIndent)) {
+        text += chunk;
         if (text.length < chunkChars) continue;
         yield text;
         text = '';
-        await slices.next();
+        await timeSlicer.next();
       }
     }
     yield `${text}${isFirst ? '' : '\n  '}}`;

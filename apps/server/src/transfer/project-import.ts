@@ -54,12 +54,12 @@ const title = 'Import';
  */
 @Injectable()
 export class ProjectImport {
-  #running = 0;
+  #runningImports = 0;
 
   constructor(
     private readonly consensus: ConsensusService,
     private readonly checks: SchemaChecks,
-    private readonly missing: MissingSchemas,
+    private readonly missingSchemas: MissingSchemas,
     private readonly secrets: SecretValidation,
     private readonly series: ChangesetSeries,
     private readonly requests: ChangeRequestsService,
@@ -75,41 +75,41 @@ export class ProjectImport {
     response: Response,
   ): Promise<ImportResponse> {
     this.consensus.requireSupported(applyChangeset);
-    if (this.#running === maxConcurrentImports)
+    if (this.#runningImports === maxConcurrentImports)
       reject('overloaded', {
         detail: `This node is already running ${maxConcurrentImports} imports. Try again shortly.`,
         retryAfterSeconds: 5,
       });
-    this.#running += 1;
-    let received: ReceivedFile | undefined;
+    this.#runningImports += 1;
+    let upload: ReceivedFile | undefined;
     let configs: SpooledConfigs | undefined;
     try {
       const directory = await this.spool.directory();
       configs = await SpooledConfigs.create(directory);
-      received = await ReceivedFile.receive(request, response, directory);
-      const finished = await this.series.findFinished(request.context);
-      if (finished) return { schemas: [], changesets: finished };
-      const schemas = await this.#read(received, request, configs);
+      upload = await ReceivedFile.receive(request, response, directory);
+      const finishedChangesets = await this.series.findFinished(request.context);
+      if (finishedChangesets) return { schemas: [], changesets: finishedChangesets };
+      const schemas = await this.#read(upload, request, configs);
       // Writing can take a long time and no longer needs the upload.
-      await received.remove();
+      await upload.remove();
       return await this.#run(projectId, query, { file: configs, schemas }, request.context);
     } finally {
-      this.#running -= 1;
-      await received?.remove();
+      this.#runningImports -= 1;
+      await upload?.remove();
       await configs?.remove();
     }
   }
 
   async #read(file: ReceivedFile, { headers }: ContextRequest, configs: SpooledConfigs): Promise<FileSchemas> {
     const schemas = new FileSchemas(() => this.consensus.state);
-    const slices = new TimeSlicer();
+    const timeSlicer = new TimeSlicer();
     try {
       const parts = splitFile(file.text(), headers['content-type'] ?? '', this.yaml);
       // The content is nested one level deep in its config entry.
       for await (const entry of parseEntries(parts, { maxDepth: this.settings.maxDepth, outerLevels: 1 })) {
         if (entry.kind === 'schema') schemas.add(entry.name, entry.content, this.checks.schemaText(entry.content));
         else await configs.add(entry.key, entry.schema, entry.content);
-        await slices.next();
+        await timeSlicer.next();
       }
     } catch (error) {
       if (error instanceof MalformedJson) reject('malformed-json', error.message);
@@ -125,7 +125,7 @@ export class ProjectImport {
     { file, schemas }: { readonly file: SpooledConfigs; readonly schemas: FileSchemas },
     context: RequestContext,
   ): Promise<ImportResponse> {
-    const missing = await this.missing.inspect(schemas.requireNoConflicts(), projectId, context);
+    const missing = await this.missingSchemas.inspect(schemas.requireNoConflicts(), projectId, context);
     const byName = new Map(missing.map((schema) => [schema.name, schema]));
     const plan = new ImportPlan(projectId, file, new Set(byName.keys()), () => this.consensus.state);
     await plan.build(onConflict);
@@ -136,8 +136,8 @@ export class ProjectImport {
       emergency,
       items: plan,
       pointerOf: ({ key }) => pointerOf(['configs', key]),
-      attempt: (item) => this.#attempt(item, byName, emergency, context),
-      prepare: () => this.missing.create(missing, projectId, note || null, context),
+      attempt: (item) => this.#simulateWithNewSchema(item, byName, emergency, context),
+      prepare: () => this.missingSchemas.create(missing, projectId, note || null, context),
     };
     const names = [...byName.keys()];
     if (request && !dryRun) return this.#openChangeRequests(names, series, context);
@@ -162,7 +162,7 @@ export class ProjectImport {
   }
 
   /** Validates an item whose schema is not stored yet. Returns undefined for all other items. */
-  #attempt(
+  #simulateWithNewSchema(
     item: ChangeInput,
     missing: ReadonlyMap<string, MissingSchema>,
     emergency: string | undefined,
@@ -172,12 +172,12 @@ export class ProjectImport {
     const schema = missing.get(item.schemaId);
     if (!schema) return undefined;
     const { projectId, key } = item;
-    const attempt = async (): Promise<SimulatedItem> => {
+    const simulate = async (): Promise<SimulatedItem> => {
       this.consensus.checkPermission(commandByOperation.create.requires, context, { projectId });
       const content = this.checks.contentText(item.content);
-      const written = { ...item, content };
+      const itemWithText = { ...item, content };
       const resolved = new JsonText(this.secrets.resolve(projectId, content)?.text ?? content);
-      await withRedactedErrors(content, this.missing.requireValid(schema, resolved));
+      await withRedactedErrors(content, this.missingSchemas.requireValid(schema, resolved));
       const { state } = this.consensus;
       const replaced = state.of(configs).get(projectId, key)?.content ?? null;
       const newSchema = { id: null, name: schema.name, version: 1 };
@@ -185,9 +185,9 @@ export class ProjectImport {
       if (protection && emergency !== undefined) requireEmergencyAllowed(protection, state, context);
       const rejection = protection && emergency === undefined ? { rejection: approvalRequiredError(protection) } : {};
       const version = lastVersionOf(state, item) + 1;
-      return { content, version, replaced, bytes: itemSizeBytes(state, written), newSchema, ...rejection };
+      return { content, version, replaced, bytes: itemSizeBytes(state, itemWithText), newSchema, ...rejection };
     };
-    return attempt();
+    return simulate();
   }
 }
 

@@ -11,9 +11,9 @@ function checksum(text: string): number {
 }
 
 /** Returns whether two canonical JSON texts have the same value. As in a diff, field order is ignored. */
-export function isSameValue(one: string, other: string): boolean {
-  if (one === other) return true;
-  if (one.length !== other.length || checksum(one) !== checksum(other)) return false;
+export function isSameValue(a: string, b: string): boolean {
+  if (a === b) return true;
+  if (a.length !== b.length || checksum(a) !== checksum(b)) return false;
   const ids = new StructuralIds();
-  return ids.of(parseStored(one)) === ids.of(parseStored(other));
+  return ids.of(parseStored(a)) === ids.of(parseStored(b));
 }

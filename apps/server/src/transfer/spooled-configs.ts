@@ -22,7 +22,7 @@ const [tab, lineFeed] = [0x09, 0x0a];
  */
 export class SpooledConfigs {
   readonly #writeBuffer = Buffer.allocUnsafeSlow(bufferBytes);
-  #length = 0;
+  #bufferedBytes = 0;
 
   private constructor(
     private readonly path: string,
@@ -38,26 +38,26 @@ export class SpooledConfigs {
     // JSON text contains no raw tabs, so a tab is a safe separator.
     const line = `${JSON.stringify(key)}\t${JSON.stringify(schema)}\t${canonicalText(content)}\n`;
     const length = Buffer.byteLength(line);
-    if (this.#length + length > bufferBytes) await this.flush();
+    if (this.#bufferedBytes + length > bufferBytes) await this.flush();
     if (length > bufferBytes) await this.file.appendFile(line);
-    else this.#length += this.#writeBuffer.write(line, this.#length);
+    else this.#bufferedBytes += this.#writeBuffer.write(line, this.#bufferedBytes);
   }
 
   /** Call this before reading. */
   async flush(): Promise<void> {
-    const length = this.#length;
-    this.#length = 0;
+    const length = this.#bufferedBytes;
+    this.#bufferedBytes = 0;
     if (length > 0) await this.file.appendFile(this.#writeBuffer.subarray(0, length));
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<SpooledConfig, void> {
     for await (const line of this.#lines()) {
-      const first = line.indexOf(tab);
-      const second = line.indexOf(tab, first + 1);
-      const [key, schema] = [line.subarray(0, first), line.subarray(first + 1, second)].map(
+      const firstTab = line.indexOf(tab);
+      const secondTab = line.indexOf(tab, firstTab + 1);
+      const [key, schema] = [line.subarray(0, firstTab), line.subarray(firstTab + 1, secondTab)].map(
         (bytes) => JSON.parse(bytes.toString()) as string,
       );
-      yield { key: key ?? '', schema: schema ?? '', content: line.toString('utf8', second + 1) };
+      yield { key: key ?? '', schema: schema ?? '', content: line.toString('utf8', secondTab + 1) };
     }
   }
 
@@ -69,15 +69,15 @@ export class SpooledConfigs {
       const { bytesRead } = await this.file.read(buffer, partialBytes, buffer.length - partialBytes, position);
       if (bytesRead === 0) return;
       position += bytesRead;
-      const read = buffer.subarray(0, partialBytes + bytesRead);
+      const data = buffer.subarray(0, partialBytes + bytesRead);
       let from = 0;
-      for (let end = read.indexOf(lineFeed, partialBytes); end >= 0; end = read.indexOf(lineFeed, from)) {
-        yield read.subarray(from, end);
+      for (let end = data.indexOf(lineFeed, partialBytes); end >= 0; end = data.indexOf(lineFeed, from)) {
+        yield data.subarray(from, end);
         from = end + 1;
       }
-      partialBytes = read.length - from;
+      partialBytes = data.length - from;
       const next = partialBytes === buffer.length ? Buffer.allocUnsafeSlow(2 * partialBytes) : buffer;
-      read.copy(next, 0, from);
+      data.copy(next, 0, from);
       buffer = next;
     }
   }

@@ -38,6 +38,7 @@ export type YamlReply =
   | { readonly kind: 'read'; readonly mappings: readonly (YamlMapping | MappingError)[] }
   | { readonly kind: 'written'; readonly texts: readonly string[] };
 
+/** Runs in the YAML worker: converts JSON entries to YAML, or parses YAML mappings into JSON entries. */
 export function handleYamlRequest(request: YamlRequest): YamlReply {
   if (request.kind === 'write') {
     const textOf = ([name, text]: YamlEntry): string => {
@@ -63,8 +64,8 @@ export function handleYamlRequest(request: YamlRequest): YamlReply {
       const { value, anchors } = readYaml(text, knownAnchors);
       if (!isJsonObject(value)) return { says: 'Expected a mapping such as name: value', line: 1, column: null };
       for (const [name, anchor] of anchors) knownAnchors.set(name, anchor);
-      const members = Object.keys(value).map((name): YamlEntry => [name, canonicalText(value[name] ?? null)]);
-      return { members, anchors: [...anchors].map(retain) };
+      const entries = Object.keys(value).map((name): YamlEntry => [name, canonicalText(value[name] ?? null)]);
+      return { members: entries, anchors: [...anchors].map(retain) };
     } catch (error) {
       if (!(error instanceof YamlSyntaxError)) throw error;
       return { says: error.message, line: error.line, column: error.column };

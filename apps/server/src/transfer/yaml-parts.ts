@@ -47,23 +47,24 @@ interface Mapping {
 const singleLineHint = ' (the file has only one line: curl -d strips line breaks, so use --data-binary)';
 /**
  * The batch size for the worker. The results of larger batches would be promoted to V8's old generation, which is
- * rarely collected.
+ * rarely garbage collected.
  */
 const batchChars = 64 * 1024;
 
 /**
- * Splits streaming YAML into its parts, based on indentation. Rejects with `malformed-file` and the line of the error.
+ * Splits streaming YAML into its parts (see `FilePart`), based on indentation. Rejects with `malformed-file` and the
+ * line of the error.
  */
 export async function* yamlParts(chunks: AsyncIterable<string>, thread: YamlThread): AsyncGenerator<FilePart, void> {
   const anchors = new YamlAnchors();
   const file = { lines: 0 };
   let [batch, characters] = [[] as Mapping[], 0];
-  async function* read(): AsyncGenerator<FilePart, void> {
+  async function* parseBatch(): AsyncGenerator<FilePart, void> {
     const texts = batch.map(({ text }) => text);
-    const found = await thread.read(texts, anchors.referencedBy(texts), anchors.remainingChars);
-    for (const [place, mapping] of found.entries()) {
-      const { section, line } = batch[place] as Mapping;
-      if ('says' in mapping)
+    const parsed = await thread.read(texts, anchors.referencedBy(texts), anchors.remainingChars);
+    for (const [index, mapping] of parsed.entries()) {
+      const { section, line } = batch[index] as Mapping;
+      if ('line' in mapping)
         rejectYaml(`${mapping.says}${file.lines === 1 ? singleLineHint : ''}`, line + mapping.line - 1, mapping.column);
       for (const [name, value] of mapping.members) yield* partsOf(section, name, value, line);
       anchors.add(mapping.anchors);
@@ -73,24 +74,24 @@ export async function* yamlParts(chunks: AsyncIterable<string>, thread: YamlThre
   for await (const mapping of mappingsOf(linesOf(chunks, file), file)) {
     batch.push(mapping);
     characters += mapping.text.length;
-    if (characters >= batchChars) yield* read();
+    if (characters >= batchChars) yield* parseBatch();
   }
-  if (batch.length > 0) yield* read();
+  if (batch.length > 0) yield* parseBatch();
 }
 
 /** A section can also be written inline, such as `configs: {}`. */
 function* partsOf(section: string | null, name: string, text: string, line: number): Generator<FilePart, void> {
-  const place = { line, column: 1, offset: 0 };
+  const position = { line, column: 1, offset: 0 };
   const value = section === null && sections.has(name) ? parseStored(text) : null;
   if (isJsonObject(value))
     for (const entryName of Object.keys(value))
-      yield { path: [name, entryName], text: canonicalText(value[entryName] ?? null), place };
-  else yield { path: section === null ? [name] : [section, name], text, place };
+      yield { path: [name, entryName], text: canonicalText(value[entryName] ?? null), place: position };
+  else yield { path: section === null ? [name] : [section, name], text, place: position };
 }
 
-const anotherDocument = 'Only one YAML document is allowed, but another one starts';
-const opensSection = /^(["']?)(schemas|configs)\1\s*:\s*(?:#.*)?$/;
-const isMarker = /^(?:(?:---|\.\.\.)(?:\s+#.*)?|%\w+ .*)$/;
+const multipleDocumentsMessage = 'Only one YAML document is allowed, but another one starts';
+const sectionHeader = /^(["']?)(schemas|configs)\1\s*:\s*(?:#.*)?$/;
+const documentMarker = /^(?:(?:---|\.\.\.)(?:\s+#.*)?|%\w+ .*)$/;
 /**
  * Matches lines that continue the previous entry without further indentation: list items, the value of an explicit key,
  * and closing brackets.
@@ -104,34 +105,34 @@ async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }
   let section: string | null = null;
   let isDocumentEnded = false;
   /** The indentation of the top-level fields and of the current section's entries. */
-  let [outer, inner] = [undefined as number | undefined, undefined as number | undefined];
+  let [topLevelIndent, entryIndent] = [undefined as number | undefined, undefined as number | undefined];
   for await (const text of lines) {
     const line = ++file.lines;
     const indent = text.search(/[^ ]/);
-    const rest = text.trim();
+    const trimmed = text.trim();
     if (indent === 0 && conflictMarker.test(text))
       rejectYaml('Unresolved merge conflict marker: keep the lines of one side', line);
-    const isBlank = rest === '' || rest.startsWith('#');
-    if (!isBlank && indent === 0 && isMarker.test(rest)) {
-      if (outer !== undefined && !rest.startsWith('...')) rejectYaml(anotherDocument, line);
-      isDocumentEnded ||= outer !== undefined;
+    const isBlank = trimmed === '' || trimmed.startsWith('#');
+    if (!isBlank && indent === 0 && documentMarker.test(trimmed)) {
+      if (topLevelIndent !== undefined && !trimmed.startsWith('...')) rejectYaml(multipleDocumentsMessage, line);
+      isDocumentEnded ||= topLevelIndent !== undefined;
       continue;
     }
-    if (!isBlank && isDocumentEnded) rejectYaml(anotherDocument, line);
-    if (!isBlank && (outer === undefined || (indent <= outer && !continuationLine.test(rest)))) {
+    if (!isBlank && isDocumentEnded) rejectYaml(multipleDocumentsMessage, line);
+    if (!isBlank && (topLevelIndent === undefined || (indent <= topLevelIndent && !continuationLine.test(trimmed)))) {
       if (/^ *\t/.test(text)) rejectYaml('YAML must be indented with spaces, but found a tab', line);
       if (mapping) yield mapping;
-      outer ??= indent;
-      inner = undefined;
-      section = opensSection.exec(rest)?.[2] ?? null;
+      topLevelIndent ??= indent;
+      entryIndent = undefined;
+      section = sectionHeader.exec(trimmed)?.[2] ?? null;
       mapping = section === null ? { section, line, text: '' } : undefined;
     } else if (
       !isBlank &&
       section !== null &&
-      (inner === undefined || (indent <= inner && !continuationLine.test(rest)))
+      (entryIndent === undefined || (indent <= entryIndent && !continuationLine.test(trimmed)))
     ) {
       if (mapping) yield mapping;
-      inner ??= indent;
+      entryIndent ??= indent;
       mapping = { section, line, text: '' };
     }
     if (!mapping) continue;
@@ -164,6 +165,6 @@ async function* linesOf(chunks: AsyncIterable<string>, file: { readonly lines: n
 }
 
 function rejectYaml(message: string, line: number, column: number | null = null): never {
-  const place = column === null ? `line ${line}` : `line ${line}, column ${column}`;
-  return reject('malformed-file', `${message}, at ${place}.`);
+  const location = column === null ? `line ${line}` : `line ${line}, column ${column}`;
+  return reject('malformed-file', `${message}, at ${location}.`);
 }

@@ -1,6 +1,6 @@
 import ipaddr from 'ipaddr.js';
 
-/** These look public, but belong to a cloud provider's metadata service. */
+/** These addresses look public, but belong to a cloud provider's metadata service. */
 const metadataAddresses: ReadonlySet<string> = new Set(['168.63.129.16']);
 const globalUnicast = ipaddr.IPv6.parseCIDR('2000::/3');
 /** The NAT64 prefix, which embeds IPv4 addresses in IPv6 (RFC 6052). */

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
+import type { ChatNames } from './chat-text';
 import { escapeChatText, formatChatMessage } from './chat-text';
 import type { WebhookEvent } from './webhook-message';
 import { eventTypes } from './webhook.rules';
 
-const names = { actor: 'ada', places: ['shop / production'] };
+const names: ChatNames = { actor: 'ada', places: ['shop / production'] };
 const event: WebhookEvent = {
   type: 'config.changed',
   index: 42,

@@ -31,47 +31,47 @@ const quoted = (input: string): string => `“${escapeChatText(input)}”`;
 /** Formats an event as a human-readable chat message. */
 export function formatChatMessage(event: WebhookEvent, names: ChatNames, link?: string): string {
   const note = event.request?.note;
-  const end = note ? `: ${quoted(truncate(note, maxNoteLength))}` : '.';
-  return `${describeEvent(event, names)}${end}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+  const ending = note ? `: ${quoted(truncate(note, maxNoteLength))}` : '.';
+  return `${describeEvent(event, names)}${ending}${link === undefined ? '' : ` <${link}|View in the console>`}`;
 }
 
 function describeEvent(
   { type, changes = [], request, protection, secret }: WebhookEvent,
-  { actor, places }: ChatNames,
+  { actor, places: projects }: ChatNames,
 ): string {
-  const who = actor === null ? 'Config Guardian' : escapeChatText(actor);
-  const where = formatList(places.map(escapeChatText));
-  const requestLabel = `${quoted(request?.title ?? '')} in ${where}`;
+  const actorLabel = actor === null ? 'Config Guardian' : escapeChatText(actor);
+  const projectsLabel = formatList(projects.map(escapeChatText));
+  const requestLabel = `${quoted(request?.title ?? '')} in ${projectsLabel}`;
   const keys = formatList(changes.map(({ key }) => `\`${key}\``));
   switch (type) {
     case 'config.changed':
-      return `${who} ${formatList(changes.map(describeChange))} in ${where}`;
+      return `${actorLabel} ${formatList(changes.map(describeChange))} in ${projectsLabel}`;
     case 'config.emergency':
-      return `Emergency: ${who} ${formatList(changes.map(describeChange))} in ${where} without approval`;
+      return `Emergency: ${actorLabel} ${formatList(changes.map(describeChange))} in ${projectsLabel} without approval`;
     case 'request.opened':
-      return `${who} ${request?.state === 'approved' ? 'prepared' : 'requested approval for'} ${requestLabel}, which changes ${keys}`;
+      return `${actorLabel} ${request?.state === 'approved' ? 'prepared' : 'requested approval for'} ${requestLabel}, which changes ${keys}`;
     case 'request.approved':
-      return `${who} approved ${requestLabel}${request?.state === 'approved' ? '' : ', which needs more approvals'}`;
+      return `${actorLabel} approved ${requestLabel}${request?.state === 'approved' ? '' : ', which needs more approvals'}`;
     case 'request.rejected':
-      return `${who} rejected ${requestLabel}`;
+      return `${actorLabel} rejected ${requestLabel}`;
     case 'request.published':
-      return `${who} published ${requestLabel}${changes.length === 0 ? '' : `, which changed ${keys}`}`;
+      return `${actorLabel} published ${requestLabel}${changes.length === 0 ? '' : `, which changed ${keys}`}`;
     case 'request.failed':
       return `${requestLabel} could not be published`;
     case 'request.ended':
       return `${requestLabel} has ended${changes.length === 0 ? '' : `, which changed ${keys}`}`;
     case 'protection.changed':
-      return `${who} set the protection of ${where}${protection ? `: ${describeProtection(protection)}` : ''}`;
+      return `${actorLabel} set the protection of ${projectsLabel}${protection ? `: ${describeProtection(protection)}` : ''}`;
     case 'protection.lifted':
-      return `${who} lifted the protection of ${where}`;
+      return `${actorLabel} lifted the protection of ${projectsLabel}`;
     case 'secret.rotated':
-      return `${who} rotated the secret \`${secret?.name ?? ''}\` in ${where}`;
+      return `${actorLabel} rotated the secret \`${secret?.name ?? ''}\` in ${projectsLabel}`;
     case 'project.api-key-regenerated':
-      return `${who} replaced the API key of ${where}`;
+      return `${actorLabel} replaced the API key of ${projectsLabel}`;
     case 'webhook.disabled':
-      return `A webhook of ${where} was disabled because its receiver failed`;
+      return `A webhook of ${projectsLabel} was disabled because its receiver failed`;
     case 'webhook.test':
-      return `${who} tests whether messages about ${where} come here`;
+      return `${actorLabel} tests whether messages about ${projectsLabel} come here`;
     default:
       return type satisfies never;
   }
@@ -101,7 +101,7 @@ const listFormat = new Intl.ListFormat('en-GB');
 
 /** Returns "nothing" for an empty list, because an emergency change may have changed no configs. */
 function formatList(items: readonly string[]): string {
-  const more = items.length - maxListedItems;
+  const omittedCount = items.length - maxListedItems;
   if (items.length === 0) return 'nothing';
-  return listFormat.format(more > 0 ? [...items.slice(0, maxListedItems), `${more} more`] : items);
+  return listFormat.format(omittedCount > 0 ? [...items.slice(0, maxListedItems), `${omittedCount} more`] : items);
 }

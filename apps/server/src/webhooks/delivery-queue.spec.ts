@@ -150,8 +150,8 @@ describe('DeliveryQueue', () => {
     receiver.recordProgress();
     expect(receiver.queue.hasNewPause).toBe(false);
     receiver.newest = 7;
-    for (const event of ['round', 'die', 'round']) {
-      if (event === 'die') receiver.failOver();
+    for (const event of ['round', 'failover', 'round']) {
+      if (event === 'failover') receiver.failOver();
       await receiver.roundAfter(19 * second);
     }
     expect(receiver.indexes).toEqual([1, 2, 3]);
@@ -245,8 +245,8 @@ describe('DeliveryQueue', () => {
       'round',
       'round',
       'round',
-      'note',
-      'die',
+      'record',
+      'failover',
       'later',
       'fail',
       'busy',
@@ -265,8 +265,8 @@ describe('DeliveryQueue', () => {
       for (const action of steps) {
         if (action === 'write') receiver.newest += 7;
         if (action === 'round') await receiver.round();
-        if (action === 'note') receiver.recordProgress();
-        if (action === 'die') receiver.failOver();
+        if (action === 'record') receiver.recordProgress();
+        if (action === 'failover') receiver.failOver();
         if (action === 'later') await receiver.roundAfter(10 * second);
         if (action === 'fail') isFailing = true;
         if (action === 'busy') isBusy = true;

@@ -27,7 +27,10 @@ export interface DeliveryContext {
   random(): number;
 }
 
-/** How far the recorded position may lag while there is nothing to send. A new leader rereads that range. */
+/**
+ * How many log entries the recorded position may lag behind while there is nothing to send. A new leader rereads that
+ * range.
+ */
 const maxUnrecordedEntries = 10_000;
 
 /** A shorter pause is not worth recording, because a leader change takes about as long. */
@@ -36,11 +39,12 @@ const shortPauseMs = 2_000;
 /**
  * Delivers one webhook's events on the leader. First attempts are made sequentially, in log order. Failed deliveries
  * wait separately for their retry. Only one batch of events is held in memory, however far behind the receiver is.
- * Nothing is sent during a Retry-After pause. Afterwards, deliveries that were throttled or became due during the pause
- * go first, which preserves the order.
+ * Nothing is sent during a pause that the receiver requested with Retry-After. Afterwards, deliveries that were
+ * throttled or became due during the pause go first, which preserves the order.
  */
 export class DeliveryQueue {
-  #changeIndex: number;
+  #webhookModIndex: number;
+  /** Every event up to this log index has been delivered or is waiting for a retry. */
   #position: number;
   #failingSince: string | null;
   #pausedUntil: string | null;
@@ -49,12 +53,13 @@ export class DeliveryQueue {
   /** The index up to which the history has been read. */
   #cursor: number;
   #hasMore = false;
-  readonly #waiting = new Map<number, Delivery>();
-  /** Attempts not yet recorded in the log. Only the most recent first-attempt successes are kept. */
-  readonly #retried = new Map<number, Delivery>();
-  #delivered: Delivery[] = [];
+  readonly #pendingRetries = new Map<number, Delivery>();
+  /** Retries and failed first attempts that are not yet recorded in the log. */
+  readonly #unrecordedRetries = new Map<number, Delivery>();
+  /** The most recent successful first attempts that are not yet recorded in the log. */
+  #unrecordedSuccesses: Delivery[] = [];
   #recorded: Pick<WebhookProgress, 'position' | 'failingSince' | 'pausedUntil'>;
-  readonly #busy = { first: false, again: false };
+  readonly #isSending = { firstAttempts: false, retries: false };
 
   constructor(
     private readonly webhook: Pick<WebhookEntity, 'id' | 'modIndex'>,
@@ -66,7 +71,7 @@ export class DeliveryQueue {
     deliveries: readonly WebhookDeliveryEntity[],
     private readonly context: DeliveryContext,
   ) {
-    this.#changeIndex = webhook.modIndex;
+    this.#webhookModIndex = webhook.modIndex;
     this.#recorded = { position, failingSince, pausedUntil };
     this.#position = this.#cursor = position;
     this.#failingSince = failingSince;
@@ -91,25 +96,25 @@ export class DeliveryQueue {
 
   /** The index after which to read more events, or undefined if the queue has enough. */
   get nextReadIndex(): number | undefined {
-    return this.#queue.length === 0 && this.#waiting.size < maxPendingDeliveries ? this.#cursor : undefined;
+    return this.#queue.length === 0 && this.#pendingRetries.size < maxPendingDeliveries ? this.#cursor : undefined;
   }
 
-  receive({ events, upTo }: EventBatch, newest: number): void {
+  receive({ events, upTo }: EventBatch, appliedIndex: number): void {
     this.#queue = [...events];
     this.#cursor = upTo;
-    this.#hasMore = upTo < newest;
+    this.#hasMore = upTo < appliedIndex;
     this.work();
   }
 
   /** Schedules a delivery that a user requested, or that was pending when this node became the leader. */
   schedule({ index, type, attempts, lastAttemptAt, lastResult, nextAttemptAt }: WebhookDeliveryEntity): void {
-    this.#waiting.set(index, { index, type, attempts, lastAttemptAt, lastResult, nextAttemptAt });
+    this.#pendingRetries.set(index, { index, type, attempts, lastAttemptAt, lastResult, nextAttemptAt });
   }
 
   /** Resets the failure state if the webhook was updated, because the update may have fixed it. */
-  resetIfUpdated(changeIndex: number): void {
-    if (changeIndex === this.#changeIndex) return;
-    this.#changeIndex = changeIndex;
+  resetIfUpdated(modIndex: number): void {
+    if (modIndex === this.#webhookModIndex) return;
+    this.#webhookModIndex = modIndex;
     this.#failingSince = null;
     this.#disableReason = undefined;
     this.#endPause();
@@ -117,13 +122,13 @@ export class DeliveryQueue {
 
   /** Starts the deliveries that are due. */
   work(): void {
-    if (!this.#busy.first) void this.#sendNext();
-    if (!this.#busy.again) void this.#sendRetries();
+    if (!this.#isSending.firstAttempts) void this.#sendNext();
+    if (!this.#isSending.retries) void this.#sendRetries();
   }
 
   /** Returns the progress to record in the log, or undefined if that can wait. */
   progress(): WebhookProgress | undefined {
-    const deliveries = [...this.#delivered, ...this.#retried.values()];
+    const deliveries = [...this.#unrecordedSuccesses, ...this.#unrecordedRetries.values()];
     const [position, failingSince, pausedUntil] = [this.#position, this.#failingSince, this.#pausedUntil];
     const isUnchanged = failingSince === this.#recorded.failingSince && pausedUntil === this.#recorded.pausedUntil;
     if (isUnchanged && deliveries.length === 0 && position - this.#recorded.position < maxUnrecordedEntries)
@@ -135,9 +140,9 @@ export class DeliveryQueue {
   markRecorded({ position, failingSince, pausedUntil, deliveries }: WebhookProgress): void {
     this.#recorded = { position, failingSince, pausedUntil };
     const recorded = new Set(deliveries);
-    this.#delivered = this.#delivered.filter((delivery) => !recorded.has(delivery));
+    this.#unrecordedSuccesses = this.#unrecordedSuccesses.filter((delivery) => !recorded.has(delivery));
     for (const delivery of deliveries)
-      if (this.#retried.get(delivery.index) === delivery) this.#retried.delete(delivery.index);
+      if (this.#unrecordedRetries.get(delivery.index) === delivery) this.#unrecordedRetries.delete(delivery.index);
   }
 
   get #canSend(): boolean {
@@ -150,73 +155,77 @@ export class DeliveryQueue {
 
   /** Whether any delivery that was held back by the pause is still unsent. */
   get #isCatchingUp(): boolean {
-    const end = this.#pausedUntil;
-    return end !== null && [...this.#waiting.values()].some(({ nextAttemptAt }) => (nextAttemptAt ?? '') <= end);
+    const pauseEnd = this.#pausedUntil;
+    return (
+      pauseEnd !== null &&
+      [...this.#pendingRetries.values()].some(({ nextAttemptAt }) => (nextAttemptAt ?? '') <= pauseEnd)
+    );
   }
 
   /** Ends the pause early. Deliveries that it held back become due now and still go first. */
   #endPause(): void {
-    const [end, now] = [this.#pausedUntil, new Date(this.context.now()).toISOString()];
-    if (end === null || end <= now) return;
-    for (const [index, delivery] of this.#waiting)
-      if ((delivery.nextAttemptAt ?? '') <= end) this.#waiting.set(index, { ...delivery, nextAttemptAt: now });
+    const [pauseEnd, now] = [this.#pausedUntil, new Date(this.context.now()).toISOString()];
+    if (pauseEnd === null || pauseEnd <= now) return;
+    for (const [index, delivery] of this.#pendingRetries)
+      if ((delivery.nextAttemptAt ?? '') <= pauseEnd)
+        this.#pendingRetries.set(index, { ...delivery, nextAttemptAt: now });
     this.#pausedUntil = now;
   }
 
   get #hasRoom(): boolean {
-    return this.#waiting.size < maxPendingDeliveries && !this.#isCatchingUp;
+    return this.#pendingRetries.size < maxPendingDeliveries && !this.#isCatchingUp;
   }
 
   async #sendNext(): Promise<void> {
-    this.#busy.first = true;
+    this.#isSending.firstAttempts = true;
     for (let [event] = this.#queue; event && this.#canSend && this.#hasRoom; [event] = this.#queue) {
       const subscribed = this.context.eventFor(event);
       if (subscribed) {
         const { index, type } = subscribed;
         const delivery = this.#recordAttempt({ index, type, attempts: 0 }, await this.context.post(subscribed));
-        if (isWaiting(delivery)) this.#retried.set(index, delivery);
-        else this.#delivered = [...this.#delivered, delivery].slice(-maxRetainedDeliveries);
+        if (isWaiting(delivery)) this.#unrecordedRetries.set(index, delivery);
+        else this.#unrecordedSuccesses = [...this.#unrecordedSuccesses, delivery].slice(-maxRetainedDeliveries);
       }
       this.#queue.shift();
       this.#position = event.index;
     }
-    this.#busy.first = false;
+    this.#isSending.firstAttempts = false;
     if (this.#queue.length > 0) return;
     this.#position = this.#cursor;
     if (this.#hasMore) this.context.onRoom();
   }
 
   async #sendRetries(): Promise<void> {
-    this.#busy.again = true;
+    this.#isSending.retries = true;
     for (let due = this.#nextDue(); due && this.#canSend; due = this.#nextDue()) {
       const event = await this.context.find(due).catch(() => undefined);
       // The database is unavailable. The next round retries.
       if (!event) break;
-      this.#retried.set(due.index, this.#recordAttempt(due, await this.context.post(event)));
+      this.#unrecordedRetries.set(due.index, this.#recordAttempt(due, await this.context.post(event)));
     }
-    this.#busy.again = false;
+    this.#isSending.retries = false;
   }
 
   #nextDue(): Delivery | undefined {
     const now = new Date(this.context.now()).toISOString();
-    let first: Delivery | undefined;
-    for (const delivery of this.#waiting.values())
-      if ((delivery.nextAttemptAt ?? '') <= now && (!first || delivery.index < first.index)) first = delivery;
-    return first;
+    let earliest: Delivery | undefined;
+    for (const delivery of this.#pendingRetries.values())
+      if ((delivery.nextAttemptAt ?? '') <= now && (!earliest || delivery.index < earliest.index)) earliest = delivery;
+    return earliest;
   }
 
   /** Updates the failure state and retry schedule from the result of an attempt. */
   #recordAttempt(
-    { index, type, attempts: before }: Pick<Delivery, 'index' | 'type' | 'attempts'>,
+    { index, type, attempts: previousAttempts }: Pick<Delivery, 'index' | 'type' | 'attempts'>,
     { result, pauseMs, durationMs }: AttemptResult,
   ): Delivery {
     const now = this.context.now();
-    const [attempts, lastAttemptAt] = [before + 1, new Date(now).toISOString()];
+    const [attempts, lastAttemptAt] = [previousAttempts + 1, new Date(now).toISOString()];
     const duration = durationMs === undefined ? {} : { lastDurationMs: durationMs };
     const attempt = { index, type, attempts, lastAttemptAt, lastResult: result, ...duration };
     if (isAccepted(result)) {
       this.#failingSince = null;
-      this.#waiting.delete(index);
+      this.#pendingRetries.delete(index);
       return { ...attempt, nextAttemptAt: null };
     }
     this.#failingSince ??= lastAttemptAt;
@@ -225,7 +234,7 @@ export class DeliveryQueue {
     if (pauseMs !== undefined) this.#pausedUntil = new Date(Math.max(this.#pauseEndsAt, now + pauseMs)).toISOString();
     const backoffAt = new Date(now + delayAfter(attempts, this.context.random())).toISOString();
     const delivery = { ...attempt, nextAttemptAt: pauseMs === undefined ? backoffAt : this.#pausedUntil };
-    this.#waiting.set(index, delivery);
+    this.#pendingRetries.set(index, delivery);
     return delivery;
   }
 }

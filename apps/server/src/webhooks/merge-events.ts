@@ -5,10 +5,12 @@ import type { WebhookEvent } from './webhook-message';
  * a single event, in which each change has its own `projectId`.
  */
 export function mergeEvents(events: readonly WebhookEvent[]): WebhookEvent | undefined {
-  const generic = mergeChanges(events.flatMap((event) => (event.request ? (event.fallback ?? []) : event)));
-  const specific = mergeChanges(events.filter(({ request }) => request));
-  // The changes of a published change request appear in both events.
-  return specific ? { ...specific, ...(generic && { changes: generic.changes ?? [], fallback: generic }) } : generic;
+  const configEvent = mergeChanges(events.flatMap((event) => (event.request ? (event.fallback ?? []) : event)));
+  const requestEvent = mergeChanges(events.filter(({ request }) => request));
+  // The changes of a published change request appear both in its own event and in the `config.changed` fallback.
+  return requestEvent
+    ? { ...requestEvent, ...(configEvent && { changes: configEvent.changes ?? [], fallback: configEvent }) }
+    : configEvent;
 }
 
 function mergeChanges(events: readonly WebhookEvent[]): WebhookEvent | undefined {

@@ -9,7 +9,10 @@ export interface EventRange {
   readonly projectId: string;
   readonly after: number;
   readonly upTo: number;
-  /** Also include versions that changed nothing, which earlier releases sent events for. */
+  /**
+   * Whether to include config versions that changed nothing. Earlier releases sent events for such versions, and those
+   * events can be redelivered.
+   */
   readonly withUnchanged?: boolean;
   /** All projects that the webhook covers. Defaults to this project only. */
   readonly visible?: ReadonlySet<string>;
@@ -56,21 +59,26 @@ const configChangesSql = `
     json_build_object('key', r.key, 'operation', r.operation, 'version', r.version) ORDER BY r.key, r.version
   ) AS changes
   FROM config_revisions r
-  LEFT JOIN config_revisions b ON b.project_id = r.project_id AND b.key = r.key AND b.version = r.version - 1
+  LEFT JOIN config_revisions prev
+    ON prev.project_id = r.project_id AND prev.key = r.key AND prev.version = r.version - 1
   WHERE r.project_id = $1 AND r.mod_index > $2 AND r.mod_index <= $3
-    AND ($4 OR b.version IS NULL OR b.schema_id <> r.schema_id OR b.content IS DISTINCT FROM r.content)
+    AND ($4 OR prev.version IS NULL OR prev.schema_id <> r.schema_id OR prev.content IS DISTINCT FROM r.content)
   GROUP BY r.mod_index ORDER BY r.mod_index LIMIT ${batchSize}`;
 
-/** Creating a secret is not a rotation, and lifting protection is an event only if the project was protected. */
+/**
+ * Returns the audited commands that are events. Creating a secret is not a rotation, and lifting protection is an
+ * event only if the project was protected.
+ */
 const auditedCommandsSql = `
   SELECT index, at, actor_id, split_part(command, '@', 1) AS command, subject_id, summary, version_after
   FROM audit_records a WHERE project_id = $1 AND index > $2 AND index <= $3
     AND outcome = 'applied' AND split_part(command, '@', 1) = ANY ($4)
     AND (subject_type <> 'secret' OR version_before IS NOT NULL)
     AND (command NOT LIKE 'protection.lift@%' OR (
-      SELECT b.command FROM audit_records b
-      WHERE b.project_id = a.project_id AND b.index < a.index AND b.outcome = 'applied' AND b.command LIKE 'protection.%'
-      ORDER BY b.index DESC LIMIT 1
+      SELECT prev.command FROM audit_records prev
+      WHERE prev.project_id = a.project_id AND prev.index < a.index
+        AND prev.outcome = 'applied' AND prev.command LIKE 'protection.%'
+      ORDER BY prev.index DESC LIMIT 1
     ) LIKE 'protection.set@%')
   ORDER BY index LIMIT ${batchSize}`;
 
@@ -83,11 +91,11 @@ const requestEventsSql = `
       SELECT max(w.index) FROM request_events w
       WHERE w.request_id = e.request_id AND w.index <= e.index AND w.type IN ('opened', 'edited')
     )
-  ) AS wanted
+  ) AS proposed_changes
   FROM request_events e WHERE e.project_id = $1 AND e.index > $2 AND e.index <= $3 AND e.type = ANY ($4)
   ORDER BY e.index LIMIT ${batchSize}`;
 
-interface ChangedRow {
+interface ConfigChangesRow {
   readonly mod_index: string;
   readonly at: Date;
   readonly actor_id: string | null;
@@ -108,13 +116,13 @@ interface RequestRow extends EventChangeRequest {
   readonly actor_id: string | null;
   readonly type: RequestEventType;
   readonly request_id: string;
-  readonly wanted: WebhookEvent['changes'] | null;
+  readonly proposed_changes: WebhookEvent['changes'] | null;
 }
 
 /** Reads the next batch of a project's events. */
 export async function readProjectEvents(
   transaction: EntityManager,
-  { projectId, after, upTo, withUnchanged = false, visible = new Set([projectId]) }: EventRange,
+  { projectId, after, upTo, withUnchanged = false, visible: coveredProjectIds = new Set([projectId]) }: EventRange,
 ): Promise<EventBatch> {
   let end = upTo;
   /** If a query hits its limit, the following queries must not read past its last index. */
@@ -128,11 +136,15 @@ export async function readProjectEvents(
     if (last && rows.length === batchSize) end = Number(indexOf(last));
     return rows;
   };
-  const changed = await read<ChangedRow>(configChangesSql, (row) => row.mod_index, withUnchanged);
+  const changeRows = await read<ConfigChangesRow>(configChangesSql, (row) => row.mod_index, withUnchanged);
   const auditedRows = await read<AuditedRow>(auditedCommandsSql, (row) => row.index, Object.keys(eventTypeByCommand));
-  const requests = await read<RequestRow>(requestEventsSql, (row) => row.index, Object.keys(eventTypeByRequestEvent));
+  const requestRows = await read<RequestRow>(
+    requestEventsSql,
+    (row) => row.index,
+    Object.keys(eventTypeByRequestEvent),
+  );
   const events = new Map<number, WebhookEvent>();
-  for (const { mod_index, at, actor_id, changes } of changed) {
+  for (const { mod_index, at, actor_id, changes } of changeRows) {
     const base = { type: 'config.changed', index: Number(mod_index), at: at.toISOString() } as const;
     events.set(base.index, { ...base, actorId: actor_id, projectId, changes });
   }
@@ -142,9 +154,9 @@ export async function readProjectEvents(
     const base = { type, index: Number(index), at: at.toISOString(), actorId: actor_id, projectId };
     events.set(base.index, { ...base, ...detailsOf(type, row) });
   }
-  for (const row of requests) {
+  for (const row of requestRows) {
     const index = Number(row.index);
-    const note = await visibleNote(transaction, { ...row, requestId: row.request_id, index }, visible);
+    const note = await visibleNote(transaction, { ...row, requestId: row.request_id, index }, coveredProjectIds);
     events.set(index, toRequestEvent({ ...row, note }, projectId, events.get(index)));
   }
   const complete = [...events.values()].filter(({ index }) => index <= end);
@@ -165,18 +177,18 @@ function detailsOf(type: EventType, row: AuditedRow): Pick<WebhookEvent, 'webhoo
 }
 
 /** Webhooks that do not subscribe to change request events get the plain `config.changed` event instead. */
-function toRequestEvent(row: RequestRow, projectId: string, changed: WebhookEvent | undefined): WebhookEvent {
-  const { index, at, actor_id: actorId, request_id: id, title, state, note, wanted: proposedChanges } = row;
+function toRequestEvent(row: RequestRow, projectId: string, configEvent: WebhookEvent | undefined): WebhookEvent {
+  const { index, at, actor_id: actorId, request_id: id, title, state, note, proposed_changes: proposedChanges } = row;
   const type = eventTypeByRequestEvent[row.type] as EventType;
-  const isDone = row.type === 'published' || row.type === 'ended' || row.type === 'emergency';
+  const hasAppliedChanges = row.type === 'published' || row.type === 'ended' || row.type === 'emergency';
   return {
     type,
     index: Number(index),
     at: at.toISOString(),
     actorId,
     projectId,
-    changes: (isDone ? changed?.changes : proposedChanges) ?? [],
+    changes: (hasAppliedChanges ? configEvent?.changes : proposedChanges) ?? [],
     request: { id, title, state, note },
-    ...(changed && { fallback: changed }),
+    ...(configEvent && { fallback: configEvent }),
   };
 }

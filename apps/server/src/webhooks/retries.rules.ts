@@ -4,7 +4,7 @@ const [second, minute, hour] = [1_000, 60_000, 3_600_000];
 
 /** The example retry schedule from Standard Webhooks. The last delay repeats. */
 const delaysMs = [5 * second, 5 * minute, 30 * minute, 2 * hour, 5 * hour, 10 * hour, 14 * hour, 20 * hour, 24 * hour];
-/** Spreads out the retries of deliveries that failed together. */
+/** The random fraction added to each delay, which spreads out the retries of deliveries that failed together. */
 const jitter = 0.2;
 
 export const disableAfterMs = 5 * 24 * hour;
@@ -32,8 +32,8 @@ export function parseRetryAfter(
   if (!retryAfterStatuses.has(statusCode)) return undefined;
   // The date is relative to the receiver's clock, so use its Date header if there is one.
   const receiverNow = Date.parse(headers.date ?? '') || nowMs;
-  const pause = /^\d+$/.test(retryAfter) ? Number(retryAfter) * second : parseHttpDate(retryAfter) - receiverNow;
-  return Number.isNaN(pause) ? undefined : Math.min(Math.max(pause, second), 24 * hour);
+  const pauseMs = /^\d+$/.test(retryAfter) ? Number(retryAfter) * second : parseHttpDate(retryAfter) - receiverNow;
+  return Number.isNaN(pauseMs) ? undefined : Math.min(Math.max(pauseMs, second), 24 * hour);
 }
 
 /** The asctime format has no time zone, but is UTC like the other two HTTP date formats. */

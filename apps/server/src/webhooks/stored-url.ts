@@ -7,7 +7,7 @@ import { webhooks } from './webhooks.table';
 
 export type StoredUrl = Pick<WebhookEntity, 'id' | 'url'>;
 
-/** Binds a ciphertext to its webhook, so that it cannot be decrypted as the URL of another one. */
+/** Binds a ciphertext to its webhook, so that it cannot be decrypted as the URL of another webhook. */
 export const purposeOf = (webhookId: string): string => JSON.stringify(['webhook-url', webhookId]);
 
 export const withFragment = (url: string, fragment: string): string => `${new URL(url).origin}/#${fragment}`;

@@ -6,24 +6,27 @@ import { findDeletedProject } from '../projects/deleted-project.rules';
 import { parseProjectName } from '../projects/environment.rules';
 import { projects } from '../projects/projects.table';
 import { actorName } from '../roles/actor-name.rules';
+import type { ChatNames } from './chat-text';
 import { formatChatMessage } from './chat-text';
 import { type WebhookEvent, bodyOf } from './webhook-message';
 import type { WebhookRow } from './webhook.rules';
 
 /** Returns the URL of the console page for an event. */
-function linkTo(publicUrl: string, event: WebhookEvent): string {
-  return `${publicUrl}/console/${pageOf(event)}`;
+function consoleUrlOf(publicUrl: string, event: WebhookEvent): string {
+  return `${publicUrl}/console/${consolePathOf(event)}`;
 }
 
-function pageOf({ type, projectId, webhookId, changes = [], request }: WebhookEvent): string {
+function consolePathOf({ type, projectId, webhookId, changes = [], request }: WebhookEvent): string {
   if (request) return `requests/${request.id}`;
   const project = `projects/${projectId}`;
   if (webhookId !== undefined) return `${project}/webhooks/${webhookId}`;
   if (type === 'project.api-key-regenerated') return `${project}/api-key`;
   if (type.startsWith('protection.')) return `${project}/protection`;
   if (type === 'secret.rotated') return `${project}/secrets`;
-  const [only, other] = changes;
-  return only && !other ? `projects/${only.projectId ?? projectId}/configs/${only.key}` : `${project}/changes`;
+  const [firstChange, secondChange] = changes;
+  return firstChange && !secondChange
+    ? `projects/${firstChange.projectId ?? projectId}/configs/${firstChange.key}`
+    : `${project}/changes`;
 }
 
 /** Builds message bodies in each webhook's format. */
@@ -36,14 +39,15 @@ export class WebhookBodies {
 
   of({ format }: Pick<WebhookRow, 'format'>, event: WebhookEvent): string {
     const { publicUrl } = this.settings;
-    const link = publicUrl === null ? undefined : linkTo(publicUrl, event);
+    const link = publicUrl === null ? undefined : consoleUrlOf(publicUrl, event);
     if (format !== 'slack') return bodyOf(event, link);
     const { state } = this.consensus;
-    // Chat readers are anonymous, so do not reveal the full email address.
+    // Anyone in the chat channel can read the message, so look up the name as an anonymous caller, which hides the
+    // full email address.
     const actor = actorName(state, { actorId: null }, event.actorId, []);
     const { actorId, projectId, changes = [] } = event;
     const projectIds = new Set(changes.map((change) => change.projectId ?? projectId));
-    const names = {
+    const names: ChatNames = {
       actor: actorId === null ? null : (actor ?? 'A deleted user'),
       places: Array.from(projectIds.size === 0 ? [projectId] : projectIds, (id) => projectLabel(state, id)),
     };

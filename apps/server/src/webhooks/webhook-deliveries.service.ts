@@ -77,7 +77,7 @@ export class WebhookDeliveriesService {
     const { state } = this.consensus;
     const scope = scopeOf(state, requireWebhook(state, projectId, webhookId));
     const { index, type } = this.#find(webhookId, deliveryId);
-    // Check visibility, because the caller may have pointed the webhook at their own receiver in the meantime.
+    // The caller may have pointed the webhook at their own receiver since the event, so check that they may see it.
     const event = scope.environmentIds.length > 0 ? await this.history.at(scope, { index, type }) : undefined;
     if (event) this.#requireVisible(event, context);
     const { result } = await this.consensus.execute(redeliverWebhook, { projectId, webhookId, index }, context);

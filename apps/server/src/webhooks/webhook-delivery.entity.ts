@@ -2,6 +2,7 @@ import { Column, Entity, ForeignKey, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../database/columns';
 import { WebhookEntity } from './webhook.entity';
 
+/** A delivery that waits for a retry, or one of a webhook's most recent successful deliveries. */
 @Entity({
   name: 'webhook_deliveries',
   comment: 'Of each webhook what waits for another attempt, and the last that got through. Never part of a backup.',

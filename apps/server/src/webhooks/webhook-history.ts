@@ -13,17 +13,18 @@ const timeoutMs = 10_000;
 
 /** Finds the projects with new events in a single query, because most have none. */
 const projectsWithEventsSql = `
-  SELECT place FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS wanted (project_id, after, place)
-  WHERE EXISTS (SELECT FROM config_revisions r WHERE r.project_id = wanted.project_id AND r.mod_index > wanted.after)
-    OR EXISTS (SELECT FROM audit_records a WHERE a.project_id = wanted.project_id AND a.index > wanted.after)
-    OR EXISTS (SELECT FROM request_events e WHERE e.project_id = wanted.project_id AND e.index > wanted.after)`;
+  SELECT ordinal FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS ranges (project_id, after, ordinal)
+  WHERE EXISTS (SELECT FROM config_revisions r WHERE r.project_id = ranges.project_id AND r.mod_index > ranges.after)
+    OR EXISTS (SELECT FROM audit_records a WHERE a.project_id = ranges.project_id AND a.index > ranges.after)
+    OR EXISTS (SELECT FROM request_events e WHERE e.project_id = ranges.project_id AND e.index > ranges.after)`;
 
 /** A purged environment has no row in the state, but its last events may still need to be delivered. */
 const removedEnvironmentsSql = `
-  SELECT place, subject_id FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS wanted (project_id, after, place)
+  SELECT ordinal, subject_id
+  FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS ranges (project_id, after, ordinal)
   CROSS JOIN LATERAL (
-    SELECT a.subject_id FROM audit_records a WHERE a.project_id = wanted.project_id AND a.index > wanted.after
-      AND a.subject_type = 'project' AND a.subject_id <> wanted.project_id AND a.outcome = 'applied'
+    SELECT a.subject_id FROM audit_records a WHERE a.project_id = ranges.project_id AND a.index > ranges.after
+      AND a.subject_type = 'project' AND a.subject_id <> ranges.project_id AND a.outcome = 'applied'
       AND split_part(a.command, '@', 1) IN ('project.delete', 'project.remove') OFFSET 0
   ) AS removed`;
 
@@ -43,20 +44,20 @@ export class WebhookHistory {
   read(ranges: readonly HistoryRange[]): Promise<readonly EventBatch[]> {
     const newest = Math.max(...ranges.map(({ upTo }) => upTo));
     return this.history.at(newest, Deadline.after(timeoutMs), async (transaction) => {
-      const removed = await findRemoved(transaction, ranges.filter(includesEnvironments));
+      const removed = await findRemovedEnvironments(transaction, ranges.filter(includesEnvironments));
       const plans = ranges.map((range) => planRead(range, removed.get(range) ?? []));
-      const all = plans.flatMap((item) => item.ranges);
-      const activeProjects = await transaction.query<{ place: string }[]>(projectsWithEventsSql, [
-        all.map(({ projectId }) => projectId),
-        all.map(({ after }) => after),
+      const projectRanges = plans.flatMap((plan) => plan.ranges);
+      const activeProjects = await transaction.query<{ ordinal: string }[]>(projectsWithEventsSql, [
+        projectRanges.map(({ projectId }) => projectId),
+        projectRanges.map(({ after }) => after),
       ]);
       const batches = new Map<EventRange, EventBatch>();
-      for (const { place } of activeProjects) {
-        const range = all[Number(place) - 1];
+      for (const { ordinal } of activeProjects) {
+        const range = projectRanges[Number(ordinal) - 1];
         if (range) batches.set(range, await readProjectEvents(transaction, range));
       }
       const batchOf = (range: EventRange): EventBatch => batches.get(range) ?? { events: [], upTo: range.upTo };
-      return plans.map((item) => (item.isMerged ? mergeBatches : onlyBatch)(item.ranges.map(batchOf)));
+      return plans.map((plan) => (plan.isMerged ? mergeBatches : onlyBatch)(plan.ranges.map(batchOf)));
     });
   }
 
@@ -67,8 +68,8 @@ export class WebhookHistory {
   ): Promise<WebhookEvent | undefined> {
     const range = { after: index - 1, upTo: index, withUnchanged: type === 'config.changed' };
     // The webhook may have included environments at the time, even if it no longer does.
-    for (const item of [scope, { ...scope, environmentsSince: 0 }]) {
-      const [batch] = await this.read([{ ...range, scope: item }]);
+    for (const candidateScope of [scope, { ...scope, environmentsSince: 0 }]) {
+      const [batch] = await this.read([{ ...range, scope: candidateScope }]);
       const delivered = eventFor(batch?.events[0], (event) => event.type === type);
       if (delivered) return delivered;
     }
@@ -83,32 +84,38 @@ interface ReadPlan {
   readonly isMerged: boolean;
 }
 
-/** Events from before the webhook included environments are read first, for the project alone. */
+/**
+ * Whether the range is read with the project's environments. Events from before the webhook included environments are
+ * read first, for the project alone.
+ */
 const includesEnvironments = ({ scope: { environmentsSince = Infinity }, after }: HistoryRange): boolean =>
   after >= environmentsSince;
 
-function planRead(input: HistoryRange, removed: readonly string[]): ReadPlan {
+function planRead(input: HistoryRange, removedEnvironmentIds: readonly string[]): ReadPlan {
   const { scope, ...range } = input;
   const { projectId, environmentIds, environmentsSince = Infinity } = scope;
   if (!includesEnvironments(input))
     return { ranges: [{ ...range, projectId, upTo: Math.min(range.upTo, environmentsSince) }], isMerged: false };
-  const ids = [...new Set([...environmentIds, ...removed])].sort();
-  const visible = new Set([projectId, ...ids]);
-  return { ranges: Array.from(visible, (id) => ({ ...range, projectId: id, visible })), isMerged: true };
+  const ids = [...new Set([...environmentIds, ...removedEnvironmentIds])].sort();
+  const coveredProjectIds = new Set([projectId, ...ids]);
+  return {
+    ranges: Array.from(coveredProjectIds, (id) => ({ ...range, projectId: id, visible: coveredProjectIds })),
+    isMerged: true,
+  };
 }
 
-async function findRemoved(
+async function findRemovedEnvironments(
   transaction: EntityManager,
   ranges: readonly HistoryRange[],
 ): Promise<ReadonlyMap<HistoryRange, readonly string[]>> {
   const removed = new Map<HistoryRange, readonly string[]>();
   if (ranges.length === 0) return removed;
-  const rows = await transaction.query<{ place: string; subject_id: string }[]>(removedEnvironmentsSql, [
+  const rows = await transaction.query<{ ordinal: string; subject_id: string }[]>(removedEnvironmentsSql, [
     ranges.map(({ scope }) => scope.projectId),
     ranges.map(({ after }) => after),
   ]);
-  for (const { place, subject_id } of rows) {
-    const range = ranges[Number(place) - 1];
+  for (const { ordinal, subject_id } of rows) {
+    const range = ranges[Number(ordinal) - 1];
     if (range) removed.set(range, [...(removed.get(range) ?? []), subject_id]);
   }
   return removed;

@@ -16,7 +16,7 @@ export class WebhookMessageIds {
 
   /** Returns the ID that the cluster had when this index was written. */
   #clusterOf(index: number): string {
-    const history = [...this.consensus.state.of(formerClusters).all()].sort((a, b) => a.nextIndex - b.nextIndex);
-    return history.find(({ nextIndex }) => index < nextIndex)?.clusterId ?? this.consensus.status().clusterId;
+    const clusters = [...this.consensus.state.of(formerClusters).all()].sort((a, b) => a.nextIndex - b.nextIndex);
+    return clusters.find(({ nextIndex }) => index < nextIndex)?.clusterId ?? this.consensus.status().clusterId;
   }
 }

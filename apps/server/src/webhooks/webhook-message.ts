@@ -36,8 +36,8 @@ export interface WebhookEvent {
 }
 
 /**
- * Returns the most specific event of a log entry that the webhook subscribes to. There can be only one, because message
- * IDs are derived from the log index.
+ * Returns the most specific event of a log entry that the webhook subscribes to. A webhook gets at most one event per
+ * log entry, because message IDs are derived from the log index.
  */
 export function eventFor(
   event: WebhookEvent | undefined,
@@ -61,10 +61,10 @@ export function bodyOf(event: WebhookEvent, link?: string): string {
 export const messageIdOf = (clusterId: string, webhookId: string, index: number): string =>
   `${clusterId}-${index}-${webhookId}`;
 
-const prefix = 'whsec_';
+const secretPrefix = 'whsec_';
 const secretBytes = 32;
 
-export const mintSecret = (): string => prefix + randomBytes(secretBytes).toString('base64');
+export const mintSecret = (): string => secretPrefix + randomBytes(secretBytes).toString('base64');
 
 /** Returns the Standard Webhooks 1.0.0 headers, with one signature per secret. */
 export function signHeaders(
@@ -75,7 +75,7 @@ export function signHeaders(
 ): Readonly<Record<string, string>> {
   const timestamp = String(Math.floor(nowMs / 1000));
   const signatures = secrets.map((secret) => {
-    const key = Buffer.from(secret.slice(prefix.length), 'base64');
+    const key = Buffer.from(secret.slice(secretPrefix.length), 'base64');
     return `v1,${createHmac('sha256', key).update(`${id}.${timestamp}.${body}`).digest('base64')}`;
   });
   return { 'webhook-id': id, 'webhook-timestamp': timestamp, 'webhook-signature': signatures.join(' ') };

@@ -7,10 +7,10 @@ import { WebhookTargets } from './webhook-targets';
 const message = [{ 'webhook-id': 'one' }, '{"type":"webhook.test"}'] as const;
 
 /** Every name resolves to loopback, where only the test's receiver listens. */
-const names = {
+const resolver = {
   resolve: () => Promise.resolve(['127.0.0.1']),
   resolveKnown: () => Promise.resolve(['127.0.0.1']),
-} as unknown as HostResolver;
+} as Partial<HostResolver> as HostResolver;
 
 describe('WebhookRequests', () => {
   let receiver: WebhookReceiver;
@@ -19,7 +19,7 @@ describe('WebhookRequests', () => {
 
   beforeEach(async () => {
     receiver = await WebhookReceiver.start();
-    requests = new WebhookRequests(new WebhookTargets(names, { webhookAllowedHosts: ['hooks.test'] }));
+    requests = new WebhookRequests(new WebhookTargets(resolver, { webhookAllowedHosts: ['hooks.test'] }));
   });
   afterEach(async () => {
     requests.onModuleDestroy();

@@ -37,7 +37,10 @@ export class WebhookRequests implements OnModuleDestroy {
 
   constructor(private readonly targets: WebhookTargets) {}
 
-  /** Never rejects. During shutdown it never resolves either, because the result would look like a receiver failure. */
+  /**
+   * Posts a message and never rejects. During shutdown the promise never resolves either, because an aborted request
+   * would look like a receiver failure.
+   */
   async post(address: string, headers: Readonly<Record<string, string>>, body: string): Promise<AttemptResult> {
     const outcome = this.#isStopped ? undefined : await this.#post(address, headers, body);
     return outcome === undefined || this.#isStopped ? new Promise(() => undefined) : outcome;

@@ -2,6 +2,7 @@ import { Column, Entity, ForeignKey, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../database/columns';
 import { WebhookEntity } from './webhook.entity';
 
+/** A webhook's signing secrets and delivery progress. Backups omit this row, so a restored webhook sends nothing. */
 @Entity({
   name: 'webhook_senders',
   comment:

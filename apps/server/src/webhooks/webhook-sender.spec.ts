@@ -51,7 +51,7 @@ function aSender(
           upTo,
         })),
       ),
-  } as unknown as WebhookHistory;
+  } as Partial<WebhookHistory> as WebhookHistory;
   const requests = {
     post: (url: string, headers: Readonly<Record<string, string>>) => {
       sent.push({ url, headers });
@@ -77,7 +77,7 @@ function aSender(
     for (let turns = 0; turns < 20 * eventLog.length + 20; turns += 1) await turn();
   };
   const sentTo = (webhookId: string): number => sent.filter(({ url }) => url === aHook(webhookId).url).length;
-  return { consensus, sender, sent, sentTo, change, round, made: eventLog };
+  return { consensus, sender, sent, sentTo, change, round, eventLog };
 }
 
 const asAdam = { actor: 'adam' };
@@ -131,7 +131,7 @@ describe('WebhookSender', () => {
     await first.round();
     first.change(1);
     await first.round();
-    const next = aSender(machine, busy, first.made);
+    const next = aSender(machine, busy, first.eventLog);
     next.change(1);
     await next.round();
     expect([first.sentTo('hook'), next.sentTo('hook')]).toEqual([1, 0]);
@@ -152,10 +152,10 @@ describe('WebhookSender', () => {
     await round();
     // The first delivery is in flight, and the others are queued behind it.
     expect([sentTo('hook'), waiting.length]).toEqual([1, 1]);
-    const at = { projectId: 'shop', webhookId: 'hook' };
-    machine.run(deleteWebhook, { ...at, ifMatch: null }, { ...asAdam, at: Date.now() });
+    const target = { projectId: 'shop', webhookId: 'hook' };
+    machine.run(deleteWebhook, { ...target, ifMatch: null }, { ...asAdam, at: Date.now() });
     change(2);
-    await consensus.execute(restoreWebhook, at, aContext({ actorId: 'adam' }));
+    await consensus.execute(restoreWebhook, target, aContext({ actorId: 'adam' }));
     waiting.pop()?.();
     for (let rounds = 0; rounds < 3; rounds += 1) await round();
     expect(sentTo('hook')).toBe(1);

@@ -26,8 +26,9 @@ import { webhookDeliveries, webhookSenders, webhooks } from './webhooks.table';
 
 const recordIntervalMs = 10_000;
 /** Webhooks per progress command. Each may add a hundred or more deliveries, and a command is limited to 5 MiB. */
-const webhooksPerCommand = 50;
+const maxWebhooksPerCommand = 50;
 
+/** Metric labels for a 2xx response, any other response, and no response. */
 export const attemptOutcomes = ['accepted', 'refused', 'unanswered'] as const;
 type AttemptOutcome = (typeof attemptOutcomes)[number];
 
@@ -81,7 +82,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     for (const queue of this.#queues.values()) queue.work();
     void this.#refill();
     await this.#recordProgress();
-    await this.#disable();
+    await this.#disableFailedWebhooks();
   }
 
   /** A disabled webhook's queue is kept until its progress has been recorded. */
@@ -120,7 +121,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
         return eventFor(event, ({ type, webhookId: subjectId }) => subjectId !== webhookId && types.includes(type));
       },
       post: (event) => this.#post(webhookId, event),
-      find: (delivery) => this.#find(webhookId, delivery),
+      find: (delivery) => this.#findEvent(webhookId, delivery),
       onRoom: () => void this.#refill(),
       now: () => this.consensus.now,
       random: Math.random,
@@ -152,7 +153,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     return { ...outcome, durationMs };
   }
 
-  async #find(webhookId: string, delivery: Pick<WebhookDeliveryEntity, 'index' | 'type'>) {
+  async #findEvent(webhookId: string, delivery: Pick<WebhookDeliveryEntity, 'index' | 'type'>) {
     const { state } = this.consensus;
     const webhook = state.of(webhooks).get(webhookId);
     return webhook && this.history.at(scopeOf(state, webhook), delivery);
@@ -166,16 +167,14 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
       const webhook = this.consensus.state.of(webhooks).get(webhookId);
       const after = queue.nextReadIndex;
       const needsEvents = webhook?.disabledReason === null && after !== undefined && after < upTo;
-      return needsEvents
-        ? [{ lane: queue, range: { scope: scopeOf(this.consensus.state, webhook), after, upTo } }]
-        : [];
+      return needsEvents ? [{ queue, range: { scope: scopeOf(this.consensus.state, webhook), after, upTo } }] : [];
     });
     if (drained.length === 0) return;
     this.#isReading = true;
     try {
       const batches = await this.history.read(drained.map(({ range }) => range));
       this.#isReading = false;
-      drained.forEach(({ lane: queue }, i) =>
+      drained.forEach(({ queue }, i) =>
         queue.receive(batches[i] ?? { events: [], upTo: queue.nextReadIndex ?? upTo }, upTo),
       );
     } catch (error) {
@@ -190,21 +189,21 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     if (now - this.#recordedAt < recordIntervalMs && !isUrgent) return;
     const updates = [...this.#queues.values()].flatMap((queue) => {
       const progress = queue.progress();
-      return progress ? [{ lane: queue, progress }] : [];
+      return progress ? [{ queue, progress }] : [];
     });
     if (updates.length === 0) return;
     this.#recordedAt = now;
-    for (let from = 0; from < updates.length; from += webhooksPerCommand) {
+    for (let from = 0; from < updates.length; from += maxWebhooksPerCommand) {
       // A webhook may have been deleted and restored during the previous command.
       const batch = updates
-        .slice(from, from + webhooksPerCommand)
-        .filter(({ lane: queue, progress }) => this.#queues.get(progress.webhookId) === queue);
+        .slice(from, from + maxWebhooksPerCommand)
+        .filter(({ queue, progress }) => this.#queues.get(progress.webhookId) === queue);
       await this.consensus.executeAsSystem(recordWebhookProgress, { webhooks: batch.map(({ progress }) => progress) });
-      for (const { lane: queue, progress } of batch) queue.markRecorded(progress);
+      for (const { queue, progress } of batch) queue.markRecorded(progress);
     }
   }
 
-  async #disable(): Promise<void> {
+  async #disableFailedWebhooks(): Promise<void> {
     for (const [webhookId, { disableReason: reason }] of this.#queues) {
       const webhook = this.consensus.state.of(webhooks).get(webhookId);
       if (!reason || webhook?.disabledReason !== null) continue;

@@ -29,17 +29,20 @@ export function applyV2Settings(
   { format = webhook.format ?? 'standard', includeEnvironments }: V2Settings,
   context: ApplyContext,
 ): WebhookRow {
-  const since = webhook.environmentsSince ?? null;
-  const includesEnvironments = includeEnvironments ?? since !== null;
-  if (includesEnvironments && since === null) requireAdminEverywhere(state, webhook, context);
+  const environmentsSince = webhook.environmentsSince ?? null;
+  const includesEnvironments = includeEnvironments ?? environmentsSince !== null;
+  if (includesEnvironments && environmentsSince === null) requireAdminEverywhere(state, webhook, context);
   return state.of(webhooks).put({
     ...webhook,
     format: format === 'slack' ? format : null,
-    environmentsSince: includesEnvironments ? (since ?? context.index) : null,
+    environmentsSince: includesEnvironments ? (environmentsSince ?? context.index) : null,
   });
 }
 
-/** A project administrator may have no access to an environment such as production, so check each one. */
+/**
+ * Requires the admin role in each environment of the project, because a project admin may have no access to an
+ * environment such as production.
+ */
 export function requireAdminEverywhere(state: StateView, { projectId }: WebhookRow, context: Caller): void {
   if (requireActor(state, context).isAdmin) return;
   for (const environment of environmentsOf(state, projectId))

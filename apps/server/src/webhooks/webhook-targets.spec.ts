@@ -4,19 +4,19 @@ import { WebhookTargets } from './webhook-targets';
 import type { HostResolver } from './webhook-targets';
 
 /** Uses a mock resolver, so there are no DNS queries or connections. */
-function setUp(answers: readonly (readonly string[])[], allowed: readonly string[] | null = null) {
+function setUp(dnsResults: readonly (readonly string[])[], allowed: readonly string[] | null = null) {
   const queries: string[] = [];
   const next = (kind: string) => (name: string) => {
     queries.push(`${kind} ${name}`);
-    return Promise.resolve(answers[Math.min(queries.length, answers.length) - 1] ?? []);
+    return Promise.resolve(dnsResults[Math.min(queries.length, dnsResults.length) - 1] ?? []);
   };
-  const names = { resolve: next('anybody'), resolveKnown: next('operator') } as unknown as HostResolver;
-  const targets = new WebhookTargets(names, { webhookAllowedHosts: allowed });
+  const resolver = { resolve: next('dns'), resolveKnown: next('system') } as Partial<HostResolver> as HostResolver;
+  const targets = new WebhookTargets(resolver, { webhookAllowedHosts: allowed });
   const lookup = (name: string) =>
     new Promise<string | readonly LookupAddress[]>((resolve) =>
       targets.lookup(name, { all: true }, (error, found) => resolve(error?.code ?? (found as LookupAddress[]))),
     );
-  return { targets, asked: queries, lookup };
+  return { targets, queries, lookup };
 }
 
 describe('WebhookTargets', () => {
@@ -26,7 +26,7 @@ describe('WebhookTargets', () => {
     'http://hooks.example.com/',
     'https://a:b@hooks.example.com/',
   ])('rejects %s', async (url) => {
-    const { targets, asked: queries } = setUp([['1.1.1.1']]);
+    const { targets, queries } = setUp([['1.1.1.1']]);
     await expect(targets.require(url)).rejects.toMatchObject({ code: 'validation-failed' });
     expect(queries).toEqual([]);
   });
@@ -60,11 +60,7 @@ describe('WebhookTargets', () => {
   });
 
   it('checks the addresses that it connects to, in case DNS has changed', async () => {
-    const {
-      targets,
-      asked: queries,
-      lookup,
-    } = setUp([['1.1.1.1'], ['2606:4700:4700::1111', '1.1.1.1'], ['127.0.0.1']]);
+    const { targets, queries, lookup } = setUp([['1.1.1.1'], ['2606:4700:4700::1111', '1.1.1.1'], ['127.0.0.1']]);
     await targets.require('https://hooks.example.com/');
     await expect(lookup('hooks.example.com')).resolves.toEqual([
       { address: '2606:4700:4700::1111', family: 6 },
@@ -75,11 +71,11 @@ describe('WebhookTargets', () => {
   });
 
   it('allows private addresses and HTTP for allowed hosts, and uses the system resolver for them', async () => {
-    const { targets, asked: queries, lookup } = setUp([['10.0.0.1']], ['hooks.internal', '::1']);
+    const { targets, queries, lookup } = setUp([['10.0.0.1']], ['hooks.internal', '::1']);
     await targets.require('http://hooks.internal:8080/');
     await targets.require('http://[::1]:8080/');
     await expect(lookup('hooks.internal')).resolves.toEqual([{ address: '10.0.0.1', family: 4 }]);
-    expect(queries).toEqual(['operator hooks.internal', 'operator hooks.internal']);
+    expect(queries).toEqual(['system hooks.internal', 'system hooks.internal']);
     await expect(targets.require('http://sub.hooks.internal/')).rejects.toMatchObject({ code: 'validation-failed' });
     await expect(targets.require('https://10.0.0.1/')).rejects.toMatchObject({ code: 'webhook-address-refused' });
   });

@@ -17,14 +17,14 @@ export class HostResolver {
 
   /** Resolves a user-supplied name through DNS. */
   async resolve(name: string): Promise<readonly string[]> {
-    const found = await Promise.allSettled([this.#resolver.resolve4(name), this.#resolver.resolve6(name)]);
-    return found.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
+    const results = await Promise.allSettled([this.#resolver.resolve4(name), this.#resolver.resolve6(name)]);
+    return results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
   }
 
   /** Resolves a name allowed by the operator, which may be in the machine's hosts file. */
   async resolveKnown(name: string): Promise<readonly string[]> {
-    const found = await lookup(name, { all: true }).catch(() => []);
-    return found.map(({ address }) => address);
+    const entries = await lookup(name, { all: true }).catch(() => []);
+    return entries.map(({ address }) => address);
   }
 }
 
@@ -33,13 +33,13 @@ const allowedHostsSetting = "the server's WEBHOOK_ALLOWED_HOSTS setting";
 /** Decides which URLs and addresses webhooks may target. */
 @Injectable()
 export class WebhookTargets {
-  readonly #allowed: ReadonlySet<string>;
+  readonly #allowedHosts: ReadonlySet<string>;
 
   constructor(
     private readonly resolver: HostResolver,
     @Inject(SETTINGS) { webhookAllowedHosts }: Pick<Settings, 'webhookAllowedHosts'>,
   ) {
-    this.#allowed = new Set(webhookAllowedHosts);
+    this.#allowedHosts = new Set(webhookAllowedHosts);
   }
 
   /** Returns the normalized URL. Rejects if it is invalid, or if its host currently resolves to a forbidden address. */
@@ -62,7 +62,7 @@ export class WebhookTargets {
    * any is private and the operator has not allowed the host.
    */
   async addressesOf(hostname: string): Promise<readonly string[]> {
-    const isAllowed = this.#allowed.has(withoutBrackets(hostname));
+    const isAllowed = this.#allowedHosts.has(withoutBrackets(hostname));
     const literal = ipLiteralOf(hostname);
     const addresses =
       literal !== undefined
@@ -84,9 +84,9 @@ export class WebhookTargets {
   readonly lookup: LookupFunction = (hostname, { all }, callback) => {
     this.addressesOf(hostname).then(
       (addresses) => {
-        const found = addresses.map((address) => ({ address, family: isIPv6(address) ? 6 : 4 }));
-        const [first = { address: '', family: 4 }] = found;
-        if (all) callback(null, found);
+        const entries = addresses.map((address) => ({ address, family: isIPv6(address) ? 6 : 4 }));
+        const [first = { address: '', family: 4 }] = entries;
+        if (all) callback(null, entries);
         else callback(null, first.address, first.family);
       },
       (error: unknown) => callback(toSystemError(error), []),
@@ -94,7 +94,8 @@ export class WebhookTargets {
   };
 
   #isAllowedUrl({ protocol, hostname, username, password, hash }: URL): boolean {
-    const isSecure = protocol === 'https:' || (protocol === 'http:' && this.#allowed.has(withoutBrackets(hostname)));
+    const isSecure =
+      protocol === 'https:' || (protocol === 'http:' && this.#allowedHosts.has(withoutBrackets(hostname)));
     return isSecure && username === '' && password === '' && hash === '';
   }
 }

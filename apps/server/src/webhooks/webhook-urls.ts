@@ -31,7 +31,7 @@ export class WebhookUrls implements LeaderTask, OnModuleInit {
     this.tasks.register(this);
   }
 
-  /** Older nodes would mistake an encrypted URL for a plaintext one. */
+  /** Whether all nodes support encrypted URLs. An older node would mistake an encrypted URL for a plaintext URL. */
   get #isSupported(): boolean {
     return this.consensus.state.clusterVersion >= (encryptWebhookUrls.since ?? 1);
   }
@@ -60,12 +60,12 @@ export class WebhookUrls implements LeaderTask, OnModuleInit {
   }
 
   async perform(): Promise<void> {
-    const target = this.keyring.rotationTarget;
-    if (target === undefined || !this.#isSupported) return;
+    const targetKeyId = this.keyring.rotationTarget;
+    if (targetKeyId === undefined || !this.#isSupported) return;
     const items: EncryptedUrl[] = [];
     for (const webhook of this.consensus.state.withDeleted(webhooks).all()) {
       const ciphertext = ciphertextOf(webhook);
-      const isOutdated = ciphertext ? kidOf(ciphertext.sealed) !== target : webhook.format === 'slack';
+      const isOutdated = ciphertext ? kidOf(ciphertext.sealed) !== targetKeyId : webhook.format === 'slack';
       const url = isOutdated ? this.decrypt(webhook) : undefined;
       if (url === undefined) continue;
       const { id: webhookId, modIndex } = webhook;

@@ -41,9 +41,11 @@ export class WebhookEntity extends StampedEntity {
   })
   readonly disabledReason: DisabledReason | null;
 
+  /** Null means the Standard Webhooks format. */
   @Column({ type: 'text', nullable: true, comment: 'slack; null for that of Standard Webhooks.' })
   readonly format?: 'slack' | null;
 
+  /** The log index after which the webhook also receives the events of the project's environments. Null if it does not. */
   @Column({
     ...safeInteger,
     name: 'environments_since',

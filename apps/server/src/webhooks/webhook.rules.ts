@@ -20,7 +20,7 @@ export const eventTypes = [
 ] as const;
 export type EventType = (typeof eventTypes)[number] | 'webhook.test';
 
-/** Per project. The leader holds a connection for each webhook that it is delivering to. */
+/** The number of webhooks is limited because the leader holds a connection for each webhook that it is delivering to. */
 export const maxWebhooksPerProject = 20;
 /** The maximum number of deliveries per webhook that wait for a retry. At the limit, no new events are sent. */
 export const maxPendingDeliveries = 100;
@@ -57,7 +57,7 @@ export function viewOf(state: StateView, row: WebhookRow): WebhookView {
   };
 }
 
-/** Includes `failingSince`, which changes without updating the webhook row. */
+/** The ETag includes `failingSince`, which changes without updating the webhook row. */
 export const webhookEtag = ({ modIndex, failingSince }: Pick<WebhookView, 'modIndex' | 'failingSince'>): string =>
   etagOf(modIndex, failingSince && Date.parse(failingSince));
 

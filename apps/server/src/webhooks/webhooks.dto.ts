@@ -19,34 +19,34 @@ import { webhookFormats } from './webhook.entity';
 import type { EventType } from './webhook.rules';
 import { eventTypes, defaultEventTypes } from './webhook.rules';
 
-const webhookId = 'b7f6c1de-3c0b-4f0a-9f57-2f2d6f1c9e10';
+const exampleWebhookId = 'b7f6c1de-3c0b-4f0a-9f57-2f2d6f1c9e10';
 const maxUrlLength = 2000;
-const url = {
+const urlProperty = {
   format: 'uri',
   maxLength: maxUrlLength,
   example: 'https://hooks.example.com/config',
   description: 'An https URL with a public host, or a URL whose host is in WEBHOOK_ALLOWED_HOSTS.',
 };
-const description = { type: String, nullable: true, maxLength: 2000, example: 'Restarts the checkout service' };
-const events = {
+const descriptionProperty = { type: String, nullable: true, maxLength: 2000, example: 'Restarts the checkout service' };
+const eventsProperty = {
   enum: eventTypes,
   enumName: 'WebhookEventType',
   isArray: true,
   example: ['config.changed'],
 };
-const format = {
+const formatProperty = {
   enum: webhookFormats,
   enumName: 'WebhookFormat',
   example: 'standard' as const,
   description:
     'The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept.',
 };
-const includeEnvironments = {
+const includeEnvironmentsProperty = {
   example: false,
   description:
     "Whether to include events from the project's environments. If true, each change has its own `projectId`.",
 };
-const secret = {
+const secretProperty = {
   pattern: '^whsec_[A-Za-z0-9+/=]+$',
   example: 'whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSwMfKQ9r8GKYo=',
   description:
@@ -58,7 +58,7 @@ const IsEventList = () =>
   applyDecorators(
     IsArray(),
     ArrayNotEmpty(),
-    // `ArrayUnique` takes quadratic time.
+    // Limit the size first, because `ArrayUnique` takes quadratic time.
     ArrayMaxSize(100),
     ArrayUnique(),
     IsIn(eventTypes, { each: true, message: `events must contain only ${eventTypes.join(', ')}` }),
@@ -70,49 +70,49 @@ export class ListWebhooksQuery extends PageQuery {
 }
 
 export class CreateWebhookDto {
-  @ApiProperty(url)
+  @ApiProperty(urlProperty)
   @IsString()
   @MaxLength(maxUrlLength)
   readonly url: string;
 
   @ApiPropertyOptional({
-    ...events,
+    ...eventsProperty,
     description: `The event types to subscribe to. Defaults to ${defaultEventTypes.join(', ')}.`,
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsEventList()
   readonly events?: readonly EventType[];
 
-  @ApiPropertyOptional(description)
+  @ApiPropertyOptional(descriptionProperty)
   @IsOptional()
   @IsString()
   @MaxLength(2000)
   readonly description?: string | null;
 
-  @ApiPropertyOptional(format)
+  @ApiPropertyOptional(formatProperty)
   @ValidateIf((_dto, value) => value !== undefined)
   @IsFormat()
   readonly format?: WebhookFormat;
 
-  @ApiPropertyOptional(includeEnvironments)
+  @ApiPropertyOptional(includeEnvironmentsProperty)
   @ValidateIf((_dto, value) => value !== undefined)
   @IsBoolean()
   readonly includeEnvironments?: boolean;
 }
 
 export class UpdateWebhookDto {
-  @ApiPropertyOptional(url)
+  @ApiPropertyOptional(urlProperty)
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
   @MaxLength(maxUrlLength)
   readonly url?: string;
 
-  @ApiPropertyOptional(events)
+  @ApiPropertyOptional(eventsProperty)
   @ValidateIf((_dto, value) => value !== undefined)
   @IsEventList()
   readonly events?: readonly EventType[];
 
-  @ApiPropertyOptional(description)
+  @ApiPropertyOptional(descriptionProperty)
   @IsOptional()
   @IsString()
   @MaxLength(2000)
@@ -126,37 +126,37 @@ export class UpdateWebhookDto {
   @IsBoolean()
   readonly enabled?: boolean;
 
-  @ApiPropertyOptional(format)
+  @ApiPropertyOptional(formatProperty)
   @ValidateIf((_dto, value) => value !== undefined)
   @IsFormat()
   readonly format?: WebhookFormat;
 
-  @ApiPropertyOptional(includeEnvironments)
+  @ApiPropertyOptional(includeEnvironmentsProperty)
   @ValidateIf((_dto, value) => value !== undefined)
   @IsBoolean()
   readonly includeEnvironments?: boolean;
 }
 
 export class WebhookDto extends RestorableDto {
-  @ApiProperty({ example: webhookId })
+  @ApiProperty({ example: exampleWebhookId })
   readonly id: string;
 
   @ApiProperty({ example: '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22' })
   readonly projectId: string;
 
-  @ApiProperty(url)
+  @ApiProperty(urlProperty)
   readonly url: string;
 
-  @ApiProperty(description)
+  @ApiProperty(descriptionProperty)
   readonly description: string | null;
 
-  @ApiProperty(events)
+  @ApiProperty(eventsProperty)
   readonly events: readonly string[];
 
-  @ApiProperty(format)
+  @ApiProperty(formatProperty)
   readonly format: WebhookFormat;
 
-  @ApiProperty(includeEnvironments)
+  @ApiProperty(includeEnvironmentsProperty)
   readonly includeEnvironments: boolean;
 
   @ApiProperty({ example: true })
@@ -184,7 +184,7 @@ export class WebhookDto extends RestorableDto {
 }
 
 export class CreatedWebhookDto extends WebhookDto {
-  @ApiPropertyOptional(secret)
+  @ApiPropertyOptional(secretProperty)
   readonly secret?: string;
 }
 
@@ -201,7 +201,7 @@ export class RotatedWebhookSecretDto extends CreatedWebhookDto {
 
 export class WebhookDeliveryDto {
   @ApiProperty({
-    example: `0d7c7c0f-1a22-4a6c-9d55-7f8a1f0e8a52-3416801935882-${webhookId}`,
+    example: `0d7c7c0f-1a22-4a6c-9d55-7f8a1f0e8a52-3416801935882-${exampleWebhookId}`,
     description: 'The value of the `webhook-id` header, which is the same for every attempt.',
   })
   readonly id: string;

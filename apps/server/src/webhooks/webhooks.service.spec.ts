@@ -15,7 +15,7 @@ import { WebhooksService } from './webhooks.service';
 
 const targets = {
   require: () => Promise.reject(new Error('unexpected address lookup')),
-} as unknown as WebhookTargets;
+} as Partial<WebhookTargets> as WebhookTargets;
 
 it('shows no next attempt for a pending delivery while the webhook is disabled', () => {
   const machine = aMachineWithMembers(webhooksFeature);

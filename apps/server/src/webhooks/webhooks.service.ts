@@ -33,6 +33,7 @@ import type {
 } from './webhooks.dto';
 import { webhooks } from './webhooks.table';
 
+/** Creates, reads, updates and deletes webhooks. `WebhookSender` delivers their events. */
 @Injectable()
 export class WebhooksService {
   constructor(
@@ -70,7 +71,7 @@ export class WebhooksService {
     this.consensus.requireSupported(createWebhook);
     const { events = defaultEventTypes, description = null, format, includeEnvironments } = dto;
     const url = await this.#validateUrl(dto.url, context);
-    this.#requireSupported(events);
+    this.#requireSupportedEvents(events);
     const [webhookId, secret] = [randomUUID(), mintSecret()];
     const payload = {
       projectId,
@@ -94,8 +95,8 @@ export class WebhooksService {
   ): Promise<WebhookView> {
     this.consensus.requireSupported(updateWebhook);
     const { events, description, enabled, format, includeEnvironments } = dto;
-    this.#requireSupported(events);
-    const url = await this.#changedUrl(projectId, webhookId, dto, context);
+    this.#requireSupportedEvents(events);
+    const url = await this.#prepareUpdatedUrl(projectId, webhookId, dto, context);
     const ifMatch = ifMatchOf(context, this.#etag(webhookId));
     const payload = { projectId, webhookId, url, events, description, enabled, ifMatch, format, includeEnvironments };
     const { result } = await this.#withEtagInRejection(
@@ -136,13 +137,16 @@ export class WebhooksService {
     return { ...viewOf(this.consensus.state, webhook), url: this.urls.show(webhook) };
   }
 
-  /** A leader running an older release would skip these events permanently. */
-  #requireSupported(events: readonly string[] = []): void {
+  /**
+   * Rejects security event types until all nodes support them, because a leader on an older release would skip these
+   * events permanently.
+   */
+  #requireSupportedEvents(events: readonly string[] = []): void {
     if (securityEventTypes.some((type) => events.includes(type))) this.consensus.requireSupported({ since: 4 });
   }
 
   /** Validates an updated URL and returns it in its stored form. */
-  async #changedUrl(
+  async #prepareUpdatedUrl(
     projectId: string,
     webhookId: string,
     dto: UpdateWebhookDto,
@@ -159,7 +163,10 @@ export class WebhooksService {
     return (dto.format ?? format) === 'slack' ? this.urls.encrypt({ id: webhookId, url }) : url;
   }
 
-  /** Skips validation for a retry, which was validated the first time. The host may resolve differently now. */
+  /**
+   * Validates the URL, except for a retried request. That request was validated the first time, and the host may
+   * resolve differently now.
+   */
   async #validateUrl(url: string, context: RequestContext): Promise<string> {
     return this.consensus.findRepeated(context) ? url : this.targets.require(url);
   }

@@ -16,8 +16,8 @@ export const webhooks = defineTable<WebhookEntity>()({
 });
 
 /**
- * Specific to one cluster, like its membership. Backups therefore contain no signing secrets, and a copy of the cluster
- * sends nothing.
+ * These rows belong to one cluster, like its membership, and are not backed up. Backups therefore contain no signing
+ * secrets, and a copy of the cluster sends nothing.
  */
 export const webhookSenders = defineTable<WebhookSenderEntity>()({
   name: 'webhook_senders',

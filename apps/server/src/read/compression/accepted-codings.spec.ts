@@ -27,8 +27,9 @@ describe('acceptedCodings', () => {
     ['gzip;level=9', [], true],
     [', ,gzip', ['gzip'], true],
     ['gzip br', [], true],
-  ])('parses %j as %j (accepts uncompressed: %s)', (header, preferred, takesPlain) => {
-    expect(acceptedCodings(header)).toEqual({ preferred, takesPlain });
-    expect(acceptedCodings(header)).toEqual({ preferred, takesPlain });
+  ])('parses %j as %j (accepts uncompressed: %s)', (header, preferred, acceptsIdentity) => {
+    // The second call is served from the cache.
+    for (const accepted of [acceptedCodings(header), acceptedCodings(header)])
+      expect([accepted.preferred, accepted.takesPlain]).toEqual([preferred, acceptsIdentity]);
   });
 });

@@ -8,19 +8,20 @@ export type Coding = (typeof codings)[number];
 export interface AcceptedCodings {
   /** The codings that the client ranks at least as high as no compression, best first. */
   readonly preferred: readonly Coding[];
+  /** Whether the client accepts an uncompressed body. */
   readonly takesPlain: boolean;
 }
 
-const onlyPlain: AcceptedCodings = { preferred: [], takesPlain: true };
+const identityOnly: AcceptedCodings = { preferred: [], takesPlain: true };
 
 /** Clients send the same few header values over and over. */
 const cache = new LRUCache<string, AcceptedCodings>({ max: 200 });
 const maxCachedHeaderLength = 200;
 
 export function acceptedCodings(header: string | undefined): AcceptedCodings {
-  // A client that omits the header may be unable to decompress. curl and many libraries decompress only if they asked
-  // for it.
-  if (header === undefined) return onlyPlain;
+  // A client that omits the header may be unable to decompress. curl and many libraries decompress only if they
+  // requested compression.
+  if (header === undefined) return identityOnly;
   const cached = cache.get(header);
   if (cached) return cached;
   const accepted = parse(header);
@@ -37,8 +38,8 @@ function parse(header: string): AcceptedCodings {
     if (name !== undefined) weights.set(name.toLowerCase().replace(/^x-(?=gzip$)/, ''), Number(weight));
   }
   const wildcard = weights.get('*');
-  const plain = weights.get('identity') ?? wildcard;
+  const identityWeight = weights.get('identity') ?? wildcard;
   const weightOf = (coding: Coding): number => weights.get(coding) ?? wildcard ?? 0;
-  const preferred = codings.filter((coding) => weightOf(coding) > 0 && weightOf(coding) >= (plain ?? 0));
-  return { preferred: preferred.sort((a, b) => weightOf(b) - weightOf(a)), takesPlain: plain !== 0 };
+  const preferred = codings.filter((coding) => weightOf(coding) > 0 && weightOf(coding) >= (identityWeight ?? 0));
+  return { preferred: preferred.sort((a, b) => weightOf(b) - weightOf(a)), takesPlain: identityWeight !== 0 };
 }

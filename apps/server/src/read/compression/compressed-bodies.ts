@@ -29,8 +29,9 @@ export class CompressedBodies {
   }
 
   /**
-   * Returns the first preferred coding that is ready and small enough. Starts compressing the best one if it is
-   * missing, unless the compressor is busy. In that case a later request starts it, so nothing queues up.
+   * Returns the first preferred coding whose body is ready and small enough. If the client's first choice is missing,
+   * starts compressing it in the background. While the compressor is busy, that is left to a later request, so that no
+   * work queues up.
    */
   ready(preferred: readonly Coding[]): Coding | undefined {
     const [best] = preferred;

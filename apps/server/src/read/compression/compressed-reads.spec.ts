@@ -43,7 +43,7 @@ describe('read API compression', () => {
 
   it.each([
     ['a config', () => `/${apiKey}/large`],
-    ['a bare content', () => `/${apiKey}/large?raw=true`],
+    ['raw content', () => `/${apiKey}/large?raw=true`],
     ['a whole project', () => `/${apiKey}`],
   ])('serves %s with a distinct ETag per coding, and returns 304 for any of them', async (_label, path) => {
     addConfig(machine, 'shop', 'large', 's1', large);

@@ -25,17 +25,17 @@ export const createCompressionStream = (coding: Coding): Transform =>
  * must not delay a write.
  */
 export class Compressor {
-  #waiting = 0;
-  #last: Promise<unknown> = Promise.resolve();
+  #pendingJobs = 0;
+  #lastJob: Promise<unknown> = Promise.resolve();
 
   get isBusy(): boolean {
-    return this.#waiting > 0;
+    return this.#pendingJobs > 0;
   }
 
   compress(body: Buffer, coding: Coding): Promise<Buffer> {
-    this.#waiting++;
-    const result = this.#last.then(() => compressors[coding](body)).finally(() => this.#waiting--);
-    this.#last = result.catch(() => undefined);
+    this.#pendingJobs++;
+    const result = this.#lastJob.then(() => compressors[coding](body)).finally(() => this.#pendingJobs--);
+    this.#lastJob = result.catch(() => undefined);
     return result;
   }
 }

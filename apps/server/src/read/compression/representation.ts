@@ -11,7 +11,7 @@ export interface SentRepresentation {
 
 /**
  * Smaller bodies are sent uncompressed. With about 0.9 kB of headers, such a response fits in two Ethernet packets.
- * Compression would save one at best, and every client would have to decompress.
+ * Compression would save one packet at best, and every client would have to decompress.
  */
 export const minCompressedBytes = 1024;
 
@@ -22,8 +22,8 @@ const toRepresentation = ({ etag, body }: CachedResponse, coding: Coding | null,
 });
 
 /**
- * Returns the representation that can be sent immediately, which is the uncompressed body until a better one is ready.
- * Returns undefined if the client rejects identity and no accepted coding is ready.
+ * Returns the representation that can be sent immediately, which is the uncompressed body until a compressed body is
+ * ready. Returns undefined if the client rejects uncompressed bodies and no accepted coding is ready.
  */
 export function readyRepresentation(
   response: CachedResponse,

@@ -28,12 +28,11 @@ function fastReads(body: Buffer): FastReads {
     cachedProject: () => undefined,
     config: () => ({ key: 'app', version: 1, modIndex: 7, content: '{}' }),
   };
-  const compressed = { ready: () => undefined } as unknown as CompressedBodies;
-  const recorder = { onAnswer: () => undefined };
+  const compressed = { ready: () => undefined } as Partial<CompressedBodies> as CompressedBodies;
   return new FastReads(
     source,
     { config: () => ({ etag: '"7"', body, compressed }) },
-    recorder,
+    { onAnswer: () => undefined },
     { countNow: () => [] },
     fastReadSettings(parseSettings({})),
   );

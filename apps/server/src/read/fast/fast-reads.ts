@@ -17,7 +17,7 @@ import type { FastReadSettings } from './plain-requests';
 import { PlainRequests } from './plain-requests';
 import type { ReadSource } from './read-source';
 
-type Routed = IncomingMessage & { route?: FastTarget['route'] };
+type RoutedRequest = IncomingMessage & { route?: FastTarget['route'] };
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
@@ -55,65 +55,68 @@ const cacheControl = ['Cache-Control', 'private, no-cache'];
 const contentType = 'application/json; charset=utf-8';
 
 /**
- * Serves simple reads before they reach Express. It uses the same barrier, authentication, body and headers as the
- * route, but skips everything that only other requests need. Any other read falls through to the route, which serves it
- * or returns the error. The node and each of its read workers have one instance.
+ * Serves simple reads before they reach Express. This fast path uses the same read barrier, authentication, body and
+ * headers as the Express route, but skips everything that only other requests need. Any other read falls through to
+ * the route, which serves it or returns the error. The node and each of its read workers have one instance.
  */
 export class FastReads {
-  readonly #confirming = new SharedConfirmation<FastRead>({
+  readonly #awaitingConfirmation = new SharedConfirmation<FastRead>({
     confirm: () => this.source.confirm(),
     onConfirmed: (read) => this.#respond(read),
-    onFailed: (read) => this.#route(read.request, read.response),
+    onFailed: (read) => this.#fallback(read.request, read.response),
     timeoutMs: confirmationTimeoutMs,
   });
-  readonly #catchingUp = new SharedConfirmation<FastRead>({
+  readonly #awaitingCatchUp = new SharedConfirmation<FastRead>({
     confirm: () => this.source.catchUp(),
     onConfirmed: (read) => this.#respond(read),
-    onFailed: (read) => this.#route(read.request, read.response),
+    onFailed: (read) => this.#fallback(read.request, read.response),
     timeoutMs: confirmationTimeoutMs,
   });
   /** Reads that arrive in the same turn of the event loop are served as a batch, which is cheaper. */
-  readonly #local: FastRead[] = [];
-  readonly #plain: PlainRequests;
+  readonly #localReads: FastRead[] = [];
+  readonly #plainRequests: PlainRequests;
   /** One writer per header array of `PlainRequests`. There are only a few. */
   readonly #writers = new Map<ReturnType<PlainRequests['headersFor']>, ResponseWriter>();
-  #route: Handler = () => undefined;
+  #fallback: Handler = () => undefined;
   #slowReaderTimeoutMs = 0;
   #completions: CompletionTracker = { end: () => undefined, awaitEnd: () => undefined };
 
   constructor(
     private readonly source: ReadSource,
-    private readonly prepared: Pick<ResponseCache, 'config'>,
+    private readonly cache: Pick<ResponseCache, 'config'>,
     private readonly recorder: ReadRecorder,
     private readonly limit: ReadLimiter,
     settings: FastReadSettings,
   ) {
-    this.#plain = new PlainRequests(settings);
+    this.#plainRequests = new PlainRequests(settings);
   }
 
-  /** Wraps the handler for all other requests, which reports their completion itself. */
-  before(route: Handler, slowReaderTimeoutMs: number, completions = this.#completions): Handler {
-    this.#route = route;
+  /**
+   * Returns a handler that tries the fast path first and passes all other requests to `fallback`. The fallback reports
+   * the completion of its requests itself.
+   */
+  before(fallback: Handler, slowReaderTimeoutMs: number, completions = this.#completions): Handler {
+    this.#fallback = fallback;
     this.#slowReaderTimeoutMs = slowReaderTimeoutMs;
     this.#completions = completions;
     return (request, response) => {
-      if (!this.#tryHandle(request, response)) route(request, response);
+      if (!this.#tryHandle(request, response)) fallback(request, response);
     };
   }
 
   #tryHandle(request: IncomingMessage, response: ServerResponse): boolean {
     const parsed = parseRead(request);
-    if (parsed === undefined || !this.#plain.has(request) || !this.source.isServing) return false;
+    if (parsed === undefined || !this.#plainRequests.has(request) || !this.source.isServing) return false;
     const read = { request, response, parsed, startedAt: performance.now() };
-    if (parsed.target.level === 'linearizable') this.#confirming.add(read);
+    if (parsed.target.level === 'linearizable') this.#awaitingConfirmation.add(read);
     else if (!this.source.wasConfirmed) return false;
-    else if (this.source.isBehind) this.#catchingUp.add(read);
-    else if (this.#local.push(read) === 1) setImmediate(() => this.#respondToLocalReads());
+    else if (this.source.isBehind) this.#awaitingCatchUp.add(read);
+    else if (this.#localReads.push(read) === 1) setImmediate(() => this.#respondToLocalReads());
     return true;
   }
 
   #respondToLocalReads(): void {
-    for (const read of this.#local.splice(0)) this.#respond(read);
+    for (const read of this.#localReads.splice(0)) this.#respond(read);
   }
 
   /** Synchronous, so that no log entry is applied between checking the credential and reading. */
@@ -122,27 +125,29 @@ export class FastReads {
     const { target, keyHash } = parsed;
     if (response.destroyed || response.headersSent) return this.#completions.awaitEnd(response);
     const projectId = this.source.isServing ? this.source.projectOfHash(keyHash) : undefined;
-    const prepared = projectId === undefined ? undefined : this.#find(projectId, target, request);
-    const sent = prepared && readyRepresentation(prepared, acceptedCodings(request.headers['accept-encoding']));
-    const limitHeaders = sent && this.limit.countNow(target.apiKey);
-    if (projectId === undefined || !prepared || !sent || !limitHeaders) return this.#route(request, response);
-    (request as Routed).route = target.route;
+    const cached = projectId === undefined ? undefined : this.#findResponse(projectId, target, request);
+    const representation = cached && readyRepresentation(cached, acceptedCodings(request.headers['accept-encoding']));
+    const limitHeaders = representation && this.limit.countNow(target.apiKey);
+    if (projectId === undefined || !cached || !representation || !limitHeaders)
+      return this.#fallback(request, response);
+    (request as RoutedRequest).route = target.route;
     const requestId = requestIdOf(request);
-    const matchedEtag = matchEtag(request.headers['if-none-match'], prepared.etag, sent.etag);
+    const matchedEtag = matchEtag(request.headers['if-none-match'], cached.etag, representation.etag);
     const headers = [
       'X-Request-Id',
       requestId,
       'X-Config-Index',
       String(this.source.index),
       'ETag',
-      matchedEtag ?? sent.etag,
+      matchedEtag ?? representation.etag,
     ];
     for (const [name, value] of limitHeaders) headers.push(name, value);
     if (target.level === 'local') headers.push('X-Config-Age', formatConfigAge(this.source.ageMs));
     if (matchedEtag === undefined)
-      headers.push('Content-Type', contentType, 'Content-Length', String(sent.body.length));
-    if (matchedEtag === undefined && sent.coding !== null) headers.push('Content-Encoding', sent.coding);
-    const body = matchedEtag !== undefined || request.method === 'HEAD' ? undefined : sent.body;
+      headers.push('Content-Type', contentType, 'Content-Length', String(representation.body.length));
+    if (matchedEtag === undefined && representation.coding !== null)
+      headers.push('Content-Encoding', representation.coding);
+    const body = matchedEtag !== undefined || request.method === 'HEAD' ? undefined : representation.body;
     this.#writerFor(request).write(response, matchedEtag === undefined ? 200 : 304, headers, body);
     tracing()?.recordForResponse(response, 'read barrier', read.startedAt, { 'config_guardian.level': target.level });
     this.recorder.onAnswer(request, response, { requestId, projectId, startedAt: read.startedAt });
@@ -153,28 +158,29 @@ export class FastReads {
   }
 
   #writerFor(request: IncomingMessage): ResponseWriter {
-    const headers = this.#plain.headersFor(request);
+    const headers = this.#plainRequests.headersFor(request);
     const cached = this.#writers.get(headers);
     if (cached) return cached;
     const writer = new ResponseWriter([
       ...headers.flat(),
       ...cacheControl,
       'Vary',
-      `${this.#plain.vary}, Accept-Encoding`,
+      `${this.#plainRequests.vary}, Accept-Encoding`,
     ]);
     this.#writers.set(headers, writer);
     return writer;
   }
 
-  #find(
+  #findResponse(
     projectId: string,
     { key, representation, minIndex }: FastTarget,
     { headers }: IncomingMessage,
   ): CachedResponse | undefined {
-    // Only the route can tell whether an index below `firstOwnIndex` is part of this state. 0 and 1 impose no requirement.
+    // An index below `firstOwnIndex` may come from before a backup was restored, and only the route can check that. A
+    // `minIndex` of 0 or 1 imposes no requirement.
     if (minIndex > 1 && (minIndex > this.source.index || minIndex < this.source.firstOwnIndex)) return undefined;
     if (key === null) return this.source.cachedProject(projectId, headers['if-none-match']);
     const row = this.source.config(projectId, key);
-    return row && this.prepared.config(row, representation);
+    return row && this.cache.config(row, representation);
   }
 }

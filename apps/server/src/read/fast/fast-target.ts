@@ -41,7 +41,10 @@ const queries: ReadonlyMap<string | undefined, ReadOptions> = new Map([
   ['consistency=local&raw=true', localRaw],
 ]);
 
-/** Returns undefined for any other request, valid or not. The routes handle those. */
+/**
+ * Parses a read that the fast path handles. Returns undefined for any other request, valid or not, which is left to
+ * the Express routes.
+ */
 export function fastTarget({ method, url = '', headers }: IncomingMessage): FastTarget | undefined {
   if (method !== 'GET' && method !== 'HEAD') return undefined;
   const [match, first, second, query] = urlPattern.exec(url) ?? [];

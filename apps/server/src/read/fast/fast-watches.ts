@@ -17,7 +17,7 @@ import type { ServedRead } from './fast-reads';
 import { NodeReadSource } from './node-read-source';
 import { fastReadSettings, PlainRequests } from './plain-requests';
 
-type Routed = IncomingMessage & { route?: { readonly path: string } };
+type RoutedRequest = IncomingMessage & { route?: { readonly path: string } };
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
 interface FastWatch {
@@ -41,14 +41,14 @@ const [byPath, byHeader] = [{ path: '/v1/watch/:apiKey' }, { path: '/v1/watch' }
  */
 @Injectable()
 export class FastWatches {
-  readonly #confirming = new SharedConfirmation<FastWatch>({
+  readonly #awaitingConfirmation = new SharedConfirmation<FastWatch>({
     confirm: () => this.source.confirm(),
     onConfirmed: (watch) => this.#open(watch),
-    onFailed: ({ request, response }) => this.#route(request, response),
+    onFailed: ({ request, response }) => this.#fallback(request, response),
     timeoutMs: confirmationTimeoutMs,
   });
-  readonly #plain: PlainRequests;
-  #route: Handler = () => undefined;
+  readonly #plainRequests: PlainRequests;
+  #fallback: Handler = () => undefined;
   #slowReaderTimeoutMs = 0;
 
   constructor(
@@ -58,17 +58,17 @@ export class FastWatches {
     private readonly limit: ReadLimit,
     @Inject(SETTINGS) settings: Settings,
   ) {
-    this.#plain = new PlainRequests(fastReadSettings(settings));
+    this.#plainRequests = new PlainRequests(fastReadSettings(settings));
   }
 
-  /** Wraps the handler for all other requests. */
-  before(route: Handler, slowReaderTimeoutMs: number): Handler {
-    this.#route = route;
+  /** Returns a handler that tries the fast path first and passes all other requests to `fallback`. */
+  before(fallback: Handler, slowReaderTimeoutMs: number): Handler {
+    this.#fallback = fallback;
     this.#slowReaderTimeoutMs = slowReaderTimeoutMs;
     return (request, response) => {
       const watch = this.#parseWatch(request, response);
-      if (watch) this.#confirming.add(watch);
-      else route(request, response);
+      if (watch) this.#awaitingConfirmation.add(watch);
+      else fallback(request, response);
     };
   }
 
@@ -78,7 +78,7 @@ export class FastWatches {
     if (match === undefined || (keys !== undefined && !keyListPattern.test(keys))) return undefined;
     const target = findWatchTarget(request.headers['x-api-key'], pathApiKey);
     if (typeof target === 'string') return undefined;
-    if (!this.#plain.has(request) || !this.source.isServing) return undefined;
+    if (!this.#plainRequests.has(request) || !this.source.isServing) return undefined;
     const route = pathApiKey === undefined ? byHeader : byPath;
     return { request, response, apiKey: target.apiKey, keys, route, startedAt: performance.now() };
   }
@@ -89,12 +89,12 @@ export class FastWatches {
     if (response.destroyed) return;
     const projectId = this.source.isServing ? this.source.projectOf(apiKey) : undefined;
     const limitHeaders = projectId === undefined ? undefined : this.limit.countNow(apiKey);
-    if (projectId === undefined || limitHeaders === undefined) return this.#route(request, response);
+    if (projectId === undefined || limitHeaders === undefined) return this.#fallback(request, response);
     const requestId = requestIdOf(request);
     const headers: (readonly [string, string])[] = [
-      ...this.#plain.headersFor(request),
+      ...this.#plainRequests.headersFor(request),
       ...constantHeaders,
-      ['Vary', this.#plain.vary],
+      ['Vary', this.#plainRequests.vary],
       ['X-Request-Id', requestId],
       ['X-Config-Index', String(this.source.index)],
       ...limitHeaders,
@@ -102,10 +102,10 @@ export class FastWatches {
     try {
       this.streams.open(response, { credential: apiKeyCredential(projectId, apiKey), keys }, headers.flat());
     } catch (error) {
-      if (error instanceof Rejected) return this.#route(request, response);
+      if (error instanceof Rejected) return this.#fallback(request, response);
       throw error;
     }
-    (request as Routed).route = watch.route;
+    (request as RoutedRequest).route = watch.route;
     closeOnSlowReader(response, this.#slowReaderTimeoutMs);
     this.#logEnd(request, response, { requestId, projectId, startedAt: watch.startedAt });
   }

@@ -10,7 +10,7 @@ const proxied = (proto: string | undefined, remoteAddress = '127.0.0.1') =>
     socket: { remoteAddress },
   }) as unknown as IncomingMessage;
 
-const plain = (variables: Readonly<Record<string, string>>) =>
+const plainRequestsWith = (variables: Readonly<Record<string, string>>) =>
   new PlainRequests(fastReadSettings(parseSettings(variables)));
 
 describe('a proxied request', () => {
@@ -28,14 +28,14 @@ describe('a proxied request', () => {
     ['https', 'false', false],
     [undefined, 'true', false],
   ])('with X-Forwarded-Proto %s and TRUST_PROXY=%s counts as HTTPS: %s', (proto, trustProxy, isSecure) => {
-    const requests = plain({ TRUST_PROXY: trustProxy });
+    const requests = plainRequestsWith({ TRUST_PROXY: trustProxy });
     expect(requests.isSecure(proxied(proto))).toBe(isSecure);
     expect(headerNames(requests, proxied(proto)).includes(hsts)).toBe(isSecure);
     expect(requests.has(proxied(proto))).toBe(true);
   });
 
   it('falls through to the routes, which reject it, if HTTPS is required but was not used', () => {
-    const requests = plain({ TRUST_PROXY: 'loopback', REQUIRE_HTTPS: 'true' });
+    const requests = plainRequestsWith({ TRUST_PROXY: 'loopback', REQUIRE_HTTPS: 'true' });
     expect(requests.has(proxied('https'))).toBe(true);
     expect(requests.has(proxied('http'))).toBe(false);
     expect(requests.has(proxied(undefined))).toBe(false);

@@ -46,6 +46,7 @@ export class PlainRequests {
     );
   }
 
+  /** Whether the request needs no middleware: it has no body, has a valid Host header, and uses HTTPS if required. */
   has(request: IncomingMessage): boolean {
     const { headers } = request;
     if (headers['transfer-encoding'] !== undefined || headers['content-length'] !== undefined) return false;

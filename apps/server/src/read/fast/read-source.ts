@@ -10,11 +10,14 @@ export interface ReadSource {
   readonly ageMs: number;
   /** The log index of the data. */
   readonly index: number;
-  /** The first log index of this cluster. Only the route can tell which lower indexes are part of the state. */
+  /**
+   * The first log index that this cluster issued itself. Lower indexes may come from before a backup was restored, and
+   * only the route can tell whether the state includes them.
+   */
   readonly firstOwnIndex: number;
   /**
-   * Resolves when the source reflects every write acknowledged before the call. Callers served by the same round share
-   * one promise.
+   * Resolves when the source reflects every write acknowledged before the call. Callers that wait for the same read
+   * barrier round share one promise.
    */
   confirm(): Promise<unknown>;
   /**

@@ -4,8 +4,8 @@ import { validateHeaderName, validateHeaderValue } from 'node:http';
 /** The headers that differ between responses, as alternating names and values in the order they are sent. */
 export type VaryingHeaders = readonly string[];
 
-/** Node stores the response head in `_header` between `writeHead` and sending it. */
-type WithHead = ServerResponse & { _header?: string | null; readonly _keepAliveTimeout?: number };
+/** Node.js stores the response head in `_header` between `writeHead` and sending it. */
+type ResponseInternals = ServerResponse & { _header?: string | null; readonly _keepAliveTimeout?: number };
 
 const statusLines = { 200: 'HTTP/1.1 200 OK\r\n', 304: 'HTTP/1.1 304 Not Modified\r\n' } as const;
 
@@ -29,7 +29,7 @@ function dateHeader(): string {
  * validated request ID. Unusual cases, such as a connection that will be closed, fall back to `writeHead`.
  */
 export class ResponseWriter {
-  readonly #constant: string;
+  readonly #constantHeaderText: string;
 
   constructor(private readonly constantHeaders: readonly string[]) {
     let text = '';
@@ -39,23 +39,24 @@ export class ResponseWriter {
       validateHeaderValue(name, value);
       text += `${name}: ${value}\r\n`;
     }
-    this.#constant = text;
+    this.#constantHeaderText = text;
   }
 
   /** Pass undefined as `body` for a HEAD request. */
   write(response: ServerResponse, status: 200 | 304, varying: VaryingHeaders, body: Buffer | undefined): void {
-    if (!this.#writeText(response, status, varying)) response.writeHead(status, [...this.constantHeaders, ...varying]);
+    if (!this.#tryWriteHead(response, status, varying))
+      response.writeHead(status, [...this.constantHeaders, ...varying]);
     if (body === undefined) response.end();
     else if (body.length > maxInlineBodyBytes) response.end(body);
     // Node concatenates a string body with the head and writes both at once. Latin-1 maps each byte to one character.
     else response.end(body.toString('latin1'), 'latin1');
   }
 
-  #writeText(response: WithHead, status: 200 | 304, varying: VaryingHeaders): boolean {
+  #tryWriteHead(response: ResponseInternals, status: 200 | 304, varying: VaryingHeaders): boolean {
     const { _keepAliveTimeout: keepAliveMs } = response;
     if (response._header !== null || keepAliveMs === undefined || keepAliveMs < 1000) return false;
     if (!response.shouldKeepAlive || response.hasHeader('Connection')) return false;
-    let head = statusLines[status] + this.#constant;
+    let head = statusLines[status] + this.#constantHeaderText;
     for (let i = 0; i < varying.length; i += 2) head += `${varying[i]}: ${varying[i + 1]}\r\n`;
     response.statusCode = status;
     response._header = `${head}${dateHeader()}Connection: keep-alive\r\nKeep-Alive: timeout=${Math.floor(keepAliveMs / 1000)}\r\n\r\n`;

@@ -6,8 +6,8 @@ import { tracing } from '../../common/tracing';
 import type { ServedRead, ReadRecorder } from './fast-reads';
 
 /**
- * Logging a read would cost more than serving it, so only one in this many is logged. The log line includes the sample
- * rate.
+ * Logging a read would cost more than serving it, so only one in this many reads is logged. The log line includes this
+ * sample rate under the same name.
  */
 export const sampledOneOf = 1000;
 

@@ -1,37 +1,38 @@
 /**
- * A healthy cluster confirms within a few milliseconds. After this timeout the routes take over and return the
- * appropriate error. It is long enough for a process that is merely busy, because the routes would add to its load.
+ * A healthy cluster confirms a read within a few milliseconds. After this timeout, the Express routes take over and
+ * return the appropriate error. The timeout is generous, because falling back to the routes would add to the load of a
+ * process that is merely busy.
  */
 export const confirmationTimeoutMs = 500;
 
 /** The requests waiting for the same round. */
-interface Round<Waiting> {
+interface Round<Waiter> {
   readonly promise: Promise<unknown>;
-  readonly waiting: Waiting[];
+  readonly waiting: Waiter[];
 }
 
-export interface SharedConfirmationOptions<Waiting> {
+export interface SharedConfirmationOptions<Waiter> {
   /** Returns the same promise to all callers served by one round. */
   readonly confirm: () => Promise<unknown>;
-  readonly onConfirmed: (waiting: Waiting) => void;
+  readonly onConfirmed: (waiter: Waiter) => void;
   /** Called if the round fails or times out. */
-  readonly onFailed: (waiting: Waiting) => void;
+  readonly onFailed: (waiter: Waiter) => void;
   readonly timeoutMs: number;
 }
 
 /** Lets many requests wait for a read barrier round with a single promise and timer. */
-export class SharedConfirmation<Waiting> {
-  #currentRound: Round<Waiting> | undefined;
+export class SharedConfirmation<Waiter> {
+  #currentRound: Round<Waiter> | undefined;
 
-  constructor(private readonly options: SharedConfirmationOptions<Waiting>) {}
+  constructor(private readonly options: SharedConfirmationOptions<Waiter>) {}
 
-  add(waiting: Waiting): void {
+  add(newWaiter: Waiter): void {
     const promise = this.options.confirm();
-    if (this.#currentRound?.promise === promise) return void this.#currentRound.waiting.push(waiting);
-    const round = { promise, waiting: [waiting] };
+    if (this.#currentRound?.promise === promise) return void this.#currentRound.waiting.push(newWaiter);
+    const round: Round<Waiter> = { promise, waiting: [newWaiter] };
     this.#currentRound = round;
     let isSettled = false;
-    const settle = (notify: (waiting: Waiting) => void) => (): void => {
+    const settle = (notify: (waiter: Waiter) => void) => (): void => {
       if (isSettled) return;
       isSettled = true;
       clearTimeout(timer);

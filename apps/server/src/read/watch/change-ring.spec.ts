@@ -7,10 +7,10 @@ import { ChangeRing } from './change-ring';
 const aChange = (key: string, version = 1, content: string | null = '1') => ({ key, version, content });
 
 /** Returns all changes in the project after the index. */
-function all(ring: ChangeRing, projectId: string, index: number) {
-  const found = [];
-  for (let next = ring.after(projectId, index); next; next = ring.after(projectId, next.index)) found.push(next);
-  return found;
+function changesAfter(ring: ChangeRing, projectId: string, index: number) {
+  const entries = [];
+  for (let next = ring.after(projectId, index); next; next = ring.after(projectId, next.index)) entries.push(next);
+  return entries;
 }
 
 describe('ChangeRing', () => {
@@ -19,21 +19,21 @@ describe('ChangeRing', () => {
     ring.add(3, 'p', aChange('a'));
     ring.add(5, 'other', aChange('a'));
     ring.add(8, 'p', aChange('b', 2, null));
-    expect(all(ring, 'p', 0)).toMatchObject([
+    expect(changesAfter(ring, 'p', 0)).toMatchObject([
       { index: 3, changes: [aChange('a')] },
       { index: 8, changes: [aChange('b', 2, null)] },
     ]);
-    expect(all(ring, 'p', 3)).toMatchObject([{ index: 8 }]);
-    expect(all(ring, 'p', 7)).toMatchObject([{ index: 8 }]);
-    expect(all(ring, 'p', 8)).toEqual([]);
-    expect(all(ring, 'nobody', 0)).toEqual([]);
+    expect(changesAfter(ring, 'p', 3)).toMatchObject([{ index: 8 }]);
+    expect(changesAfter(ring, 'p', 7)).toMatchObject([{ index: 8 }]);
+    expect(changesAfter(ring, 'p', 8)).toEqual([]);
+    expect(changesAfter(ring, 'nobody', 0)).toEqual([]);
   });
 
   it('groups the changes of one index', () => {
     const ring = new ChangeRing();
     for (const key of ['a', 'b', 'c']) ring.add(4, 'p', aChange(key));
     ring.add(5, 'p', aChange('d'));
-    expect(all(ring, 'p', 0).map(({ changes }) => changes.length)).toEqual([3, 1]);
+    expect(changesAfter(ring, 'p', 0).map(({ changes }) => changes.length)).toEqual([3, 1]);
   });
 
   it.each([
@@ -43,15 +43,15 @@ describe('ChangeRing', () => {
     const ring = new ChangeRing(bounds);
     for (let index = 1; index <= 5; index += 1) ring.add(index, `p${index % 2}`, aChange('a'));
     expect([ring.floorOf('p1'), ring.floorOf('p0'), ring.floorOf('p2')]).toEqual([1, 2, 0]);
-    expect(all(ring, 'p1', ring.floorOf('p1')).map(({ index }) => index)).toEqual([3, 5]);
-    expect(all(ring, 'p0', ring.floorOf('p0')).map(({ index }) => index)).toEqual([4]);
+    expect(changesAfter(ring, 'p1', ring.floorOf('p1')).map(({ index }) => index)).toEqual([3, 5]);
+    expect(changesAfter(ring, 'p0', ring.floorOf('p0')).map(({ index }) => index)).toEqual([4]);
   });
 
   it('drops a change that is larger than the ring', () => {
     const ring = new ChangeRing({ changes: 10, bytes: 1_000 });
     ring.add(1, 'p', aChange('a'));
     ring.add(2, 'p', aChange('a', 2, 'x'.repeat(1_000)));
-    expect([ring.floorOf('p'), all(ring, 'p', 0)]).toEqual([2, []]);
+    expect([ring.floorOf('p'), changesAfter(ring, 'p', 0)]).toEqual([2, []]);
   });
 
   it('resets when the state is replaced', () => {
@@ -59,7 +59,7 @@ describe('ChangeRing', () => {
     const ring = ChangeRing.from(events);
     ring.add(4, 'p', aChange('a'));
     events.emitReplaced(1_000_000_004);
-    expect([ring.floorOf('p'), all(ring, 'p', 0)]).toEqual([1_000_000_004, []]);
+    expect([ring.floorOf('p'), changesAfter(ring, 'p', 0)]).toEqual([1_000_000_004, []]);
   });
 
   it('does not raise the floor of a quiet project when others are busy', () => {
@@ -76,7 +76,7 @@ describe('ChangeRing', () => {
     events.publish([{ ...projectDeleted({ projectId: 'deleted' }), index: 5 } as Published]);
     for (let index = 6; index <= 8; index += 1) ring.add(index, 'p', aChange('a'));
     expect([ring.floorOf('deleted'), ring.floorOf('p')]).toEqual([0, 6]);
-    expect(all(ring, 'p', 6).map(({ index }) => index)).toEqual([7, 8]);
+    expect(changesAfter(ring, 'p', 6).map(({ index }) => index)).toEqual([7, 8]);
   });
 
   it('returns every change above the floor exactly once and in order', () => {
@@ -93,7 +93,7 @@ describe('ChangeRing', () => {
         }
         for (const project of ['p0', 'p1', 'p2', 'p3'])
           for (const from of [ring.floorOf(project), ring.floorOf(project) + 3, index]) {
-            const returned = all(ring, project, from).flatMap(({ index: at, changes }) =>
+            const returned = changesAfter(ring, project, from).flatMap(({ index: at, changes }) =>
               changes.map(({ version }) => [at, project, version]),
             );
             expect(returned).toEqual(added.filter(([at, projectId]) => projectId === project && at > from));

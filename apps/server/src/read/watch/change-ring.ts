@@ -8,8 +8,8 @@ import { Fifo } from './fifo';
 /** A config change as buffered for watch streams. */
 export interface BufferedChange extends Omit<ConfigChange, 'referring'> {
   /**
-   * The content with secrets resolved, if it has references. Null if this node cannot decrypt one, or the log entry is
-   * too large.
+   * The content with secrets resolved. Absent if the config has no secret references. Null if this node cannot decrypt
+   * a secret, or if the log entry exceeds `maxResolvedCharacters`.
    */
   readonly resolved?: string | null;
 }
@@ -35,14 +35,14 @@ export interface RingBounds {
 
 const defaultBounds: RingBounds = { changes: 65_536, bytes: 128 * 1024 ** 2 };
 /**
- * Limit per log entry. Rotating a secret changes up to a thousand configs, each of which can expand to a megabyte.
- * Beyond the limit, streams get a `resync`, which is sent in chunks.
+ * The limit on resolved content per log entry. Rotating a secret changes up to a thousand configs, each of which can
+ * expand to a megabyte. Beyond the limit, streams get a `resync` event, which is sent in chunks.
  */
 const maxResolvedCharacters = 8 * 1024 ** 2;
-const changeOverhead = 300;
-/** A character may take two bytes. */
+const changeOverheadBytes = 300;
+/** Estimates the memory that a change uses, at two bytes per character. */
 const sizeOf = ({ key, content, resolved }: BufferedChange): number =>
-  2 * (key.length + (content?.length ?? 0) + (resolved?.length ?? 0)) + changeOverhead;
+  2 * (key.length + (content?.length ?? 0) + (resolved?.length ?? 0)) + changeOverheadBytes;
 
 /**
  * A ring buffer of recent config changes, indexed by project and log index. Each project has a floor: changes at or
@@ -50,12 +50,12 @@ const sizeOf = ({ key, content, resolved }: BufferedChange): number =>
  */
 export class ChangeRing {
   readonly #projects = new Map<string, Fifo<RingEntry>>();
-  readonly #all = new Fifo<RingEntry>();
+  readonly #allEntries = new Fifo<RingEntry>();
   /** The index at which the state was last loaded from a snapshot. */
-  #loadedAt = 0;
+  #snapshotIndex = 0;
   /** The index of each project's latest evicted change. A restored project starts at the index of its restore. */
-  readonly #droppedAt = new Map<string, number>();
-  #changes = 0;
+  readonly #floors = new Map<string, number>();
+  #changeCount = 0;
   #bytes = 0;
 
   constructor(private readonly bounds: RingBounds = defaultBounds) {}
@@ -71,14 +71,14 @@ export class ChangeRing {
       }
     });
     events.on(projectDeleted, ({ payload: { projectId } }) => ring.#forget(projectId));
-    events.on(projectRestored, ({ index, payload: { projectId } }) => ring.#droppedAt.set(projectId, index));
+    events.on(projectRestored, ({ index, payload: { projectId } }) => ring.#floors.set(projectId, index));
     events.onReplaced((appliedIndex) => ring.restart(appliedIndex));
     return ring;
   }
 
   /** Returns the lowest index after which the ring has all changes of the project. */
   floorOf(projectId: string): number {
-    return this.#droppedAt.get(projectId) ?? this.#loadedAt;
+    return this.#floors.get(projectId) ?? this.#snapshotIndex;
   }
 
   /** Changes must be added in log order, and those with the same index and project must be consecutive. */
@@ -90,11 +90,11 @@ export class ChangeRing {
       const entry = { index, projectId, changes: [change] };
       queue.push(entry);
       this.#projects.set(projectId, queue);
-      this.#all.push(entry);
+      this.#allEntries.push(entry);
     }
-    this.#changes += 1;
+    this.#changeCount += 1;
     this.#bytes += sizeOf(change);
-    while (this.#changes > this.bounds.changes || this.#bytes > this.bounds.bytes) this.#dropOldest();
+    while (this.#changeCount > this.bounds.changes || this.#bytes > this.bounds.bytes) this.#dropOldest();
   }
 
   /** Returns the project's next group of changes after the index, if any. */
@@ -115,29 +115,29 @@ export class ChangeRing {
   /** Clears the ring, because the state was loaded at this index without the changes leading up to it. */
   restart(floor: number): void {
     this.#projects.clear();
-    this.#all.clear();
-    this.#changes = 0;
+    this.#allEntries.clear();
+    this.#changeCount = 0;
     this.#bytes = 0;
-    this.#droppedAt.clear();
-    this.#loadedAt = floor;
+    this.#floors.clear();
+    this.#snapshotIndex = floor;
   }
 
   /** Forgets a deleted project. Its entries stay in the shared queue until they are evicted. */
   #forget(projectId: string): void {
     this.#projects.delete(projectId);
-    this.#droppedAt.delete(projectId);
+    this.#floors.delete(projectId);
   }
 
   #dropOldest(): void {
-    const oldest = this.#all.shift();
+    const oldest = this.#allEntries.shift();
     if (!oldest) return;
     for (const change of oldest.changes) {
-      this.#changes -= 1;
+      this.#changeCount -= 1;
       this.#bytes -= sizeOf(change);
     }
     const queue = this.#projects.get(oldest.projectId);
     if (!queue) return;
-    this.#droppedAt.set(oldest.projectId, oldest.index);
+    this.#floors.set(oldest.projectId, oldest.index);
     queue.shift();
     if (queue.length === 0) this.#projects.delete(oldest.projectId);
   }

@@ -3,9 +3,12 @@ import { unpooledFromString } from '../../common/unpooled-buffer';
 import { toConfigJson } from '../project-json';
 import type { BufferedChange, BufferedChanges } from './change-ring';
 
-/** Streams need a change at about the same time, so a frame only has to stay cached until the slower ones catch up. */
-const cacheBytes = 8 * 1024 ** 2;
-const entryOverhead = 200;
+/**
+ * All streams need a change at about the same time, so a frame only has to stay cached until the slower streams catch
+ * up.
+ */
+const maxCacheBytes = 8 * 1024 ** 2;
+const entryOverheadBytes = 200;
 
 /** The watched config keys, or null for the whole project. */
 export type WatchedKeys = ReadonlySet<string> | null;
@@ -18,7 +21,7 @@ const toChangeJson = ({ key, version, content }: BufferedChange): string =>
     ? `{"key":${JSON.stringify(key)},"version":${version},"deleted":true}`
     : toConfigJson({ key, version, content });
 
-/** The data fits on one line, because canonical JSON has no line breaks. */
+/** Encodes one server-sent event. The data fits on one line, because canonical JSON has no line breaks. */
 function encode(index: number, changes: readonly BufferedChange[]): Buffer {
   const [first, ...others] = changes;
   const isSingle = first !== undefined && others.length === 0;
@@ -34,15 +37,15 @@ const withResolvedSecrets = (change: BufferedChange): BufferedChange => ({
 /** Encodes server-sent events, once for all watchers of the same audience. */
 export class EventFrames {
   readonly #cache = new LRUCache<BufferedChanges, Buffer>({
-    maxSize: cacheBytes,
-    sizeCalculation: ({ length }) => length + entryOverhead,
+    maxSize: maxCacheBytes,
+    sizeCalculation: ({ length }) => length + entryOverheadBytes,
   });
 
   constructor(private readonly audience: Audience) {}
 
   /**
-   * Returns undefined if the event contains none of the watched keys. Returns null if this node could not resolve a
-   * secret in it, in which case the stream must resync.
+   * Returns the frame for an event, or undefined if the event contains none of the watched keys. Returns null if this
+   * node could not resolve a secret in the event, in which case the stream must resync.
    */
   of(event: BufferedChanges, keys: WatchedKeys): Buffer | null | undefined {
     const { index, changes } = event;

@@ -10,13 +10,15 @@ describe('a long poll', () => {
 
   function startPoll(row: { modIndex: number }) {
     const consensus = { state: { of: () => ({ get: () => row }) } } as unknown as Dependencies[0];
-    const watchers = { add: () => () => undefined, refusal: () => undefined } as unknown as Dependencies[1];
+    const watchers = { add: () => () => undefined, refusal: () => undefined } as Partial<
+      Dependencies[1]
+    > as Dependencies[1];
     const apiKeys = { projectOf: () => 'project-1' } as unknown as Dependencies[2];
-    const reads = new LongPolls(consensus, watchers, apiKeys, {} as Dependencies[3]);
+    const longPolls = new LongPolls(consensus, watchers, apiKeys, {} as Dependencies[3]);
     const response = new EventEmitter() as unknown as Response;
     const results: boolean[] = [];
     const target = { apiKey: 'cfg_key', key: 'app' };
-    void reads.wait({} as never, response, target, { afterIndex: 5, waitMs: 1_000 }, (isUnchanged) => {
+    void longPolls.wait({} as never, response, target, { afterIndex: 5, waitMs: 1_000 }, (isUnchanged) => {
       results.push(isUnchanged);
     });
     return results;

@@ -19,7 +19,7 @@ export interface LongPollTarget {
 /** Sends the current value, or 304 if it has not changed. */
 export type Respond = (isUnchanged: boolean) => void | Promise<void>;
 
-/** Long polling: `waitIndex` and `wait`. */
+/** Serves long polls: reads with `waitIndex`, which wait until the config changes or `wait` elapses. */
 @Injectable()
 export class LongPolls {
   constructor(
@@ -30,7 +30,7 @@ export class LongPolls {
   ) {}
 
   /**
-   * Responds immediately if the config was changed or deleted after the index, and otherwise as soon as it is. On
+   * Responds immediately if the config was changed or deleted after the index, and otherwise as soon as it changes. On
    * timeout the response is 304, or 404 for a missing config.
    */
   wait(
@@ -42,14 +42,14 @@ export class LongPolls {
   ): void | Promise<void> {
     const projectId = this.apiKeys.projectOf(apiKey);
     // `respond` rejects a request without a valid key.
-    if (projectId === undefined || this.#lastChange(projectId, key) > afterIndex) return respond(false);
+    if (projectId === undefined || this.#lastChangeIndex(projectId, key) > afterIndex) return respond(false);
     const credential = apiKeyCredential(projectId, apiKey);
     const settle = (action: () => void | Promise<void>): void => void this.#settle(request, response, action);
     const end = (rejection: Rejected): void => settle(() => throwRejection(response, rejection));
     const remove = this.watchers.add({
       kind: 'poll',
       credential,
-      wake: () => this.#lastChange(projectId, key) > afterIndex && settle(() => respond(false)),
+      wake: () => this.#lastChangeIndex(projectId, key) > afterIndex && settle(() => respond(false)),
       beat: () => undefined,
       end,
     });
@@ -57,7 +57,7 @@ export class LongPolls {
       const rejection = this.watchers.refusal(credential);
       if (rejection) end(rejection);
       // The config may have changed without this poll having been woken yet.
-      else settle(() => respond(this.#lastChange(projectId, key) <= afterIndex));
+      else settle(() => respond(this.#lastChangeIndex(projectId, key) <= afterIndex));
     }, waitMs);
     response.once('close', () => {
       clearTimeout(timer);
@@ -77,7 +77,7 @@ export class LongPolls {
     }
   }
 
-  #lastChange(projectId: string, key: string): number {
+  #lastChangeIndex(projectId: string, key: string): number {
     const { state } = this.consensus;
     const row = state.of(configs).get(projectId, key) ?? state.of(configTombstones).get(projectId, key);
     return row?.modIndex ?? 0;
@@ -85,7 +85,7 @@ export class LongPolls {
 }
 
 function throwRejection(response: Response, rejection: Rejected): never {
-  // The header holds the index from before the wait.
+  // The header was set before the wait, so its index is stale.
   response.removeHeader('X-Config-Index');
   throw rejection;
 }

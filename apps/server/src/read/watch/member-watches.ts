@@ -9,7 +9,7 @@ import { requireMember } from '../../roles/roles.permissions';
 import { streamHeaders, WatchStreams } from './watch-streams';
 import type { WatchQuery } from './watch.dto';
 
-/** Watch streams for project members. A stream ends when the user's token, session or role does. */
+/** Opens watch streams for project members. A stream ends when the user loses their token, session or role. */
 @Injectable()
 export class MemberWatches {
   constructor(
@@ -20,12 +20,12 @@ export class MemberWatches {
 
   async open(projectId: string, { keys }: WatchQuery, request: ContextRequest, response: Response): Promise<void> {
     const credential = await this.authentication.verify(request);
-    const refusal = () => this.#checkAccess(credential, projectId);
+    const checkAccess = () => this.#checkAccess(credential, projectId);
     // The guard has just admitted the user, but their role may have changed since.
-    const rejection = refusal();
+    const rejection = checkAccess();
     if (rejection) throw rejection;
     response.setHeader('X-Config-Index', this.consensus.appliedIndex);
-    this.streams.open(response, { credential: { projectId, refusal }, keys }, streamHeaders);
+    this.streams.open(response, { credential: { projectId, checkAccess }, keys }, streamHeaders);
   }
 
   #checkAccess(credential: Credential, projectId: string): Rejected | undefined {

@@ -2,7 +2,7 @@ import { appliedOf, positionOf, scopeOf } from './stream-position.rules';
 
 const keys = (...names: string[]) => new Set(names);
 
-describe('positionOf', () => {
+describe('parsePosition', () => {
   const projectScope = scopeOf('staging', null);
   const keysScope = scopeOf('staging', keys('a', 'b'));
 
@@ -29,7 +29,7 @@ describe('positionOf', () => {
   });
 });
 
-describe('appliedOf', () => {
+describe('parseAppliedIndex', () => {
   it.each<[string | string[] | undefined, number]>([
     [undefined, 42],
     ['7', 7],

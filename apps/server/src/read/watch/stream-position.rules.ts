@@ -8,15 +8,19 @@ export function scopeOf(projectId: string, keys: WatchedKeys): string {
   return keys === null ? project : `${project}-${shortHash([...keys].sort().join())}`;
 }
 
-/** A project's scope covers any selection of its configs. */
-const covers = (known: string, requested: string): boolean => requested === known || requested.startsWith(`${known}-`);
+/**
+ * Whether the client's previous scope includes the scope of the new stream. A project's scope includes any selection
+ * of its configs.
+ */
+const covers = (clientScope: string, streamScope: string): boolean =>
+  streamScope === clientScope || streamScope.startsWith(`${clientScope}-`);
 
 /**
  * Returns the log index up to which the client has applied all changes, from X-Config-Applied. Without the header, the
  * client is assumed to have applied everything it received.
  */
-export const appliedOf = (header: string | readonly string[] | undefined, known: number): number =>
-  typeof header === 'string' && indexPattern.test(header) ? Math.min(Number(header), known) : known;
+export const appliedOf = (header: string | readonly string[] | undefined, receivedIndex: number): number =>
+  typeof header === 'string' && indexPattern.test(header) ? Math.min(Number(header), receivedIndex) : receivedIndex;
 
 /**
  * Parses Last-Event-ID into the log index up to which the client has all changes. The header is an event ID, optionally
@@ -26,7 +30,8 @@ export const appliedOf = (header: string | readonly string[] | undefined, known:
  */
 export function positionOf(lastEventId: string | readonly string[] | undefined, scope: string): number | undefined {
   if (lastEventId === undefined || lastEventId === '') return undefined;
-  const [id = '', ...known] = String(lastEventId).split(/-(.*)/s, 2);
-  const index = indexPattern.test(id) && known.every((clientScope) => covers(clientScope, scope)) ? Number(id) : 0;
+  const [id = '', ...clientScopes] = String(lastEventId).split(/-(.*)/s, 2);
+  const index =
+    indexPattern.test(id) && clientScopes.every((clientScope) => covers(clientScope, scope)) ? Number(id) : 0;
   return index === 0 || !Number.isSafeInteger(index) ? -1 : index;
 }

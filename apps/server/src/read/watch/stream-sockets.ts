@@ -16,7 +16,7 @@ interface TrackedSocket {
  */
 export class StreamSockets {
   readonly #open = new DenseSet<TrackedSocket>();
-  #ends = 0;
+  #endsThisTurn = 0;
   #paused: TrackedSocket[] = [];
   #isTurnScheduled = false;
 
@@ -34,9 +34,9 @@ export class StreamSockets {
   }
 
   #onEnd(): void {
-    this.#ends += 1;
+    this.#endsThisTurn += 1;
     this.#scheduleTurn();
-    if (this.#ends % maxEndsPerTurn !== 0) return;
+    if (this.#endsThisTurn % maxEndsPerTurn !== 0) return;
     for (const tracked of this.#open.all()) {
       if (!tracked.isFlowing) continue;
       tracked.isFlowing = false;
@@ -53,7 +53,7 @@ export class StreamSockets {
 
   #nextTurn(): void {
     this.#isTurnScheduled = false;
-    this.#ends = 0;
+    this.#endsThisTurn = 0;
     for (const tracked of this.#paused.splice(-maxEndsPerTurn)) {
       tracked.isFlowing = true;
       tracked.socket.resume();

@@ -39,7 +39,7 @@ const frames = new EventFrames('services');
 const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
 function aStream({ position = 0, keys = null as WatchedKeys } = {}) {
-  const world = {
+  const node = {
     ring: new ChangeRing(),
     applied: 0,
     confirm: () => Promise.resolve(),
@@ -50,17 +50,17 @@ function aStream({ position = 0, keys = null as WatchedKeys } = {}) {
   const client = new Client();
   const stream = new WatchStream(
     {
-      ring: world.ring,
+      ring: node.ring,
       frames,
-      appliedIndex: () => world.applied,
+      appliedIndex: () => node.applied,
       stateAgeMs: () => 12.3,
       isAheadOfAll: async (index) => {
-        await world.confirm();
-        return index > world.applied;
+        await node.confirm();
+        return index > node.applied;
       },
-      project: () => world.project(),
-      isAuthorized: () => world.isAuthorized,
-      onCutOff: () => (world.cutOffs += 1),
+      project: () => node.project(),
+      isAuthorized: () => node.isAuthorized,
+      onCutOff: () => (node.cutOffs += 1),
     },
     client as unknown as ServerResponse,
     { projectId: 'p', apiKeyHash: 'hash' },
@@ -68,11 +68,11 @@ function aStream({ position = 0, keys = null as WatchedKeys } = {}) {
     position,
   );
   const change = (index: number, key = 'k', content = '1'): void => {
-    world.ring.add(index, 'p', { key, version: index, content });
-    world.applied = index;
+    node.ring.add(index, 'p', { key, version: index, content });
+    node.applied = index;
   };
   const ids = (): number[] => [...client.sent.join('').matchAll(/^id: (\d+)\nevent/gm)].map(([, id]) => Number(id));
-  return { world, client, stream, change, ids };
+  return { node, client, stream, change, ids };
 }
 
 describe('WatchStream', () => {
@@ -92,16 +92,16 @@ describe('WatchStream', () => {
   });
 
   it('resyncs instead of sending a change with an unresolved secret, and ends if the encryption key is missing', () => {
-    const { stream, world, client, change, ids } = aStream();
-    world.ring.add(1, 'p', { key: 'k', version: 1, content: '{"$secret":"db"}', resolved: null });
+    const { stream, node, client, change, ids } = aStream();
+    node.ring.add(1, 'p', { key: 'k', version: 1, content: '{"$secret":"db"}', resolved: null });
     change(2);
     stream.begin();
     expect(client.sent.join('')).toContain('id: 2\nevent: resync\ndata: {"index":1,"items":[]}');
     change(3);
     stream.wake();
     expect(ids()).toEqual([2, 3]);
-    world.ring.add(4, 'p', { key: 'k', version: 4, content: '{"$secret":"db"}', resolved: null });
-    world.project = () => reject('secrets-key-missing');
+    node.ring.add(4, 'p', { key: 'k', version: 4, content: '{"$secret":"db"}', resolved: null });
+    node.project = () => reject('secrets-key-missing');
     stream.wake();
     expect([ids(), client.writableEnded]).toEqual([[2, 3], true]);
   });
@@ -110,8 +110,8 @@ describe('WatchStream', () => {
     const [first, second] = [aStream(), aStream({ keys: new Set(['k']) })];
     const { change } = first;
     change(1);
-    const event = first.world.ring.after('p', 0);
-    jest.spyOn(second.world.ring, 'after').mockImplementation((_p, index) => (index < 1 ? event : undefined));
+    const event = first.node.ring.after('p', 0);
+    jest.spyOn(second.node.ring, 'after').mockImplementation((_p, index) => (index < 1 ? event : undefined));
     first.stream.begin();
     second.stream.begin();
     expect(first.client.chunks[1]).toBeInstanceOf(Buffer);
@@ -135,9 +135,9 @@ describe('WatchStream', () => {
   });
 
   it('waits if the client is ahead of a lagging node', async () => {
-    const { stream, change, client, ids, world } = aStream({ position: 5 });
+    const { stream, change, client, ids, node } = aStream({ position: 5 });
     for (let index = 1; index <= 4; index += 1) change(index);
-    world.confirm = () => new Promise(() => undefined);
+    node.confirm = () => new Promise(() => undefined);
     stream.begin();
     stream.beat();
     expect(client.sent.join('')).not.toMatch(/^id: [1-4]$/m);
@@ -149,8 +149,8 @@ describe('WatchStream', () => {
   });
 
   it("continues from the client's position once the node has caught up", async () => {
-    const { stream, change, ids, world } = aStream({ position: 5 });
-    world.confirm = () => {
+    const { stream, change, ids, node } = aStream({ position: 5 });
+    node.confirm = () => {
       for (let index = 1; index <= 6; index += 1) change(index);
       return Promise.resolve();
     };
@@ -172,33 +172,33 @@ describe('WatchStream', () => {
   });
 
   it('retries the position check on the next heartbeat if there is no leader', async () => {
-    const { stream, change, ids, world } = aStream({ position: 5 });
+    const { stream, change, ids, node } = aStream({ position: 5 });
     change(4);
-    world.confirm = () => Promise.reject(new Error('no leader'));
+    node.confirm = () => Promise.reject(new Error('no leader'));
     stream.begin();
     await turn();
     expect(ids()).toEqual([]);
-    world.confirm = () => Promise.resolve();
+    node.confirm = () => Promise.resolve();
     stream.beat();
     await turn();
     expect(ids()).toEqual([4]);
   });
 
   it('ends the stream if the API key was rotated during the position check', async () => {
-    const { stream, client, ids, world } = aStream({ position: 5 });
+    const { stream, client, ids, node } = aStream({ position: 5 });
     stream.begin();
-    world.isAuthorized = false;
+    node.isAuthorized = false;
     await turn();
     expect([ids(), client.writableEnded]).toEqual([[], true]);
   });
 
   it('sends one complete resync to a slow client that fell behind the ring, and then continues', () => {
-    const { stream, change, client, world, ids } = aStream();
+    const { stream, change, client, node, ids } = aStream();
     client.room = 2;
     change(1);
     stream.begin();
-    world.ring.restart(50);
-    world.applied = 60;
+    node.ring.restart(50);
+    node.applied = 60;
     client.drain(2);
     change(61);
     client.drain(100);
@@ -208,7 +208,7 @@ describe('WatchStream', () => {
   });
 
   it('disconnects a client that does not read once too much is pending', () => {
-    const { stream, change, client, world } = aStream();
+    const { stream, change, client, node } = aStream();
     client.room = 1;
     stream.begin();
     for (let index = 1; index <= 9; index += 1) {
@@ -216,7 +216,7 @@ describe('WatchStream', () => {
       stream.wake();
       expect([index, client.destroyed]).toEqual([index, index >= 8]);
     }
-    expect(world.cutOffs).toBe(1);
+    expect(node.cutOffs).toBe(1);
   });
 
   it('does not count unwatched changes against a slow client', () => {
@@ -229,11 +229,11 @@ describe('WatchStream', () => {
   });
 
   it('ends the stream if access was revoked while the client was blocked', () => {
-    const { stream, change, client, world, ids } = aStream();
+    const { stream, change, client, node, ids } = aStream();
     client.room = 1;
     stream.begin();
     change(1);
-    world.isAuthorized = false;
+    node.isAuthorized = false;
     client.drain(10);
     expect([client.writableEnded, ids()]).toEqual([true, []]);
   });

@@ -18,6 +18,7 @@ export interface StreamSource {
   readonly project: (projectId: string, keys: WatchedKeys) => Iterable<Buffer | string>;
   /** Whether the credential still allows reading. */
   readonly isAuthorized: (credential: WatchCredential) => boolean;
+  /** Called when a stream is closed because its client stopped reading. */
   readonly onCutOff: () => void;
 }
 
@@ -42,11 +43,12 @@ export class WatchStream implements Watcher {
   /** The index of the latest event sent to the client. */
   #sentIndex: number;
   /** The index up to which the client has acknowledged all events. */
-  #acknowledged: number;
+  #acknowledgedIndex: number;
 
   /**
-   * The stream sends the changes after `position`, or starts with a resync if it is -1. The position may be ahead of
-   * this node, or come from another cluster. `acknowledged` is the index that the client reports having applied.
+   * The stream sends the changes after `position`, or starts with a resync (all watched configs) if `position` is -1.
+   * The position may be ahead of this node, or come from another cluster. `acknowledgedIndex` is the index that the
+   * client reports having applied.
    */
   constructor(
     private readonly source: StreamSource,
@@ -54,10 +56,10 @@ export class WatchStream implements Watcher {
     readonly credential: WatchCredential,
     private readonly keys: WatchedKeys,
     private position: number,
-    acknowledged = -1,
+    acknowledgedIndex = -1,
   ) {
     this.#sentIndex = position;
-    this.#acknowledged = acknowledged;
+    this.#acknowledgedIndex = acknowledgedIndex;
   }
 
   /**
@@ -65,11 +67,11 @@ export class WatchStream implements Watcher {
    * up to date, because any later changes were to other keys.
    */
   get appliedIndex(): number {
-    return Math.max(0, this.#acknowledged < this.#sentIndex ? this.#acknowledged : this.position);
+    return Math.max(0, this.#acknowledgedIndex < this.#sentIndex ? this.#acknowledgedIndex : this.position);
   }
 
   acknowledge(index: number): void {
-    this.#acknowledged = Math.max(this.#acknowledged, index);
+    this.#acknowledgedIndex = Math.max(this.#acknowledgedIndex, index);
   }
 
   begin(): void {
@@ -81,7 +83,7 @@ export class WatchStream implements Watcher {
     if (this.#isClosed) return;
     if (this.#isBlocked) return this.#countUnsent();
     try {
-      for (let frame = this.#next(); frame !== undefined; frame = this.#next()) {
+      for (let frame = this.#nextFrame(); frame !== undefined; frame = this.#nextFrame()) {
         this.#write(frame);
         if (this.#isBlocked) return;
       }
@@ -108,7 +110,7 @@ export class WatchStream implements Watcher {
     return this.response.destroyed || this.response.writableEnded;
   }
 
-  #next(): Buffer | string | undefined {
+  #nextFrame(): Buffer | string | undefined {
     const chunk = this.#resync?.next();
     if (chunk && chunk.done !== true) return chunk.value;
     this.#resync = undefined;
@@ -149,9 +151,9 @@ export class WatchStream implements Watcher {
 
   #beginResync(): Buffer | string | undefined {
     this.position = this.source.appliedIndex();
-    [this.#sentIndex, this.#acknowledged] = [this.position, -1];
+    [this.#sentIndex, this.#acknowledgedIndex] = [this.position, -1];
     this.#resync = resyncFrames(this.position, this.source.project(this.credential.projectId, this.keys));
-    return this.#next();
+    return this.#nextFrame();
   }
 
   #write(frame: Buffer | string): void {

@@ -51,16 +51,13 @@ export class WatchStreams {
     private readonly reads: ReadService,
     ring: ChangeRing,
   ) {
-    const common = {
+    const sourceFor = (audience: Audience): StreamSource => ({
       ring,
       appliedIndex: () => consensus.appliedIndex,
       stateAgeMs: () => consensus.stateAgeMs,
       isAheadOfAll: (index: number) => consensus.isAheadOfAll(index),
       isAuthorized: (credential: WatchCredential) => watchers.refusal(credential) === undefined,
       onCutOff: () => watchers.cutOff(),
-    };
-    const sourceFor = (audience: Audience): StreamSource => ({
-      ...common,
       frames: new EventFrames(audience),
       project: (projectId, keys) => reads.projectChunks(projectId, keys, audience),
     });
@@ -72,26 +69,26 @@ export class WatchStreams {
   }
 
   /**
-   * Must be called in the same event loop turn as the credential check. If it rejects (see `Watchers.add`), nothing has
-   * been sent.
+   * Must be called in the same event loop turn as the credential check. If this method rejects (see `Watchers.add`),
+   * nothing has been sent.
    */
   open(response: ServerResponse, { credential, keys }: StreamRequest, headers: OutgoingHttpHeaders | string[]): void {
     const watched = this.#keysOf(keys);
     const scope = scopeOf(credential.projectId, watched);
     const { 'last-event-id': lastEventId, 'x-config-applied': appliedHeader } = response.req.headers;
-    const after = positionOf(lastEventId, scope);
-    const position = after ?? this.consensus.appliedIndex;
-    const applied = after === undefined ? undefined : appliedOf(appliedHeader, after);
+    const resumeIndex = positionOf(lastEventId, scope);
+    const position = resumeIndex ?? this.consensus.appliedIndex;
+    const appliedIndex = resumeIndex === undefined ? undefined : appliedOf(appliedHeader, resumeIndex);
     const audience = 'apiKeyHash' in credential ? 'services' : 'users';
     if (audience === 'services') this.reads.requireSecrets(credential.projectId, watched);
-    const stream = new WatchStream(this.#sources[audience], response, credential, watched, position, applied);
+    const stream = new WatchStream(this.#sources[audience], response, credential, watched, position, appliedIndex);
     const remove = response.req.method === 'HEAD' ? undefined : this.watchers.add(stream);
     // The response ends with its connection, so it needs no chunked encoding.
     response.useChunkedEncodingByDefault = false;
-    const scoped = Array.isArray(headers)
+    const headersWithScope = Array.isArray(headers)
       ? [...headers, 'X-Config-Scope', scope]
       : { ...headers, 'X-Config-Scope': scope };
-    response.writeHead(200, scoped);
+    response.writeHead(200, headersWithScope);
     if (!remove) return void response.end();
     response.once('close', remove);
     if (response.socket) this.#sockets.add(response.socket);

@@ -32,15 +32,15 @@ const publishChange = (events: DomainEvents, projectId: string): void =>
 describe('Watchers', () => {
   it('wakes the watchers of a changed project, once for all changes in a turn', async () => {
     const { watchers, events } = setUp();
-    const [own, others] = [aWatcher(), aWatcher('other')];
-    watchers.add(own);
-    watchers.add(others);
+    const [affected, unaffected] = [aWatcher(), aWatcher('other')];
+    watchers.add(affected);
+    watchers.add(unaffected);
     for (let n = 0; n < 3; n += 1) publishChange(events, 'p');
     // The writer and the other nodes are notified first.
     await turns(3);
-    expect(own.wake).not.toHaveBeenCalled();
+    expect(affected.wake).not.toHaveBeenCalled();
     await turns(2);
-    expect([own.wake.mock.calls.length, others.wake.mock.calls.length]).toEqual([1, 0]);
+    expect([affected.wake.mock.calls.length, unaffected.wake.mock.calls.length]).toEqual([1, 0]);
     watchers.stop();
   });
 

@@ -18,7 +18,8 @@ interface ApiKeyCredential {
 /** A user, whose token and role are checked again before each event. */
 interface UserCredential {
   readonly projectId: string;
-  readonly refusal: () => Rejected | undefined;
+  /** Returns the reason why the user can no longer watch, or undefined if they still can. */
+  readonly checkAccess: () => Rejected | undefined;
 }
 
 /** The credential of a watcher. */
@@ -52,7 +53,7 @@ const maxWatchersPerProject = 9_000;
  */
 const wakeDelayTurns = 4;
 /** Watchers woken per turn, so that other requests can run in between. */
-const wokenPerTurn = 50;
+const maxWakesPerTurn = 50;
 const tickMs = 1_000;
 const ticksPerHeartbeat = 10;
 
@@ -60,14 +61,14 @@ const ticksPerHeartbeat = 10;
 @Injectable()
 export class Watchers implements OnModuleDestroy {
   readonly counts: Record<WatcherKind, number> = { stream: 0, poll: 0 };
-  #cutOffs = 0;
+  #slowClientCloses = 0;
   readonly #byProject = new Map<string, Set<Watcher>>();
   /** Watchers are spread across ticks, so that their heartbeats are not all sent at once. */
   readonly #heartbeatSlots = Array.from({ length: ticksPerHeartbeat }, () => new Set<Watcher>());
   readonly #toWake = new Set<Watcher>();
   #isTurnScheduled = false;
-  #tick: NodeJS.Timeout | undefined;
-  #round = 0;
+  #tickTimer: NodeJS.Timeout | undefined;
+  #tickCount = 0;
   #isStopped = false;
 
   constructor(
@@ -85,11 +86,11 @@ export class Watchers implements OnModuleDestroy {
 
   /** The number of streams that were closed because their clients stopped reading. */
   get cutOffs(): number {
-    return this.#cutOffs;
+    return this.#slowClientCloses;
   }
 
   cutOff(): void {
-    this.#cutOffs += 1;
+    this.#slowClientCloses += 1;
   }
 
   /**
@@ -107,7 +108,7 @@ export class Watchers implements OnModuleDestroy {
     this.#byProject.set(credential.projectId, projectWatchers.add(watcher));
     const slot = this.#heartbeatSlots[this.counts[kind]++ % ticksPerHeartbeat];
     slot?.add(watcher);
-    this.#tick ??= setInterval(() => this.#onTick(), tickMs).unref();
+    this.#tickTimer ??= setInterval(() => this.#onTick(), tickMs).unref();
     return () => {
       if (!projectWatchers.delete(watcher)) return;
       if (projectWatchers.size === 0) this.#byProject.delete(credential.projectId);
@@ -121,7 +122,7 @@ export class Watchers implements OnModuleDestroy {
   refusal(credential: WatchCredential): Rejected | undefined {
     if (this.readiness.reason !== null)
       return new Rejected('not-ready', { detail: this.readiness.reason, retryAfterSeconds: 1 });
-    if ('refusal' in credential) return credential.refusal();
+    if ('checkAccess' in credential) return credential.checkAccess();
     const isValid = this.consensus.state.of(apiKeys).get(credential.apiKeyHash)?.projectId === credential.projectId;
     return isValid ? undefined : new Rejected('invalid-api-key');
   }
@@ -129,7 +130,7 @@ export class Watchers implements OnModuleDestroy {
   /** Ends all watchers, which then reconnect elsewhere, and rejects new ones. */
   stop(): void {
     this.#isStopped = true;
-    clearInterval(this.#tick);
+    clearInterval(this.#tickTimer);
     this.#endAll(stoppingRejection());
   }
 
@@ -143,12 +144,12 @@ export class Watchers implements OnModuleDestroy {
   }
 
   /** Runs in a later turn, not inside `apply`, so that the state and the ring are at the same index. */
-  #scheduleTurn(after: number): void {
+  #scheduleTurn(delayTurns: number): void {
     if (this.#isTurnScheduled || this.#toWake.size === 0) return;
     this.#isTurnScheduled = true;
     setImmediate(() => {
       this.#isTurnScheduled = false;
-      if (after > 0) this.#scheduleTurn(after - 1);
+      if (delayTurns > 0) this.#scheduleTurn(delayTurns - 1);
       else this.#wakeBatch();
     });
   }
@@ -156,7 +157,7 @@ export class Watchers implements OnModuleDestroy {
   #wakeBatch(): void {
     let woken = 0;
     for (const watcher of this.#toWake) {
-      if (woken++ === wokenPerTurn) break;
+      if (woken++ === maxWakesPerTurn) break;
       this.#toWake.delete(watcher);
       const cause = this.refusal(watcher.credential);
       if (cause) watcher.end(cause);
@@ -168,7 +169,7 @@ export class Watchers implements OnModuleDestroy {
   #onTick(): void {
     const { reason } = this.readiness;
     if (reason !== null) return this.#endAll(new Rejected('not-ready', { detail: reason, retryAfterSeconds: 1 }));
-    for (const watcher of this.#heartbeatSlots[this.#round++ % ticksPerHeartbeat] ?? []) {
+    for (const watcher of this.#heartbeatSlots[this.#tickCount++ % ticksPerHeartbeat] ?? []) {
       const cause = this.refusal(watcher.credential);
       if (cause) watcher.end(cause);
       else watcher.beat();

@@ -5,8 +5,9 @@ const headerName = 'config-guardian-caller';
 export const isCallerHeader = (header: string): boolean => header.toLowerCase() === headerName;
 
 /**
- * Must be the first header of the request. Node drops headers beyond a maximum count, so a client could push out a
- * later one. If a client sends this header itself, it is removed.
+ * Returns the header with which a worker passes the client's address to the node. It must be the first header of the
+ * request: Node.js drops headers beyond a maximum count, so a client could push out a later header. The worker removes
+ * this header if a client sends it.
  */
 export const callerHeader = (address: string): readonly string[] => [headerName, address];
 
@@ -18,8 +19,8 @@ export const callerHeader = (address: string): readonly string[] => [headerName,
 export function readForwardedAddresses(server: Server, isTls: boolean): void {
   server.prependListener('request', (request: IncomingMessage, response: ServerResponse) => {
     if (isFromWorker(request)) applyCallerHeader(request, isTls);
-    // This is a client connection that a worker handed back. Close it after this request, so that the next one reaches
-    // a worker again.
+    // This is a client connection that a worker handed back. Close it after this request, so that the client's next
+    // connection reaches a worker again.
     else response.shouldKeepAlive = false;
   });
 }

@@ -40,8 +40,8 @@ describe('ConnectionBalancer', () => {
   async function openConnections(count: number): Promise<readonly number[]> {
     const before = counts().reduce((sum, value) => sum + value, 0);
     for (let n = 0; n < count; n++) clients.push(connect(port, '127.0.0.1').on('error', () => undefined));
-    const all = () => counts().reduce((sum, value) => sum + value, 0) - before;
-    await eventually(`${count} connections are assigned`, (seen) => seen(all()) >= count);
+    const assignedCount = () => counts().reduce((sum, value) => sum + value, 0) - before;
+    await eventually(`${count} connections are assigned`, (seen) => seen(assignedCount()) >= count);
     return counts();
   }
 

@@ -11,21 +11,22 @@ export interface Backend {
   accept(connection: Socket): void;
 }
 
-/** Matches Node's default listen backlog. */
+/** Matches the default listen backlog of Node.js. */
 const maxBacklog = 511;
 
 /**
  * Listens on the port and hands each connection, unread, to the backends in round-robin order. A backend gets one
- * connection at a time, so a hung backend delays at most one. The kernel would give most of a burst to a single
- * process. `node:cluster` also uses round-robin, but leaks a connection if its worker dies before confirming it.
+ * connection at a time, so a hung backend delays at most one client. If the workers shared the listening socket, the
+ * kernel would give most of a burst to a single process. `node:cluster` also uses round-robin, but leaks a connection
+ * if its worker dies before confirming it.
  */
 export class ConnectionBalancer {
   readonly #server = createServer({ pauseOnConnect: true, noDelay: true }, (connection) => {
-    if (this.#waiting.length >= maxBacklog) connection.destroy();
-    else this.#waiting.push(connection);
+    if (this.#queue.length >= maxBacklog) connection.destroy();
+    else this.#queue.push(connection);
     this.assign();
   });
-  readonly #waiting: Socket[] = [];
+  readonly #queue: Socket[] = [];
   #lastPosition = 0;
 
   constructor(private readonly backends: readonly Backend[]) {}
@@ -39,22 +40,22 @@ export class ConnectionBalancer {
 
   /** Assigns queued connections. Call it when a backend confirms a connection, starts listening, or exits. */
   assign(): void {
-    while (this.#waiting.length > 0) {
-      const backend = this.#next();
-      const connection = backend && this.#waiting.shift();
+    while (this.#queue.length > 0) {
+      const backend = this.#nextBackend();
+      const connection = backend && this.#queue.shift();
       if (!backend || !connection) break;
       backend.accept(connection);
     }
-    if (!this.backends.some(({ isListening }) => isListening)) this.#closeWaiting();
+    if (!this.backends.some(({ isListening }) => isListening)) this.#closeQueued();
   }
 
   /** Stops accepting connections. */
   close(): void {
     if (this.#server.listening) this.#server.close();
-    this.#closeWaiting();
+    this.#closeQueued();
   }
 
-  #next(): Backend | undefined {
+  #nextBackend(): Backend | undefined {
     const { backends } = this;
     for (let n = 1; n <= backends.length; n++) {
       const position = (this.#lastPosition + n) % backends.length;
@@ -66,7 +67,7 @@ export class ConnectionBalancer {
     return undefined;
   }
 
-  #closeWaiting(): void {
-    for (const connection of this.#waiting.splice(0)) connection.destroy();
+  #closeQueued(): void {
+    for (const connection of this.#queue.splice(0)) connection.destroy();
   }
 }

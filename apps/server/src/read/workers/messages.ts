@@ -15,16 +15,16 @@ export type ApiKeyState = readonly [hash: string, projectId: string | null];
 export interface Freshness {
   readonly isServing: boolean;
   /**
-   * When the latest confirmed round was sent, in milliseconds on the machine's monotonic clock. Null before the first
-   * round.
+   * When the latest successful read barrier round started, in milliseconds on the machine's monotonic clock. Null
+   * before the first round.
    */
   readonly confirmedAt: number | null;
 }
 
 export interface WorkerSettings extends FastReadSettings {
   /**
-   * A socket for the worker to listen on, only because Node enforces slow-client timeouts on listening servers alone.
-   * Actual connections come from the node.
+   * The path of a Unix socket for the worker to listen on. Nothing connects to it, because connections come from the
+   * node. It exists because Node.js enforces slow-client timeouts only on a listening server.
    */
   readonly ownPath: string;
   /** Whether reads are rate limited. If so, the node serves all of them, because only it can count them. */
@@ -48,6 +48,7 @@ export type FromNode =
   | { readonly type: 'settings'; readonly settings: WorkerSettings }
   /** Starts a full sync. All earlier state is discarded, and nothing is served until `filled`. */
   | { readonly type: 'begin' }
+  /** Ends a full sync: the worker now has every row. */
   | { readonly type: 'filled' }
   /** The latest version of each changed row. Between `begin` and `filled`, this covers every row. */
   | {
@@ -59,7 +60,9 @@ export type FromNode =
       readonly configs: readonly ConfigState[];
       readonly apiKeys: readonly ApiKeyState[];
     }
+  /** A periodic update of the node's freshness. */
   | ({ readonly type: 'fresh' } & Freshness)
+  /** The reply to `confirm`. `question` is the ID of the confirmation request. */
   | ({ readonly type: 'confirmed'; readonly question: number } & Freshness)
   | { readonly type: 'unconfirmed'; readonly question: number }
   | { readonly type: 'key-pair'; readonly keyPair: KeyPair }
@@ -67,6 +70,7 @@ export type FromNode =
 
 /** Messages from a worker to the node. */
 export type FromWorker =
+  /** Requests a read barrier. `question` is a request ID, which the node returns in its reply. */
   | { readonly type: 'confirm'; readonly question: number; readonly level: ReadLevel }
   | { readonly type: 'counts'; readonly counts: ReadCounts }
   | { readonly type: 'log'; readonly line: object; readonly message: string }

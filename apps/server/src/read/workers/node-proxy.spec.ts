@@ -16,8 +16,8 @@ import { NodeProxy } from './node-proxy';
 
 const directory = mkdtempSync(join(tmpdir(), 'node-proxy-'));
 const servers: Server[] = [];
-const knownOrigin = 'https://console.example.com';
-const settings = fastReadSettings(parseSettings({ CORS_ORIGINS: knownOrigin }));
+const allowedOrigin = 'https://console.example.com';
+const settings = fastReadSettings(parseSettings({ CORS_ORIGINS: allowedOrigin }));
 let url: string;
 /** The mock node's request handler, set by each test. */
 let nodeHandler: RequestListener;
@@ -251,7 +251,7 @@ describe('NodeProxy', () => {
       const names = ['access-control-allow-origin', 'access-control-expose-headers', 'retry-after'];
       return [status, ...names.map((name) => headers.get(name))];
     };
-    expect(await errorFor(knownOrigin)).toEqual([503, knownOrigin, expect.stringContaining('Retry-After'), '1']);
+    expect(await errorFor(allowedOrigin)).toEqual([503, allowedOrigin, expect.stringContaining('Retry-After'), '1']);
     expect((await errorFor('https://other.example.com'))[1]).toBeNull();
   });
 
@@ -262,9 +262,9 @@ describe('NodeProxy', () => {
       return [status, ...['allow-origin', 'max-age'].map((name) => reply.get(`access-control-${name}`))];
     };
     const preflight = { 'access-control-request-method': 'GET' };
-    expect(await sendPreflight({ origin: knownOrigin, ...preflight })).toEqual([204, knownOrigin, '600']);
+    expect(await sendPreflight({ origin: allowedOrigin, ...preflight })).toEqual([204, allowedOrigin, '600']);
     expect(await sendPreflight({ origin: 'https://other.example.com', ...preflight })).toEqual([204, null, '600']);
-    expect(await sendPreflight({ origin: knownOrigin })).toEqual([503, knownOrigin, null]);
+    expect(await sendPreflight({ origin: allowedOrigin })).toEqual([503, allowedOrigin, null]);
   });
 
   it("applies the client's backpressure to the node", async () => {

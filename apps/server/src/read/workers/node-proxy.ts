@@ -22,14 +22,14 @@ const methodsWithBody: ReadonlySet<string> = new Set(['POST', 'PUT', 'PATCH']);
 /** Streams requests to the node and its responses back. If either side closes, so does the other. */
 export class NodeProxy {
   readonly #agent = new Agent({ keepAlive: true, maxFreeSockets: 1_024 });
-  readonly #plain: PlainRequests;
+  readonly #plainRequests: PlainRequests;
 
   constructor(
     private readonly nodePath: string,
     private readonly slowReaderTimeoutMs: number,
     private readonly settings: FastReadSettings,
   ) {
-    this.#plain = new PlainRequests(settings);
+    this.#plainRequests = new PlainRequests(settings);
   }
 
   readonly forward = (request: IncomingMessage, response: ServerResponse): void => {
@@ -61,7 +61,7 @@ export class NodeProxy {
   #respondWithoutNode(error: NodeJS.ErrnoException, request: IncomingMessage, response: ServerResponse): void {
     // An EventSource gives up on any status other than 200, but reconnects after a broken connection.
     if (isEventSource(request)) return void response.destroy();
-    const headers = this.#plain.headersFor(request).flat();
+    const headers = this.#plainRequests.headersFor(request).flat();
     const { corsOrigins } = this.settings;
     // If the preflight failed, the browser would not send the request, and the page could not read the error.
     if (corsOrigins !== null && isPreflight(request))
@@ -88,20 +88,20 @@ function endToEndHeaders({ headers, rawHeaders }: IncomingMessage, alsoDropped: 
 function headersToNode(request: IncomingMessage): string[] {
   const { headers, method = '', socket } = request;
   const forwarded = endToEndHeaders(request);
-  const passed = [...callerHeader(socket.remoteAddress ?? '')];
+  const nodeHeaders = [...callerHeader(socket.remoteAddress ?? '')];
   for (let i = 0; i + 1 < forwarded.length; i += 2) {
     const [header = '', value = ''] = forwarded.slice(i, i + 2);
-    if (!isCallerHeader(header)) passed.push(header, value);
+    if (!isCallerHeader(header)) nodeHeaders.push(header, value);
   }
   // HTTP/1.0 does not require a Host header, but the request to the node does.
-  if (headers.host === undefined && request.httpVersion === '1.0') passed.push('Host', '');
-  // Without a length, Node would use chunked encoding.
-  if (methodsWithBody.has(method) && !hasBody(request)) passed.push('Content-Length', '0');
-  return passed;
+  if (headers.host === undefined && request.httpVersion === '1.0') nodeHeaders.push('Host', '');
+  // Without a length, Node.js would use chunked encoding.
+  if (methodsWithBody.has(method) && !hasBody(request)) nodeHeaders.push('Content-Length', '0');
+  return nodeHeaders;
 }
 
 function forwardResponse(upstreamResponse: IncomingMessage, response: ServerResponse): void {
-  // Node reframes the body.
+  // Node.js chooses the framing of the forwarded body itself.
   const headers = endToEndHeaders(upstreamResponse, ['transfer-encoding']);
   // The node closes the connection if it does not read the rest of the request. The client must stop sending too.
   if (/\bclose\b/i.test(upstreamResponse.headers.connection ?? '')) headers.push('Connection', 'close');

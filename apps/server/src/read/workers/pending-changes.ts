@@ -8,17 +8,17 @@ import type { ServedConfigs } from '../served-configs';
 import type { ApiKeyState, ConfigState } from './messages';
 
 /**
- * Workers store resolved configs, so a config that its secrets expand by more characters than this is served by the
- * node.
+ * Workers store resolved configs. To limit their memory use, the node itself serves any config that grows by more than
+ * this many characters when its secrets are resolved.
  */
-const maxGrowth = 16 * 1024;
+const maxGrowthCharacters = 16 * 1024;
 
 /**
  * Returns the fields that reads need, with secrets resolved. Returns null if they cannot be resolved, so that workers
  * forward reads of this config to the node.
  */
 export function toServedConfig(config: ConfigEntity, servedConfigs: ServedConfigs): ServedConfig | null {
-  const resolved = servedConfigs.tryResolve(config, maxGrowth);
+  const resolved = servedConfigs.tryResolve(config, maxGrowthCharacters);
   if (!resolved) return null;
   const { key, version, content, modIndex } = resolved;
   return { key, version, content, modIndex };

@@ -18,21 +18,21 @@ export type ReadCounts = readonly CountedReads[];
 
 /** Counts the reads that a worker has served since its last report to the node. */
 export class WorkerCounts {
-  #counted = new Map<string, CountedReads>();
+  #counts = new Map<string, CountedReads>();
 
   add({ method, route, status }: ReadLabels, seconds: number): void {
-    const bound = durationBuckets.findIndex((bound) => seconds <= bound);
-    const key = `${method} ${route} ${status} ${bound}`;
-    const counted = this.#counted.get(key);
-    if (counted) {
-      counted.count += 1;
-      counted.seconds += seconds;
-    } else this.#counted.set(key, { method, route, status, count: 1, seconds });
+    const bucket = durationBuckets.findIndex((bound) => seconds <= bound);
+    const key = `${method} ${route} ${status} ${bucket}`;
+    const entry = this.#counts.get(key);
+    if (entry) {
+      entry.count += 1;
+      entry.seconds += seconds;
+    } else this.#counts.set(key, { method, route, status, count: 1, seconds });
   }
 
   drain(): ReadCounts {
-    const counts = [...this.#counted.values()];
-    this.#counted = new Map();
+    const counts = [...this.#counts.values()];
+    this.#counts = new Map();
     return counts;
   }
 }

@@ -51,22 +51,22 @@ type Batch = readonly (readonly [kind: number, n: number])[];
 
 type Step =
   | { readonly do: 'write'; readonly batch: Batch }
-  | { readonly do: 'ask'; readonly worker: number; readonly batch: Batch }
+  | { readonly do: 'confirm'; readonly worker: number; readonly batch: Batch }
   | { readonly do: 'turn' | 'join' | 'replace' };
 
 const batch = fc.array(fc.tuple(fc.constantFrom(0, 0, 1, 1, 2, 3, 4, 5), fc.nat(11)), { minLength: 1, maxLength: 4 });
-const writing = fc.record({ do: fc.constant('write' as const), batch });
-const asking = fc.record({ do: fc.constant('ask' as const), worker: fc.nat(5), batch });
-const turning = fc.record({ do: fc.constantFrom('turn' as const, 'turn' as const, 'join' as const) });
-const replacing = fc.record({ do: fc.constant('replace' as const) });
+const writeStep = fc.record({ do: fc.constant('write' as const), batch });
+const confirmStep = fc.record({ do: fc.constant('confirm' as const), worker: fc.nat(5), batch });
+const turnOrJoinStep = fc.record({ do: fc.constantFrom('turn' as const, 'turn' as const, 'join' as const) });
+const replaceStep = fc.record({ do: fc.constant('replace' as const) });
 const aStep: fc.Arbitrary<Step> = fc.oneof(
-  { weight: 4, arbitrary: writing },
-  { weight: 3, arbitrary: asking },
-  { weight: 3, arbitrary: turning },
-  { weight: 1, arbitrary: replacing },
+  { weight: 4, arbitrary: writeStep },
+  { weight: 3, arbitrary: confirmStep },
+  { weight: 3, arbitrary: turnOrJoinStep },
+  { weight: 1, arbitrary: replaceStep },
 );
 
-async function play(steps: readonly Step[]): Promise<void> {
+async function runSteps(steps: readonly Step[]): Promise<void> {
   const machine = aConfigMachine();
   addSchema(machine, 's');
   addConfig(machine, 'p1', 'a', 's');
@@ -101,7 +101,8 @@ async function play(steps: readonly Step[]): Promise<void> {
               write(machine, kind, n),
         ),
       );
-    else if (step.do === 'ask') confirm(workers.replicas[step.worker % workers.replicas.length] as Replica, step.batch);
+    else if (step.do === 'confirm')
+      confirm(workers.replicas[step.worker % workers.replicas.length] as Replica, step.batch);
     else if (step.do === 'join') workers.join();
     else if (step.do === 'replace') workers.replace();
     else await turn();
@@ -153,7 +154,7 @@ describe('ReadFeed', () => {
   });
 
   it('confirms a worker only after all earlier changes, and keeps each index consistent', async () => {
-    await fc.assert(fc.asyncProperty(fc.array(aStep, { maxLength: 40 }), play), { numRuns: 100 });
+    await fc.assert(fc.asyncProperty(fc.array(aStep, { maxLength: 40 }), runSteps), { numRuns: 100 });
   });
 
   it('does not replay stale changes to a worker that starts after all others died', async () => {

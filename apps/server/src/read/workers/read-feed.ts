@@ -23,8 +23,8 @@ import { PendingChanges, toServedConfig } from './pending-changes';
 import type { WorkerChannel } from './worker-channel';
 
 /** A new worker receives the state in batches of at most about this many characters or rows. */
-const batchCharacters = 128 * 1024;
-const batchRows = 1_000;
+const maxBatchCharacters = 128 * 1024;
+const maxBatchRows = 1_000;
 const freshnessIntervalMs = 50;
 
 /**
@@ -78,16 +78,17 @@ export class ReadFeed implements OnModuleDestroy {
   }
 
   /**
-   * Uses the read barrier that all reads on the node share. A `local` read needs no round: the reply only has to follow
-   * everything that the node or another worker has already served.
+   * Replies to a worker's confirmation request, using the read barrier that all reads on the node share. A `local`
+   * read needs no barrier round: the reply only has to follow everything that the node or another worker has already
+   * served.
    */
-  confirm(channel: WorkerChannel, question: number, level: ReadLevel): void {
-    const sendUnconfirmed = (): void => channel.send({ type: 'unconfirmed', question });
+  confirm(channel: WorkerChannel, requestId: number, level: ReadLevel): void {
+    const sendUnconfirmed = (): void => channel.send({ type: 'unconfirmed', question: requestId });
     if (!this.node.isStarted || this.readiness.reason !== null) return sendUnconfirmed();
     const sendConfirmed = (): void => {
       if (this.readiness.reason !== null) return sendUnconfirmed();
       this.#sendChanges();
-      channel.send({ type: 'confirmed', question, ...this.#freshness });
+      channel.send({ type: 'confirmed', question: requestId, ...this.#freshness });
     };
     if (level === 'local') sendConfirmed();
     else observedRound(this.node.observed, this.node.barrier.confirm()).then(sendConfirmed, sendUnconfirmed);
@@ -104,8 +105,9 @@ export class ReadFeed implements OnModuleDestroy {
   }
 
   /**
-   * A deleted project keeps its rows for a while, so its API keys are invalidated to make workers forward its reads.
-   * Restoring it needs rows that newer workers never received, so all workers are synced again.
+   * The rows of a deleted project stay in the state for a while, so its API keys are invalidated explicitly, which
+   * makes workers forward its reads. Workers that started after the deletion never received those rows, so restoring a
+   * project syncs all workers again.
    */
   #handleProjectEvents(events: Applied['events']): void {
     for (const { type, payload } of events) {
@@ -178,12 +180,12 @@ export class ReadFeed implements OnModuleDestroy {
  * the next entry is applied.
  */
 function* batchesOf(state: () => StateView, servedConfigs: ServedConfigs): Generator<Partial<ServedRows>> {
-  const keyWalk = new TableWalk<ApiKeyEntity>(batchRows, ({ hash }) => hash);
+  const keyWalk = new TableWalk<ApiKeyEntity>(maxBatchRows, ({ hash }) => hash);
   do {
     const rows = keyWalk.next(state().of(apiKeys));
     yield { apiKeys: rows.map(({ hash, projectId }) => [hash, projectId]) };
   } while (keyWalk.isInProgress);
-  const configWalk = new TableWalk<ConfigEntity>(batchRows, ({ projectId, key }) => encodeKey([projectId, key]));
+  const configWalk = new TableWalk<ConfigEntity>(maxBatchRows, ({ projectId, key }) => encodeKey([projectId, key]));
   do {
     const served: ConfigState[] = [];
     let characters = 0;
@@ -191,7 +193,7 @@ function* batchesOf(state: () => StateView, servedConfigs: ServedConfigs): Gener
       const config = toServedConfig(row, servedConfigs);
       served.push([row.projectId, row.key, config]);
       // Count the resolved content, which may be much longer than the references.
-      return (characters += config?.content.length ?? 0) >= batchCharacters;
+      return (characters += config?.content.length ?? 0) >= maxBatchCharacters;
     });
     yield { configs: served };
   } while (configWalk.isInProgress);

@@ -16,7 +16,7 @@ import { closeOnTlsError, httpsOptions, setCertificate } from '../../common/http
 import { OpenRequests } from '../../common/http/open-requests';
 import { setServerTimeouts, slowReaderTimeoutMs } from '../../common/http/server-limits';
 import { handleProtocolErrors, closeAfterAmbiguousBody, problemSentEvent } from '../../common/http/unreadable-requests';
-import type { ServedRead, ReadRecorder } from '../fast/fast-reads';
+import type { ReadLimiter, ServedRead, ReadRecorder } from '../fast/fast-reads';
 import { FastReads } from '../fast/fast-reads';
 import { sampledOneOf } from '../fast/sampled-reads';
 import { ResponseCache } from '../response-cache';
@@ -36,14 +36,15 @@ const channel = new Socket({ fd: channelFd, readable: true, writable: true });
 const sendToNode = (message: FromWorker): boolean => channel.write(frame(message));
 const log = { info: (line: object, message: string) => void sendToNode({ type: 'log', line, message }) };
 
-const noLimit = { countNow: () => [] };
-const replica = new Replica((question, level) => void sendToNode({ type: 'confirm', question, level }));
+const noLimit: ReadLimiter = { countNow: () => [] };
+const replica = new Replica((requestId, level) => void sendToNode({ type: 'confirm', question: requestId, level }));
 const counts = new WorkerCounts();
 let connections = 0;
 let server: Server | undefined;
 let requests: OpenRequests | undefined;
 
-class RecordedReads implements ReadRecorder {
+/** Counts the worker's reads for the node's metrics, and logs a sample of them. */
+class WorkerReadRecorder implements ReadRecorder {
   #count = 0;
 
   onAnswer(request: IncomingMessage, { statusCode }: ServerResponse, read: ServedRead): void {
@@ -71,13 +72,13 @@ function serve({
   ...settings
 }: WorkerSettings): void {
   server = keyPair === null ? createServer() : createHttpsServer(httpsOptions(keyPair));
-  const open = (requests = OpenRequests.of(server).delegateToHandlers());
+  const openRequests = (requests = OpenRequests.of(server).delegateToHandlers());
   enforceConnectionLimits(server, bounds);
   if (keyPair !== null) closeOnTlsError(server);
   const proxy = new NodeProxy(nodePath, slowReaderTimeoutMs, settings);
-  const reads = new FastReads(replica, new ResponseCache(), new RecordedReads(), noLimit, settings);
+  const reads = new FastReads(replica, new ResponseCache(), new WorkerReadRecorder(), noLimit, settings);
   // A TLS connection cannot be handed back to the node, because its session state lives in this process.
-  const forward = open.track((request, response) =>
+  const forward = openRequests.track((request, response) =>
     keyPair === null && isReturnable(request, response)
       ? returnToNode(request, response, proxy.forward)
       : proxy.forward(request, response),
@@ -86,13 +87,13 @@ function serve({
   server.on(problemSentEvent, (code: string) => void sendToNode({ type: 'problem', code }));
   server.prependListener('request', closeAfterAmbiguousBody);
   setServerTimeouts(server, keepAliveMs);
-  const handle = limitsReads ? forward : reads.before(forward, slowReaderTimeoutMs, open);
+  const handle = limitsReads ? forward : reads.before(forward, slowReaderTimeoutMs, openRequests);
   server.on('request', (request: IncomingMessage, response: ServerResponse) =>
     tracesReads && isSampled(request) ? forward(request, response) : handle(request, response),
   );
   for (const expectation of ['checkContinue', 'checkExpectation'] as const)
-    server.on(expectation, (request, response) => forwardToNode(open, proxy, request, response));
-  // Node enforces slow-client timeouts only on a listening server. An error here exits the process.
+    server.on(expectation, (request, response) => forwardToNode(openRequests, proxy, request, response));
+  // Node.js enforces slow-client timeouts only on a listening server. An error here exits the process.
   server.listen(ownPath, () => sendToNode({ type: 'listening' }));
 }
 
@@ -106,9 +107,14 @@ process.on('message', ({ connection }: HandoffMessage, socket: Socket | undefine
   server.emit('connection', socket);
 });
 
-/** Node emits no `request` event for a request with an `Expect` header, so it is tracked as open here. */
-function forwardToNode(open: OpenRequests, proxy: NodeProxy, request: IncomingMessage, response: ServerResponse): void {
-  open.awaitEnd(response);
+/** Node.js emits no `request` event for a request with an `Expect` header, so the request is tracked as open here. */
+function forwardToNode(
+  openRequests: OpenRequests,
+  proxy: NodeProxy,
+  request: IncomingMessage,
+  response: ServerResponse,
+): void {
+  openRequests.awaitEnd(response);
   proxy.forward(request, response);
 }
 
@@ -128,7 +134,7 @@ async function close(server: Server, requests: OpenRequests): Promise<void> {
   server.closeIdleConnections();
   await requests.waitUntilEmpty();
   // The server does not count connections that the node handed over.
-  for (let waited = 0; connections > 0 && waited < drainTimeoutMs; waited += 5) await wait(5);
+  for (let waitedMs = 0; connections > 0 && waitedMs < drainTimeoutMs; waitedMs += 5) await wait(5);
 }
 
 const reader = new FrameReader((received) => {

@@ -33,13 +33,13 @@ const minBacklogBytes = 64 * 1024 ** 2;
 @Injectable()
 export class ReadWorkers implements OnModuleDestroy {
   readonly #workers: SupervisedWorker[] = [];
-  readonly #onCounts: ((counts: ReadCounts) => void)[] = [];
+  readonly #countListeners: ((counts: ReadCounts) => void)[] = [];
   #restarts = 0;
-  #served = 0;
+  #servedCount = 0;
   #directory: string | undefined;
   readonly #balancer = new ConnectionBalancer(this.#workers);
   /** Applies the node's connection limits to a connection that a worker has handed back. */
-  readonly #limit: (connection: Socket) => void;
+  readonly #applyConnectionLimits: (connection: Socket) => void;
   #onAllExited: (() => void) | undefined;
 
   constructor(
@@ -48,7 +48,7 @@ export class ReadWorkers implements OnModuleDestroy {
     private readonly certificates: Certificates,
     @Inject(SETTINGS) private readonly settings: Settings,
   ) {
-    this.#limit = limitConnections(connectionLimitsOf(settings));
+    this.#applyConnectionLimits = limitConnections(connectionLimitsOf(settings));
     certificates.api?.onChange((keyPair) => {
       for (const worker of this.#workers) worker.setKeyPair(keyPair);
     });
@@ -61,7 +61,7 @@ export class ReadWorkers implements OnModuleDestroy {
 
   /** The number of reads that workers served without forwarding. */
   get servedCount(): number {
-    return this.#served;
+    return this.#servedCount;
   }
 
   get restarts(): number {
@@ -70,7 +70,7 @@ export class ReadWorkers implements OnModuleDestroy {
 
   /** The listener receives the reads that a worker has served since its last report. */
   onCounts(listener: (counts: ReadCounts) => void): void {
-    this.#onCounts.push(listener);
+    this.#countListeners.push(listener);
   }
 
   /**
@@ -81,10 +81,11 @@ export class ReadWorkers implements OnModuleDestroy {
     this.#directory = mkdtempSync(join(tmpdir(), 'config-guardian-'));
     const nodePath = join(this.#directory, 'node');
     readForwardedAddresses(server, this.certificates.api !== undefined);
-    // These connections come from workers. Closing one as a request arrives would lose that request.
+    // Disable the idle timeout, because these connections come from workers. Closing a connection just as a request
+    // arrives would lose that request.
     server.keepAliveTimeout = 0;
     await once(server.listen(nodePath), 'listening');
-    // Start them one at a time, because the machine is already busy starting the node.
+    // Start the workers one at a time, because the machine is already busy starting the node.
     for (let n = 0; n < this.settings.readWorkers; n++) await this.#startWorker(server, this.#directory, n);
     try {
       return await this.#balancer.listen(this.settings.port, this.settings.host, this.logger);
@@ -119,7 +120,7 @@ export class ReadWorkers implements OnModuleDestroy {
 
   #startWorker(server: Server, directory: string, slot: number): Promise<void> {
     const { readWorkers, maxContentBytes, rateLimitRead, rateLimitAddress } = this.settings;
-    let processes = 0;
+    let startCount = 0;
     return new Promise((resolve) => {
       const settings = (): FromNode => ({
         type: 'settings',
@@ -127,7 +128,7 @@ export class ReadWorkers implements OnModuleDestroy {
           ...fastReadSettings(this.settings),
           nodePath: join(directory, 'node'),
           // Unique per process, because the previous one may have left its socket file behind.
-          ownPath: join(directory, `worker-${slot}-${++processes}`),
+          ownPath: join(directory, `worker-${slot}-${++startCount}`),
           limitsReads: rateLimitRead !== null || rateLimitAddress !== null,
           tracesReads: tracesTarget(this.settings) !== null,
           bounds: connectionLimitsOf(this.settings, readWorkers),
@@ -142,7 +143,7 @@ export class ReadWorkers implements OnModuleDestroy {
         onStart: (channel) => this.feed.add(channel),
         onMessage: (channel, message) => this.#onMessage(channel, message, server),
         onReturn: (connection, returned) => {
-          this.#limit(connection);
+          this.#applyConnectionLimits(connection);
           if (!connection.destroyed) adoptConnection(server, connection, returned);
         },
         onFree: () => {
@@ -174,8 +175,8 @@ export class ReadWorkers implements OnModuleDestroy {
   }
 
   #count(counts: ReadCounts): void {
-    for (const { count } of counts) this.#served += count;
-    for (const listener of this.#onCounts) listener(counts);
+    for (const { count } of counts) this.#servedCount += count;
+    for (const listener of this.#countListeners) listener(counts);
   }
 
   #onEnd(channel: WorkerChannel | undefined, { processId, code, signal, reason, restartInMs }: WorkerEnd): void {

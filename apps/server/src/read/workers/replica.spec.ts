@@ -14,14 +14,14 @@ const state: FromNode = {
   apiKeys: [[hashApiKey(apiKey), 'shop']],
 };
 
-function syncedReplica(now = 100): { replica: Replica; asked: number[] } {
+function syncedReplica(now = 100): { replica: Replica; requests: number[] } {
   const requests: number[] = [];
   const replica = new Replica(
-    (question) => requests.push(question),
+    (requestId) => requests.push(requestId),
     () => now,
   );
   for (const message of [{ type: 'begin' }, state, fresh, { type: 'filled' }] as const) replica.receive(message);
-  return { replica, asked: requests };
+  return { replica, requests };
 }
 
 describe('Replica', () => {
@@ -69,7 +69,7 @@ describe('Replica', () => {
   });
 
   it('sends one confirmation request per event loop turn', async () => {
-    const { replica, asked: requests } = syncedReplica();
+    const { replica, requests } = syncedReplica();
     const [first, second] = [replica.confirm(), replica.confirm()];
     expect(first).toBe(second);
     expect(requests).toEqual([]);
@@ -87,7 +87,7 @@ describe('Replica', () => {
 
   it('sends a separate request for local reads, which need no round', async () => {
     const levels: string[] = [];
-    const replica = new Replica((_question, level) => levels.push(level));
+    const replica = new Replica((_requestId, level) => levels.push(level));
     void Promise.all([replica.catchUp(), replica.confirm(), replica.catchUp()]);
     await turn();
     expect(levels.sort()).toEqual(['linearizable', 'local']);

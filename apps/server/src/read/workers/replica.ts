@@ -17,9 +17,9 @@ const maxPending = 1_000;
 /** A worker's copy of the state that reads need. Only messages from the node change it. */
 export class Replica implements ReadSource {
   readonly #configs = new Map<string, ServedConfig>();
-  readonly #projects = new Map<string, string>();
+  readonly #projectIdsByKeyHash = new Map<string, string>();
   readonly #pending = new Map<number, PendingConfirmation>();
-  readonly #batch: Partial<Record<ReadLevel, Promise<void>>> = {};
+  readonly #batchedRequests: Partial<Record<ReadLevel, Promise<void>>> = {};
   #lastRequestId = 0;
   #isSynced = false;
   #index = 0;
@@ -27,7 +27,7 @@ export class Replica implements ReadSource {
   #freshness: Freshness = { isServing: false, confirmedAt: null };
 
   constructor(
-    private readonly sendRequest: (question: number, level: ReadLevel) => void,
+    private readonly sendRequest: (requestId: number, level: ReadLevel) => void,
     private readonly now: () => number = monotonicMs,
   ) {}
 
@@ -56,7 +56,7 @@ export class Replica implements ReadSource {
   }
 
   projectOfHash(keyHash: string): string | undefined {
-    return this.#projects.get(keyHash);
+    return this.#projectIdsByKeyHash.get(keyHash);
   }
 
   config(projectId: string, key: string): ServedConfig | undefined {
@@ -68,31 +68,34 @@ export class Replica implements ReadSource {
     return true;
   }
 
-  /** Never cached here: the node has this response, and forwarding is cheap relative to its size. */
+  /**
+   * Workers never cache the response with all configs of a project. The node has it, and forwarding is cheap relative
+   * to its size.
+   */
   cachedProject(): undefined {
     return undefined;
   }
 
   confirm(): Promise<void> {
-    return this.#question('linearizable');
+    return this.#requestConfirmation('linearizable');
   }
 
   catchUp(): Promise<void> {
-    return this.#question('local');
+    return this.#requestConfirmation('local');
   }
 
   /** All reads in one turn of the event loop share a confirmation request, which is sent at the end of the turn. */
-  #question(level: ReadLevel): Promise<void> {
-    const batched = this.#batch[level];
+  #requestConfirmation(level: ReadLevel): Promise<void> {
+    const batched = this.#batchedRequests[level];
     if (batched) return batched;
     if (this.#pending.size >= maxPending) return Promise.reject(new Error('the node is not responding'));
-    const question = ++this.#lastRequestId;
-    const confirmed = new Promise<void>((resolve, reject) => this.#pending.set(question, { resolve, reject }));
+    const requestId = ++this.#lastRequestId;
+    const confirmed = new Promise<void>((resolve, reject) => this.#pending.set(requestId, { resolve, reject }));
     setImmediate(() => {
-      this.#batch[level] = undefined;
-      this.sendRequest(question, level);
+      this.#batchedRequests[level] = undefined;
+      this.sendRequest(requestId, level);
     });
-    return (this.#batch[level] = confirmed);
+    return (this.#batchedRequests[level] = confirmed);
   }
 
   receive(message: FromNode): void {
@@ -100,7 +103,7 @@ export class Replica implements ReadSource {
       case 'begin':
         this.#isSynced = false;
         this.#configs.clear();
-        return this.#projects.clear();
+        return this.#projectIdsByKeyHash.clear();
       case 'filled':
         this.#isSynced = true;
         return;
@@ -128,16 +131,16 @@ export class Replica implements ReadSource {
       else this.#configs.set(rowKey, config);
     }
     for (const [hash, projectId] of apiKeys) {
-      if (projectId === null) this.#projects.delete(hash);
-      else this.#projects.set(hash, projectId);
+      if (projectId === null) this.#projectIdsByKeyHash.delete(hash);
+      else this.#projectIdsByKeyHash.set(hash, projectId);
     }
     this.#index = index;
     this.#firstOwnIndex = firstOwnIndex;
   }
 
-  #takePending(question: number): PendingConfirmation | undefined {
-    const pending = this.#pending.get(question);
-    this.#pending.delete(question);
+  #takePending(requestId: number): PendingConfirmation | undefined {
+    const pending = this.#pending.get(requestId);
+    this.#pending.delete(requestId);
     return pending;
   }
 }

@@ -12,8 +12,8 @@ export interface ReturnedRequest {
 const watchPath = /^\/v1\/watch(?:[/?]|$)/;
 
 /**
- * Whether to hand the whole connection back to the node. Otherwise a watch stream would pass through both processes for
- * its whole life. This is possible only if no other request on the connection would be lost.
+ * Whether the worker should hand the whole connection back to the node, so that a watch stream does not pass through
+ * both processes for its whole life. A handback is possible only if no other request on the connection would be lost.
  */
 export const isReturnable = (request: IncomingMessage, response: ServerResponse): boolean =>
   request.method === 'GET' &&
@@ -35,7 +35,7 @@ export function returnToNode(
     if (socket.destroyed) return;
     if (!request.complete || !process.send) return fallback(request, response);
     const returned: ReturnedRequest = { head: headOf(request) };
-    // Otherwise both processes would track which connections came from this server.
+    // Detach the socket from its server. Otherwise both processes would track which connections came from that server.
     Object.assign(socket, { server: null });
     process.send(returned, socket, {}, () => {
       // The node now owns the connection, so release the local objects.

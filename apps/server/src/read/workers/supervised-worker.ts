@@ -18,6 +18,7 @@ export interface SupervisorOptions {
   readonly maxUnsentBytes: number;
   readonly onStart: (channel: WorkerChannel) => void;
   readonly onMessage: (channel: WorkerChannel, message: FromWorker) => void;
+  /** Called when the worker hands a connection back to the node. */
   readonly onReturn: (connection: Socket, returned: ReturnedRequest) => void;
   /** Called when the worker can accept a connection. */
   readonly onFree: () => void;
@@ -45,10 +46,10 @@ export class SupervisedWorker implements Backend {
   #channel: WorkerChannel | undefined;
   #isListening = false;
   #isStopping = false;
-  #reason: string | undefined;
+  #exitReason: string | undefined;
   #silentSeconds = 0;
   #timeoutSeconds = silenceTimeoutSeconds;
-  #restart: NodeJS.Timeout | undefined;
+  #restartTimer: NodeJS.Timeout | undefined;
 
   constructor(private readonly options: SupervisorOptions) {}
 
@@ -74,8 +75,8 @@ export class SupervisedWorker implements Backend {
     try {
       forked = forkWorker();
     } catch (error) {
-      // The machine may have the resources again shortly.
-      this.#reason = (error as Error).message;
+      // Retry later, because the machine may be only temporarily out of memory, processes or file descriptors.
+      this.#exitReason = (error as Error).message;
       return this.#onEnd(undefined, { processId: undefined, code: null, signal: null }, 0);
     }
     this.#supervise(forked);
@@ -92,7 +93,7 @@ export class SupervisedWorker implements Backend {
         this.#onMessage(channel, message);
       },
     });
-    [this.#worker, this.#channel, this.#reason] = [worker, channel, undefined];
+    [this.#worker, this.#channel, this.#exitReason] = [worker, channel, undefined];
     this.#handoff = new ConnectionHandoff(worker);
     channel.send(this.options.settings());
     this.options.onStart(channel);
@@ -117,12 +118,12 @@ export class SupervisedWorker implements Backend {
   /** The worker exits once its in-flight requests have finished. */
   stop(): void {
     this.#isStopping = true;
-    clearTimeout(this.#restart);
+    clearTimeout(this.#restartTimer);
     this.#channel?.send({ type: 'stop' });
   }
 
   kill(reason?: string): void {
-    this.#reason ??= reason;
+    this.#exitReason ??= reason;
     this.#worker?.kill('SIGKILL');
   }
 
@@ -149,8 +150,9 @@ export class SupervisedWorker implements Backend {
     this.#worker = this.#channel = this.#handoff = undefined;
     this.#isListening = false;
     const restartInMs = this.#isStopping ? undefined : this.#delay.next(uptimeMs, !this.options.isAnyAlive());
-    this.options.onEnd(channel, { ...end, reason: this.#reason, restartInMs });
-    if (restartInMs !== undefined && !this.#isStopping) this.#restart = setTimeout(() => this.start(), restartInMs);
+    this.options.onEnd(channel, { ...end, reason: this.#exitReason, restartInMs });
+    if (restartInMs !== undefined && !this.#isStopping)
+      this.#restartTimer = setTimeout(() => this.start(), restartInMs);
   }
 }
 

@@ -17,7 +17,7 @@ export function forkWorker(): { readonly worker: ChildProcess; readonly channel:
   });
   // Sending to a worker that has exited emits an error, which must not crash the node.
   worker.on('error', () => undefined);
-  // Node reports some spawn failures only through the `error` event, and never emits `exit` for them.
+  // Node.js reports some spawn failures only through the `error` event, and never emits `exit` for them.
   if (worker.pid === undefined) {
     for (const stream of (worker.stdio as typeof worker.stdio | undefined) ?? []) stream?.destroy();
     throw new Error('it could not be started');

@@ -13,7 +13,7 @@ export interface CreateSchemaCycle extends OptionalNote {
   readonly projectId?: string;
 }
 
-/** Applies the rules of `createSchema` to each schema. */
+/** Creates the schemas of a reference cycle atomically, applying the rules of `createSchema` to each. */
 export const createSchemaCycle = defineCommand<CreateSchemaCycle, { readonly schemas: readonly SchemaVersionRef[] }>({
   type: 'schema.create-circle',
   version: 1,

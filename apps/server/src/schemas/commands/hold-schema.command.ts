@@ -4,13 +4,13 @@ import { dependentsOf, requireSchema } from '../schema.rules';
 
 export interface HoldSchema {
   readonly schemaId: string;
-  /** The maximum duration of the hold. 0 releases it. */
+  /** The maximum duration of the hold, which pauses config writes. 0 releases the hold. */
   readonly forMs: number;
 }
 
 /**
- * Asks all nodes to briefly pause writes to the configs affected by this schema. The hold is advisory: a write that
- * arrives anyway is applied, and the schema change is then validated again.
+ * Tells all nodes to briefly pause writes to the configs affected by this schema. This pause, called a hold, is
+ * advisory: a write that arrives anyway is applied, and the schema change is then validated again.
  */
 export const holdSchema = defineCommand<HoldSchema, object>({
   type: 'schema.hold',

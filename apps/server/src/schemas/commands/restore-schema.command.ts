@@ -17,7 +17,9 @@ export interface RestoreSchema {
   /** The version that was validated. */
   readonly version: number;
   readonly schemaUri: string | null;
+  /** The IDs of the schemas that the content references directly. */
   readonly references: readonly string[];
+  /** The versions of all schemas that the content references, transitively. */
   readonly closure: readonly SchemaVersionRef[];
 }
 

@@ -39,7 +39,8 @@ const ajvFactories: Record<Draft, () => Ajv> = {
 };
 
 /**
- * Replaces Ajv's deep equality, which calls fields named valueOf or toString. Also needed for meta-schema validation.
+ * Replaces Ajv's `uniqueItems`, whose deep equality treats fields named valueOf or toString as methods and calls them.
+ * Meta-schema validation needs this replacement too.
  */
 export const uniqueItemsKeyword: FuncKeywordDefinition = {
   keyword: 'uniqueItems',
@@ -63,8 +64,8 @@ const customKeywords: readonly KeywordDefinition[] = [
 
 /**
  * A linear-time replacement for Ajv's `scopeRefs`, which generates the declarations of the values used by compiled
- * code. The original copies all lines for each new one, which dominates compile time for schemas with thousands of
- * keywords.
+ * code. The original copies all previous lines for each line it adds, which dominates compile time for schemas with
+ * thousands of keywords.
  */
 const fastScopeRefs: Ajv['scope']['scopeRefs'] = (scope, values = {}) => {
   const names = Object.values(values).flatMap((valueNames) => [...(valueNames ?? [])]);

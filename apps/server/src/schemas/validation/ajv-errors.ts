@@ -8,7 +8,7 @@ import type { ValidationError } from './validation.types';
 /** Ajv reports these keywords in addition to the errors of their subschemas, so they are redundant. */
 const wrapperKeywords: ReadonlySet<string> = new Set(['if', 'propertyNames']);
 
-/** Requires Ajv's `verbose` option. Both Ajv and `explain` report every missing field, so duplicates are removed. */
+/** Requires Ajv's `verbose` option. Both Ajv and `explainFailure` report every missing field, so duplicates are removed. */
 export function explainAjvErrors(errors: readonly ErrorObject[], maxErrors: number): ValidationError[] {
   return distinctErrors(explainAll(errors), maxErrors);
 }
@@ -31,7 +31,7 @@ function explainOne(error: ErrorObject): ValidationError[] {
 }
 
 /**
- * Returns a schema object that contains the failed keyword for `explain`, copying Ajv's parent schema only if it lacks
+ * Returns a schema object that contains the failed keyword for `explainFailure`, copying Ajv's parent schema only if it lacks
  * the keyword.
  */
 function withFailedKeyword(parent: JsonObject, error: ErrorObject): JsonObject {

@@ -2,9 +2,9 @@ import { _ } from 'ajv';
 import type { AnySchema, CodeKeywordDefinition, KeywordCxt } from 'ajv';
 
 /**
- * Replacements for `anyOf` and `oneOf`. Ajv nests the code for each alternative inside the previous one, so compile
- * time grows quadratically. These generate sequential code instead.
- * They do not track evaluated fields or items, because schemas that need that are not compiled with Ajv.
+ * Replacements for Ajv's `anyOf` and `oneOf`. Ajv nests the code for each alternative inside the code for the previous
+ * alternative, so compile time grows quadratically. The replacements generate sequential code instead.
+ * They do not track evaluated fields or items, because schemas with `unevaluated*` keywords are not compiled with Ajv.
  */
 export const alternativeKeywords: readonly CodeKeywordDefinition[] = [
   {

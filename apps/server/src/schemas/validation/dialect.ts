@@ -3,6 +3,7 @@ import type { Draft } from './validation.types';
 /** Describes which parts of a keyword's value are subschemas. */
 export type KeywordShape = 'value' | 'schema' | 'schemas' | 'schemas-by-name' | 'schema-or-schemas' | 'dependencies';
 
+/** The keywords and reference rules of one JSON Schema draft. */
 export interface Dialect {
   readonly draft: Draft;
   /** The URI in `$schema`, without an empty fragment. */
@@ -15,12 +16,12 @@ export interface Dialect {
   readonly keywords: ReadonlyMap<string, KeywordShape>;
 }
 
-const values = (...names: string[]): [string, KeywordShape][] => names.map((name) => [name, 'value']);
+const valueKeywords = (...names: string[]): [string, KeywordShape][] => names.map((name) => [name, 'value']);
 
-const common: [string, KeywordShape][] = [
-  ...values('type', 'enum', 'multipleOf', 'maximum', 'minimum', 'exclusiveMaximum', 'exclusiveMinimum'),
-  ...values('maxLength', 'minLength', 'pattern', 'format', 'maxItems', 'minItems', 'uniqueItems'),
-  ...values('maxProperties', 'minProperties', 'required'),
+const commonKeywords: [string, KeywordShape][] = [
+  ...valueKeywords('type', 'enum', 'multipleOf', 'maximum', 'minimum', 'exclusiveMaximum', 'exclusiveMinimum'),
+  ...valueKeywords('maxLength', 'minLength', 'pattern', 'format', 'maxItems', 'minItems', 'uniqueItems'),
+  ...valueKeywords('maxProperties', 'minProperties', 'required'),
   ['properties', 'schemas-by-name'],
   ['patternProperties', 'schemas-by-name'],
   ['additionalProperties', 'schema'],
@@ -36,14 +37,18 @@ const itemsUntil2019: [string, KeywordShape][] = [
   ['items', 'schema-or-schemas'],
   ['additionalItems', 'schema'],
 ];
-const since06: [string, KeywordShape][] = [...values('const'), ['contains', 'schema'], ['propertyNames', 'schema']];
+const since06: [string, KeywordShape][] = [
+  ...valueKeywords('const'),
+  ['contains', 'schema'],
+  ['propertyNames', 'schema'],
+];
 const since07: [string, KeywordShape][] = [
   ['if', 'schema'],
   ['then', 'schema'],
   ['else', 'schema'],
 ];
 const since2019: [string, KeywordShape][] = [
-  ...values('dependentRequired', 'minContains', 'maxContains'),
+  ...valueKeywords('dependentRequired', 'minContains', 'maxContains'),
   ['dependentSchemas', 'schemas-by-name'],
   ['unevaluatedItems', 'schema'],
   ['unevaluatedProperties', 'schema'],
@@ -54,29 +59,34 @@ const prefixItems: [string, KeywordShape][] = [
   ['items', 'schema'],
 ];
 
-const all: readonly Dialect[] = [
-  legacy('draft-04', 'http://json-schema.org/draft-04/schema', 'id', []),
-  legacy('draft-06', 'http://json-schema.org/draft-06/schema', '$id', since06),
-  legacy('draft-07', 'http://json-schema.org/draft-07/schema', '$id', [...since06, ...since07]),
-  current('2019-09', 'https://json-schema.org/draft/2019-09/schema', itemsUntil2019),
-  current('2020-12', 'https://json-schema.org/draft/2020-12/schema', prefixItems),
+const dialects: readonly Dialect[] = [
+  dialectUpToDraft07('draft-04', 'http://json-schema.org/draft-04/schema', 'id', []),
+  dialectUpToDraft07('draft-06', 'http://json-schema.org/draft-06/schema', '$id', since06),
+  dialectUpToDraft07('draft-07', 'http://json-schema.org/draft-07/schema', '$id', [...since06, ...since07]),
+  dialectSince2019('2019-09', 'https://json-schema.org/draft/2019-09/schema', itemsUntil2019),
+  dialectSince2019('2020-12', 'https://json-schema.org/draft/2020-12/schema', prefixItems),
 ];
 
-function legacy(draft: Draft, uri: string, idKeyword: 'id' | '$id', added: [string, KeywordShape][]): Dialect {
-  const keywords = new Map([...common, ...itemsUntil2019, ...added]);
+function dialectUpToDraft07(
+  draft: Draft,
+  uri: string,
+  idKeyword: 'id' | '$id',
+  extraKeywords: [string, KeywordShape][],
+): Dialect {
+  const keywords = new Map([...commonKeywords, ...itemsUntil2019, ...extraKeywords]);
   return { draft, uri, idKeyword, ignoresRefSiblings: true, definitionsKeyword: 'definitions', keywords };
 }
 
-function current(draft: Draft, uri: string, items: [string, KeywordShape][]): Dialect {
-  const keywords = new Map([...common, ...since06, ...since07, ...since2019, ...items]);
+function dialectSince2019(draft: Draft, uri: string, items: [string, KeywordShape][]): Dialect {
+  const keywords = new Map([...commonKeywords, ...since06, ...since07, ...since2019, ...items]);
   return { draft, uri, idKeyword: '$id', ignoresRefSiblings: false, definitionsKeyword: '$defs', keywords };
 }
 
-export const acceptedSchemaUris: readonly string[] = all.map(({ uri }) => uri);
+export const acceptedSchemaUris: readonly string[] = dialects.map(({ uri }) => uri);
 export const defaultDialect = dialectOf('2020-12');
 
 export function dialectOf(draft: Draft): Dialect {
-  const dialect = all.find((candidate) => candidate.draft === draft);
+  const dialect = dialects.find((candidate) => candidate.draft === draft);
   if (!dialect) throw new Error(`no dialect for ${draft}`);
   return dialect;
 }
@@ -84,5 +94,5 @@ export function dialectOf(draft: Draft): Dialect {
 /** Returns the dialect for a `$schema` URI, with or without an empty fragment, or undefined if it is unknown. */
 export function dialectByUri(schemaUri: string): Dialect | undefined {
   const uri = schemaUri.endsWith('#') ? schemaUri.slice(0, -1) : schemaUri;
-  return all.find((candidate) => candidate.uri === uri);
+  return dialects.find((candidate) => candidate.uri === uri);
 }

@@ -1,8 +1,9 @@
 import type { ValidationError } from './validation.types';
 
 /**
- * Returns the first distinct errors. Errors under a long field name share one truncated pointer, so their duplicates
- * count toward the limit. Otherwise all of them would be formatted, each at a cost proportional to that name.
+ * Returns the first `maxErrors` distinct errors. Different errors under a very long field name look identical, because
+ * their pointers are truncated. Such duplicates count toward the limit. Otherwise the loop would format every one of
+ * them, each at a cost proportional to the length of the field name.
  */
 export function distinctErrors(errors: Iterable<ValidationError>, maxErrors: number): ValidationError[] {
   const distinct = new Map<string, ValidationError>();

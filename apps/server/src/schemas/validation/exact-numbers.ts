@@ -13,12 +13,16 @@ import {
 import type { Decimal, JsonValue, NumberRange } from '@config-guardian/values';
 
 /**
- * The engines only handle doubles. A number that a double cannot represent exactly, such as 9223372036854775807, is
- * replaced by a stand-in: a unique double outside the ordinary range, which is an integer if the original is. `type`
- * then works unchanged, and keywords that compare numbers look up the exact value here.
+ * The validation engines only handle doubles. A number that a double cannot represent exactly, such as
+ * 9223372036854775807, is replaced by a stand-in: a unique double of a magnitude that ordinary numbers never have,
+ * which is an integer if the original is. The `type` keyword then works unchanged, and keywords that compare numbers
+ * look up the exact value here.
  */
 
-/** A stand-in, or a limit in a linked schema, where inexact numbers are stored as strings. */
+/**
+ * A number, a stand-in, or the text of a number. A linked schema stores a limit as text if a double cannot represent
+ * it.
+ */
 type NumberLike = number | string;
 
 const standInTexts = new Map<number, string>();
@@ -41,8 +45,8 @@ export function parseForEngine(text: string): JsonValue {
 
 function standInFor(token: string): number {
   const value = decimalOf(token);
-  const first = isIntegerDecimal(value) ? largestOrdinary : smallestOrdinary / 2;
-  const standIn = first * (1 + (standInTexts.size + 1) * Number.EPSILON) * (value.negative ? -1 : 1);
+  const base = isIntegerDecimal(value) ? largestOrdinary : smallestOrdinary / 2;
+  const standIn = base * (1 + (standInTexts.size + 1) * Number.EPSILON) * (value.negative ? -1 : 1);
   standInTexts.set(standIn, token);
   return standIn;
 }
@@ -54,7 +58,10 @@ const isOutOfRange = (value: number): boolean =>
 export const numberText = (value: NumberLike): string =>
   typeof value === 'string' ? value : (standInTexts.get(value) ?? String(value));
 
-/** Converts a limit to the form used in a linked schema, which outlives the stand-ins. */
+/**
+ * Converts a limit to the form used in a linked schema. A stand-in becomes text, because the schema outlives the
+ * stand-ins.
+ */
 export const limitOf = (value: number): NumberLike => standInTexts.get(value) ?? value;
 
 const isOrdinary = (value: NumberLike): value is number => typeof value === 'number' && !isOutOfRange(value);

@@ -31,10 +31,10 @@ const maxListedValues = 20;
 /** Converts a failure to readable errors, with a separate error for each missing or unexpected field. */
 export function explain(failure: Failure): ValidationError[] {
   // Truncate first, because every error repeats the pointer.
-  return explainFailure({ ...failure, pointer: failure.pointer.slice(0, maxQuotedLength + 1) }).map(shortenError);
+  return toErrors({ ...failure, pointer: failure.pointer.slice(0, maxQuotedLength + 1) }).map(shortenError);
 }
 
-function explainFailure(failure: Failure): ValidationError[] {
+function toErrors(failure: Failure): ValidationError[] {
   const { keyword, schema, value, fieldName } = failure;
   const pointer = fieldName === undefined ? failure.pointer : appendToken(failure.pointer, fieldName);
   const limit = schema === undefined ? undefined : getOwnField(schema, keyword);
@@ -50,7 +50,7 @@ const maxPatternLength = 200;
 
 /** Adds the expected types or pattern as data, so that clients can write their own message. */
 function expectationFields(keyword: string, limit: JsonValue | undefined): Pick<ValidationError, 'types' | 'pattern'> {
-  if (keyword === 'type') return { types: isJsonArray(limit) ? strings(limit) : [String(limit)] };
+  if (keyword === 'type') return { types: isJsonArray(limit) ? stringsIn(limit) : [String(limit)] };
   return keyword === 'pattern' && typeof limit === 'string' && limit.length <= maxPatternLength
     ? { pattern: limit }
     : {};
@@ -59,8 +59,8 @@ function expectationFields(keyword: string, limit: JsonValue | undefined): Pick<
 function explainFieldErrors(failure: Failure, schema: JsonObject, limit: JsonValue): ValidationError[] | undefined {
   const { keyword, pointer, value } = failure;
   if (!isJsonObject(value)) return undefined;
-  const missing = (names: JsonValue | undefined, reason: string): ValidationError[] =>
-    strings(names)
+  const reportMissing = (names: JsonValue | undefined, reason: string): ValidationError[] =>
+    stringsIn(names)
       .filter((name) => !Object.hasOwn(value, name))
       .map((name) => ({
         pointer,
@@ -68,8 +68,7 @@ function explainFieldErrors(failure: Failure, schema: JsonObject, limit: JsonVal
         message: `must have the field ${formatValue(name)}${reason}`,
         missing: name,
       }));
-  if (keyword === 'required') return missing(limit, '');
-  // A failed schema dependency is reported by that schema.
+  if (keyword === 'required') return reportMissing(limit, '');
   if (keyword === 'additionalProperties' && limit === false) {
     const allowed = describeAllowedFields(schema);
     return unexpectedFields(schema, value).map((name) => ({
@@ -78,10 +77,11 @@ function explainFieldErrors(failure: Failure, schema: JsonObject, limit: JsonVal
       message: `is not an allowed field; ${allowed}`,
     }));
   }
+  // Only dependencies that list field names are handled here. A dependency that is a schema reports its own errors.
   if ((keyword === 'dependentRequired' || keyword === 'dependencies') && isJsonObject(limit)) {
     return Object.keys(limit)
       .filter((name) => Object.hasOwn(value, name))
-      .flatMap((name) => missing(getOwnField(limit, name), `, because it has ${formatValue(name)}`));
+      .flatMap((name) => reportMissing(getOwnField(limit, name), `, because it has ${formatValue(name)}`));
   }
   return undefined;
 }
@@ -112,9 +112,9 @@ type Describe = (limit: JsonValue, schema: JsonObject, value: JsonValue) => stri
 
 const descriptions: Readonly<Record<string, Describe>> = {
   type: (limit, _schema, value) =>
-    `must be ${orList(isJsonArray(limit) ? strings(limit) : [String(limit)])}, is ${typeName(value)}`,
+    `must be ${joinWithOr(isJsonArray(limit) ? stringsIn(limit) : [String(limit)])}, is ${typeName(value)}`,
   enum: (limit, _schema, value) =>
-    `must be one of ${strings(limit).slice(0, maxListedValues).map(shorten).join(', ')}${strings(limit).length > maxListedValues ? ', ...' : ''}; is ${formatValue(value)}`,
+    `must be one of ${stringsIn(limit).slice(0, maxListedValues).map(shorten).join(', ')}${stringsIn(limit).length > maxListedValues ? ', ...' : ''}; is ${formatValue(value)}`,
   const: (limit, _schema, value) => `must be ${shorten(String(limit))}, is ${formatValue(value)}`,
   multipleOf: (limit, _schema, value) => `must be a multiple of ${formatLimit(limit)}, is ${formatValue(value)}`,
   minimum: (limit, schema, value) =>
@@ -145,13 +145,13 @@ const descriptions: Readonly<Record<string, Describe>> = {
   oneOf: (limit) => `must match exactly one of ${sizeOf(limit)} alternatives`,
   not: () => 'must not match the "not" schema',
   if: () => 'must match the "then" or "else" schema that applies',
-  required: (limit) => `must have the fields ${formatList(strings(limit))}`,
+  required: (limit) => `must have the fields ${formatList(stringsIn(limit))}`,
   'false schema': () => 'is not allowed here',
 };
 
 function describe(keyword: string, limit: JsonValue, schema: JsonObject, value: JsonValue): string {
-  const text = Object.hasOwn(descriptions, keyword) ? descriptions[keyword] : undefined;
-  return text ? text(limit, schema, value) : `must satisfy ${keyword}`;
+  const describeKeyword = Object.hasOwn(descriptions, keyword) ? descriptions[keyword] : undefined;
+  return describeKeyword ? describeKeyword(limit, schema, value) : `must satisfy ${keyword}`;
 }
 
 function containsRange(schema: JsonObject): string {
@@ -175,11 +175,11 @@ function sizeOf(value: JsonValue): number {
   return isJsonObject(value) ? Object.keys(value).length : 0;
 }
 
-function strings(value: JsonValue | undefined): string[] {
+function stringsIn(value: JsonValue | undefined): string[] {
   return isJsonArray(value) ? value.filter((item) => typeof item === 'string') : [];
 }
 
-function orList(names: readonly string[]): string {
+function joinWithOr(names: readonly string[]): string {
   return names.length < 2 ? String(names[0]) : `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`;
 }
 

@@ -11,7 +11,10 @@ import type { SchemaBundle, ValidationResult } from './validation.types';
 /** Compiling a schema of this size takes some tens of milliseconds, once per version. */
 const maxSchemaCharacters = 8 * 1024;
 const maxContentCharacters = 64 * 1024;
-/** The limit on subschemas times values in the worst case. This much work takes some tens of milliseconds. */
+/**
+ * The limit on the worst-case work: the number of subschemas times the number of values. This much work takes some
+ * tens of milliseconds.
+ */
 const maxWork = 500_000;
 
 interface CheapSchema {
@@ -64,8 +67,8 @@ const isLong = (content: JsonValue): boolean =>
   content instanceof JsonText && content.text.length > maxContentCharacters;
 
 /**
- * Content with long pointers also goes to a worker: the engine builds the full pointer of every error, which costs the
- * length of a name times the number of values under it.
+ * Whether the content is small enough for the calling thread. Long pointers also disqualify it: the engine builds the
+ * full pointer of every error, which costs the length of a field name times the number of values under that field.
  */
 function isSmallEnough(content: JsonValue, maxValues: number): boolean {
   let values = 0;

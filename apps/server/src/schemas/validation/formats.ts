@@ -21,7 +21,7 @@ import {
 import { isIdnHostname } from 'idn-hostname';
 import type { Draft } from './validation.types';
 
-/** Draft-04 and draft-06 do not allow internationalized host names. */
+/** The internal format name for `hostname` in draft-04 and draft-06, which do not allow internationalized host names. */
 const plainHostname = 'hostname (RFC 1123)';
 
 type FormatCheck = (text: string) => boolean;
@@ -86,10 +86,10 @@ export function isLinearFormat(name: string): boolean {
 
 /** RFC 3339 section 5.6 allows second 60 at 23:59:60 UTC. The library supports that only in `date-time`. */
 function isLeapSecond(text: string): boolean {
-  const parts = /^(\d\d):(\d\d):60(\.\d+)?(?:[zZ]|([+-])(\d\d):(\d\d))$/.exec(text);
-  if (!parts || !isTime(text.replace(':60', ':59'))) return false;
-  const local = Number(parts[1]) * 60 + Number(parts[2]);
-  const offset = parts[4] === undefined ? 0 : (Number(parts[5]) * 60 + Number(parts[6])) * (parts[4] === '-' ? -1 : 1);
+  const match = /^(\d\d):(\d\d):60(\.\d+)?(?:[zZ]|([+-])(\d\d):(\d\d))$/.exec(text);
+  if (!match || !isTime(text.replace(':60', ':59'))) return false;
+  const local = Number(match[1]) * 60 + Number(match[2]);
+  const offset = match[4] === undefined ? 0 : (Number(match[5]) * 60 + Number(match[6])) * (match[4] === '-' ? -1 : 1);
   return (local - offset + 24 * 60) % (24 * 60) === 23 * 60 + 59;
 }
 
@@ -99,14 +99,14 @@ function hasPunycodeLabel(text: string): boolean {
 }
 
 /**
- * Checked here because the library logs the names it rejects, and config contents must not be logged. A trailing dot
- * (in any of its four forms) denotes the DNS root and is rejected.
+ * Rejects a trailing dot (in any of its four Unicode forms), which denotes the DNS root, before calling the library.
+ * The library logs the names that it rejects, and config contents must not be logged.
  */
 function isInternationalName(text: string): boolean {
   return !/[.\uFF0E\u3002\uFF61]$/.test(text) && nonThrowing(isIdnHostname)(text);
 }
 
-/** The library would log here too, so it is only given addresses with a valid host. */
+/** Checks the host of an email address first, because the library would log an address with an invalid host. */
 function isInternationalDomain(email: string): boolean {
   return email.endsWith(']') || isInternationalName(email.slice(email.lastIndexOf('@') + 1));
 }

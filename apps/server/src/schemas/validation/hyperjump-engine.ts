@@ -30,7 +30,10 @@ interface OutputUnit {
   readonly instanceLocation: string;
 }
 
-/** The library's registry is global, so schemas are registered under unique URIs, and only during compilation. */
+/**
+ * Compiles linked resources with Hyperjump. The library's registry is global, so schemas are registered under unique
+ * URIs, and only during compilation.
+ */
 export async function compileWithHyperjump(resources: readonly LinkedResource[]): Promise<Validate> {
   const root = resources[0];
   if (!root) throw new Error('there is no schema to compile');

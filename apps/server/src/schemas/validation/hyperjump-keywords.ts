@@ -8,7 +8,7 @@ import { formatCheck } from './formats';
 import { isMultipleOf } from './exact-numbers';
 import { compilePattern, hasUniqueItems, isWithin, numberKeywords, oneOfKeys } from './keyword-semantics';
 
-const id = (name: string): string => `https://json-schema.org/keyword/${name}`;
+const keywordId = (name: string): string => `https://json-schema.org/keyword/${name}`;
 const formatIds = [
   'draft-04/format',
   'draft-06/format',
@@ -20,28 +20,28 @@ const formatIds = [
 ];
 
 type Schema = Browser.Browser<never>;
-interface Evaluated extends ValidationContext {
+interface EvaluationContext extends ValidationContext {
   readonly evaluatedProperties?: Set<string>;
 }
 
 /** Defines a keyword that checks a value and has no subschemas. */
-function simple(
+function simpleKeyword(
   name: string,
-  make: (limit: JsonValue) => (value: JsonValue) => boolean,
+  createCheck: (limit: JsonValue) => (value: JsonValue) => boolean,
 ): Keyword<(value: JsonValue) => boolean> {
   return {
-    id: id(name),
-    compile: (schema) => Promise.resolve(make(Browser.value(schema as never))),
+    id: keywordId(name),
+    compile: (schema) => Promise.resolve(createCheck(Browser.value(schema as never))),
     interpret: (check, instance) => check(Instance.value(instance)),
   };
 }
 
 /** Replaces some of the library's keywords with the implementations in `keyword-semantics.ts`. */
 export function addCustomKeywords(): void {
-  addKeyword(simple('enum', (keys) => oneOfKeys(keys as string[])));
-  addKeyword(simple('const', (key) => oneOfKeys([key as string])));
+  addKeyword(simpleKeyword('enum', (keys) => oneOfKeys(keys as string[])));
+  addKeyword(simpleKeyword('const', (key) => oneOfKeys([key as string])));
   addKeyword(
-    simple('multipleOf', (limit) => {
+    simpleKeyword('multipleOf', (limit) => {
       const check = isMultipleOf(limit as number | string);
       return (value) => typeof value !== 'number' || check(value);
     }),
@@ -51,17 +51,20 @@ export function addCustomKeywords(): void {
     addKeyword(numberKeyword(`draft-04/${keyword}`, keyword));
   }
   addKeyword(
-    simple('uniqueItems', (unique) => (value) => unique !== true || !Array.isArray(value) || hasUniqueItems(value)),
+    simpleKeyword(
+      'uniqueItems',
+      (unique) => (value) => unique !== true || !Array.isArray(value) || hasUniqueItems(value),
+    ),
   );
   addKeyword(
-    simple('pattern', (limit) => {
+    simpleKeyword('pattern', (limit) => {
       const pattern = compilePattern(limit as string);
       return (value) => typeof value !== 'string' || pattern.test(value);
     }),
   );
   for (const name of formatIds) {
     addKeyword(
-      simple(name, (limit) => {
+      simpleKeyword(name, (limit) => {
         const check = formatCheck(limit as string);
         return (value) => typeof value !== 'string' || !check || check(value);
       }),
@@ -73,7 +76,7 @@ export function addCustomKeywords(): void {
 
 function numberKeyword(name: string, keyword: keyof typeof numberKeywords): Keyword<(value: number) => boolean> {
   return {
-    id: id(name),
+    id: keywordId(name),
     compile: (schema, _ast, parent) => {
       const { exclusive } = numberKeywords[keyword];
       const siblings = Browser.value(parent as never) as Readonly<Record<string, JsonValue>>;
@@ -84,8 +87,8 @@ function numberKeyword(name: string, keyword: keyof typeof numberKeywords): Keyw
   };
 }
 
-const patternProperties: Keyword<[RegExp, string][], Evaluated> = {
-  id: id('patternProperties'),
+const patternProperties: Keyword<[RegExp, string][], EvaluationContext> = {
+  id: keywordId('patternProperties'),
   simpleApplicator: true,
   async compile(schema, ast) {
     const compiled: [RegExp, string][] = [];
@@ -108,19 +111,19 @@ const patternProperties: Keyword<[RegExp, string][], Evaluated> = {
   },
 };
 
-const additionalProperties: Keyword<[Set<string>, RegExp[], string], Evaluated> = {
-  id: id('additionalProperties'),
+const additionalProperties: Keyword<[Set<string>, RegExp[], string], EvaluationContext> = {
+  id: keywordId('additionalProperties'),
   simpleApplicator: true,
   async compile(schema, ast, parent) {
-    const named = namesUnder(parent as never, schema.document.dialectId, 'properties');
+    const propertyNames = namesUnder(parent as never, schema.document.dialectId, 'properties');
     const patterns = namesUnder(parent as never, schema.document.dialectId, 'patternProperties');
-    return [new Set(named), patterns.map(compilePattern), await Validation.compile(schema, ast, parent)];
+    return [new Set(propertyNames), patterns.map(compilePattern), await Validation.compile(schema, ast, parent)];
   },
-  interpret([named, patterns, schemaUri], instance, context) {
+  interpret([propertyNames, patterns, schemaUri], instance, context) {
     if (Instance.typeOf(instance) !== 'object') return true;
     let valid = true;
     for (const [name, value] of fields(instance)) {
-      if (named.has(name) || patterns.some((pattern) => pattern.test(name))) continue;
+      if (propertyNames.has(name) || patterns.some((pattern) => pattern.test(name))) continue;
       if (!Validation.interpret(schemaUri, value, context)) valid = false;
       context.evaluatedProperties?.add(name);
     }
@@ -129,7 +132,7 @@ const additionalProperties: Keyword<[Set<string>, RegExp[], string], Evaluated> 
 };
 
 function namesUnder(parent: Schema, dialectId: string, keyword: string): string[] {
-  const name = getKeywordName(dialectId, id(keyword));
+  const name = getKeywordName(dialectId, keywordId(keyword));
   const parentSchema = Browser.value(parent) as Record<string, JsonValue>;
   const value = name === undefined || !Object.hasOwn(parentSchema, name) ? undefined : parentSchema[name];
   return typeof value === 'object' && value !== null ? Object.keys(value) : [];

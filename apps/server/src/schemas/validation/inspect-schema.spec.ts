@@ -3,7 +3,7 @@ import { Rejected } from '../../common/problems/rejected';
 import { SchemaValidator } from './schema-validator';
 import type { SchemaBundle, SchemaSource, ValidationError } from './validation.types';
 
-const none = new Map<string, SchemaSource>();
+const noStoredSchemas = new Map<string, SchemaSource>();
 let serial = 0;
 
 function bundle(schema: JsonValue, references: readonly SchemaSource[] = []): SchemaBundle {
@@ -42,7 +42,7 @@ describe('SchemaValidator.inspect', () => {
     [{ $schema: 'https://json-schema.org/draft/2019-09/schema' }, '2019-09'],
     [{ $schema: 'https://json-schema.org/draft/2020-12/schema#' }, '2020-12'],
   ])('detects the draft of %j as %s', async (schema, draft) => {
-    expect(await validator.inspect(schema, none)).toEqual({
+    expect(await validator.inspect(schema, noStoredSchemas)).toEqual({
       draft,
       schemaUri: null,
       references: [],
@@ -58,7 +58,7 @@ describe('SchemaValidator.inspect', () => {
 
   it('accepts an arbitrarily long chain of references and validates against its target', async () => {
     const chain = chainOf(25_000, ($ref) => ({ $ref }));
-    expect(await slowValidator.inspect(chain, none)).toMatchObject({ draft: '2020-12' });
+    expect(await slowValidator.inspect(chain, noStoredSchemas)).toMatchObject({ draft: '2020-12' });
     expect((await slowValidator.validate(bundle(chain), 1)).valid).toBe(true);
     expect((await slowValidator.validate(bundle(chain), 'one')).errors).toMatchObject([
       { pointer: '', keyword: 'type' },
@@ -90,8 +90,8 @@ describe('SchemaValidator.inspect', () => {
 
   it('limits how many nested schemas can apply to one value', async () => {
     const chain = (length: number) => chainOf(length, ($ref) => ({ minimum: 1, allOf: [{ $ref }] }));
-    expect(await slowValidator.inspect(chain(1_400), none)).toMatchObject({ draft: '2020-12' });
-    const { detail } = await rejectionOf(slowValidator.inspect(chain(1_600), none));
+    expect(await slowValidator.inspect(chain(1_400), noStoredSchemas)).toMatchObject({ draft: '2020-12' });
+    const { detail } = await rejectionOf(slowValidator.inspect(chain(1_600), noStoredSchemas));
     expect(detail).toContain('applies more than 1500 nested schemas to the same value');
   });
 
@@ -99,14 +99,16 @@ describe('SchemaValidator.inspect', () => {
     const alternatives = Array.from({ length: 1_000 }, (_, n) => ({ enum: [n, n + 0.5, 'all'] }));
     for (const keyword of ['oneOf', 'anyOf']) {
       const schema = { [keyword]: alternatives };
-      await slowValidator.inspect(schema, none);
+      await slowValidator.inspect(schema, noStoredSchemas);
       const check = async (value: JsonValue) => (await slowValidator.validate(bundle(schema), value)).valid;
       expect([await check(999), await check('none'), await check('all')]).toEqual([true, false, keyword === 'anyOf']);
     }
   });
 
   it('rejects an unknown $schema and lists the supported ones', async () => {
-    const { code, errors } = await rejectionOf(validator.inspect({ $schema: 'https://example.com/mine' }, none));
+    const { code, errors } = await rejectionOf(
+      validator.inspect({ $schema: 'https://example.com/mine' }, noStoredSchemas),
+    );
     expect(code).toBe('schema-invalid');
     expect(errors[0]).toMatchObject({ pointer: '/$schema', keyword: '$schema' });
     expect(errors[0]?.message).toContain('http://json-schema.org/draft-07/schema');
@@ -124,14 +126,14 @@ describe('SchemaValidator.inspect', () => {
     [{ $ref: 'other.json' }, '/$ref', '$ref'],
     [{ $defs: { a: { $id: 'https://x.example/a' }, b: { $id: 'https://x.example/a' } } }, '/$defs/b/$id', '$id'],
   ])('rejects %j at %s', async (schema, pointer, keyword) => {
-    const { code, errors } = await rejectionOf(validator.inspect(schema as JsonValue, none));
+    const { code, errors } = await rejectionOf(validator.inspect(schema as JsonValue, noStoredSchemas));
     expect(code).toBe('schema-invalid');
     expect(errors).toContainEqual(expect.objectContaining({ pointer, keyword }));
   });
 
   it('rejects a number, a string, an array or null as a schema', async () => {
     for (const schema of [1, 'object', [], null])
-      expect((await rejectionOf(validator.inspect(schema, none))).code).toBe('schema-invalid');
+      expect((await rejectionOf(validator.inspect(schema, noStoredSchemas))).code).toBe('schema-invalid');
   });
 
   it('rejects a schema that recurses infinitely on the same value', async () => {
@@ -140,7 +142,7 @@ describe('SchemaValidator.inspect', () => {
       { $defs: { a: { anyOf: [{ $ref: '#/$defs/a' }] } }, $ref: '#/$defs/a' },
       { not: { $ref: '#' } },
     ] as JsonValue[]) {
-      const { code, errors } = await rejectionOf(validator.inspect(schema, none));
+      const { code, errors } = await rejectionOf(validator.inspect(schema, noStoredSchemas));
       expect(code).toBe('schema-invalid');
       expect(errors[0]?.message).toContain('infinitely');
     }
@@ -148,7 +150,7 @@ describe('SchemaValidator.inspect', () => {
 
   it('accepts a schema that references itself for nested values', async () => {
     const tree = { $id: 'https://x.example/tree', properties: { children: { items: { $ref: '#' } } } };
-    expect(await validator.inspect(tree, none)).toMatchObject({
+    expect(await validator.inspect(tree, noStoredSchemas)).toMatchObject({
       schemaUri: 'https://x.example/tree',
       references: [],
     });

@@ -10,7 +10,10 @@ import { equalityKey } from './json-equality';
  * - `pattern` allows escapes that are invalid in Unicode mode.
  */
 
-/** `enum` and `const` are passed as equality keys, so that no engine looks for `$id` or `$ref` in their values. */
+/**
+ * Returns the check for `enum` or `const`. Their values are passed as equality keys (see `equalityKey`), so that no
+ * engine looks for `$id` or `$ref` in them.
+ */
 export function oneOfKeys(keys: readonly string[]): (value: JsonValue) => boolean {
   const accepted = new Set(keys);
   return (value) => accepted.has(equalityKey(value));
@@ -23,7 +26,8 @@ export function hasUniqueItems(items: readonly JsonValue[]): boolean {
 }
 
 /**
- * The keywords that compare a number with a limit. In draft-04, the exclusive ones are boolean modifiers of the others.
+ * The keywords that compare a number with a limit. In draft-04, `exclusiveMinimum` and `exclusiveMaximum` are booleans
+ * that modify `minimum` and `maximum`.
  */
 export const numberKeywords = {
   minimum: { accepts: (difference: number) => difference >= 0, exclusive: 'exclusiveMinimum' },

@@ -15,7 +15,7 @@ export interface LinkedResource {
   readonly schema: JsonObject | boolean;
 }
 
-let serial = 0;
+let writerCount = 0;
 
 /**
  * Rewrites each resource as a standalone schema under a unique URI. Embedded resources become references, and
@@ -26,7 +26,7 @@ let serial = 0;
 export class LinkedSchemaWriter {
   private readonly uris = new Map<SchemaResource, string>();
   private readonly copies = new Map<SchemaResource, Map<SchemaNode, string>>();
-  private readonly prefix = `https://linked.invalid/${++serial}/`;
+  private readonly prefix = `https://linked.invalid/${++writerCount}/`;
 
   constructor(private readonly resources: readonly SchemaResource[]) {
     for (const resource of resources) this.uris.set(resource, this.prefix + this.uris.size);
@@ -35,7 +35,8 @@ export class LinkedSchemaWriter {
   write(): LinkedResource[] {
     const schemas = this.resources.map((resource) => this.writeResource(resource));
     for (const [resource, nodes] of this.copies) {
-      for (const [node, name] of nodes) this.define(resource, schemas[this.resources.indexOf(resource)], name, node);
+      for (const [node, name] of nodes)
+        this.addDefinition(resource, schemas[this.resources.indexOf(resource)], name, node);
     }
     return this.resources.map((resource, index) => ({
       uri: this.uriOf(resource),
@@ -53,12 +54,12 @@ export class LinkedSchemaWriter {
   private writeResource(resource: SchemaResource): Record<string, JsonValue> | boolean {
     const schema = this.writeNode(resource.root);
     if (typeof schema === 'boolean') return schema;
-    for (const [name, node] of resource.hoisted) this.define(resource, schema, name, node);
+    for (const [name, node] of resource.hoisted) this.addDefinition(resource, schema, name, node);
     if (resource.isRecursiveAnchor) schema['$recursiveAnchor'] = true;
     return schema;
   }
 
-  private define(
+  private addDefinition(
     resource: SchemaResource,
     schema: Record<string, JsonValue> | boolean | undefined,
     name: string,
@@ -76,8 +77,9 @@ export class LinkedSchemaWriter {
   }
 
   /**
-   * The engines decode characters such as `#` in pointers differently, and `dependencies` may be rewritten. A target at
-   * such a path is therefore copied into the definitions and referenced there.
+   * Returns the path by which to reference the target. The engines decode characters such as `#` in pointers
+   * differently, and `dependencies` may be rewritten. A target whose path contains either is therefore copied into the
+   * definitions and referenced there.
    */
   private pathOf(target: SchemaNode): readonly string[] {
     if (target.path.every((token) => /^[\w .$~/-]*$/.test(token)) && !target.path.includes('dependencies'))
@@ -96,7 +98,7 @@ export class LinkedSchemaWriter {
     for (const entry of node.keywords) {
       const value = this.writeKeyword(entry, node);
       if (value === undefined) continue;
-      if (isSplit(entry, node)) schema['allOf'] = [...itemsOf(schema['allOf']), splitDependencies(value)];
+      if (needsSplitting(entry, node)) schema['allOf'] = [...itemsOf(schema['allOf']), splitDependencies(value)];
       else schema[entry.keyword] = value;
     }
     if (node.dynamicAnchor !== undefined) schema['$dynamicAnchor'] = node.dynamicAnchor;
@@ -130,14 +132,14 @@ export class LinkedSchemaWriter {
     if (keyword === 'format')
       return typeof value === 'string' ? formatIn(node.resource.dialect.draft, value) : undefined;
     if (shape === 'value') return typeof value === 'number' && comparesNumbers(keyword) ? limitOf(value) : value;
-    const written = children.map((child) => this.writeChild(child.node, node));
-    if (shape === 'schema' || (shape === 'schema-or-schemas' && !isJsonArray(value))) return written[0];
-    if (isJsonArray(value)) return written;
+    const childSchemas = children.map((child) => this.writeChild(child.node, node));
+    if (shape === 'schema' || (shape === 'schema-or-schemas' && !isJsonArray(value))) return childSchemas[0];
+    if (isJsonArray(value)) return childSchemas;
     const byName: Record<string, JsonValue> = {};
     // Dependencies that only list names contain no schema.
     if (isJsonObject(value))
       for (const [name, item] of Object.entries(value)) if (isJsonArray(item)) setOwnField(byName, name, item);
-    children.forEach(({ name }, index) => setOwnField(byName, name ?? '', written[index] ?? true));
+    children.forEach(({ name }, index) => setOwnField(byName, name ?? '', childSchemas[index] ?? true));
     return byName;
   }
 
@@ -146,8 +148,11 @@ export class LinkedSchemaWriter {
   }
 }
 
-/** Since 2019-09, `dependencies` is split into two keywords. The old one still works the same. */
-function isSplit({ keyword }: KeywordEntry, node: SchemaNode): boolean {
+/**
+ * Since 2019-09, `dependencies` is split into `dependentRequired` and `dependentSchemas`. A schema that still uses
+ * `dependencies` is rewritten to use them.
+ */
+function needsSplitting({ keyword }: KeywordEntry, node: SchemaNode): boolean {
   return keyword === 'dependencies' && !node.resource.dialect.ignoresRefSiblings;
 }
 

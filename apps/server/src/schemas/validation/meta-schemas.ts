@@ -40,8 +40,8 @@ export function metaSchemaErrors(dialect: Dialect, schema: JsonValue): Validatio
 export function metaSchemaText(uri: string): string | undefined {
   for (const draft of Object.keys(ajvFactories) as Draft[]) {
     const { schemas } = instanceOf(draft);
-    const found = schemas[uri] ?? schemas[`${uri}#`];
-    if (found) return JSON.stringify(found.schema);
+    const metaSchema = schemas[uri] ?? schemas[`${uri}#`];
+    if (metaSchema) return JSON.stringify(metaSchema.schema);
   }
   return undefined;
 }

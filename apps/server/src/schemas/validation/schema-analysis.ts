@@ -85,7 +85,10 @@ function costOfKeyword({ keyword, value, children }: KeywordEntry, costOfNode: (
   return cost;
 }
 
-/** With a few hundred more, the engine can overflow its call stack. */
+/**
+ * The most schemas that may be nested on the same value, through `$ref`, `allOf` and similar keywords. With a few
+ * hundred more, the engine can overflow its call stack.
+ */
 const maxInPlaceDepth = 1_500;
 
 /**
@@ -109,6 +112,7 @@ export function findExcessiveRecursion(
   return undefined;
 }
 
+/** Yields the subschemas that apply to the same value as the node. */
 function* schemasInPlace(node: SchemaNode): Generator<SchemaNode> {
   for (const { target, dynamic } of node.references) if (target && !dynamic) yield target;
   for (const { keyword, children } of node.keywords) {

@@ -13,12 +13,15 @@ import type { SchemaWarning } from './schema-warnings';
 import { schemaWarnings } from './schema-warnings';
 import type { Draft, SchemaSource, ValidationError } from './validation.types';
 
+/** A schema with all references resolved, ready for an engine to compile. */
 export interface LinkedSchema extends SchemaAnalysis {
   readonly draft: Draft;
   readonly schemaUri: string | null;
   /** The root resource comes first. */
   readonly resources: readonly LinkedResource[];
+  /** The `$id`s of the stored schemas that the root references directly. */
   readonly direct: readonly string[];
+  /** All stored schemas that the root references, transitively. */
   readonly reached: readonly SchemaSource[];
   readonly warnings: readonly SchemaWarning[];
 }
@@ -40,7 +43,10 @@ export class MissingSchemas extends Error {
   }
 }
 
-/** Throws `MissingSchemas`, or a `schema-invalid` rejection with pointers into the schema. */
+/**
+ * Resolves all references of a schema. Throws `MissingSchemas`, or a `schema-invalid` rejection with pointers into the
+ * schema.
+ */
 export function linkSchema({ text, sources, isTrusted }: LinkRequest): LinkedSchema {
   const linker = new SchemaLinker(new Map(sources.map((source) => [source.uri, source])), isTrusted);
   const document = linker.link(parseForEngine(text));

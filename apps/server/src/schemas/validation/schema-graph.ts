@@ -1,7 +1,7 @@
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import type { Dialect, KeywordShape } from './dialect';
 
-/** A schema document: either the one being inspected or a stored one. */
+/** A schema document: either the schema being inspected or a stored schema. */
 export interface SchemaDocument {
   /** `schemaId@version` for a stored schema, the URI for a meta-schema, or null for the root. */
   readonly name: string | null;

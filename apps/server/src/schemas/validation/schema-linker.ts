@@ -12,14 +12,13 @@ import type { SchemaSource, StoredSchemas, ValidationError } from './validation.
  * schemas are never fetched.
  */
 export class SchemaLinker {
-  /**
-   * All stored schemas reached through references, keyed by URI. `direct` lists those that the root references itself.
-   */
+  /** All stored schemas that the root references, transitively, keyed by URI. */
   readonly reached = new Map<string, SchemaSource>();
+  /** The URIs of the stored schemas that the root references directly. */
   readonly direct = new Set<string>();
   /** Referenced URIs that match no stored schema. */
   readonly missing = new Set<string>();
-  private readonly loaded = new Map<string, SchemaDocument | undefined>();
+  private readonly documentsByUri = new Map<string, SchemaDocument | undefined>();
   private readonly reader: SchemaReader;
 
   constructor(
@@ -43,9 +42,9 @@ export class SchemaLinker {
 
   link(value: JsonValue): SchemaDocument {
     const document = this.reader.readDocument(value, null, anonymousUri);
-    // References back to the inspected schema resolve to this version, not the stored one.
+    // References back to the inspected schema resolve to the new content, not to its stored version.
     for (const uri of document.resources.keys())
-      if (uri === document.nodes.get('')?.resource.uri) this.loaded.set(uri, document);
+      if (uri === document.nodes.get('')?.resource.uri) this.documentsByUri.set(uri, document);
     for (let next = this.reader.references.pop(); next; next = this.reader.references.pop()) this.resolve(next);
     this.markDynamic();
     return document;
@@ -84,13 +83,13 @@ export class SchemaLinker {
   private load(uri: string, from: SchemaDocument): SchemaDocument | undefined {
     const source = this.stored.get(uri);
     if (source !== undefined && from.name === null) this.direct.add(uri);
-    if (this.loaded.has(uri)) return this.loaded.get(uri);
+    if (this.documentsByUri.has(uri)) return this.documentsByUri.get(uri);
     if (source !== undefined) this.reached.set(uri, source);
     const text = source?.text ?? metaSchemaText(uri);
     if (text === undefined) this.missing.add(uri);
     const document =
       text === undefined ? undefined : this.reader.readDocument(parseForEngine(text), source?.key ?? uri, uri);
-    this.loaded.set(uri, document);
+    this.documentsByUri.set(uri, document);
     return document;
   }
 
@@ -107,24 +106,25 @@ export class SchemaLinker {
       pointer = appendToken(pointer, token);
       nearest = document.nodes.get(pointer) ?? nearest;
     }
-    const known = document.nodes.get(pointer);
-    if (known || value === undefined) return known;
+    const existingNode = document.nodes.get(pointer);
+    if (existingNode || value === undefined) return existingNode;
     return this.reader.readHoisted(value, pointer, nearest.resource);
   }
 
   /**
-   * A dynamic reference acts as a static one if it has only one possible target, or its target has no dynamic anchor.
+   * Marks the references that depend on the dynamic scope. A `$dynamicRef` or `$recursiveRef` acts like `$ref` if it
+   * has only one possible target, or if its target has no dynamic anchor.
    */
   private markDynamic(): void {
     const countAnchors = (name: string): number =>
       this.resources.filter(({ dynamicAnchors }) => dynamicAnchors.has(name)).length;
-    const recursive = this.resources.filter(({ isRecursiveAnchor }) => isRecursiveAnchor).length;
+    const recursiveAnchorCount = this.resources.filter(({ isRecursiveAnchor }) => isRecursiveAnchor).length;
     for (const { nodes } of this.documents) {
       for (const { references } of nodes.values()) {
         for (const reference of references) {
           const { keyword, target, value } = reference;
           if (keyword === '$recursiveRef')
-            reference.dynamic = recursive > 1 && target?.resource.isRecursiveAnchor === true;
+            reference.dynamic = recursiveAnchorCount > 1 && target?.resource.isRecursiveAnchor === true;
           const name = keyword === '$dynamicRef' ? target?.dynamicAnchor : undefined;
           if (name !== undefined && value.endsWith(`#${name}`)) reference.dynamic = countAnchors(name) > 1;
         }

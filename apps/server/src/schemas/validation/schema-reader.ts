@@ -15,7 +15,7 @@ import { resolveUri } from './schema-uri';
 import type { ValidationError } from './validation.types';
 
 /** Escapes from other regex dialects, and their ECMA-262 equivalents. */
-const equivalents: Readonly<Record<string, string>> = {
+const escapeEquivalents: Readonly<Record<string, string>> = {
   A: '^',
   Z: '$',
   z: '$',
@@ -41,7 +41,7 @@ function describeUnsupportedEscape(pattern: string): string | undefined {
   } catch {
     for (const [escape, letter = ''] of pattern.matchAll(/\\(?:([A-Za-z])|.)/gs)) {
       if (letter === '' || /[bBdDwWsSnrtvfcxuk]/.test(letter)) continue;
-      const equivalent = equivalents[letter];
+      const equivalent = escapeEquivalents[letter];
       return `${escape} would match the letter ${letter}${equivalent === undefined ? '' : `; JSON Schema has ${equivalent}`}`;
     }
     return undefined;
@@ -103,9 +103,9 @@ export class SchemaReader {
   }
 
   report(document: SchemaDocument, pointer: string, keyword: string, message: string): void {
-    const inStored =
+    const locationSuffix =
       document.name === null ? '' : ` (in the stored schema ${document.name} at ${pointer || 'its root'})`;
-    this.errors.push({ pointer: document.name === null ? pointer : '', keyword, message: message + inStored });
+    this.errors.push({ pointer: document.name === null ? pointer : '', keyword, message: message + locationSuffix });
   }
 
   private dialectAt(
@@ -152,9 +152,9 @@ export class SchemaReader {
     const { uri, anchor } = this.identify(typeof id === 'string' ? id : '', context);
     let dialect = context.dialect;
     if (!isRoot && uri !== context.resource?.uri) {
-      const switched = this.dialectAt(value, context.document, context.pointer, dialect);
-      if (!switched) return undefined;
-      dialect = switched;
+      const embeddedDialect = this.dialectAt(value, context.document, context.pointer, dialect);
+      if (!embeddedDialect) return undefined;
+      dialect = embeddedDialect;
     }
     const resource = this.resourceOf(context, uri, dialect);
     const nodeContext =
@@ -283,21 +283,21 @@ export class SchemaReader {
     context: ReadContext,
   ): KeywordEntry {
     const children: { name: string | undefined; node: SchemaNode }[] = [];
-    const child = (item: JsonValue, tokens: string[], name?: string): void => {
+    const readChild = (item: JsonValue, tokens: string[], name?: string): void => {
       const pointer = context.pointer + pointerOf(tokens);
-      const found = this.walk(item, { ...context, pointer, path: [...node.path, ...tokens] });
-      if (found) children.push({ name, node: found });
+      const childNode = this.walk(item, { ...context, pointer, path: [...node.path, ...tokens] });
+      if (childNode) children.push({ name, node: childNode });
     };
     const isMap = shape === 'schemas-by-name' || shape === 'dependencies';
     if (isMap && isJsonObject(value)) {
       for (const [name, item] of Object.entries(value)) {
         if (keyword === 'patternProperties')
           this.checkPattern(name, node, appendToken(`${context.pointer}/${keyword}`, name), keyword);
-        if (!isJsonArray(item)) child(item, [keyword, name], name);
+        if (!isJsonArray(item)) readChild(item, [keyword, name], name);
       }
     } else if (isJsonArray(value) && shape !== 'value')
-      value.forEach((item, index) => child(item, [keyword, String(index)]));
-    else if (shape === 'schema' || shape === 'schema-or-schemas') child(value, [keyword]);
+      value.forEach((item, index) => readChild(item, [keyword, String(index)]));
+    else if (shape === 'schema' || shape === 'schema-or-schemas') readChild(value, [keyword]);
     else if (keyword === 'pattern' && typeof value === 'string')
       this.checkPattern(value, node, `${context.pointer}/pattern`, keyword);
     return { keyword, shape, value, children };

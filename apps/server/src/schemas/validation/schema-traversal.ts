@@ -1,31 +1,31 @@
 import type { SchemaNode } from './schema-graph';
 
-type Next = (node: SchemaNode) => Iterable<SchemaNode>;
+type ListChildren = (node: SchemaNode) => Iterable<SchemaNode>;
 
 /**
- * Yields all reachable schemas in depth-first post-order, and calls `onLoop` for a schema that is part of a cycle. Uses
- * an explicit stack, because a chain of references can be arbitrarily long.
+ * Yields all reachable schemas in depth-first post-order, and calls `onCycle` for a schema that is part of a cycle.
+ * Uses an explicit stack, because a chain of references can be arbitrarily long.
  */
 export function* postOrder(
   roots: Iterable<SchemaNode>,
-  next: Next,
-  onLoop: (node: SchemaNode) => void = () => undefined,
+  childrenOf: ListChildren,
+  onCycle: (node: SchemaNode) => void = () => undefined,
 ): Generator<SchemaNode> {
   const isOnStack = new Map<SchemaNode, boolean>();
   for (const root of roots) {
     if (isOnStack.has(root)) continue;
     isOnStack.set(root, true);
-    const stack = [{ node: root, rest: next(root)[Symbol.iterator]() }];
+    const stack = [{ node: root, rest: childrenOf(root)[Symbol.iterator]() }];
     for (let top = stack.at(-1); top; top = stack.at(-1)) {
       const { done, value: node } = top.rest.next();
       if (done) {
         stack.pop();
         isOnStack.set(top.node, false);
         yield top.node;
-      } else if (isOnStack.get(node)) onLoop(node);
+      } else if (isOnStack.get(node)) onCycle(node);
       else if (!isOnStack.has(node)) {
         isOnStack.set(node, true);
-        stack.push({ node, rest: next(node)[Symbol.iterator]() });
+        stack.push({ node, rest: childrenOf(node)[Symbol.iterator]() });
       }
     }
   }

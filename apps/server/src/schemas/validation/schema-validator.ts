@@ -26,6 +26,7 @@ export interface ValidatorOptions {
   /** The wall-clock limit, regardless of machine load. */
   readonly wallLimitMs: number;
   readonly maxErrors: number;
+  /** The maximum number of jobs that may wait for a worker. */
   readonly maxWaiting: number;
   readonly maxHeapMb: number;
 }
@@ -41,7 +42,7 @@ const defaults: ValidatorOptions = {
 };
 /** How long a worker spends on a batch before other jobs get a turn. */
 const batchMs = 50;
-/** The longest supported chain of references between stored schemas. */
+/** The longest supported chain of references between stored schemas. An inspection takes one round per link. */
 const maxRounds = 50;
 
 /**
@@ -69,7 +70,8 @@ export class SchemaValidator {
   async inspect(schema: JsonValue, stored: StoredSchemas): Promise<SchemaInspection> {
     const text = canonicalText(schema);
     const sources = new Map<string, SchemaSource>();
-    // The worker cannot access stored schemas, so it reports the missing ones and receives them in the next round.
+    // The worker cannot access stored schemas, so it reports which schemas it lacks and receives them in the next
+    // round.
     for (let round = 0; round < maxRounds; round++) {
       const reply = await this.inspectOnce({ kind: 'inspect', text, sources: [...sources.values()] });
       if (reply.kind === 'inspected') {
@@ -78,9 +80,9 @@ export class SchemaValidator {
       }
       if (reply.kind === 'schema-refused') reject('schema-invalid', reply.detail);
       if (reply.kind !== 'schemas-missing') throw new Error(`unexpected ${reply.kind}`);
-      const found = reply.uris.flatMap((uri) => stored.get(uri) ?? []).filter(({ uri }) => !sources.has(uri));
-      if (found.length === 0) reject('schema-invalid', reply.detail);
-      for (const source of found) sources.set(source.uri, source);
+      const newSources = reply.uris.flatMap((uri) => stored.get(uri) ?? []).filter(({ uri }) => !sources.has(uri));
+      if (newSources.length === 0) reject('schema-invalid', reply.detail);
+      for (const source of newSources) sources.set(source.uri, source);
     }
     reject('schema-invalid', `The schema references a chain of more than ${maxRounds} stored schemas.`);
   }
@@ -106,9 +108,9 @@ export class SchemaValidator {
   }
 
   /**
-   * Validates as many leading contents (canonical JSON) as fit in the time budget, but at least one. The caller passes
-   * the rest again. The batch takes one worker round trip and is not parsed on the main thread. Rejects in the same
-   * cases as `validate`.
+   * Validates the contents (canonical JSON) in order until the time budget is used up, and always at least the first
+   * content. The caller passes the remaining contents in another call. The batch takes one worker round trip and is
+   * not parsed on the main thread. Rejects in the same cases as `validate`.
    */
   async validateMany(
     bundle: SchemaBundle,

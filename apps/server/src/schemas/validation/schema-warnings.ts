@@ -55,10 +55,10 @@ function* warningsOf({ value, pointer, resource: { dialect } }: SchemaNode): Gen
   const isReference = dialect.ignoresRefSiblings && typeof value['$ref'] === 'string';
   for (const keyword of Object.keys(value)) {
     const warn = (message: string): SchemaWarning => ({ pointer: appendToken(pointer, keyword), keyword, message });
-    const isRule = dialect.keywords.has(keyword);
-    if (isReference && isRule && keyword !== 'definitions') {
+    const isConstraint = dialect.keywords.has(keyword);
+    if (isReference && isConstraint && keyword !== 'definitions') {
       yield warn(`is ignored: ${dialect.draft} ignores keywords next to $ref. Wrap the reference in allOf`);
-    } else if (!isRule && !annotationKeywords.has(keyword) && !extensionKeywords.test(keyword)) {
+    } else if (!isConstraint && !annotationKeywords.has(keyword) && !extensionKeywords.test(keyword)) {
       const supportingDrafts = drafts.filter((draft) => dialectOf(draft).keywords.has(keyword));
       yield warn(
         supportingDrafts.length > 0
@@ -71,8 +71,8 @@ function* warningsOf({ value, pointer, resource: { dialect } }: SchemaNode): Gen
   }
 }
 
-function suggestKeyword(keyword: string, known: Iterable<string>): string {
-  const [nearest] = [...known]
+function suggestKeyword(keyword: string, knownKeywords: Iterable<string>): string {
+  const [nearest] = [...knownKeywords]
     .map((name) => ({ name, distance: spellingDistance(keyword.toLowerCase(), name.toLowerCase()) }))
     .filter(({ name, distance }) => distance <= 2 && name.length >= distance + 2)
     .sort((a, b) => a.distance - b.distance);

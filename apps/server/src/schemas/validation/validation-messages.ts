@@ -40,10 +40,12 @@ export type ValidationReply =
       readonly warnings: readonly ValidationError[];
     }
   | { readonly kind: 'schemas-missing'; readonly uris: readonly string[]; readonly detail: RejectionDetail }
+  /** The schema is invalid or cannot be compiled. */
   | { readonly kind: 'schema-refused'; readonly detail: RejectionDetail }
   | { readonly kind: 'bundle-needed' }
+  /** A verdict is the result of validating one content. */
   | { readonly kind: 'verdict'; readonly verdict: ValidationResult }
-  /** The results for the leading contents, at least one. */
+  /** The results for the first contents of the batch, at least one. */
   | { readonly kind: 'verdicts'; readonly verdicts: readonly ValidationResult[] }
   /** The content is nested too deeply for the call stack with this schema. */
   | { readonly kind: 'stack-exhausted' };

@@ -21,10 +21,11 @@ import type { ValidationResult } from './validation.types';
  * Untrusted schemas are compiled and run in this worker, one job at a time. The pool terminates it if a job takes too
  * long.
  */
-const compiled = new LRUCache<string, Validate>({ max: 500 });
+const validatorCache = new LRUCache<string, Validate>({ max: 500 });
 
 /**
- * Limits for one reply. The caller asks again after adding the schemas that it has, and no stored `$id` is this long.
+ * Limits on the missing URIs in one reply. Truncating is safe: the caller repeats the request after adding the schemas
+ * that it found, and no stored `$id` is longer than `maxUriLength`.
  */
 const maxMissingUris = 1_000;
 const maxUriLength = 2_000;
@@ -63,26 +64,26 @@ async function inspect({ text, sources }: InspectRequest): Promise<ValidationRep
 }
 
 async function validate(request: ValidateRequest, nextPhase: () => void): Promise<ValidationReply> {
-  const run = await validatorOf(request, nextPhase);
-  if (!run) return { kind: 'bundle-needed' };
-  return { kind: 'verdict', verdict: run(parseForEngine(request.content), request.maxErrors) };
+  const validator = await validatorOf(request, nextPhase);
+  if (!validator) return { kind: 'bundle-needed' };
+  return { kind: 'verdict', verdict: validator(parseForEngine(request.content), request.maxErrors) };
 }
 
 async function validateMany(request: ValidateManyRequest, nextPhase: () => void): Promise<ValidationReply> {
   const { contents, maxErrors, budgetMs } = request;
-  const run = await validatorOf(request, nextPhase);
-  if (!run) return { kind: 'bundle-needed' };
-  const end = performance.now() + budgetMs;
+  const validator = await validatorOf(request, nextPhase);
+  if (!validator) return { kind: 'bundle-needed' };
+  const deadline = performance.now() + budgetMs;
   const verdicts: ValidationResult[] = [];
   for (const content of contents) {
     try {
-      verdicts.push(run(parseForEngine(content), maxErrors));
+      verdicts.push(validator(parseForEngine(content), maxErrors));
     } catch (error) {
       // Stop here. The next request starts with this content, so the error will be attributed to it.
       if (verdicts.length > 0 && error instanceof RangeError) break;
       throw error;
     }
-    if (performance.now() >= end) break;
+    if (performance.now() >= deadline) break;
   }
   return { kind: 'verdicts', verdicts };
 }
@@ -92,11 +93,11 @@ async function validatorOf(
   { key, bundle }: ValidateRequest | ValidateManyRequest,
   nextPhase: () => void,
 ): Promise<Validate | undefined> {
-  const cached = key === null ? undefined : compiled.get(key);
-  const run = cached ?? (bundle && (await compile(linkSchema(linkRequest(bundle)))));
-  if (run && key !== null) compiled.set(key, run);
+  const cached = key === null ? undefined : validatorCache.get(key);
+  const validator = cached ?? (bundle && (await compile(linkSchema(linkRequest(bundle)))));
+  if (validator && key !== null) validatorCache.set(key, validator);
   if (bundle) nextPhase();
-  return run;
+  return validator;
 }
 
 const handlers = { inspect, validate, 'validate-many': validateMany };

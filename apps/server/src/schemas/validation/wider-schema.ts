@@ -41,11 +41,11 @@ function dependsOnContext(value: JsonValue, isRoot = true): boolean {
   if (isJsonArray(value)) return value.some((item) => dependsOnContext(item, false));
   if (!isJsonObject(value)) return false;
   return Object.entries(value).some(
-    ([name, part]) =>
+    ([name, fieldValue]) =>
       contextKeywords.has(name) ||
-      (!isRoot && (name === '$id' || name === 'id') && typeof part === 'string') ||
-      (name === '$ref' && typeof part === 'string' && !plainReference.test(part)) ||
-      dependsOnContext(part, false),
+      (!isRoot && (name === '$id' || name === 'id') && typeof fieldValue === 'string') ||
+      (name === '$ref' && typeof fieldValue === 'string' && !plainReference.test(fieldValue)) ||
+      dependsOnContext(fieldValue, false),
   );
 }
 
@@ -53,14 +53,14 @@ const textOf = (value: JsonValue | undefined): string => (value === undefined ? 
 const isSame = (before: JsonValue | undefined, after: JsonValue | undefined): boolean =>
   textOf(before) === textOf(after);
 
-const definitions = ['$defs', 'definitions'];
+const definitionKeywords = ['$defs', 'definitions'];
 
 /** Drops the keywords that have no effect in this draft. */
 function effectiveKeywords(schema: JsonValue, { keywords, ignoresRefSiblings }: Dialect): JsonObject {
   if (!isJsonObject(schema)) return {};
-  const isAlone = ignoresRefSiblings && getOwnField(schema, '$ref') !== undefined;
+  const hasOnlyRef = ignoresRefSiblings && getOwnField(schema, '$ref') !== undefined;
   const hasEffect = (name: string): boolean =>
-    name === '$ref' || definitions.includes(name) || (!isAlone && keywords.has(name));
+    name === '$ref' || definitionKeywords.includes(name) || (!hasOnlyRef && keywords.has(name));
   return Object.fromEntries(Object.entries(schema).filter(([name]) => hasEffect(name)));
 }
 
@@ -68,7 +68,7 @@ function isWider(before: JsonValue, after: JsonValue, dialect: Dialect): boolean
   if (after === true || before === false) return true;
   if (after === false) return false;
   const [previous, next] = [effectiveKeywords(before, dialect), effectiveKeywords(after, dialect)];
-  // Every constraint of the new schema must follow from the old one.
+  // Every constraint of the new schema must follow from the old schema.
   return Object.keys(next).every((keyword) =>
     (rules.get(keyword) ?? requireUnchanged(keyword))({ previous, next, dialect }),
   );
@@ -92,7 +92,7 @@ const requireUnchanged =
       return text === textOf(getOwnField(previous, name)) && !text.includes('"$ref"');
     });
 
-const limit =
+const limitRule =
   (keyword: string, isLooser: (previous: number, next: number) => boolean): Rule =>
   ({ previous, next }) => {
     const [before, after] = [getOwnField(previous, keyword), getOwnField(next, keyword)];
@@ -132,7 +132,7 @@ const requiresNoNewFields: Rule = ({ previous, next }) => {
 
 /** Compares by position, because references may point to an index. */
 const isEachWider = (before: readonly JsonValue[], after: readonly JsonValue[], dialect: Dialect): boolean =>
-  before.every((part, index) => index >= after.length || isWider(part, after[index] ?? true, dialect));
+  before.every((subschema, index) => index >= after.length || isWider(subschema, after[index] ?? true, dialect));
 
 const allOfRule: Rule = ({ previous, next, dialect }) => {
   const [before, after] = [toArray(getOwnField(previous, 'allOf')), toArray(getOwnField(next, 'allOf'))];
@@ -144,47 +144,52 @@ const anyOfRule: Rule = ({ previous, next, dialect }) => {
   return before.length > 0 && before.length <= after.length && isEachWider(before, after, dialect);
 };
 
-const partsOf = (schema: JsonObject, keyword: string): JsonObject => {
-  const parts = getOwnField(schema, keyword);
-  return isJsonObject(parts) ? parts : {};
+const subschemasOf = (schema: JsonObject, keyword: string): JsonObject => {
+  const subschemas = getOwnField(schema, keyword);
+  return isJsonObject(subschemas) ? subschemas : {};
 };
 
 const namedSchemasRule =
   (keyword: string): Rule =>
   ({ previous, next, dialect }) => {
-    const [before, after] = [partsOf(previous, keyword), partsOf(next, keyword)];
-    return Object.entries(after).every(([name, part]) => {
+    const [before, after] = [subschemasOf(previous, keyword), subschemasOf(next, keyword)];
+    return Object.entries(after).every(([name, subschema]) => {
       const oldSchema = getOwnField(before, name);
-      return oldSchema === undefined || isWider(oldSchema, part, dialect);
+      return oldSchema === undefined || isWider(oldSchema, subschema, dialect);
     });
   };
 
 /** A field that one schema does not list falls under its `additionalProperties`. */
 const propertiesRule: Rule = ({ previous, next, dialect }) => {
-  const [patterns, nextPatterns] = [partsOf(previous, 'patternProperties'), partsOf(next, 'patternProperties')];
+  const [patterns, nextPatterns] = [
+    subschemasOf(previous, 'patternProperties'),
+    subschemasOf(next, 'patternProperties'),
+  ];
   if (!isSame(Object.keys(patterns).sort(), Object.keys(nextPatterns).sort())) return false;
   if (!namedSchemasRule('patternProperties')({ previous, next, dialect })) return false;
-  const [others, nextOthers] = [previous, next].map((schema) => getOwnField(schema, 'additionalProperties') ?? true);
-  if (!isWider(others ?? true, nextOthers ?? true, dialect)) return false;
-  const [before, after] = [partsOf(previous, 'properties'), partsOf(next, 'properties')];
+  const [additional, nextAdditional] = [previous, next].map(
+    (schema) => getOwnField(schema, 'additionalProperties') ?? true,
+  );
+  if (!isWider(additional ?? true, nextAdditional ?? true, dialect)) return false;
+  const [before, after] = [subschemasOf(previous, 'properties'), subschemasOf(next, 'properties')];
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].every((name) => {
     const [oldSchema, newSchema] = [getOwnField(before, name), getOwnField(after, name)];
     if ((oldSchema === undefined || newSchema === undefined) && Object.keys(patterns).length > 0) return false;
-    return isWider(oldSchema ?? others ?? true, newSchema ?? nextOthers ?? true, dialect);
+    return isWider(oldSchema ?? additional ?? true, newSchema ?? nextAdditional ?? true, dialect);
   });
 };
 
 /** Returns the tuple item schemas and the schema for all remaining items. */
-function itemsOf(schema: JsonObject): readonly [first: readonly JsonValue[], others: JsonValue] {
+function itemsOf(schema: JsonObject): readonly [tuple: readonly JsonValue[], rest: JsonValue] {
   const items = getOwnField(schema, 'items');
   if (isJsonArray(items)) return [items, getOwnField(schema, 'additionalItems') ?? true];
   return [toArray(getOwnField(schema, 'prefixItems')), items ?? true];
 }
 
-const items: Rule = ({ previous, next, dialect }) => {
-  const [[first, others], [nextFirst, nextOthers]] = [itemsOf(previous), itemsOf(next)];
+const itemsRule: Rule = ({ previous, next, dialect }) => {
+  const [[tuple, rest], [nextTuple, nextRest]] = [itemsOf(previous), itemsOf(next)];
   return (
-    first.length === nextFirst.length && isEachWider(first, nextFirst, dialect) && isWider(others, nextOthers, dialect)
+    tuple.length === nextTuple.length && isEachWider(tuple, nextTuple, dialect) && isWider(rest, nextRest, dialect)
   );
 };
 
@@ -195,10 +200,10 @@ const groupRules = (...keywords: readonly string[]) => rulesFor(keywords, () => 
 /** Keywords that are not listed here must be unchanged. */
 const rules: ReadonlyMap<string, Rule> = new Map([
   ...rulesFor(['maximum', 'exclusiveMaximum', 'maxLength', 'maxItems', 'maxProperties'], (keyword) =>
-    limit(keyword, (previous, next) => previous <= next),
+    limitRule(keyword, (previous, next) => previous <= next),
   ),
   ...rulesFor(['minimum', 'exclusiveMinimum', 'minLength', 'minItems', 'minProperties'], (keyword) =>
-    limit(keyword, (previous, next) => previous >= next),
+    limitRule(keyword, (previous, next) => previous >= next),
   ),
   ...rulesFor(['enum', 'const'], includesChoices),
   ...rulesFor(['type'], () => includesTypes),
@@ -206,8 +211,8 @@ const rules: ReadonlyMap<string, Rule> = new Map([
   ...rulesFor(['allOf'], () => allOfRule),
   ...rulesFor(['anyOf'], () => anyOfRule),
   ...rulesFor(['properties', 'patternProperties', 'additionalProperties'], () => propertiesRule),
-  ...rulesFor(['items', 'prefixItems', 'additionalItems'], () => items),
-  ...rulesFor(definitions, namedSchemasRule),
+  ...rulesFor(['items', 'prefixItems', 'additionalItems'], () => itemsRule),
+  ...rulesFor(definitionKeywords, namedSchemasRule),
   ...rulesFor(
     ['$ref'],
     (keyword) =>

@@ -10,12 +10,13 @@ export interface DisableWebhook {
   readonly reason: 'gone' | 'failing';
 }
 
-const reasons = {
+/** The wording of each reason in the audit log. It is part of the state hash and must not change. */
+const auditReasons = {
   gone: 'its receiver answered 410 Gone',
   failing: 'nothing has got through for five days',
 } as const;
 
-/** Proposed by the leader when the receiver is gone or keeps failing. */
+/** Proposed by the leader when the receiver returns 410 Gone or keeps failing. */
 export const disableWebhook = defineCommand<DisableWebhook, null>({
   type: 'webhook.disable',
   version: 1,
@@ -29,6 +30,6 @@ export const disableWebhook = defineCommand<DisableWebhook, null>({
   },
   audit: (payload) => ({
     subject: webhookSubject(payload),
-    summary: `disable webhook, because ${reasons[payload.reason]}`,
+    summary: `disable webhook, because ${auditReasons[payload.reason]}`,
   }),
 });

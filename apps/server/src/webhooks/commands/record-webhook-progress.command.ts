@@ -18,7 +18,7 @@ export interface RecordWebhookProgress {
   readonly webhooks: readonly WebhookProgress[];
 }
 
-/** Version 1 of the command, without pauses and durations. */
+/** Version 1 of the command, without `pausedUntil` and `lastDurationMs`. */
 export const recordWebhookProgressV1 = defineCommand<RecordWebhookProgress, null>({
   type: 'webhook.note-progress',
   version: 1,
@@ -40,9 +40,9 @@ export const recordWebhookProgressV1 = defineCommand<RecordWebhookProgress, null
 });
 
 /**
- * Records where the next leader must continue. A deposed leader may still report older attempts. That can cause
- * duplicate deliveries but no loss, because the position never decreases and is stored together with the pending
- * deliveries below it.
+ * Records where the next leader must continue delivering. A deposed leader may still report older attempts. Such a
+ * report can cause duplicate deliveries but no loss, because the position never decreases and is stored together with
+ * the pending deliveries before that position.
  */
 export const recordWebhookProgress = defineCommand<RecordWebhookProgress, null>({
   ...recordWebhookProgressV1,

@@ -21,7 +21,8 @@ export interface RotatedWebhookSecret {
 }
 
 /**
- * A webhook restored from a backup has no sender row. Rotating its secret creates one, starting with the next event.
+ * Replaces a webhook's signing secret. A webhook restored from a backup has no row in `webhookSenders`, so this
+ * command creates that row, and deliveries start with the next event.
  */
 export const rotateWebhookSecret = defineCommand<RotateWebhookSecret, RotatedWebhookSecret>({
   type: 'webhook.rotate-secret',
@@ -33,14 +34,14 @@ export const rotateWebhookSecret = defineCommand<RotateWebhookSecret, RotatedWeb
     checkIfMatch(webhook, ifMatch);
     const { index: modIndex, atMs } = context;
     const senders = state.of(webhookSenders);
-    const before = senders.get(webhookId);
-    const previousSecretUntil = before ? new Date(atMs + secretOverlapMs).toISOString() : null;
+    const previousSender = senders.get(webhookId);
+    const previousSecretUntil = previousSender ? new Date(atMs + secretOverlapMs).toISOString() : null;
     senders.put({
       webhookId,
-      position: before?.position ?? modIndex,
+      position: previousSender?.position ?? modIndex,
       failingSince: null,
       secret,
-      previousSecret: before?.secret ?? null,
+      previousSecret: previousSender?.secret ?? null,
       previousSecretUntil,
       modIndex,
     });

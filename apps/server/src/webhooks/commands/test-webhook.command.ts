@@ -18,7 +18,7 @@ export interface TestWebhook {
   readonly webhookId: string;
 }
 
-/** A test event bypasses the queue, because its purpose is to check whether the receiver works right now. */
+/** Schedules a test event. It bypasses the queue, because its purpose is to check whether the receiver works right now. */
 export const testWebhook = defineCommand<TestWebhook, WebhookDeliveryEntity>({
   type: 'webhook.test',
   version: 1,

@@ -44,7 +44,7 @@ export const updateWebhookV1 = defineCommand<UpdateWebhookV1, WebhookRow>({
       ...stampChange(context),
     });
   },
-  audit: (payload) => changeNote(payload, []),
+  audit: (payload) => describeUpdate(payload, []),
 });
 
 export const updateWebhook = defineCommand<UpdateWebhook, WebhookRow>({
@@ -56,14 +56,14 @@ export const updateWebhook = defineCommand<UpdateWebhook, WebhookRow>({
     applyV2Settings(state, updateWebhookV1.apply(state, payload, context), payload, context),
   audit(payload) {
     const { format, includeEnvironments } = payload;
-    return changeNote(payload, [
+    return describeUpdate(payload, [
       format !== undefined && `format to ${format}`,
       includeEnvironments !== undefined && `${includeEnvironments ? 'with' : 'without'} environments`,
     ]);
   },
 });
 
-function changeNote(payload: UpdateWebhookV1, extraChanges: readonly (string | false)[]): AuditNote {
+function describeUpdate(payload: UpdateWebhookV1, extraChanges: readonly (string | false)[]): AuditNote {
   const { url, description, events, enabled } = payload;
   const changes = [
     url !== undefined && `host to ${hostOf(url)}`,
