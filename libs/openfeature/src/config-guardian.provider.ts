@@ -1,16 +1,24 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { ConfigError, connect } from '@config-guardian/client';
-import type { ConnectOptions, LiveConfigs } from '@config-guardian/client';
-import {
-  OpenFeatureEventEmitter,
-  ProviderEvents,
-  ProviderFatalError,
-  ProviderNotReadyError,
-} from '@openfeature/server-sdk';
-import type { JsonValue, Provider, ProviderMetadata, ResolutionDetails } from '@openfeature/server-sdk';
-import { findChangedFlags } from './changed-flags';
-import type { FlagType } from './evaluation';
-import { evaluate, isStale } from './evaluation';
+import { isDeepStrictEqual } from 'node:util';
+import { ConfigError, connect, type ConnectOptions, type LiveConfigs, type ConfigChange } from '@config-guardian/client';
+import { OpenFeatureEventEmitter, ProviderEvents, ProviderFatalError, ProviderNotReadyError, type JsonValue, type Provider, type ProviderMetadata, type ResolutionDetails } from '@openfeature/server-sdk';
+import { type FlagType, evaluate, isStale } from './evaluation';
+import { isContainer, escapeToken, valueAt } from './flag-path';
+
+/** Lists every flag whose value has changed: the config itself and each differing path, in both naming forms. */
+function findChangedFlags({ key, before, after }: ConfigChange): readonly string[] {
+  const changed = [{ pointer: '', before, after }];
+  // The loop also visits the entries that it adds.
+  for (const entry of changed) {
+    const fields = new Set([entry.before, entry.after].filter(isContainer).flatMap(Object.keys));
+    for (const field of fields) {
+      const [oldValue, newValue] = [valueAt(entry.before, [field]), valueAt(entry.after, [field])];
+      const pointer = `${entry.pointer}/${escapeToken(field)}`;
+      if (!isDeepStrictEqual(oldValue, newValue)) changed.push({ pointer, before: oldValue, after: newValue });
+    }
+  }
+  return changed.flatMap(({ pointer }) => (pointer === '' ? key : [`${key}#${pointer}`, key + pointer]));
+}
 
 const staleCheckIntervalMs = 1_000;
 /** The delay between connection attempts, each of which takes up to `waitMs`. */

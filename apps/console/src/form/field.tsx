@@ -1,22 +1,26 @@
-import { memo, useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
-import type { Kind, JsonNode } from '../json/json-tree';
-import { kindOf, textOf, valueOf } from '../json/json-tree';
+import { memo, useState } from 'react';
+import { type Kind, type JsonNode, kindOf, textOf, valueOf } from '../json/json-tree';
 import { referencedSecret } from '../json/secret-references';
 import { useProjectSecrets } from '../secrets/secrets-context';
 import { ChoiceField } from './choice-field';
-import { isConfidential } from './confidential';
 import type { FieldProps } from './field-props';
-import type { Subschema } from './subschema';
-import { choicesIn, declaredKinds, followReference, isNullable, requiresNumber, subschemaForValue } from './subschema';
 import { useForm } from './form-context';
 import { inferableKinds } from './inferred-type';
 import { ListFields } from './list-fields';
-import { ObjectFields } from './object-fields';
 import { NullField } from './null-field';
+import { ObjectFields } from './object-fields';
+import { RawJsonField } from './raw-json-field';
 import { NumberField, SwitchField, TextField } from './scalar-fields';
 import { SecretField } from './secret-field';
-import { RawJsonField } from './raw-json-field';
+import { type Subschema, choicesIn, declaredKinds, followReference, isNullable, requiresNumber, subschemaForValue, keywordsOf } from './subschema';
+
+/** Whether the schema marks the value as sensitive. */
+const isConfidential = (subschema: Subschema): boolean =>
+  [subschema, followReference(subschema), subschemaForValue(subschema, '')].some((each) => {
+    const { writeOnly, format } = keywordsOf(each);
+    return writeOnly === true || format === 'password';
+  });
 
 /** The control for a value: an input for its type, a dropdown, or a raw JSON editor. */
 export type Control = Kind | 'choice' | 'json';

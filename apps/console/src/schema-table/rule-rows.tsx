@@ -1,21 +1,41 @@
-import type { CSSProperties } from 'react';
-import { useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
+import { type CSSProperties, useState } from 'react';
 import { useForm } from '../form/form-context';
 import { RemoveButton } from '../form/remove-button';
 import { useRowKeys } from '../form/row-keys';
-import { textOf } from '../json/json-tree';
+import { textOf, fieldOf } from '../json/json-tree';
 import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
 import { BufferedInput } from './buffered-input';
-import { HelpText } from './help-text';
-import { KindSelect } from './kind-select';
 import { ConstraintButtons } from './constraint-buttons';
-import type { ChildRule, Rule } from './rule';
-import { childRulesOf } from './rule';
-import { addRule, unusedName, moveRule, removeRule, renameRule, setRequired } from './rule-edits';
+import { KindSelect } from './kind-select';
+import { type ChildRule, type Rule, childRulesOf } from './rule';
 import { RuleConstraints } from './rule-constraints';
+import { addRule, unusedName, moveRule, removeRule, renameRule, setRequired, setKeyword } from './rule-edits';
 import { useTable } from './table-context';
+
+/** Edits a field's `description`, which the form shows as help text. */
+function HelpText({ rule: { path, json }, name }: { readonly rule: Rule; readonly name: string }) {
+  const { edit, isReadOnly } = useForm();
+  const description = fieldOf(json, 'description')?.node.value as unknown;
+  const value = typeof description === 'string' ? description : '';
+  // Browsers convert all line breaks to `\n`.
+  const lineBreak = value.includes('\r\n') ? '\r\n' : '\n';
+  const write = (text: string): void =>
+    edit(setKeyword(path, 'description', text === '' ? undefined : JSON.stringify(text.replaceAll('\n', lineBreak))));
+  return (
+    <textarea
+      dir="auto"
+      rows={1}
+      aria-label={`Help text for ${name}`}
+      placeholder={isReadOnly ? undefined : 'Help text'}
+      readOnly={isReadOnly}
+      data-empty={value === '' || undefined}
+      value={value.replace(/\r\n?/g, '\n')}
+      onChange={({ currentTarget }) => write(currentTarget.value)}
+    />
+  );
+}
 
 const indentation = (depth: number) => ({ '--depth': depth }) as CSSProperties;
 

@@ -1,7 +1,33 @@
 import { Modal, Stack, Text } from '@mantine/core';
+import { useEffect, useState } from 'react';
 import type { User } from '../api/login';
 import { SignInOptions } from '../screens/sign-in/sign-in-options';
-import { useTypingPause } from './use-typing-pause';
+
+const pauseMs = 2_000;
+
+/**
+ * True once the user has stopped typing for a moment. A dialog that opened mid-typing would swallow the next
+ * keystrokes.
+ */
+function useTypingPause(isEnabled: boolean): boolean {
+  const [isPaused, setIsPaused] = useState(false);
+  useEffect(() => {
+    if (!isEnabled) return undefined;
+    const markPaused = (): void => setIsPaused(true);
+    let timer = setTimeout(markPaused, pauseMs);
+    const restartTimer = (): void => {
+      clearTimeout(timer);
+      timer = setTimeout(markPaused, pauseMs);
+    };
+    addEventListener('keydown', restartTimer, { capture: true });
+    return () => {
+      removeEventListener('keydown', restartTimer, { capture: true });
+      clearTimeout(timer);
+      setIsPaused(false);
+    };
+  }, [isEnabled]);
+  return isPaused;
+}
 
 /**
  * Asks the user to sign in again without leaving the page: no edits are lost, and pending requests resume afterwards.
