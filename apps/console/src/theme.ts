@@ -38,10 +38,10 @@ export const theme = createTheme({
       defaultProps: { centered: true, closeButtonProps: { 'aria-label': 'Close' } },
       styles: { title: { fontSize: '1rem', fontWeight: 600, lineHeight: 1.3 } },
     },
-    // The placeholder takes the focus without being a menu item, which confuses screen reader users.
+    // Mantine's placeholder takes the focus without being a menu item, which confuses screen reader users.
     Menu: { defaultProps: { withInitialFocusPlaceholder: false } },
     Tooltip: { defaultProps: { withArrow: true, openDelay: 300, events: { hover: true, focus: true, touch: false } } },
-    // The default title colours lack contrast on the tinted background. The icon keeps them.
+    // The default title colors lack contrast on the tinted background, so only the icon keeps them.
     Alert: { styles: { title: { color: 'var(--mantine-color-text)' } } },
     Anchor: { defaultProps: { underline: 'hover' } },
   },

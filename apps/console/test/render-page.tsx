@@ -8,8 +8,8 @@ import type { ReactNode } from 'react';
 import type { User } from '../src/api/login';
 import { login } from '../src/api/login';
 
-// As in a real browser, the page updates whenever data loads. Tests wait for what they expect, with a timeout that
-// suits a busy machine.
+// Disable React's `act` environment, so that the page updates whenever data loads, as in a real browser. Tests wait
+// for what they expect, with a timeout that suits a busy machine.
 beforeAll(() => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
   configure({ asyncUtilTimeout: 60_000 });
@@ -20,10 +20,10 @@ type Rendered = RenderResult & { readonly user: UserEvent };
 /** Renders a component for a signed-in user, without animations. */
 export function renderPage(ui: ReactNode): Rendered {
   login.state.set({ status: 'signedIn', user: { id: 'ada' } as User, accessToken: 'token', validUntil: Infinity });
-  const queries = new QueryClient({ defaultOptions: { queries: { retry: false } } });
+  const queryClient = new QueryClient({ defaultOptions: { queries: { retry: false } } });
   const page = render(
     <MantineProvider env="test">
-      <QueryClientProvider client={queries}>{ui}</QueryClientProvider>
+      <QueryClientProvider client={queryClient}>{ui}</QueryClientProvider>
     </MantineProvider>,
   );
   return { ...page, user: userEvent.setup() };

@@ -2,36 +2,36 @@ import { createHash } from 'node:crypto';
 
 /** Holds the API key, and reloads it when a node rejects it, in case it was rotated. */
 export class ApiKey {
-  #current: string | undefined;
-  #accepted: string | undefined;
+  #currentKey: string | undefined;
+  #lastAcceptedKey: string | undefined;
   /** The current key's project, as reported by a node. */
   #reportedProject: { readonly apiKey: string | undefined; readonly project: string } | undefined;
 
   constructor(
-    private readonly read: () => Promise<string>,
+    private readonly loadKey: () => Promise<string>,
     private readonly warn: (message: string) => void,
   ) {}
 
   /** Loads the key on first use. Until that succeeds, each call retries and rejects with the error. */
   async current(): Promise<string> {
-    return (this.#current ??= await this.read());
+    return (this.#currentKey ??= await this.loadKey());
   }
 
   /** Reloads the key. Resolves with true if it has changed. */
   async renew(): Promise<boolean> {
-    const before = this.#current;
+    const before = this.#currentKey;
     try {
-      this.#current = await this.read();
+      this.#currentKey = await this.loadKey();
     } catch (error) {
       this.warn(`Cannot reload the API key: ${error instanceof Error ? error.message : String(error)}`);
     }
-    return this.#current !== before;
+    return this.#currentKey !== before;
   }
 
   /** Records that a node has accepted the key. Returns true the first time for each key. */
   accept(): boolean {
-    const isFirst = this.#accepted !== this.#current;
-    this.#accepted = this.#current;
+    const isFirst = this.#lastAcceptedKey !== this.#currentKey;
+    this.#lastAcceptedKey = this.#currentKey;
     return isFirst;
   }
 
@@ -48,7 +48,7 @@ export class ApiKey {
 
   /** Records the project that a node, or this key's cache file, reports. */
   learnProject(project: string): void {
-    this.#reportedProject = { apiKey: this.#current, project };
+    this.#reportedProject = { apiKey: this.#currentKey, project };
   }
 
   /** Identifies the key in the cache file without revealing it. */

@@ -2,11 +2,12 @@ import type { LiveValues } from './live-values';
 
 /**
  * The log index up to which the service has applied every change. By default this is the index of the values, because
- * listeners run synchronously. With `saysApplied`, it is the index that the service has confirmed.
+ * listeners run synchronously. With the `saysApplied` option (`isManual`), it is the index that the service has
+ * confirmed by calling `sayApplied`.
  */
 export class AppliedIndex {
-  #confirmed = 0;
-  #history = 0;
+  #confirmedIndex = 0;
+  #confirmedGeneration = 0;
 
   constructor(
     private readonly values: LiveValues,
@@ -16,15 +17,18 @@ export class AppliedIndex {
   get value(): number {
     const { index, changedAt, history } = this.values;
     if (!this.isManual) return index;
-    const confirmed = this.#history === history ? this.#confirmed : 0;
+    const confirmed = this.#confirmedGeneration === history ? this.#confirmedIndex : 0;
     // If no value has changed since the confirmed index, later indexes need no confirmation.
     return confirmed >= changedAt ? index : confirmed;
   }
 
-  /** Ignores an index that is ahead of the values: it belongs to the history from before a backup was restored. */
+  /**
+   * Records a confirmed index. An index that is ahead of the values is ignored: it dates from before a backup was
+   * restored.
+   */
   confirm(index: number): void {
     if (index > this.values.index) return;
-    this.#confirmed = index;
-    this.#history = this.values.history;
+    this.#confirmedIndex = index;
+    this.#confirmedGeneration = this.values.history;
   }
 }

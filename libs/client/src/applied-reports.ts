@@ -14,11 +14,11 @@ const leaveTimeoutMs = 3_000;
 
 /** Reports this client's identity and applied index to the cluster. */
 export class AppliedReports {
-  readonly #client = randomBytes(8).toString('hex');
+  readonly #clientId = randomBytes(8).toString('hex');
   readonly #abort = new AbortController();
-  #isDue = false;
+  #hasUnreportedChange = false;
   #isScheduled = false;
-  #cancel: () => void = () => undefined;
+  #cancelTimer: () => void = () => undefined;
 
   constructor(
     private readonly settings: Pick<Settings, 'app' | 'instance'>,
@@ -35,7 +35,7 @@ export class AppliedReports {
     return {
       'X-Config-App': encodeURIComponent(app),
       'X-Config-Instance': encodeURIComponent(instance),
-      'X-Config-Client': this.#client,
+      'X-Config-Client': this.#clientId,
       // Without this header, a node assumes that everything the client has received is applied.
       ...(this.applied.isManual && { 'X-Config-Applied': String(this.applied.value) }),
     };
@@ -43,7 +43,7 @@ export class AppliedReports {
 
   /** Schedules a report after a change was applied. */
   scheduleReport(): void {
-    this.#isDue = true;
+    this.#hasUnreportedChange = true;
     if (!this.#isScheduled) this.#schedule(maxReportDelayMs * this.runtime.random());
   }
 
@@ -53,28 +53,28 @@ export class AppliedReports {
    */
   async reportLeaving(): Promise<void> {
     this.#abort.abort();
-    this.#cancel();
+    this.#cancelTimer();
     const { signal } = new AbortController();
     await this.#post({ leaving: true }, { timeoutMs: leaveTimeoutMs, signal, holds: true }).catch(() => undefined);
   }
 
   #schedule(ms: number): void {
     this.#isScheduled = true;
-    this.#cancel = this.runtime.clock.after(ms, () => void this.#send());
+    this.#cancelTimer = this.runtime.clock.after(ms, () => void this.#send());
   }
 
   async #send(): Promise<void> {
     const { signal } = this.#abort;
     if (signal.aborted) return;
-    this.#isDue = false;
+    this.#hasUnreportedChange = false;
     const wasSent = await this.#post({}, { timeoutMs: requestTimeoutMs, signal }).then(
       () => true,
-      // Older nodes do not have this route.
+      // Older nodes do not have this route, so treat a 404 as sent instead of retrying.
       (error: unknown) => error instanceof NodeResponseError && error.status === 404,
     );
     this.#isScheduled = false;
     if (!wasSent) this.#schedule(retryDelayMs);
-    else if (this.#isDue) this.#schedule(maxReportDelayMs * this.runtime.random());
+    else if (this.#hasUnreportedChange) this.#schedule(maxReportDelayMs * this.runtime.random());
   }
 
   async #post(
@@ -82,7 +82,7 @@ export class AppliedReports {
     options: { timeoutMs: number; signal: AbortSignal; holds?: boolean },
   ): Promise<void> {
     const { app, instance } = this.settings;
-    const report = { app, instance, client: this.#client, index: this.applied.value, ...extraFields };
+    const report = { app, instance, client: this.#clientId, index: this.applied.value, ...extraFields };
     await this.requests.request(this.nodes.current, await this.apiKey.current(), {
       method: 'POST',
       path: '/v1/watch/applied',

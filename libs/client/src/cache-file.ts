@@ -13,6 +13,7 @@ interface CacheHeader {
   readonly apiKey: string;
   /** See `ApiKey.project`. Absent in files written by older releases. */
   readonly project?: string;
+  /** The config keys that the client loaded, or null for the whole project. */
   readonly keys: readonly string[] | null;
   /** When the values were last confirmed as current, in milliseconds since the epoch. */
   readonly currentAt: number;
@@ -30,7 +31,7 @@ const hashOf = (text: string): string => createHash('sha256').update(text).diges
  * replaced atomically.
  */
 export class CacheFile {
-  #cancel: (() => void) | undefined;
+  #cancelScheduledWrite: (() => void) | undefined;
   #writing: Promise<void> = Promise.resolve();
   #hasRemovedLeftovers = false;
 
@@ -55,13 +56,13 @@ export class CacheFile {
 
   /** Schedules a write, so that changes in quick succession are written together. */
   save(values: LiveValues): void {
-    this.#cancel ??= this.clock.after(writeDelayMs, () => void this.flush(values));
+    this.#cancelScheduledWrite ??= this.clock.after(writeDelayMs, () => void this.flush(values));
   }
 
   /** Resolves once the values are on disk. A failure is logged as a warning. */
   flush(values: LiveValues): Promise<void> {
-    this.#cancel?.();
-    this.#cancel = undefined;
+    this.#cancelScheduledWrite?.();
+    this.#cancelScheduledWrite = undefined;
     this.#writing = this.#writing
       .then(() => this.#write(values))
       .catch((error: unknown) => this.warn(`Cannot write the cache file ${this.path}: ${messageOf(error)}`));
@@ -78,9 +79,9 @@ export class CacheFile {
       if (header.project !== undefined) this.apiKey.learnProject(header.project);
     } else if (header.project !== (await this.apiKey.project()))
       throw new Error('it was written with another API key, which may belong to a different project');
-    const missing =
+    const missingKeys =
       header.keys === null ? [] : (this.keys ?? ['the whole project']).filter((key) => !header.keys?.includes(key));
-    if (missing.length > 0) throw new Error(`it does not include ${missing.join(', ')}`);
+    if (missingKeys.length > 0) throw new Error(`it does not include ${missingKeys.join(', ')}`);
     const configs = parseProject(body).filter(({ key }) => this.keys === null || this.keys.includes(key));
     const { index } = JSON.parse(body) as { readonly index: number };
     const ageMs = Math.max(0, this.clock.date() - header.currentAt);
@@ -135,13 +136,13 @@ async function replaceFile(path: string, text: string): Promise<void> {
 }
 
 /** Removes temporary files left by killed processes. Skips recent ones, which another process may still be writing. */
-async function removeLeftovers(path: string, before: number): Promise<void> {
+async function removeLeftovers(path: string, cutoffTime: number): Promise<void> {
   const names = await readdir(dirname(path));
   const isTempFile = (name: string): boolean =>
     name.startsWith(`${basename(path)}.`) && /^[0-9a-f]{12}\.new$/.test(name.slice(basename(path).length + 1));
   for (const file of names.filter(isTempFile).map((name) => join(dirname(path), name))) {
     const stats = await stat(file).catch(() => undefined);
-    if (stats && stats.mtimeMs < before) await rm(file, { force: true });
+    if (stats && stats.mtimeMs < cutoffTime) await rm(file, { force: true });
   }
 }
 

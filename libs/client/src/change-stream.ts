@@ -9,8 +9,8 @@ import { idleTimeoutMs, startIdleTimer } from './node-requests';
 import { parseChanges, parseConfig, parseProject } from './received-config';
 
 /**
- * Why a stream ended: the connection was closed, the node was idle for too long, the node is partitioned and its state
- * is stale, or it sent invalid data.
+ * Why a stream ended: the connection was closed (`ended`), the node sent nothing for too long (`silent`), the node is
+ * partitioned and its state is stale (`outdated`), or the node sent invalid data (`garbled`).
  */
 export type StreamEnd = 'ended' | 'silent' | 'outdated' | 'garbled';
 
@@ -63,7 +63,7 @@ export class ChangeStream {
         if (Number(block.age) > maxNodeAgeMs) stop('outdated');
       });
       response.on('data', (chunk: Buffer) => {
-        idleTimer.heard();
+        idleTimer.reset();
         onActivity();
         try {
           parser.push(chunk);
@@ -79,7 +79,7 @@ export class ChangeStream {
     });
   }
 
-  /** Older nodes do not report the project. */
+  /** Returns the project that the node reports. Older nodes report none, so it is then derived from the API key. */
   #projectOf({ headers }: IncomingMessage): Promise<string> {
     const [reported = ''] = String(headers['x-config-scope'] ?? '').split('-');
     if (reported !== '') this.apiKey.learnProject(reported);

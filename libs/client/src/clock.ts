@@ -5,17 +5,18 @@ export interface Clock {
   /** Unix time in milliseconds, for stored timestamps. */
   date(): number;
   /**
-   * Starts a timer and returns a function that cancels it. The timer only keeps the process alive if `holds` is passed.
+   * Starts a timer and returns a function that cancels it. The timer keeps the process alive only if the third
+   * argument is `'keep-process-alive'`.
    */
-  after(ms: number, run: () => void, holds?: 'holds'): () => void;
+  after(ms: number, run: () => void, keepAlive?: 'keep-process-alive'): () => void;
 }
 
 export const systemClock: Clock = {
   now: () => performance.now(),
   date: () => Date.now(),
-  after: (ms, run, holds) => {
+  after: (ms, run, keepAlive) => {
     const timer = setTimeout(run, ms);
-    if (holds === undefined) timer.unref();
+    if (keepAlive === undefined) timer.unref();
     return () => clearTimeout(timer);
   },
 };

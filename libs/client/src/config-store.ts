@@ -52,8 +52,8 @@ export class ConfigStore {
       next.set(key, existing && value.equals(existing) ? existing : value);
     }
     const keys = new Set([...previous.keys(), ...next.keys()]);
-    const changed = [...keys].filter((key) => previous.get(key) !== next.get(key));
-    return this.#switchTo(index, next, changed);
+    const changedKeys = [...keys].filter((key) => previous.get(key) !== next.get(key));
+    return this.#switchTo(index, next, changedKeys);
   }
 
   /** Applies one log entry. Returns undefined if it was already applied. */
@@ -76,10 +76,10 @@ export class ConfigStore {
     this.#index = Math.max(this.#index, index);
   }
 
-  #switchTo(index: number, configs: Map<string, ConfigValue>, changed: readonly string[]): StoredChanges {
-    const before = changed.map((key) => this.get(key));
+  #switchTo(index: number, configs: Map<string, ConfigValue>, changedKeys: readonly string[]): StoredChanges {
+    const before = changedKeys.map((key) => this.get(key));
     this.#configs = configs;
     this.#index = index;
-    return { index, changes: changed.map((key, n) => ({ key, before: before[n], after: this.get(key) })) };
+    return { index, changes: changedKeys.map((key, n) => ({ key, before: before[n], after: this.get(key) })) };
   }
 }

@@ -1,4 +1,4 @@
-const unparsed = Symbol('unread');
+const unparsed = Symbol('unparsed');
 
 /**
  * A config value that is kept in memory only once: as text until it is first read, then as a frozen object. The text is

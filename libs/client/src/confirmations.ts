@@ -4,7 +4,7 @@ import type { LiveValues } from './live-values';
 import { NodeResponseError } from './node-requests';
 import type { Nodes } from './nodes';
 import type { ReceivedConfig } from './received-config';
-import type { ProjectReads } from './project-reads';
+import type { ProjectReads, ReadRequest } from './project-reads';
 
 const timeoutMs = 5_000;
 
@@ -32,12 +32,12 @@ export class Confirmations {
   }
 
   async #confirmAt(node: URL, key: string): Promise<void> {
-    const request = { consistency: 'linearizable', timeoutMs, signal: this.signal, holds: true } as const;
+    const request: ReadRequest = { consistency: 'linearizable', timeoutMs, signal: this.signal, holds: true };
     const latest = await this.reads.one(node, key, request).catch(ignoreNotFound);
     if (this.#isCurrent(key, latest)) return;
     // Read all values, because updating only one could expose half of a changeset.
-    const before = this.values.index;
-    applyRead(this.values, await this.reads.all(node, request), before);
+    const indexBeforeRead = this.values.index;
+    applyRead(this.values, await this.reads.all(node, request), indexBeforeRead);
   }
 
   #isCurrent(key: string, latest: ReceivedConfig | undefined): boolean {

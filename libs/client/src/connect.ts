@@ -103,18 +103,19 @@ class Session implements ConfigSession {
   async start(): Promise<void> {
     const { clock } = this.runtime;
     const { waitMs } = this.settings;
-    const wait = new AbortController();
+    const waitController = new AbortController();
     // This timer bounds the wait even if something hangs, and is the only thing that keeps the process alive.
-    const cancel = clock.after(waitMs, () => wait.abort(), 'holds');
+    const cancel = clock.after(waitMs, () => waitController.abort(), 'keep-process-alive');
     const timedOut = new Promise<undefined>((resolve) =>
-      wait.signal.addEventListener('abort', () => resolve(undefined)),
+      waitController.signal.addEventListener('abort', () => resolve(undefined)),
     );
     const cached = await Promise.race([this.#cache?.read(), timedOut]);
     if (cached) this.values.load(cached);
-    const read = await Promise.race([this.#initialRead.run(waitMs, wait.signal), timedOut]);
+    const initialValues = await Promise.race([this.#initialRead.run(waitMs, waitController.signal), timedOut]);
     cancel();
-    wait.abort();
-    if (read && (read.isConfirmed || read.index >= this.values.index)) this.values.initialize(read);
+    waitController.abort();
+    if (initialValues && (initialValues.isConfirmed || initialValues.index >= this.values.index))
+      this.values.initialize(initialValues);
     else this.#fallBack();
     this.#startWatching();
   }
@@ -155,7 +156,8 @@ class Session implements ConfigSession {
       [...this.#initialRead.problems.values()].join('; ').trim() || `no node responded within ${waitMs} ms`;
     const detail = /[.?]$/.test(reasons) ? reasons : `${reasons}.`;
     const { partial } = this.#initialRead;
-    // With a cache, the connection catches up right after startup, when listeners can see the changes.
+    // With a cache, start from the cached values instead of the partial read. The connection catches up right after
+    // startup, when listeners can see the changes.
     if (partial && source !== 'cache') {
       this.values.replacePartial(partial);
       return warn(describeUnavailable(partial.unavailable, detail));

@@ -16,7 +16,7 @@ const streamRetryIntervalMs = 300 * second;
 /** The retry delay after the API key is rejected, which needs manual intervention. */
 const rejectedKeyDelayMs = 30 * second;
 /** The polling interval while no node can decrypt one of the configs. */
-const partialPollMs = 5 * second;
+const partialPollIntervalMs = 5 * second;
 /** A stream that ends sooner than this counts as a failure of its node. */
 const minStableStreamMs = 10 * second;
 
@@ -43,14 +43,17 @@ export interface ConnectionDependencies {
 export class Connection {
   #lastStreamActivityAt: number;
   #nextStreamAttemptAt = 0;
-  /** Whether no node has responded since the connection was lost. In that case it is unknown whether streams work. */
+  /**
+   * True if no node has responded since the last stream was lost. The client then cannot tell a node outage from a
+   * proxy that blocks streams.
+   */
   #wasDisconnected = true;
   /**
-   * The nodes that rejected the API key on their last attempt. A freshly installed node knows no keys, even though the
-   * others do.
+   * The nodes that rejected the API key on their last attempt. One rejection is not conclusive, because a freshly
+   * installed node does not know any keys yet.
    */
   readonly #rejectingNodes = new Set<URL>();
-  /** The last node in this round that could not decrypt a secret. */
+  /** The last node that could not decrypt a secret in the current round of attempts (one attempt per node). */
   #decryptionFailure: { readonly node: URL; readonly reason: string } | undefined;
   /** The last warning, cleared once the connection recovers. */
   #lastWarning: string | undefined;
@@ -76,7 +79,7 @@ export class Connection {
   }
 
   async #stream(signal: AbortSignal): Promise<number> {
-    const { stream, nodes, apiKey, backOff, clock, onNewKey } = this.deps;
+    const { stream, nodes, apiKey, backOff: backoff, clock, onNewKey } = this.deps;
     const startedAt = clock.now();
     const end = await stream.watch(nodes.current, signal, () => {
       this.#lastStreamActivityAt = clock.now();
@@ -88,26 +91,26 @@ export class Connection {
     });
     const wasStable = clock.now() - startedAt >= minStableStreamMs;
     if (wasStable) {
-      backOff.reset();
+      backoff.reset();
       nodes.beginRound();
     }
     if (end !== 'ended' || !wasStable) nodes.advance();
-    return backOff.next();
+    return backoff.next();
   }
 
   async #poll(signal: AbortSignal): Promise<number> {
-    const { reads, nodes, values, apiKey, backOff, random, onPoll, onNewKey } = this.deps;
-    const before = values.index;
+    const { reads, nodes, values, apiKey, backOff: backoff, random, onPoll, onNewKey } = this.deps;
+    const indexBeforeRead = values.index;
     const update = await reads.ifChanged(nodes.current, {
       consistency: 'linearizable',
       timeoutMs: idleTimeoutMs,
       signal,
     });
     if (signal.aborted) return 0;
-    backOff.reset();
+    backoff.reset();
     nodes.beginRound();
     this.#decryptionFailure = undefined;
-    applyRead(values, update, before);
+    applyRead(values, update, indexBeforeRead);
     onPoll();
     if (apiKey.accept()) onNewKey();
     if (this.#wasDisconnected) this.#nextStreamAttemptAt = 0;
@@ -121,10 +124,10 @@ export class Connection {
 
   async #handleFailure(error: unknown, signal: AbortSignal): Promise<number> {
     if (signal.aborted) return 0;
-    const { nodes, apiKey, backOff, values } = this.deps;
+    const { nodes, apiKey, backOff: backoff, values } = this.deps;
     const message = error instanceof Error ? error.message : String(error);
     if (error instanceof NodeResponseError && error.status === 401) {
-      if (await apiKey.renew()) return backOff.next();
+      if (await apiKey.renew()) return backoff.next();
       this.#rejectingNodes.add(nodes.current);
     } else this.#rejectingNodes.delete(nodes.current);
     if (this.#rejectingNodes.size === nodes.count) {
@@ -137,14 +140,14 @@ export class Connection {
     nodes.advance();
     if (values.ageMs > fallBackAfterMs && !this.#decryptionFailure)
       this.#warn(`Cannot watch any node, so the values are becoming stale: ${message}`);
-    if (error instanceof NodeResponseError && error.status === 429) return Math.max(error.retryAfterMs, backOff.next());
+    if (error instanceof NodeResponseError && error.status === 429) return Math.max(error.retryAfterMs, backoff.next());
     if (!nodes.allTried) return 0;
     nodes.beginRound();
     const decryptionFailure = this.#decryptionFailure;
     this.#decryptionFailure = undefined;
     return decryptionFailure
       ? this.#pollPartially(decryptionFailure.node, decryptionFailure.reason, signal)
-      : backOff.next();
+      : backoff.next();
   }
 
   /**
@@ -153,7 +156,7 @@ export class Connection {
    */
   async #pollPartially(node: URL, reason: string, signal: AbortSignal): Promise<number> {
     const { reads, values, random, warn } = this.deps;
-    const { index, unavailable: before } = values;
+    const { index, unavailable: previouslyUnavailable } = values;
     try {
       const read = await reads.partial(node, { consistency: 'linearizable', timeoutMs: idleTimeoutMs, signal });
       if (signal.aborted) return 0;
@@ -161,11 +164,12 @@ export class Connection {
       else applyRead(values, read, index);
     } catch (error) {
       // Nodes before 0.4.0 serve all configs or none.
-      if (isKeyMissing(error) && before.length === 0) values.unavailable = values.keys;
+      if (isKeyMissing(error) && previouslyUnavailable.length === 0) values.unavailable = values.keys;
     }
     const { unavailable } = values;
-    if (unavailable.length > 0 && unavailable.join() !== before.join()) warn(describeUnavailable(unavailable, reason));
-    return partialPollMs * (0.8 + 0.2 * random());
+    if (unavailable.length > 0 && unavailable.join() !== previouslyUnavailable.join())
+      warn(describeUnavailable(unavailable, reason));
+    return partialPollIntervalMs * (0.8 + 0.2 * random());
   }
 
   /** Warns only once per outage. */
@@ -182,15 +186,16 @@ export function describeUnavailable(keys: readonly string[], reason: string): st
 }
 
 /**
- * Applies the result of a linearizable read. Within one cluster, it is never older than the index known when the
- * request was sent, but changes that arrived in the meantime may be newer.
+ * Applies the result of a linearizable read. Within one cluster, the result is never older than `indexBeforeRead`, so
+ * a lower index means a different history, such as a restored backup. Changes that arrived while the read was in
+ * flight may be newer than the result, and are kept.
  */
 export function applyRead(
   values: LiveValues,
   { configs, index, ageMs, project }: Omit<ProjectValues, 'configs'> & Partial<ProjectValues>,
-  knownBefore: number,
+  indexBeforeRead: number,
 ): void {
-  const isDifferentHistory = index < knownBefore;
+  const isDifferentHistory = index < indexBeforeRead;
   if (configs && (isDifferentHistory || index >= values.index))
     return values.replace({ configs, index, ageMs, project });
   values.advanceTo(index);

@@ -19,7 +19,7 @@ const fields: ReadonlySet<string> = new Set<Field>(['id', 'event', 'data', 'age'
 export class EventParser {
   readonly #decoder = new StringDecoder('utf8');
   /** The chunks of the current incomplete line. */
-  #pieces: string[] = [];
+  #lineChunks: string[] = [];
   #block: Partial<Record<Field, string>> = {};
 
   constructor(private readonly onBlock: (block: StreamBlock) => void) {}
@@ -28,13 +28,13 @@ export class EventParser {
     const text = this.#decoder.write(chunk);
     let start = 0;
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
-      this.#pieces.push(text.slice(start, end));
-      const line = this.#pieces.join('');
-      this.#pieces = [];
+      this.#lineChunks.push(text.slice(start, end));
+      const line = this.#lineChunks.join('');
+      this.#lineChunks = [];
       start = end + 1;
       this.#readLine(line.endsWith('\r') ? line.slice(0, -1) : line);
     }
-    if (start < text.length) this.#pieces.push(text.slice(start));
+    if (start < text.length) this.#lineChunks.push(text.slice(start));
   }
 
   #readLine(line: string): void {
@@ -44,8 +44,8 @@ export class EventParser {
     // Ignore comments, which have no name, and `retry`, because this client has its own backoff.
     if (!fields.has(name)) return;
     const value = colon < 0 ? '' : line.slice(line[colon + 1] === ' ' ? colon + 2 : colon + 1);
-    const before = name === 'data' ? this.#block.data : undefined;
-    this.#block[name as Field] = before === undefined ? value : `${before}\n${value}`;
+    const previousData = name === 'data' ? this.#block.data : undefined;
+    this.#block[name as Field] = previousData === undefined ? value : `${previousData}\n${value}`;
   }
 
   #dispatch(): void {

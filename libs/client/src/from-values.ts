@@ -26,8 +26,8 @@ export class SettableConfigs<Configs extends object = AnyConfigs> extends LiveCo
    */
   set<K extends keyof Configs & string>(key: K, value: Configs[K] | undefined): void;
   set(values: Partial<Configs>): void;
-  set(first: string | Partial<Configs>, value?: unknown): void {
-    const changed = typeof first === 'string' ? { [first]: value } : first;
+  set(keyOrValues: string | Partial<Configs>, value?: unknown): void {
+    const changed = typeof keyOrValues === 'string' ? { [keyOrValues]: value } : keyOrValues;
     this.#liveValues.change(this.#liveValues.index + 1, this.#toReceived(changed));
     this.#liveValues.confirm(0);
   }

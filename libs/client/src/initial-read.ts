@@ -12,6 +12,7 @@ export interface InitialValues extends ProjectValues {
   readonly isConfirmed: boolean;
 }
 
+/** The result of trying each node once. */
 interface Round {
   readonly newest: InitialValues | undefined;
   /** The number of nodes that rejected the API key. */
@@ -23,7 +24,7 @@ export class InitialRead {
   /** The last error of each node. */
   readonly problems: Map<string, string> = new Map();
   /**
-   * The configs that a node could serve although it cannot decrypt all of them. Used if no node serves all configs in
+   * A partial result from a node that could not decrypt every config. It is used if no node serves all configs in
    * time.
    */
   partial: PartialValues | undefined;
@@ -41,10 +42,10 @@ export class InitialRead {
   async run(waitMs: number, signal: AbortSignal): Promise<InitialValues | undefined> {
     const deadline = this.clock.now() + waitMs;
     for (let wasRejected = false; !signal.aborted;) {
-      const { newest, refusals } = await this.#round(deadline, signal);
+      const { newest, refusals: rejectionCount } = await this.#tryEachNode(deadline, signal);
       if (newest) return newest;
-      const hasNewKey = refusals > 0 && (await this.apiKey.renew());
-      const isRejected = refusals === this.nodes.count;
+      const hasNewKey = rejectionCount > 0 && (await this.apiKey.renew());
+      const isRejected = rejectionCount === this.nodes.count;
       if (isRejected && (wasRejected || !hasNewKey)) return undefined;
       wasRejected = isRejected;
       // If a rejected key has just been replaced, retry immediately.
@@ -54,26 +55,27 @@ export class InitialRead {
   }
 
   /** Tries each node once. Without a quorum, returns the newest values that any node has. */
-  async #round(deadline: number, signal: AbortSignal): Promise<Round> {
+  async #tryEachNode(deadline: number, signal: AbortSignal): Promise<Round> {
     let newest: InitialValues | undefined;
-    let refusals = 0;
+    let rejectionCount = 0;
     for (let remaining = this.nodes.count; remaining > 0 && !signal.aborted; remaining -= 1) {
       const node = this.nodes.current;
       // Split the remaining time, so that an unresponsive node leaves enough for the other nodes and for a local read.
       const request = { timeoutMs: Math.max(1, (deadline - this.clock.now()) / (2 * remaining)), signal };
       try {
         const values = await this.reads.all(node, { ...request, consistency: 'linearizable' });
-        return { newest: { ...values, isConfirmed: true }, refusals };
+        return { newest: { ...values, isConfirmed: true }, refusals: rejectionCount };
       } catch (error) {
         if (signal.aborted) break;
         this.#recordError(node, error);
         // A node of another cluster does not know the key, so try the others too.
-        if (error instanceof NodeResponseError && error.status === 401) refusals += 1;
+        if (error instanceof NodeResponseError && error.status === 401) rejectionCount += 1;
         else if (isKeyMissing(error) && this.acceptsPartial) {
           const read = await this.reads
             .partial(node, { ...request, consistency: 'linearizable' })
             .catch(() => undefined);
-          if (read?.unavailable.length === 0) return { newest: { ...read, isConfirmed: true }, refusals };
+          if (read?.unavailable.length === 0)
+            return { newest: { ...read, isConfirmed: true }, refusals: rejectionCount };
           this.partial = read ?? this.partial;
         } else {
           const local = await this.reads.all(node, { ...request, consistency: 'local' }).catch(() => undefined);
@@ -82,7 +84,7 @@ export class InitialRead {
       }
       this.nodes.advance();
     }
-    return { newest, refusals };
+    return { newest, refusals: rejectionCount };
   }
 
   #recordError(node: URL, error: unknown): void {

@@ -16,13 +16,13 @@ export interface JsonField extends JsonRange {
 
 /** Yields the fields of the object that starts at `from`. The text must be valid JSON. */
 export function* jsonFields(text: string, from = 0): Generator<JsonField> {
-  let at = skipSpace(text, skipSpace(text, from) + 1);
-  while (text.charCodeAt(at) !== closeObject) {
-    const endOfName = endOfString(text, at);
+  let offset = skipSpace(text, skipSpace(text, from) + 1);
+  while (text.charCodeAt(offset) !== closeObject) {
+    const endOfName = endOfString(text, offset);
     const start = skipSpace(text, text.indexOf(':', endOfName) + 1);
     const end = endOfValue(text, start);
-    yield { name: JSON.parse(text.slice(at, endOfName)) as string, start, end };
-    at = skipComma(text, end);
+    yield { name: JSON.parse(text.slice(offset, endOfName)) as string, start, end };
+    offset = skipComma(text, end);
   }
 }
 
@@ -37,27 +37,27 @@ export function* jsonItems(text: string, from = 0): Generator<JsonRange> {
 }
 
 function skipComma(text: string, from: number): number {
-  const at = skipSpace(text, from);
-  return text.charCodeAt(at) === comma ? skipSpace(text, at + 1) : at;
+  const offset = skipSpace(text, from);
+  return text.charCodeAt(offset) === comma ? skipSpace(text, offset + 1) : offset;
 }
 
 function skipSpace(text: string, from: number): number {
-  let at = from;
-  while (text.charCodeAt(at) <= 0x20) at += 1;
-  return at;
+  let offset = from;
+  while (text.charCodeAt(offset) <= 0x20) offset += 1;
+  return offset;
 }
 
 function endOfValue(text: string, start: number): number {
   let depth = 0;
-  for (let at = start; at < text.length; at += 1) {
-    const code = text.charCodeAt(at);
-    if (code === quote) at = endOfString(text, at) - 1;
+  for (let offset = start; offset < text.length; offset += 1) {
+    const code = text.charCodeAt(offset);
+    if (code === quote) offset = endOfString(text, offset) - 1;
     else if (code === openObject || code === openArray) depth += 1;
     else if (code === closeObject || code === closeArray) depth -= 1;
     else if (depth > 0 || !(code === comma || code <= 0x20)) continue;
-    else return at;
-    if (depth < 0) return at;
-    if (depth === 0) return at + 1;
+    else return offset;
+    if (depth < 0) return offset;
+    if (depth === 0) return offset + 1;
   }
   return text.length;
 }

@@ -21,23 +21,23 @@ export type GlobalListener = (changes: readonly ConfigChange[]) => unknown;
 export class Listeners {
   readonly #byKey = new Map<string, Set<Listener>>();
   readonly #global = new Set<GlobalListener>();
-  /** The changes since the process last ran. */
-  #missed: StoredChanges | undefined;
+  /** The changes made while the process was not running: the difference between the cache file and the first read. */
+  #missedChanges: StoredChanges | undefined;
 
   constructor(private readonly warn: (message: string) => void) {}
 
   /** Stores changes to replay to new listeners. Pass undefined to discard them. */
   setMissedChanges(changes: StoredChanges | undefined): void {
-    this.#missed = changes;
+    this.#missedChanges = changes;
   }
 
   /** Returns a function that removes the listener. */
   add(key: string, listener: Listener): () => void {
     const listeners = this.#byKey.get(key) ?? new Set();
     this.#byKey.set(key, listeners.add(listener));
-    const missed = this.#missed?.changes.find((change) => change.key === key);
-    if (missed && this.#missed) {
-      const change = toChange(missed, this.#missed.index);
+    const missed = this.#missedChanges?.changes.find((change) => change.key === key);
+    if (missed && this.#missedChanges) {
+      const change = toChange(missed, this.#missedChanges.index);
       queueMicrotask(() => listeners.has(listener) && this.#call(key, () => listener(change)));
     }
     return () => {
@@ -48,8 +48,8 @@ export class Listeners {
 
   addGlobal(listener: GlobalListener): () => void {
     this.#global.add(listener);
-    if (this.#missed) {
-      const { changes, index } = this.#missed;
+    if (this.#missedChanges) {
+      const { changes, index } = this.#missedChanges;
       const all = changes.map((change) => toChange(change, index));
       queueMicrotask(() => this.#global.has(listener) && this.#call('all configs', () => listener(all)));
     }
@@ -73,7 +73,7 @@ export class Listeners {
   clear(): void {
     this.#byKey.clear();
     this.#global.clear();
-    this.#missed = undefined;
+    this.#missedChanges = undefined;
   }
 
   #call(subject: string, listener: () => unknown): void {

@@ -44,7 +44,8 @@ export interface ConfigSession {
   close(): Promise<void>;
 }
 
-const minMaxAgeMs = 15_000;
+/** The lowest value allowed for the `maxAgeMs` option. */
+const lowestAllowedMaxAgeMs = 15_000;
 
 /** A project's configs, kept up to date. */
 export class LiveConfigs<Configs extends object = AnyConfigs> {
@@ -98,11 +99,11 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
   on<K extends Key<Configs>>(key: K, listener: (change: ConfigChange<Frozen<Configs[K]>>) => unknown): () => void;
   /** Calls the listener after every change, with all configs that changed together. */
   on(listener: (changes: readonly ConfigChange[]) => unknown): () => void;
-  on(first: string | GlobalListener, listener?: unknown): () => void {
+  on(keyOrListener: string | GlobalListener, listener?: unknown): () => void {
     const { listeners } = this.#values;
-    if (typeof first === 'function') return listeners.addGlobal(first);
+    if (typeof keyOrListener === 'function') return listeners.addGlobal(keyOrListener);
     if (typeof listener !== 'function') rejectOption('on', listener, 'a function to call after each change');
-    return listeners.add(first, listener as Listener);
+    return listeners.add(keyOrListener, listener as Listener);
   }
 
   /**
@@ -130,8 +131,12 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
   }
 
   #requireAge(maxAgeMs: number): void {
-    if (!(maxAgeMs >= minMaxAgeMs))
-      rejectOption('maxAgeMs', maxAgeMs, `at least ${minMaxAgeMs}, because nodes confirm the values every ten seconds`);
+    if (!(maxAgeMs >= lowestAllowedMaxAgeMs))
+      rejectOption(
+        'maxAgeMs',
+        maxAgeMs,
+        `at least ${lowestAllowedMaxAgeMs}, because nodes confirm the values every ten seconds`,
+      );
     const { ageMs, source } = this.#values;
     if (ageMs <= maxAgeMs) return;
     const age = Number.isFinite(ageMs) ? `may be ${Math.ceil(ageMs)} ms old` : 'were never confirmed';

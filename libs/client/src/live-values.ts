@@ -23,7 +23,7 @@ export interface PartialValues extends ProjectValues {
   readonly unavailable: readonly string[];
 }
 
-/** How long changes since the last run are replayed to new listeners. */
+/** For this long after startup, new listeners are told about the changes made while the process was not running. */
 const replayWindowMs = 60_000;
 
 /**
@@ -93,11 +93,14 @@ export class LiveValues {
     this.#currentAt = this.clock.now() - ageMs;
   }
 
-  /** Applies the first snapshot from a node. Changes since the last run are kept for listeners that are added later. */
+  /**
+   * Applies the first snapshot from a node. Its differences from the cached values are kept and replayed to listeners
+   * that are added later.
+   */
   initialize(snapshot: ProjectValues): void {
-    const wasLoaded = this.#source === 'cache';
+    const wasCached = this.#source === 'cache';
     const changes = this.#replace(snapshot);
-    if (!wasLoaded || changes.changes.length === 0) return;
+    if (!wasCached || changes.changes.length === 0) return;
     this.listeners.setMissedChanges(changes);
     this.clock.after(replayWindowMs, () => this.listeners.setMissedChanges(undefined));
   }
@@ -113,14 +116,14 @@ export class LiveValues {
    */
   replacePartial({ configs, unavailable, ageMs, project }: PartialValues): void {
     const isSameProject = this.project === project;
-    const kept = (isSameProject ? unavailable : []).flatMap((key) => {
+    const retainedConfigs = (isSameProject ? unavailable : []).flatMap((key) => {
       const existing = this.configs.get(key);
       return existing ? [{ key, version: existing.version ?? 0, text: existing.text }] : [];
     });
     const changes = this.#replace({
       index: isSameProject ? this.index : 0,
-      configs: [...configs, ...kept],
-      ageMs: kept.length > 0 ? this.ageMs : ageMs,
+      configs: [...configs, ...retainedConfigs],
+      ageMs: retainedConfigs.length > 0 ? this.ageMs : ageMs,
       project,
     });
     this.unavailable = unavailable;

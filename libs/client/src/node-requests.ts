@@ -79,14 +79,22 @@ export class NodeRequests {
   }
 
   #send(node: URL, apiKey: string, request: NodeRequest): Promise<IncomingMessage> {
-    const { method = 'GET', path, headers = {}, body = '', timeoutMs, signal, holds = false } = request;
+    const {
+      method = 'GET',
+      path,
+      headers = {},
+      body = '',
+      timeoutMs,
+      signal,
+      holds: keepsProcessAlive = false,
+    } = request;
     const proxy = this.settings.proxies.get(node);
     const controller = new AbortController();
     const onAbort = (): void => controller.abort(signal.reason);
     return new Promise((resolve, reject) => {
       const outgoing = beginRequest(new URL(node.pathname.replace(/\/$/, '') + path, node), {
         method,
-        holds,
+        holds: keepsProcessAlive,
         proxy,
         signal: controller.signal,
         agents: this.#agents,
@@ -145,7 +153,7 @@ export class NodeRequests {
         response.destroy(new Error('timed out while reading the response')),
       );
       response.on('data', (chunk: Buffer) => {
-        idleTimer.heard();
+        idleTimer.reset();
         bytes += chunk.length;
         if (bytes <= maxBytes) chunks.push(chunk);
       });
@@ -159,19 +167,19 @@ export class NodeRequests {
   }
 }
 
-/** Calls `onSilence` once `heard` has not been called for 15 seconds. */
-export function startIdleTimer(clock: Clock, onSilence: () => void): { heard(): void; stop(): void } {
-  let lastAt = clock.now();
+/** Calls `onIdle` once `reset` has not been called for `idleTimeoutMs`. */
+export function startIdleTimer(clock: Clock, onIdle: () => void): { reset(): void; stop(): void } {
+  let lastActivityAt = clock.now();
   let cancel = (): void => undefined;
   const wait = (ms: number): void => {
     cancel = clock.after(ms, () => {
-      const remainingMs = lastAt + idleTimeoutMs - clock.now();
+      const remainingMs = lastActivityAt + idleTimeoutMs - clock.now();
       if (remainingMs > 0) wait(remainingMs);
-      else onSilence();
+      else onIdle();
     });
   };
   wait(idleTimeoutMs);
-  return { heard: () => void (lastAt = clock.now()), stop: () => cancel() };
+  return { reset: () => void (lastActivityAt = clock.now()), stop: () => cancel() };
 }
 
 function onConnected(outgoing: ClientRequest, connected: () => void): void {

@@ -34,6 +34,7 @@ export class Nodes {
     this.#attempts += 1;
   }
 
+  /** Restarts the count of tried nodes; see `allTried`. */
   beginRound(): void {
     this.#attempts = 1;
   }

@@ -157,8 +157,8 @@ function resolveProxies(
         rejectOption('proxy', proxy, 'a URL such as http://proxy:3128, or null');
   const proxies = new Map<URL, URL>();
   for (const url of urls) {
-    const found = explicit ?? proxyFromEnvironment(url, warn);
-    if (found) proxies.set(url, found);
+    const proxyUrl = explicit ?? proxyFromEnvironment(url, warn);
+    if (proxyUrl) proxies.set(url, proxyUrl);
   }
   return proxies;
 }

@@ -29,7 +29,7 @@ export interface OutgoingOptions {
 
 /** Starts a request, through a proxy if one is set. The caller writes the body and ends the request. */
 export function beginRequest(target: URL, options: OutgoingOptions): ClientRequest {
-  const { method, headers, signal, agents, tls, proxy, holds } = options;
+  const { method, headers, signal, agents, tls, proxy, holds: keepsProcessAlive } = options;
   const common = { method, headers, signal };
   const isSecure = target.protocol === 'https:';
   const outgoing =
@@ -43,7 +43,7 @@ export function beginRequest(target: URL, options: OutgoingOptions): ClientReque
             path: target.href,
             headers: { Host: target.host, ...authorizationFor(proxy), ...headers },
           });
-  if (!holds) outgoing.once('socket', unrefSocket);
+  if (!keepsProcessAlive) outgoing.once('socket', unrefSocket);
   return outgoing;
 }
 
@@ -61,7 +61,7 @@ function unrefSocket(socket: Socket): void {
 function createTunnel(
   target: URL,
   proxy: URL,
-  { signal, agents, tls, holds }: OutgoingOptions,
+  { signal, agents, tls, holds: keepsProcessAlive }: OutgoingOptions,
 ): NonNullable<RequestOptions['createConnection']> {
   return (_options, done) => {
     const host = target.hostname.replace(/^\[(.*)\]$/, '$1');
@@ -69,7 +69,7 @@ function createTunnel(
     const headers = { Host: authority, ...authorizationFor(proxy) };
     const connectRequest = requestViaProxy(proxy, agents, { method: 'CONNECT', path: authority, headers, signal });
     const fail = (error: Error): void => done(error, undefined as never);
-    if (!holds) connectRequest.once('socket', unrefSocket);
+    if (!keepsProcessAlive) connectRequest.once('socket', unrefSocket);
     connectRequest.once('error', fail);
     connectRequest.once('connect', ({ statusCode, statusMessage }, socket) => {
       connectRequest.off('error', fail).on('error', () => undefined);

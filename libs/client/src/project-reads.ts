@@ -17,7 +17,7 @@ export interface ReadRequest {
 
 /** Reads configs through the public API. */
 export class ProjectReads {
-  readonly #keys: string | undefined;
+  readonly #keysParameter: string | undefined;
   /** The ETag of the last full response, and the API key that it was requested with. */
   #lastFullRead: CachedEtag | undefined;
 
@@ -27,57 +27,57 @@ export class ProjectReads {
     private readonly clock: Clock,
     keys: readonly string[] | null,
   ) {
-    this.#keys = keys === null ? undefined : `keys=${keys.join()}`;
+    this.#keysParameter = keys === null ? undefined : `keys=${keys.join()}`;
   }
 
   /** Reads all values. */
   async all(node: URL, request: ReadRequest): Promise<ProjectValues> {
-    const { answer, apiKey, ...position } = await this.#read(node, '/v1/read', request);
-    this.#lastFullRead = { apiKey, etag: answer.headers.etag };
-    return { ...position, configs: parseResponse(node, () => parseProject(answer.body)) };
+    const { answer: response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request);
+    this.#lastFullRead = { apiKey, etag: response.headers.etag };
+    return { ...metadata, configs: parseResponse(node, () => parseProject(response.body)) };
   }
 
   /** Reads all values if they have changed since the last full read. Otherwise returns only their index. */
   async ifChanged(node: URL, request: ReadRequest): Promise<Omit<ProjectValues, 'configs'> & Partial<ProjectValues>> {
-    const { answer, apiKey, ...position } = await this.#read(node, '/v1/read', request, this.#lastFullRead);
-    if (answer.status === 304) return position;
-    this.#lastFullRead = { apiKey, etag: answer.headers.etag };
-    return { ...position, configs: parseResponse(node, () => parseProject(answer.body)) };
+    const { answer: response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request, this.#lastFullRead);
+    if (response.status === 304) return metadata;
+    this.#lastFullRead = { apiKey, etag: response.headers.etag };
+    return { ...metadata, configs: parseResponse(node, () => parseProject(response.body)) };
   }
 
-  /** Like `all`, but accepts a response that omits the configs that the node cannot decrypt. */
+  /** Like `readAll`, but accepts a response that omits the configs that the node cannot decrypt. */
   async partial(node: URL, request: ReadRequest): Promise<PartialValues> {
     // The values will no longer match the last ETag.
     this.#lastFullRead = undefined;
     const headers = { 'X-Config-Partial': 'true' };
-    const { answer, index, project, ageMs } = await this.#read(node, '/v1/read', { ...request, headers });
-    const parse = () => ({ configs: parseProject(answer.body), unavailable: parseUnavailable(answer.body) });
+    const { answer: response, index, project, ageMs } = await this.#read(node, '/v1/read', { ...request, headers });
+    const parse = () => ({ configs: parseProject(response.body), unavailable: parseUnavailable(response.body) });
     return { index, project, ageMs, ...parseResponse(node, parse) };
   }
 
   /** Reads one config. */
   async one(node: URL, key: string, request: ReadRequest): Promise<ReceivedConfig> {
-    const { answer } = await this.#read(node, `/v1/read/${key}`, request);
-    return parseResponse(node, () => parseConfig(answer.body));
+    const { answer: response } = await this.#read(node, `/v1/read/${key}`, request);
+    return parseResponse(node, () => parseConfig(response.body));
   }
 
-  async #read(node: URL, path: string, request: ReadRequest, cached?: CachedEtag): Promise<Read> {
+  async #read(node: URL, path: string, request: ReadRequest, cached?: CachedEtag): Promise<ReadResult> {
     const { consistency, ...rest } = request;
     const parameters = [
       ...(consistency === 'local' ? ['consistency=local'] : []),
-      ...(path === '/v1/read' && this.#keys !== undefined ? [this.#keys] : []),
+      ...(path === '/v1/read' && this.#keysParameter !== undefined ? [this.#keysParameter] : []),
     ];
     const target = parameters.length === 0 ? path : `${path}?${parameters.join('&')}`;
     const apiKey = await this.apiKey.current();
     const project = await this.apiKey.project();
     const headers = cached?.apiKey === apiKey && cached.etag !== undefined ? { 'If-None-Match': cached.etag } : {};
     const sentAt = this.clock.now();
-    const answer = await this.requests.request(node, apiKey, { path: target, headers, ...rest });
-    const index = Number(answer.headers['x-config-index']);
+    const response = await this.requests.request(node, apiKey, { path: target, headers, ...rest });
+    const index = Number(response.headers['x-config-index']);
     if (!Number.isSafeInteger(index))
       throw new NodeConnectionError(`${node.origin} responded, but is not a Config Guardian node`);
-    const ageAtNode = Number(answer.headers['x-config-age'] ?? 0);
-    return { answer, apiKey, index, project, ageMs: this.clock.now() - sentAt + ageAtNode };
+    const ageAtNodeMs = Number(response.headers['x-config-age'] ?? 0);
+    return { answer: response, apiKey, index, project, ageMs: this.clock.now() - sentAt + ageAtNodeMs };
   }
 }
 
@@ -86,7 +86,7 @@ interface CachedEtag {
   readonly apiKey: string;
 }
 
-type Read = Omit<ProjectValues, 'configs'> & { readonly answer: NodeResponse; readonly apiKey: string };
+type ReadResult = Omit<ProjectValues, 'configs'> & { readonly answer: NodeResponse; readonly apiKey: string };
 
 function parseResponse<Value>(node: URL, parse: () => Value): Value {
   try {

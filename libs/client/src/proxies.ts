@@ -37,11 +37,11 @@ const isLoopback = (host: string): boolean =>
 
 const familyOf = (address: string): 'ipv4' | 'ipv6' => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
 
-function matchesNoProxy(target: URL, exceptions: string): boolean {
+function matchesNoProxy(target: URL, noProxy: string): boolean {
   const port = target.port || (target.protocol === 'https:' ? '443' : '80');
-  return exceptions.split(/[\s,]+/).some((exception) => {
-    const [, name = exception, onlyPort = port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(exception) ?? [];
-    return onlyPort === port && matchesHost(name.replace(/^\[(.*)\]$/, '$1').toLowerCase(), hostOf(target));
+  return noProxy.split(/[\s,]+/).some((entry) => {
+    const [, name = entry, entryPort = port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(entry) ?? [];
+    return entryPort === port && matchesHost(name.replace(/^\[(.*)\]$/, '$1').toLowerCase(), hostOf(target));
   });
 }
 

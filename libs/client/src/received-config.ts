@@ -40,11 +40,11 @@ function configAt(text: string, from: number): ReceivedConfig {
   let [key, version, content]: [unknown, unknown, string | undefined] = [undefined, undefined, undefined];
   let isDeleted = false;
   for (const { name, start, end } of jsonFields(text, from)) {
-    const part = text.slice(start, end);
-    if (name === 'key') key = JSON.parse(part);
-    else if (name === 'version') version = JSON.parse(part);
-    else if (name === 'deleted') isDeleted = part === 'true';
-    else if (name === 'content') content = copyString(part);
+    const fieldText = text.slice(start, end);
+    if (name === 'key') key = JSON.parse(fieldText);
+    else if (name === 'version') version = JSON.parse(fieldText);
+    else if (name === 'deleted') isDeleted = fieldText === 'true';
+    else if (name === 'content') content = copyString(fieldText);
   }
   if (typeof key !== 'string' || typeof version !== 'number' || (content === undefined) !== isDeleted)
     throw new SyntaxError(`not a config: ${text.slice(from, from + 100)}`);
@@ -52,4 +52,4 @@ function configAt(text: string, from: number): ReceivedConfig {
 }
 
 /** Copies the string, because a substring would keep the whole response in memory. */
-const copyString = (part: string): string => Buffer.from(part).toString();
+const copyString = (fieldText: string): string => Buffer.from(fieldText).toString();

@@ -1,27 +1,27 @@
 import { anAuthority } from '../../raft-node/test/a-certificate';
 import { ClientFixture } from './client-fixture';
 
-const [servers, services] = [anAuthority('servers'), anAuthority('services')];
+const [serverCa, clientCa] = [anAuthority('servers'), anAuthority('services')];
 
 describe('connecting to a node or proxy that requires a client certificate', () => {
-  const world = new ClientFixture();
+  const fixture = new ClientFixture();
   beforeAll(async () => {
-    const mutualTls = { requestCert: true, rejectUnauthorized: true, ca: services.ca };
-    await world.node({ app: 1 }, { ...servers.issue('127.0.0.1'), ...mutualTls });
+    const mutualTls = { requestCert: true, rejectUnauthorized: true, ca: clientCa.ca };
+    await fixture.node({ app: 1 }, { ...serverCa.issue('127.0.0.1'), ...mutualTls });
   });
-  afterAll(() => world.end());
+  afterAll(() => fixture.end());
 
   it('presents the certificate from the options', async () => {
-    const config = await world.connect({ tls: { ...services.issue('checkout'), ca: servers.ca } });
+    const config = await fixture.connect({ tls: { ...clientCa.issue('checkout'), ca: serverCa.ca } });
     expect(config.get('app')).toBe(1);
   });
 
   it.each([
     ['no certificate', {}],
-    ['a certificate from another CA', servers.issue('checkout')],
+    ['a certificate from another CA', serverCa.issue('checkout')],
   ])('is rejected with %s', async (_description, credentials) => {
-    const ticker = setInterval(() => world.clock.advance(100), 1);
-    await expect(world.connect({ tls: { ...credentials, ca: servers.ca } })).rejects.toThrow(
+    const ticker = setInterval(() => fixture.clock.advance(100), 1);
+    await expect(fixture.connect({ tls: { ...credentials, ca: serverCa.ca } })).rejects.toThrow(
       'Could not load the configs from any node',
     );
     clearInterval(ticker);

@@ -6,7 +6,7 @@ import { ScriptedNode } from './scripted-node';
 import { SentRequests } from './sent-requests';
 import { SimulatedClock } from './simulated-clock';
 
-/** The nodes and clients of one test. `end` closes them all. */
+/** The nodes and clients of one test. `close` stops them all. */
 export class ClientFixture {
   readonly clock = new SimulatedClock();
   readonly warnings: string[] = [];

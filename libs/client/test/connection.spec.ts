@@ -129,12 +129,12 @@ describe('watch stream', () => {
     for (const node of nodes) node.mode = 'stopping';
     fixture.randomValue = 1;
     const rounds: number[] = [];
-    let seen = nodes[1]?.requestsTo('/v1/watch').length;
+    let previousCount = nodes[1]?.requestsTo('/v1/watch').length;
     nodes[0]?.endStreams();
     await advance(60 * second, () => {
-      const now = nodes[1]?.requestsTo('/v1/watch').length;
-      if (now !== seen) rounds.push(fixture.clock.now());
-      seen = now;
+      const requestCount = nodes[1]?.requestsTo('/v1/watch').length;
+      if (requestCount !== previousCount) rounds.push(fixture.clock.now());
+      previousCount = requestCount;
     });
     const delays = rounds.slice(1).map((at, n) => at - (rounds[n] ?? 0));
     expect(delays.length).toBeGreaterThan(4);
@@ -174,7 +174,7 @@ describe('a freshly installed node that rejects the API key', () => {
     healthy.mode = 'stopping';
     healthy.endStreams();
     await advance(20 * second);
-    healthy.mode = 'well';
+    healthy.mode = 'healthy';
     await advance(90 * second, () => healthy.sendHeartbeat());
     await waitForStream(healthy);
     expect(fixture.warnings).toEqual([]);
@@ -203,7 +203,7 @@ describe('polling fallback', () => {
       index: 11,
     });
     expect(config.status.ageMs).toBeLessThan(15 * second);
-    node.mode = 'well';
+    node.mode = 'healthy';
     await advance(320 * second, () => node.sendHeartbeat());
     expect(node.streams.size).toBe(1);
     expect(fixture.sent.maxOpen).toBe(1);
@@ -216,7 +216,7 @@ describe('polling fallback', () => {
     node.mode = 'stopping';
     node.endStreams();
     await advance(600 * second);
-    node.mode = 'well';
+    node.mode = 'healthy';
     await advance(25 * second, () => node.sendHeartbeat());
     expect(node.streams.size).toBe(1);
   });
@@ -236,7 +236,7 @@ describe('confirm', () => {
     expect(node.requests.map(({ path }) => path)).toEqual(['/v1/read/a']);
     node.change({ a: undefined });
     await expect(config.confirm('a')).rejects.toThrow('Config "a" does not exist');
-    node.mode = 'alone';
+    node.mode = 'partitioned';
     await expect(config.confirm('b')).rejects.toThrow('Could not confirm b with a quorum of nodes: ');
   });
 });

@@ -7,19 +7,20 @@ import { ScriptedProxy } from './scripted-proxy';
 
 describe('findProxy', () => {
   const proxies = { HTTP_PROXY: 'http://plain:3128', HTTPS_PROXY: 'secure:3129' };
-  const found = (url: string, environment = {}): string | undefined =>
+  const proxyHostFor = (url: string, environment = {}): string | undefined =>
     findProxy(new URL(url), { ...proxies, ...environment })?.host;
 
   it("uses the variable for the URL's scheme, preferring lower case", () => {
-    expect(found('http://cg.example.com')).toBe('plain:3128');
-    expect(found('https://cg.example.com')).toBe('secure:3129');
-    expect(found('http://cg.example.com', { http_proxy: 'http://lower:1' })).toBe('lower:1');
-    expect(found('http://cg.example.com', { http_proxy: '', HTTP_PROXY: ' ' })).toBeUndefined();
+    expect(proxyHostFor('http://cg.example.com')).toBe('plain:3128');
+    expect(proxyHostFor('https://cg.example.com')).toBe('secure:3129');
+    expect(proxyHostFor('http://cg.example.com', { http_proxy: 'http://lower:1' })).toBe('lower:1');
+    expect(proxyHostFor('http://cg.example.com', { http_proxy: '', HTTP_PROXY: ' ' })).toBeUndefined();
   });
 
   it.each(['localhost', 'cg.localhost', '127.0.0.1', '127.9.9.9', '[::1]', '[::ffff:127.0.0.1]'])(
     'never proxies the loopback host %s',
-    (host) => expect([found(`http://${host}:8080`), found(`https://${host}`)]).toEqual([undefined, undefined]),
+    (host) =>
+      expect([proxyHostFor(`http://${host}:8080`), proxyHostFor(`https://${host}`)]).toEqual([undefined, undefined]),
   );
 
   it.each<[string, string, boolean]>([
@@ -41,12 +42,12 @@ describe('findProxy', () => {
     ['10.1.0.0/16', 'http://10.1.example.com', false],
     ['.', 'http://cg.example.com', false],
   ])('NO_PROXY=%s with %s bypasses the proxy: %s', (exceptions, url, isBypassed) => {
-    expect(found(url, { NO_PROXY: exceptions }) === undefined).toBe(isBypassed);
-    expect(found(url, { no_proxy: exceptions, NO_PROXY: 'unused' }) === undefined).toBe(isBypassed);
+    expect(proxyHostFor(url, { NO_PROXY: exceptions }) === undefined).toBe(isBypassed);
+    expect(proxyHostFor(url, { no_proxy: exceptions, NO_PROXY: 'unused' }) === undefined).toBe(isBypassed);
   });
 
   it('names the variable that has an invalid value', () => {
-    expect(() => found('https://cg.example.com', { HTTPS_PROXY: 'socks5://proxy:1080' })).toThrow(
+    expect(() => proxyHostFor('https://cg.example.com', { HTTPS_PROXY: 'socks5://proxy:1080' })).toThrow(
       'HTTPS_PROXY must be the URL of an HTTP proxy, such as http://proxy.example.com:3128',
     );
   });
@@ -62,9 +63,9 @@ describe('a client behind a proxy', () => {
     proxy = await ScriptedProxy.start();
     // Resolve every name to loopback, so that no traffic leaves this machine.
     jest.spyOn(dns, 'lookup').mockImplementation(((_name: string, ...rest: readonly unknown[]) => {
-      const found = rest.at(-1) as (error: null, address: unknown, family?: number) => void;
-      if ((rest[0] as dns.LookupOptions).all) found(null, [{ address: '127.0.0.1', family: 4 }]);
-      else found(null, '127.0.0.1', 4);
+      const callback = rest.at(-1) as (error: null, address: unknown, family?: number) => void;
+      if ((rest[0] as dns.LookupOptions).all) callback(null, [{ address: '127.0.0.1', family: 4 }]);
+      else callback(null, '127.0.0.1', 4);
     }) as never);
     process.env['HTTP_PROXY'] = process.env['HTTPS_PROXY'] = `http://ada:p%40ss@${proxy.host}`;
   });

@@ -6,9 +6,9 @@ import type { AddressInfo } from 'node:net';
 
 export type NodeMode =
   /** Behaves like a healthy node. */
-  | 'well'
+  | 'healthy'
   /** Partitioned from the cluster: serves only local reads. */
-  | 'alone'
+  | 'partitioned'
   /** Returns 503 for every request. */
   | 'stopping'
   /** Accepts requests but never responds. */
@@ -28,7 +28,7 @@ interface RecordedRequest {
  * nodes.
  */
 export class ScriptedNode {
-  mode: NodeMode = 'well';
+  mode: NodeMode = 'healthy';
   /** The only API key that is accepted, or null to accept any. */
   acceptedKey: string | null = null;
   /** The X-Config-Scope header of streams, or null to act as an older node that omits it. */
@@ -91,9 +91,9 @@ export class ScriptedNode {
         ? `{"key":"${key}","version":${version},"deleted":true}`
         : `{"key":"${key}","version":${version},"content":${JSON.stringify(value)}}`;
     });
-    const isOne = changes.length === 1;
-    const data = isOne ? changes[0] : `[${changes.join()}]`;
-    const frame = `id: ${this.index}\nevent: ${isOne ? 'change' : 'changes'}\ndata: ${data}\n\n`;
+    const isSingle = changes.length === 1;
+    const data = isSingle ? changes[0] : `[${changes.join()}]`;
+    const frame = `id: ${this.index}\nevent: ${isSingle ? 'change' : 'changes'}\ndata: ${data}\n\n`;
     this.#log.push({ index: this.index, frame });
     this.send(frame);
   }
@@ -131,27 +131,27 @@ export class ScriptedNode {
     const isStream = url.startsWith('/v1/watch');
     if (this.acceptedKey !== null && headers['x-api-key'] !== this.acceptedKey)
       return this.#sendProblem(response, 401, 'invalid-api-key');
-    if (this.undecryptable.size > 0) return this.#handleWithoutKey(request, response);
+    if (this.undecryptable.size > 0) return this.#handleUndecryptable(request, response);
     switch (this.mode) {
       case 'frozen':
         return;
       case 'stopping':
         return this.#sendProblem(response, 503, 'not-ready');
-      case 'alone':
+      case 'partitioned':
         if (url.includes('consistency=local')) return this.#read(request, response);
         return this.#sendProblem(response, 503, 'no-leader');
       case 'buffered':
         return isStream ? response.flushHeaders() : this.#read(request, response);
-      case 'well':
+      case 'healthy':
         return isStream ? this.#watch(request, response) : this.#read(request, response);
     }
   }
 
-  #handleWithoutKey({ url = '', headers }: IncomingMessage, response: ServerResponse): void {
+  #handleUndecryptable({ url = '', headers }: IncomingMessage, response: ServerResponse): void {
     const isPartial = this.servesPartially && headers['x-config-partial'] === 'true' && url.startsWith('/v1/read');
     if (!isPartial) return this.#sendProblem(response, 503, 'secrets-key-missing');
     const served = [...this.configs].filter(([key]) => !this.undecryptable.has(key));
-    const items = served.map(([key, config]) => this.#text(key, config));
+    const items = served.map(([key, config]) => this.#configJson(key, config));
     const body = `{"index":${this.index},"unavailable":${JSON.stringify([...this.undecryptable])},"items":[${items.join()}]}`;
     response.writeHead(200, { 'X-Config-Index': this.index }).end(body);
   }
@@ -168,7 +168,7 @@ export class ScriptedNode {
     if (key !== undefined && !config) return this.#sendProblem(response, 404, 'config-not-found');
     const common = { 'X-Config-Index': this.index, 'X-Config-Age': this.ageMs, ETag: etag };
     if (headers['if-none-match'] === etag) return void response.writeHead(304, common).end();
-    response.writeHead(200, common).end(key !== undefined && config ? this.#text(key, config) : this.#snapshot());
+    response.writeHead(200, common).end(key !== undefined && config ? this.#configJson(key, config) : this.#snapshot());
   }
 
   #watch({ headers }: IncomingMessage, response: ServerResponse): void {
@@ -190,11 +190,11 @@ export class ScriptedNode {
   }
 
   #snapshot(): string {
-    const items = [...this.configs].map(([key, config]) => this.#text(key, config));
+    const items = [...this.configs].map(([key, config]) => this.#configJson(key, config));
     return `{"index":${this.index},"items":[${items.join()}]}`;
   }
 
-  #text(key: string, { version, content }: { version: number; content: string }): string {
+  #configJson(key: string, { version, content }: { version: number; content: string }): string {
     return `{"key":"${key}","version":${version},"content":${content}}`;
   }
 }

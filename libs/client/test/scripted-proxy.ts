@@ -9,7 +9,7 @@ export class ScriptedProxy {
   /** The method and target of each request. */
   readonly requests: string[] = [];
   readonly credentials = new Set<string | undefined>();
-  mode: 'well' | 'refusing' | 'frozen' = 'well';
+  mode: 'healthy' | 'refusing' | 'frozen' = 'healthy';
   readonly #tunnels = new Set<Duplex>();
 
   private constructor(private readonly server: Server) {}

@@ -28,12 +28,12 @@ const newCachePath = (): string => join(folder, 'cache', `${(files += 1)}.json`)
 
 /** Returns the cache file of an earlier client that had this value at this index. */
 async function writeCacheFile(port: number, index: number, apiKey = 'cfg_test'): Promise<string> {
-  const before = new ClientFixture();
+  const earlierFixture = new ClientFixture();
   const cacheFile = newCachePath();
-  const node = await before.node({ app: { port } });
+  const node = await earlierFixture.node({ app: { port } });
   node.index = index;
-  await before.connect({ cacheFile, apiKey });
-  await before.end();
+  await earlierFixture.connect({ cacheFile, apiKey });
+  await earlierFixture.end();
   return cacheFile;
 }
 
@@ -75,7 +75,7 @@ describe('startup', () => {
   it('uses the newest values of any node or the cache file when there is no quorum', async () => {
     const cacheFile = await writeCacheFile(2, 20);
     const [older, newer] = [await fixture.node({ app: { port: 1 } }), await fixture.node({ app: { port: 3 } })];
-    [older.mode, newer.mode, newer.index, newer.ageMs] = ['alone', 'alone', 30, 7_000];
+    [older.mode, newer.mode, newer.index, newer.ageMs] = ['partitioned', 'partitioned', 30, 7_000];
     const fromNode = await withFastClock(fixture.connect({ cacheFile }));
     expect([fromNode.get('app'), fromNode.status]).toMatchObject([{ port: 3 }, { source: 'live', index: 30 }]);
     expect(fromNode.status.ageMs).toBeGreaterThanOrEqual(7_000);
@@ -114,7 +114,7 @@ describe('startup', () => {
     const config = await withFastClock(fixture.connect({ defaults: { app: { port: 1 } } }));
     const calls: unknown[] = [];
     config.on('app', ({ before, after, index }) => calls.push([before, after, index]));
-    node.mode = 'well';
+    node.mode = 'healthy';
     await withFastClock(eventually('it is live', () => config.status.source === 'live'));
     expect([config.get('app'), calls]).toEqual([{ port: 3 }, [[{ port: 1 }, { port: 3 }, 10]]]);
   });
@@ -223,11 +223,11 @@ describe('cache file', () => {
     const [cacheFile, node] = [newCachePath(), await fixture.node({ app: 1 })];
     // The old key predates keys that encode their project.
     node.scope = 'aaaaaaaaaaaa';
-    const before = await fixture.connect({ cacheFile, apiKey: 'cfg_old' });
+    const earlierClient = await fixture.connect({ cacheFile, apiKey: 'cfg_old' });
     await eventually('a stream', () => node.streams.size === 1);
     node.change({ app: 2 });
-    await eventually('the change arrives', () => before.get('app') === 2);
-    await before.close();
+    await eventually('the change arrives', () => earlierClient.get('app') === 2);
+    await earlierClient.close();
     node.mode = 'stopping';
     const startWith = async (apiKey: string): Promise<string> =>
       (await withFastClock(fixture.connect({ cacheFile, apiKey, defaults: { app: 0 } }))).status.source;

@@ -17,7 +17,7 @@ const advanceUntil = (description: string, isDone: () => boolean): Promise<true>
     return isDone();
   });
 
-function loseKey(node: ScriptedNode): void {
+function loseSecretsKey(node: ScriptedNode): void {
   node.undecryptable.add('db');
   node.endStreams();
 }
@@ -34,7 +34,7 @@ describe('a config that no node can decrypt', () => {
     const { node, config } = await connectToNode();
     const changed: string[] = [];
     config.on((changes) => changed.push(...changes.map(({ key }) => key)));
-    loseKey(node);
+    loseSecretsKey(node);
     await advanceUntil('a warning', () => fixture.warnings.length > 0);
     node.change({ db: 'new', flags: 2 });
     await advanceUntil('the other config changes', () => config.get('flags') === 2);
@@ -52,7 +52,7 @@ describe('a config that no node can decrypt', () => {
   it('makes all configs unavailable on a node of an older release', async () => {
     const { node, config } = await connectToNode();
     node.servesPartially = false;
-    loseKey(node);
+    loseSecretsKey(node);
     await advanceUntil('a warning', () => fixture.warnings.length > 0);
     expect([config.status.unavailable, config.get('db')]).toEqual([['db', 'flags'], 'old']);
   });
@@ -70,7 +70,7 @@ it('fails over without a warning if only one node cannot decrypt', async () => {
 
 describe('startup while a config cannot be decrypted', () => {
   async function start(options: Partial<ConnectOptions>): Promise<LiveConfigs> {
-    loseKey(await fixture.node({ db: 'old', flags: 1 }));
+    loseSecretsKey(await fixture.node({ db: 'old', flags: 1 }));
     let isSettled = false;
     const starting = fixture.connect({ waitMs: 5_000, ...options }).finally(() => (isSettled = true));
     const [config] = await Promise.all([starting, advanceUntil('the start ends', () => isSettled)]);

@@ -51,6 +51,7 @@ export class ConfigGuardianModule {
   }
 }
 
+/** Closes the connection on shutdown. Separate from `ConfigGuardianModule`, which `forFeature` instantiates too. */
 @Module({})
 class ConnectedModule implements OnApplicationShutdown {
   constructor(@Inject(LiveConfigs) private readonly configs: LiveConfigs) {}

@@ -1,7 +1,22 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { ConfigError, connect, type ConnectOptions, type LiveConfigs, type ConfigChange } from '@config-guardian/client';
-import { OpenFeatureEventEmitter, ProviderEvents, ProviderFatalError, ProviderNotReadyError, type JsonValue, type Provider, type ProviderMetadata, type ResolutionDetails } from '@openfeature/server-sdk';
+import {
+  ConfigError,
+  connect,
+  type ConnectOptions,
+  type LiveConfigs,
+  type ConfigChange,
+} from '@config-guardian/client';
+import {
+  OpenFeatureEventEmitter,
+  ProviderEvents,
+  ProviderFatalError,
+  ProviderNotReadyError,
+  type JsonValue,
+  type Provider,
+  type ProviderMetadata,
+  type ResolutionDetails,
+} from '@openfeature/server-sdk';
 import { type FlagType, evaluate, isStale } from './evaluation';
 import { isContainer, escapeToken, valueAt } from './flag-path';
 

@@ -5,14 +5,14 @@ export interface FlagPath {
 }
 
 /**
- * `checkout` or `checkout#/port`, followed by `checkout/port`, the form that providers for other languages send to the
- * agent.
+ * The accepted forms of a flag name, in order of precedence: `checkout` or `checkout#/port`, then `checkout/port`,
+ * which providers for other languages send to the agent.
  */
-const forms = [/^([^#]+)(?:#((?:\/(?:[^~/]|~[01])*)*))?$/s, /^([^#/]+)((?:\/(?:[^~/]|~[01])*)+)$/s];
+const flagNamePatterns = [/^([^#]+)(?:#((?:\/(?:[^~/]|~[01])*)*))?$/s, /^([^#/]+)((?:\/(?:[^~/]|~[01])*)+)$/s];
 
-/** Returns the possible readings of a flag name, most likely first. Empty if the name is invalid. */
+/** Returns the possible interpretations of a flag name, most likely first. Empty if the name is invalid. */
 export const parseFlag = (flag: string): readonly FlagPath[] =>
-  forms.flatMap((form) => {
+  flagNamePatterns.flatMap((form) => {
     const [, key, pointer = ''] = form.exec(flag) ?? [];
     if (key === undefined) return [];
     const tokens = pointer.split('/').slice(1);

@@ -107,7 +107,7 @@ describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
     expect(client.providerStatus).toBe(ProviderStatus.STALE);
     expect(await client.getNumberDetails('limit', 0)).toMatchObject({ value: 10, reason: 'STALE', variant: '1' });
     const events: string[] = [];
-    const isCurrent = new Promise<void>((resolve) => {
+    const becameCurrent = new Promise<void>((resolve) => {
       // The SDK calls a handler immediately if the provider is already in that state.
       client.addHandler(ProviderEvents.Ready, () => {
         events.push(client.providerStatus);
@@ -115,7 +115,7 @@ describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
       });
     });
     status.mockRestore();
-    await isCurrent;
+    await becameCurrent;
     expect(events).toEqual([ProviderStatus.READY]);
     expect(await client.getNumberDetails('limit', 0)).toMatchObject({ value: 10, reason: 'STATIC' });
   });
@@ -163,7 +163,7 @@ describe('ConfigGuardianProvider with its own connection', () => {
       expect(starting).rejects.toThrow('The provider was closed during initialization.'),
       provider.onClose(),
     ]);
-    node.mode = 'well';
+    node.mode = 'healthy';
     await eventually('the client deregisters', () => leaveReports().length === 1);
     expect(await OpenFeature.getClient('own').getNumberDetails('limit', 7)).toMatchObject({
       value: 7,
@@ -207,9 +207,9 @@ describe('ConfigGuardianProvider with its own connection', () => {
     const client = OpenFeature.getClient('own');
     expect(client.providerStatus).toBe(ProviderStatus.ERROR);
     expect(await client.getNumberDetails('limit', 7)).toMatchObject({ value: 7, errorCode: 'PROVIDER_NOT_READY' });
-    const isReady = nextEvent(client, ProviderEvents.Ready);
-    node.mode = 'well';
-    await isReady;
+    const becameReady = nextEvent(client, ProviderEvents.Ready);
+    node.mode = 'healthy';
+    await becameReady;
     expect(await client.getNumberDetails('limit', 7)).toMatchObject({ value: 1, reason: 'STATIC' });
   });
 

@@ -10,6 +10,7 @@ export interface ActivityFilter {
   /** A project (including its environments) or a single environment. Defaults to everything the user can see. */
   readonly projectId: string | undefined;
   readonly actorId: string | undefined;
+  /** Only include activity from this recent time span. */
   readonly last: Span | undefined;
 }
 

@@ -11,13 +11,14 @@ export type ChangeItem = ApiSchemas['ChangesetItemRequestDto'];
 export type RequestDraft = ApiSchemas['CreateRequestDto'];
 export type State = ChangeRequest['state'];
 
-type Header = Parameters<Parameters<typeof retryWrite>[0]>[0];
+type IdempotencyHeader = Parameters<Parameters<typeof retryWrite>[0]>[0];
 
 /** There is no push notification when others open or approve a change request, so poll while the page is visible. */
 const listPollIntervalMs = 30_000;
 const detailPollIntervalMs = 15_000;
 const closedStates: readonly (State | undefined)[] = ['published', 'ended', 'withdrawn'];
 
+/** The project's protection settings, which determine whether changes need approval. */
 export const protection = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'protection'],
@@ -55,12 +56,20 @@ export const request = (requestId: string) =>
     queryFn: ({ signal }) => dataOf(api.GET('/v1/requests/{requestId}', { params: { path: { requestId } }, signal })),
   });
 
-export const openRequest = (body: RequestDraft, header: Header): Promise<ChangeRequestDetail> =>
+export const openRequest = (body: RequestDraft, header: IdempotencyHeader): Promise<ChangeRequestDetail> =>
   dataOf(api.POST('/v1/requests', { params: { header }, body }));
 
-export const editRequest = (requestId: string, body: RequestDraft, header: Header): Promise<ChangeRequestDetail> =>
+export const editRequest = (
+  requestId: string,
+  body: RequestDraft,
+  header: IdempotencyHeader,
+): Promise<ChangeRequestDetail> =>
   dataOf(api.PUT('/v1/requests/{requestId}', { params: { path: { requestId }, header }, body }));
 
+/**
+ * An action on a change request, named after its route. `update` rebases the change request onto the current configs,
+ * and `seen` acknowledges an emergency change.
+ */
 export type Decision = 'approve' | 'reject' | 'withdraw' | 'update' | 'publish' | 'seen';
 
 interface DecisionInput {
@@ -70,7 +79,7 @@ interface DecisionInput {
   readonly note?: string;
 }
 
-export function decideRequest(requestId: string, { decision, hash, note }: DecisionInput, header: Header) {
+export function decideRequest(requestId: string, { decision, hash, note }: DecisionInput, header: IdempotencyHeader) {
   const params = { path: { requestId }, header };
   const noteField = note ? { note } : {};
   if (decision === 'withdraw' || decision === 'seen')
@@ -79,10 +88,10 @@ export function decideRequest(requestId: string, { decision, hash, note }: Decis
 }
 
 /** Updates the change request in the cache, and invalidates the configs that it may have changed. */
-export function cacheRequest(changed: ChangeRequestDetail): void {
-  queryClient.setQueryData(request(changed.id).queryKey, changed);
+export function cacheRequest(changeRequest: ChangeRequestDetail): void {
+  queryClient.setQueryData(request(changeRequest.id).queryKey, changeRequest);
   void queryClient.invalidateQueries({ queryKey: ['requests'] });
-  if (changed.state === 'published')
-    for (const projectId of changed.projectIds)
+  if (changeRequest.state === 'published')
+    for (const projectId of changeRequest.projectIds)
       void queryClient.invalidateQueries({ queryKey: ['project', projectId] });
 }

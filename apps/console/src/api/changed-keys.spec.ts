@@ -12,7 +12,7 @@ it('extracts the keys regardless of content and chunk boundaries', async () => {
   const frames = events.map((data, id) => `id: ${id}\nevent: any\ndata: ${JSON.stringify(data)}\n\n: beat\nid: 9\n\n`);
   const bytes = new TextEncoder().encode(frames.join(''));
   for (const size of [1, 7, bytes.length]) {
-    const found: unknown[] = [];
+    const keysByEvent: unknown[] = [];
     const body = new ReadableStream<Uint8Array>({
       start(controller) {
         for (let offset = 0; offset < bytes.length; offset += size)
@@ -20,7 +20,7 @@ it('extracts the keys regardless of content and chunk boundaries', async () => {
         controller.close();
       },
     });
-    for await (const keys of changedKeys(body)) found.push(keys);
-    expect(found).toEqual([['one'], ['two', 'three'], ['four']]);
+    for await (const keys of changedKeys(body)) keysByEvent.push(keys);
+    expect(keysByEvent).toEqual([['one'], ['two', 'three'], ['four']]);
   }
 });

@@ -3,18 +3,21 @@ export async function* changedKeys(body: ReadableStream<Uint8Array>): AsyncGener
   const reader = body
     .pipeThrough<string>(new TextDecoderStream() as ReadableWritablePair<string, Uint8Array>)
     .getReader();
-  let rest = '';
+  let partialLine = '';
   for (;;) {
     const { done, value } = await reader.read();
     if (done) return;
     // Split on LF only. JSON may contain characters that regular expressions treat as line breaks, such as U+2028.
-    const lines = (rest + value).split('\n');
-    rest = lines.pop() ?? '';
+    const lines = (partialLine + value).split('\n');
+    partialLine = lines.pop() ?? '';
     for (const line of lines) if (line.startsWith('data: ')) yield keysOf(line.slice('data: '.length));
   }
 }
 
-/** Ignores the contents, which may have a `key` field of their own. */
+/**
+ * Extracts the config keys from an event's data. Config contents are not searched, because they may have a `key` field
+ * too.
+ */
 function keysOf(data: string): readonly string[] {
   const event = JSON.parse(data) as
     | { readonly key?: string; readonly items?: readonly { key: string }[] }

@@ -28,10 +28,10 @@ async function send(request: Request): Promise<Response> {
   for (let attempt = 1; ; attempt++) {
     const accessToken = await login.accessToken();
     headers.set('Authorization', `Bearer ${accessToken}`);
-    const reply = await fetch(urlWithConsistency(request), { method, headers, signal, body }).catch(
+    const response = await fetch(urlWithConsistency(request), { method, headers, signal, body }).catch(
       rejectAsUnreachable(signal),
     );
-    if (reply.status !== 401 || attempt > 2 || (await isPasswordError(reply))) return reply;
+    if (response.status !== 401 || attempt > 2 || (await isPasswordError(response))) return response;
     await login.renewRejectedToken(accessToken);
   }
 }
@@ -40,28 +40,29 @@ async function send(request: Request): Promise<Response> {
  * Whether the 401 is for a password in the body rather than for the access token. Such a request must not be retried,
  * because every attempt counts as a failed login.
  */
-async function isPasswordError(reply: Response): Promise<boolean> {
-  const body: unknown = await reply
+async function isPasswordError(response: Response): Promise<boolean> {
+  const body: unknown = await response
     .clone()
     .json()
     .catch(() => undefined);
-  return hasCode(problemOf(reply, body), 'invalid-credentials');
+  return hasCode(problemOf(response, body), 'invalid-credentials');
 }
 
-/** Requests a local read while the node has no quorum, since it can still serve those. */
+/** Adds `consistency=local` to reads while the node has no quorum, because the node can still serve local reads. */
 function urlWithConsistency({ method, url }: Request): string {
   if (method !== 'GET' || health.get().status !== 'noQuorum') return url;
   return `${url}${url.includes('?') ? '&' : '?'}consistency=local`;
 }
 
+/** Sends a request and wraps a JSON response in `ExactResponse`. */
 async function fetchExact(request: Request): Promise<Response> {
-  const reply = await send(request);
-  if (!reply.ok || !reply.headers.get('Content-Type')?.startsWith('application/json')) return reply;
-  const text = await reply.text().catch(rejectAsUnreachable(request.signal));
-  const headers = new Headers(reply.headers);
+  const response = await send(request);
+  if (!response.ok || !response.headers.get('Content-Type')?.startsWith('application/json')) return response;
+  const text = await response.text().catch(rejectAsUnreachable(request.signal));
+  const headers = new Headers(response.headers);
   // Without a length, openapi-fetch would parse the body itself.
   headers.set('Content-Length', String(text.length));
-  return new ExactResponse(text, { status: reply.status, headers });
+  return new ExactResponse(text, { status: response.status, headers });
 }
 
 /** The public API client, typed from the OpenAPI document. */
@@ -80,9 +81,9 @@ export const requestJson = async <Result>(path: string, init: RequestInit): Prom
   (await (await requestOrThrow(path, init)).json()) as Result;
 
 async function requestOrThrow(path: string, init: RequestInit): Promise<Response> {
-  const reply = await send(new Request(nodeUrl + path, init));
-  if (!reply.ok) throw problemOf(reply, await reply.json().catch(() => undefined));
-  return reply;
+  const response = await send(new Request(nodeUrl + path, init));
+  if (!response.ok) throw problemOf(response, await response.json().catch(() => undefined));
+  return response;
 }
 
 interface Result<Data> {
@@ -92,8 +93,8 @@ interface Result<Data> {
 }
 
 /** Returns the body of a successful response, or throws a `Problem`. */
-export async function dataOf<Data>(reply: Promise<Result<Data>>): Promise<Data> {
-  const { data, error, response } = await reply;
+export async function dataOf<Data>(request: Promise<Result<Data>>): Promise<Data> {
+  const { data, error, response } = await request;
   if (!response.ok) throw problemOf(response, error);
   return data as Data;
 }

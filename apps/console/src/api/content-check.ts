@@ -4,6 +4,7 @@ import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
 
 export type ContentError = ApiSchemas['ContentErrorDto'];
+/** Validates JSON text on the node and returns the validation errors. */
 export type ContentCheck = (text: string, signal: AbortSignal) => Promise<readonly ContentError[]>;
 
 /** Makes error pointers relative to the content instead of the request body, as the form and editor expect. */

@@ -11,7 +11,8 @@ export const deletionPreview = (path: string) =>
     queryKey: ['deletion', path],
     staleTime: 0,
     gcTime: 0,
-    // Older nodes do not support `dryRun`. The precondition on version 0 never matches, so they delete nothing either.
+    // Older nodes ignore `dryRun`. `If-Match: "0"` never matches a version, which keeps such a node from deleting
+    // anything.
     queryFn: ({ signal }) =>
       requestJson<DeletionPreview>(`${path}?dryRun=true`, { method: 'DELETE', headers: { 'If-Match': '"0"' }, signal }),
   });

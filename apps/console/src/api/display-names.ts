@@ -12,10 +12,10 @@ async function resolveBatch(lookups: ReadonlyMap<string, readonly ResolveName[]>
   for (let from = 0; from < ids.length; from += batchSize) {
     const batch = ids.slice(from, from + batchSize);
     // If the lookup fails, users are shown by email address.
-    const found = await dataOf(api.GET('/v1/people', { params: { query: { ids: batch.join() } } })).catch(
+    const people = await dataOf(api.GET('/v1/people', { params: { query: { ids: batch.join() } } })).catch(
       () => undefined,
     );
-    const names = new Map(found?.items.map(({ id, name }) => [id, name]));
+    const names = new Map(people?.items.map(({ id, name }) => [id, name]));
     for (const id of batch) for (const resolveName of lookups.get(id) ?? []) resolveName(names.get(id) ?? null);
   }
 }

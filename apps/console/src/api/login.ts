@@ -16,21 +16,23 @@ export type LoginState =
       readonly status: 'signedIn';
       readonly user: User;
       readonly accessToken: string;
+      /** When the access token expires, in epoch milliseconds. */
       readonly validUntil: number;
       /** Whether the user signs in with SSO, and so may have no password. */
       readonly hasAccount?: boolean;
-      /** When to renew the session through the identity provider; set only if that issues no refresh token. */
+      /** When to renew the session through the identity provider. Set only if the provider issues no refresh token. */
       readonly renewAt?: number;
-      /** For admins: the number of active users without a refresh token. */
+      /** For admins: the number of active SSO users whose sessions are short because they have no refresh token. */
       readonly shortSessions?: number;
     }
   /** The browser or the node does not allow signing in at this URL. */
   | { readonly status: 'refused'; readonly reason: string };
-type LoggedIn = Extract<LoginState, { status: 'signedIn' }>;
+type SignedInState = Extract<LoginState, { status: 'signedIn' }>;
 
 /** The identity provider for SSO. */
 export interface Provider {
   readonly name: string;
+  /** Which users may still sign in with a password. */
   readonly passwords: 'everybody' | 'administrators';
 }
 
@@ -80,10 +82,10 @@ class Login {
 
   /** Checks whether this browser has a session. */
   async start(): Promise<void> {
-    const seen = this.#messageCount;
+    const messageCountAtStart = this.#messageCount;
     try {
       const response = await this.#request('GET');
-      if (seen !== this.#messageCount) return;
+      if (messageCountAtStart !== this.#messageCount) return;
       if (response.user && localStorage.getItem(ssoPendingKey) !== null) {
         localStorage.removeItem(ssoPendingKey);
         this.#notifyOtherTabs(response.user);
@@ -148,7 +150,7 @@ class Login {
   async accessToken(): Promise<string> {
     for (;;) {
       const { accessToken, validUntil } = await this.state.until(
-        (state): state is LoggedIn => state.status === 'signedIn',
+        (state): state is SignedInState => state.status === 'signedIn',
       );
       if (Date.now() < validUntil - renewalMarginMs) return accessToken;
       await this.#renew();
@@ -164,9 +166,9 @@ class Login {
   #renew(): Promise<void> {
     // A node without a quorum cannot extend a session, but still accepts existing ones.
     const canExtend = this.#wasActive && health.get().status !== 'noQuorum';
-    const seen = this.#messageCount;
+    const messageCountAtStart = this.#messageCount;
     this.#renewing ??= this.#request(canExtend ? 'PUT' : 'GET')
-      .then((response) => void (seen === this.#messageCount && this.#applySession(response)))
+      .then((response) => void (messageCountAtStart === this.#messageCount && this.#applySession(response)))
       .finally(() => (this.#renewing = undefined));
     return this.#renewing;
   }
@@ -181,7 +183,8 @@ class Login {
       const owner = sessionStorage.getItem(draftOwnerKey);
       if (owner !== null && owner !== user.id) return this.#clearUserData();
       sessionStorage.setItem(draftOwnerKey, user.id);
-      // Renew short-lived tokens in the last fifth of their lifetime, rather than immediately.
+      // For a short-lived token, extend the time so that the renewal margin triggers after 80% of its lifetime, not
+      // immediately.
       const validUntil = Date.now() + Math.max(expiresIn * 1000, renewalMarginMs + expiresIn * 800);
       const renewAt = renewIn === undefined ? undefined : Date.now() + renewIn * 1000;
       this.state.set({ status: 'signedIn', user, accessToken, validUntil, hasAccount, renewAt, shortSessions });

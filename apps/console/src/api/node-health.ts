@@ -13,6 +13,7 @@ interface Readiness {
 }
 
 const pollIntervalMs = 5_000;
+/** The health of the node that serves the console. */
 export const health = new Subject<NodeHealth>({ status: 'healthy' });
 
 /**

@@ -1,9 +1,12 @@
 import { hasCode } from './problem';
 
-/** During a rolling upgrade, an older node rejects parameters it does not know. Retries the request without them. */
-export const withParamFallback = <Parameters extends object, Result>(
-  newParams: Parameters,
-  send: (params: Partial<Parameters>) => Promise<Result>,
+/**
+ * Sends a request with `newParams`, and retries without them if the node rejects them, as an older node does during a
+ * rolling upgrade.
+ */
+export const withParamFallback = <Params extends object, Result>(
+  newParams: Params,
+  send: (params: Partial<Params>) => Promise<Result>,
 ): Promise<Result> =>
   send(newParams).catch((error: unknown) => {
     if (hasCode(error, 'validation-failed')) return send({});

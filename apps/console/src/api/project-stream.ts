@@ -54,6 +54,7 @@ function invalidate(projectId: string, keys?: readonly string[]): void {
     .cancelQueries({ queryKey, fetchStatus: 'fetching', predicate: isInitialFetch })
     .then(() => queryClient.invalidateQueries({ queryKey, predicate: isAffected }));
   void queryClient.invalidateQueries({ queryKey: ['activity'] });
+  // 'found' is the query key of config search results.
   void queryClient.invalidateQueries({ queryKey: ['found'] });
   // A change request may have been published or become outdated.
   void queryClient.invalidateQueries({ queryKey: ['requests'] });

@@ -26,25 +26,24 @@ interface Page<Item> {
   readonly nextCursor: string | null;
 }
 
-const itemsOf = <Item>({ pages: read }: InfiniteData<Page<Item>>): readonly Item[] =>
-  read.flatMap(({ items }) => items);
+const itemsOf = <Item>({ pages }: InfiniteData<Page<Item>>): readonly Item[] => pages.flatMap(({ items }) => items);
 
 /** A paginated list. Its data is the items of all pages loaded so far. */
 export const pagedQuery = <Item>(
   queryKey: QueryKey,
-  read: (cursor: string | undefined, signal: AbortSignal) => Promise<Page<Item>>,
+  fetchPage: (cursor: string | undefined, signal: AbortSignal) => Promise<Page<Item>>,
 ) =>
   infiniteQueryOptions({
     queryKey,
-    queryFn: ({ pageParam, signal }) => read(pageParam, signal),
+    queryFn: ({ pageParam, signal }) => fetchPage(pageParam, signal),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: ({ nextCursor }) => nextCursor ?? undefined,
     select: itemsOf<Item>,
   });
 
 /** A paginated list whose key ends with a filter. The previous items stay visible while a new filter loads. */
-export const filteredPagedQuery = <Item>(...[queryKey, read]: Parameters<typeof pagedQuery<Item>>) => ({
-  ...pagedQuery(queryKey, read),
+export const filteredPagedQuery = <Item>(...[queryKey, fetchPage]: Parameters<typeof pagedQuery<Item>>) => ({
+  ...pagedQuery(queryKey, fetchPage),
   placeholderData: (
     previous: InfiniteData<Page<Item>, string | undefined> | undefined,
     query?: { queryKey: QueryKey },
@@ -53,12 +52,12 @@ export const filteredPagedQuery = <Item>(...[queryKey, read]: Parameters<typeof 
 
 /** Fetches all pages of a list that is known to be short. */
 export async function fetchAllPages<Item>(
-  read: (cursor: string | undefined) => Promise<Page<Item>>,
+  fetchPage: (cursor: string | undefined) => Promise<Page<Item>>,
 ): Promise<readonly Item[]> {
   const items: Item[] = [];
   let cursor: string | null | undefined;
   do {
-    const page = await read(cursor ?? undefined);
+    const page = await fetchPage(cursor ?? undefined);
     items.push(...page.items);
     cursor = page.nextCursor;
   } while (cursor !== null);
@@ -111,7 +110,7 @@ export const environments = (projectId: string) =>
 /** All members of a project. */
 export const allMembers = (projectId: string) =>
   queryOptions({
-    queryKey: ['project', projectId, 'roles', 'every'],
+    queryKey: ['project', projectId, 'roles', 'all'],
     staleTime: 5 * 60_000,
     queryFn: ({ signal }) =>
       fetchAllPages((cursor) => {
@@ -246,7 +245,7 @@ export interface AuditFilter {
   readonly projectId?: string;
   readonly include?: 'environments';
   readonly configKey?: string;
-  /** An email address. */
+  /** The user's email address, which the API accepts in place of an ID. */
   readonly actorId?: string;
   readonly command?: string;
   readonly since?: string;

@@ -2,7 +2,7 @@ import { queryOptions } from '@tanstack/react-query';
 import { api, dataOf } from './client';
 import { filteredPagedQuery } from './queries';
 
-const byWords = { match: 'words' } as const;
+const wordMatching = { match: 'words' } as const;
 
 /** Fetch more results than are shown, because key matches rank highest. */
 const pageSize = 50;
@@ -12,7 +12,7 @@ export const configSearch = (q: string, within?: 'key') =>
   queryOptions({
     queryKey: ['found', q, within],
     queryFn: ({ signal }) => {
-      const query = { q, limit: pageSize, ...byWords, ...(within && { in: within }) };
+      const query = { q, limit: pageSize, ...wordMatching, ...(within && { in: within }) };
       return dataOf(api.GET('/v1/configs', { params: { query }, signal }));
     },
   });
@@ -20,5 +20,5 @@ export const configSearch = (q: string, within?: 'key') =>
 /** The same search, paginated. */
 export const pagedConfigSearch = (q: string) =>
   filteredPagedQuery(['found', 'pages', q], (cursor, signal) =>
-    dataOf(api.GET('/v1/configs', { params: { query: { q, limit: pageSize, cursor, ...byWords } }, signal })),
+    dataOf(api.GET('/v1/configs', { params: { query: { q, limit: pageSize, cursor, ...wordMatching } }, signal })),
   );

@@ -17,7 +17,7 @@ export const secrets = (projectId: string) =>
       }),
   });
 
-interface NewValue {
+interface SecretInput {
   readonly name: string;
   readonly value: string;
   /** The version being replaced, or 0 for a new secret. */
@@ -25,15 +25,15 @@ interface NewValue {
 }
 
 /** Updates the cache immediately. Otherwise a form that references the secret would report it as missing. */
-function cacheSecret(changed: Secret): void {
-  queryClient.setQueryData(secrets(changed.projectId).queryKey, (cached = []) =>
-    [...cached.filter(({ name }) => name !== changed.name), changed].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
+function cacheSecret(secret: Secret): void {
+  queryClient.setQueryData(secrets(secret.projectId).queryKey, (cached = []) =>
+    [...cached.filter(({ name }) => name !== secret.name), secret].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
   );
 }
 
 export const usePutSecret = (projectId: string, onSaved: (secret: Secret) => void) =>
   useChange(
-    ({ name, ...body }: NewValue, header) => {
+    ({ name, ...body }: SecretInput, header) => {
       const params = { path: { projectId, name }, header };
       return dataOf(api.PUT('/v1/projects/{projectId}/secrets/{name}', { params, body }));
     },

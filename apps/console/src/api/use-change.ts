@@ -14,19 +14,24 @@ export interface ChangeOptions<Input, Result> {
   readonly isQuiet?: boolean;
 }
 
-type Header = Parameters<Parameters<typeof retryWrite>[0]>[0];
+type IdempotencyHeader = Parameters<Parameters<typeof retryWrite>[0]>[0];
 
 /** A mutation that is retried until its outcome is known. */
 export const useChange = <Input, Result>(
-  send: (input: Input, header: Header) => Promise<Result>,
-  { changes, done, onDone, isQuiet = false }: ChangeOptions<Input, Result>,
+  send: (input: Input, header: IdempotencyHeader) => Promise<Result>,
+  {
+    changes: invalidates,
+    done: successMessage,
+    onDone,
+    isQuiet: showsErrorsInline = false,
+  }: ChangeOptions<Input, Result>,
 ) =>
   useMutation({
     mutationFn: (input: Input) => retryWrite((header) => send(input, header)),
     onSuccess: (result, input) => {
-      for (const queryKey of changes) void queryClient.invalidateQueries({ queryKey });
-      if (done) notifySuccess(done(result, input));
+      for (const queryKey of invalidates) void queryClient.invalidateQueries({ queryKey });
+      if (successMessage) notifySuccess(successMessage(result, input));
       onDone?.(result, input);
     },
-    onError: (error) => void (!isQuiet && notifyError(error)),
+    onError: (error) => void (!showsErrorsInline && notifyError(error)),
   });

@@ -15,10 +15,10 @@ export interface Draft {
  */
 export type DraftKey = Pick<Draft, 'projectId' | 'key'>;
 
-const prefix = 'draft ';
-const storageKeyOf = ({ projectId, key }: DraftKey): string => `${prefix}${projectId} ${key}`;
+const storageKeyPrefix = 'draft ';
+const storageKeyOf = ({ projectId, key }: DraftKey): string => `${storageKeyPrefix}${projectId} ${key}`;
 const listeners = new Set<() => void>();
-let cached: readonly Draft[] | undefined;
+let cachedDrafts: readonly Draft[] | undefined;
 
 /**
  * Saves a draft for this tab. It survives a reload and session expiry, but not signing out or closing the tab. Returns
@@ -46,7 +46,7 @@ export function deleteDraft(draftKey: DraftKey): void {
 }
 
 export function draftOf(draftKey: DraftKey): Draft | undefined {
-  return read(storageKeyOf(draftKey));
+  return readDraft(storageKeyOf(draftKey));
 }
 
 export function useDrafts(projectId: string): readonly Draft[] {
@@ -68,14 +68,14 @@ export function useDraftText(draftKey: DraftKey): readonly [text: string, change
   return [text, change];
 }
 
-function read(name: string): Draft | undefined {
-  const text = sessionStorage.getItem(name);
+function readDraft(storageKey: string): Draft | undefined {
+  const text = sessionStorage.getItem(storageKey);
   return text === null ? undefined : (JSON.parse(text) as Draft);
 }
 
 function allDrafts(): readonly Draft[] {
-  const names = Object.keys(sessionStorage).filter((name) => name.startsWith(prefix));
-  return (cached ??= names.sort().flatMap((name) => read(name) ?? []));
+  const storageKeys = Object.keys(sessionStorage).filter((storageKey) => storageKey.startsWith(storageKeyPrefix));
+  return (cachedDrafts ??= storageKeys.sort().flatMap((storageKey) => readDraft(storageKey) ?? []));
 }
 
 function subscribe(listener: () => void): () => void {
@@ -84,6 +84,6 @@ function subscribe(listener: () => void): () => void {
 }
 
 function notifyListeners(): void {
-  cached = undefined;
+  cachedDrafts = undefined;
   for (const listener of listeners) listener();
 }

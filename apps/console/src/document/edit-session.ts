@@ -38,17 +38,18 @@ export class EditSession {
   readonly isDraftSaved = new Subject(true);
   readonly #draftKey: DraftKey;
 
-  readonly #requested: string | undefined;
+  readonly #changeRequestText: string | undefined;
 
   /**
-   * `initial` is the version that an existing draft is based on. Editing starts from the draft, else from the content
-   * of a change request, else from that version.
+   * `initial` is the base version: the version of the existing draft, or else the current version. The editor starts
+   * with the draft's text if there is a draft, otherwise with `changeRequestText`, otherwise with the text of
+   * `initial`.
    */
-  constructor(draftKey: DraftKey, initial: Published, requested?: string) {
+  constructor(draftKey: DraftKey, initial: Published, changeRequestText?: string) {
     this.#draftKey = draftKey;
-    this.#requested = requested;
+    this.#changeRequestText = changeRequestText;
     this.base = new Subject(baseOf(initial));
-    this.document = new EditedDocument(draftOf(this.#draftKey)?.text ?? requested ?? this.base.get().text);
+    this.document = new EditedDocument(draftOf(this.#draftKey)?.text ?? changeRequestText ?? this.base.get().text);
   }
 
   /** Keeps saving the draft while the config is open. */
@@ -56,7 +57,7 @@ export class EditSession {
     const save = (): void => {
       const { version, text: published } = this.base.get();
       const { text } = this.document;
-      const isEdited = text !== published && text !== this.#requested && this.changes()?.length !== 0;
+      const isEdited = text !== published && text !== this.#changeRequestText && this.changes()?.length !== 0;
       if (!isEdited) deleteDraft(this.#draftKey);
       else this.isDraftSaved.set(saveDraft({ ...this.#draftKey, baseVersion: version, text }));
     };
@@ -97,14 +98,18 @@ export class EditSession {
   }
 
   /**
-   * Three-way comparison of the base, the local edits and their version. Undefined while the text is not valid JSON.
+   * Three-way comparison of the base version, the local edits and a newer published version (`theirs`). Returns
+   * undefined while the text is not valid JSON.
    */
   compareWith(theirs: Base): Merge | undefined {
     const { root: mine } = this.document.view.get().parsed;
     return mine && merge({ base: this.base.get().root, mine, theirs: theirs.root });
   }
 
-  /** Merges the user's changes into the other version. */
+  /**
+   * Applies the local edits on top of `theirs`, which becomes the base version. `keepMine` lists the conflicts to
+   * resolve in favor of the local edits.
+   */
   mergeInto(theirs: Base, outcome: Merge, keepMine: ReadonlySet<string>): void {
     const text = applyMerge(theirs.text, outcome, keepMine);
     this.base.set(theirs);

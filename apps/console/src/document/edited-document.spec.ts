@@ -10,7 +10,7 @@ describe('EditedDocument', () => {
   it('shares one undo history between form and text edits, and preserves untouched text', () => {
     const document = new EditedDocument(text);
     expect(document.view.get()).toMatchObject({ canUndo: false, canRedo: false });
-    document.edit(setValue(document.text, ['port'], '81'), { isAlone: true });
+    document.edit(setValue(document.text, ['port'], '81'), { isolateUndo: true });
     document.replace(document.text.replace('1.0', '2.50'));
     expect(document.text).toBe(text.replace('8080', '81').replace('1.0', '2.50'));
     document.undo();
@@ -23,18 +23,18 @@ describe('EditedDocument', () => {
 
   it('notifies subscribers of every change, including invalid JSON', () => {
     const document = new EditedDocument(text);
-    const seen: string[] = [];
+    const notifications: string[] = [];
     const stop = document.view.subscribe(() =>
-      seen.push(document.view.get().parsed.syntaxErrors[0]?.message ?? 'JSON'),
+      notifications.push(document.view.get().parsed.syntaxErrors[0]?.message ?? 'JSON'),
     );
     document.edit(removeValue(document.text, ['rate']));
     document.replace('{"port": }');
     stop();
     document.undo();
-    expect(seen).toEqual(['JSON', 'Expected a value']);
+    expect(notifications).toEqual(['JSON', 'Expected a value']);
   });
 
-  it('cannot undo past a restart', () => {
+  it('cannot undo past a reset', () => {
     const document = new EditedDocument(text);
     document.edit(setValue(document.text, ['port'], '81'));
     document.restart('{"port": 90}');
@@ -45,7 +45,7 @@ describe('EditedDocument', () => {
     expect(document.text).toBe('{"port": 90}');
   });
 
-  it("keeps the open editor's configuration after a restart", () => {
+  it("keeps the open editor's configuration after a reset", () => {
     const document = new EditedDocument(text);
     const [width, { tabSize }] = [new Compartment(), EditorState];
     const view = {

@@ -22,46 +22,49 @@ export class EditedDocument {
   readonly view: Subject<DocumentView>;
   /** Form fields with incomplete input that has not been written to the text yet. */
   readonly unfinished = new Subject<ReadonlySet<string>>(new Set());
-  readonly #editor = new Compartment();
-  readonly #history = new Compartment();
+  readonly #editorCompartment = new Compartment();
+  readonly #historyCompartment = new Compartment();
   #state: EditorState;
-  #attached: EditorView | undefined;
+  #attachedView: EditorView | undefined;
   #pendingCursor: number | undefined;
 
   constructor(text: string) {
-    this.#state = EditorState.create({ doc: text, extensions: [this.#history.of(history()), this.#editor.of([])] });
+    this.#state = EditorState.create({
+      doc: text,
+      extensions: [this.#historyCompartment.of(history()), this.#editorCompartment.of([])],
+    });
     this.view = new Subject(viewOf(this.#state));
   }
 
   /** Replaces the text and clears the undo history. A mounted editor keeps its configuration. */
   restart(text: string): void {
     const changes = { from: 0, to: this.text.length, insert: text };
-    this.#dispatch({ changes, effects: this.#history.reconfigure([]) });
-    this.#dispatch({ effects: this.#history.reconfigure(history()) });
+    this.#dispatch({ changes, effects: this.#historyCompartment.reconfigure([]) });
+    this.#dispatch({ effects: this.#historyCompartment.reconfigure(history()) });
   }
 
   get text(): string {
     return this.view.get().text;
   }
 
-  /** With `isAlone`, the edit is a separate undo step however soon the next one follows. */
-  edit(edits: readonly TextEdit[], { isAlone = false } = {}): void {
+  /** With `isolateUndo`, the edit is a separate undo step, however soon the next edit follows. */
+  edit(edits: readonly TextEdit[], { isolateUndo = false } = {}): void {
     if (edits.length === 0) return;
-    const annotations = isAlone ? isolateHistory.of('full') : undefined;
+    const annotations = isolateUndo ? isolateHistory.of('full') : undefined;
     this.#dispatch({ changes: [...edits], userEvent: 'input.type', annotations });
   }
 
   replace(text: string): void {
-    if (text !== this.text) this.edit([{ from: 0, to: this.text.length, insert: text }], { isAlone: true });
+    if (text !== this.text) this.edit([{ from: 0, to: this.text.length, insert: text }], { isolateUndo: true });
   }
 
-  readonly undo = (): void => void undo(this.#target());
-  readonly redo = (): void => void redo(this.#target());
+  readonly undo = (): void => void undo(this.#commandTarget());
+  readonly redo = (): void => void redo(this.#commandTarget());
 
   /** Moves the cursor to an offset, now or when the text editor is mounted. */
   moveCursor(offset: number): void {
     this.#pendingCursor = offset;
-    const view = this.#attached;
+    const view = this.#attachedView;
     if (!view) return;
     this.#pendingCursor = undefined;
     view.dispatch({ selection: { anchor: Math.min(offset, view.state.doc.length) }, scrollIntoView: true });
@@ -70,15 +73,15 @@ export class EditedDocument {
 
   /** The state for an editor that is about to be mounted. */
   stateFor(extensions: Extension): EditorState {
-    return this.#state.update({ effects: this.#editor.reconfigure(extensions) }).state;
+    return this.#state.update({ effects: this.#editorCompartment.reconfigure(extensions) }).state;
   }
 
   attach(view: EditorView): () => void {
-    this.#attached = view;
+    this.#attachedView = view;
     if (this.#pendingCursor !== undefined) this.moveCursor(this.#pendingCursor);
     return () => {
-      this.#attached = undefined;
-      this.#state = view.state.update({ effects: this.#editor.reconfigure([]) }).state;
+      this.#attachedView = undefined;
+      this.#state = view.state.update({ effects: this.#editorCompartment.reconfigure([]) }).state;
     };
   }
 
@@ -92,13 +95,13 @@ export class EditedDocument {
   };
 
   #dispatch(spec: TransactionSpec): void {
-    if (this.#attached) this.#attached.dispatch(spec);
+    if (this.#attachedView) this.#attachedView.dispatch(spec);
     else this.syncState(this.#state.update(spec).state);
   }
 
-  #target() {
-    const attached = this.#attached;
-    if (attached) return attached;
+  #commandTarget() {
+    const view = this.#attachedView;
+    if (view) return view;
     return { state: this.#state, dispatch: ({ state }: { state: EditorState }) => this.syncState(state) };
   }
 }

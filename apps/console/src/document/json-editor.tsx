@@ -21,7 +21,7 @@ export interface JsonEditorProps {
 }
 
 /** Tab is not bound, so it moves focus out of the editor and keyboard users are not trapped. */
-const keys = keymap.of([
+const editorKeymap = keymap.of([
   ...closeBracketsKeymap,
   ...defaultKeymap,
   ...searchKeymap,
@@ -34,8 +34,8 @@ const keys = keymap.of([
 export function JsonEditor({ document, label, diagnostics, schema, isReadOnly = false }: JsonEditorProps) {
   const container = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView>(undefined);
-  const [schemaSupport] = useState(() => new Compartment());
-  const [access] = useState(() => new Compartment());
+  const [schemaCompartment] = useState(() => new Compartment());
+  const [readOnlyCompartment] = useState(() => new Compartment());
   useEffect(() => {
     const view = new EditorView({
       parent: container.current ?? undefined,
@@ -50,13 +50,13 @@ export function JsonEditor({ document, label, diagnostics, schema, isReadOnly = 
         autocompletion({ icons: false }),
         highlightSelectionMatches(),
         json(),
-        keys,
+        editorKeymap,
         editorTheme,
-        access.of(EditorState.readOnly.of(isReadOnly)),
+        readOnlyCompartment.of(EditorState.readOnly.of(isReadOnly)),
         EditorView.lineWrapping,
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
         EditorView.updateListener.of(({ state }) => document.syncState(state)),
-        schemaSupport.of([]),
+        schemaCompartment.of([]),
       ]),
     });
     editor.current = view;
@@ -69,8 +69,8 @@ export function JsonEditor({ document, label, diagnostics, schema, isReadOnly = 
   }, [document, label]);
   // Reconfigure the editor instead of recreating it, because permissions often load after the user has started typing.
   useEffect(
-    () => editor.current?.dispatch({ effects: access.reconfigure(EditorState.readOnly.of(isReadOnly)) }),
-    [isReadOnly, access],
+    () => editor.current?.dispatch({ effects: readOnlyCompartment.reconfigure(EditorState.readOnly.of(isReadOnly)) }),
+    [isReadOnly, readOnlyCompartment],
   );
   useEffect(() => {
     const view = editor.current;
@@ -89,9 +89,9 @@ export function JsonEditor({ document, label, diagnostics, schema, isReadOnly = 
     let isActive = true;
     // Loaded lazily: the code for completions and tooltips is large, and the editor works without it.
     void import('./schema-extension').then(({ schemaExtension }) => {
-      if (isActive) editor.current?.dispatch({ effects: schemaSupport.reconfigure(schemaExtension(schema)) });
+      if (isActive) editor.current?.dispatch({ effects: schemaCompartment.reconfigure(schemaExtension(schema)) });
     });
     return () => void (isActive = false);
-  }, [schema, document, label, schemaSupport]);
+  }, [schema, document, label, schemaCompartment]);
   return <div ref={container} className="json-editor" />;
 }

@@ -27,19 +27,23 @@ export const schemaBundle = (schemaId: string) =>
     queryKey: ['schema', schemaId, 'bundle'],
     queryFn: async (): Promise<SchemaBundle> => {
       const loaded = new Map<string, SchemaBundle['others'][number]>();
-      const rounded = new Map<number, string>();
+      const exactIntegers = new Map<number, string>();
       const visit = async (id: string): Promise<void> => {
         if (loaded.has(id)) return;
         // No abort signal, because other callers may be waiting for the same schema.
-        const found = await dataOf(api.GET('/v1/schemas/{schemaId}', { params: { path: { schemaId: id } } }));
-        queryClient.setQueryData(schema(id).queryKey, found);
-        const { schemaUri, content, references } = found;
+        const fetchedSchema = await dataOf(api.GET('/v1/schemas/{schemaId}', { params: { path: { schemaId: id } } }));
+        queryClient.setQueryData(schema(id).queryKey, fetchedSchema);
+        const { schemaUri, content, references } = fetchedSchema;
         loaded.set(id, { uri: schemaUri ?? '', schema: JSON.parse(content.text) as JsonSchema });
-        for (const [value, token] of findRounded(content.text)) rounded.set(value, token);
+        for (const [value, token] of findRounded(content.text)) exactIntegers.set(value, token);
         await Promise.all(references.map((reference) => visit(reference.schemaId)));
       };
       await visit(schemaId);
-      const [root, ...others] = loaded.values();
-      return { root: root?.schema ?? true, others: others.filter(({ uri }) => uri !== ''), rounded };
+      const [root, ...referencedSchemas] = loaded.values();
+      return {
+        root: root?.schema ?? true,
+        others: referencedSchemas.filter(({ uri }) => uri !== ''),
+        rounded: exactIntegers,
+      };
     },
   });

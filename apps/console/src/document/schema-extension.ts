@@ -12,14 +12,19 @@ const maxAutoCompletions = 100;
 
 /** Editor extension with schema-based completions and hover tooltips. */
 export function schemaExtension(bundle: SchemaBundle): Extension {
-  const rules = compileBundle(bundle);
+  const rootSubschema = compileBundle(bundle);
   function complete({ state, pos, explicit }: CompletionContext): CompletionResult | null {
-    const found = completionsAt(rules, state.doc.toString(), pos);
-    if (!found || (!explicit && found.options.length > maxAutoCompletions)) return null;
-    return { from: found.from, to: found.to, options: found.options.map(toCompletion), filter: false };
+    const completions = completionsAt(rootSubschema, state.doc.toString(), pos);
+    if (!completions || (!explicit && completions.options.length > maxAutoCompletions)) return null;
+    return {
+      from: completions.from,
+      to: completions.to,
+      options: completions.options.map(toCompletion),
+      filter: false,
+    };
   }
   const tooltip = hoverTooltip(({ state }, pos) => {
-    const text = tooltipAt(rules, state.doc.toString(), pos);
+    const text = tooltipAt(rootSubschema, state.doc.toString(), pos);
     if (text === undefined) return null;
     return {
       pos,

@@ -16,13 +16,13 @@ export function useEditSession(
   draftKey: DraftKey,
   current: Published | undefined,
   readVersion: (version: number) => Promise<Published>,
-  requested?: string,
+  changeRequestText?: string,
 ) {
   const [draft, setDraft] = useState(() => draftOf(draftKey));
-  const [editSession, setEditing] = useState<EditSession>();
+  const [editSession, setEditSession] = useState<EditSession>();
   const isBehind = draft !== undefined && current !== undefined && draft.baseVersion !== current.version;
   const { data, error, refetch } = useQuery({
-    queryKey: ['begun', draftKey.projectId, draftKey.key, draft?.baseVersion],
+    queryKey: ['draft base', draftKey.projectId, draftKey.key, draft?.baseVersion],
     queryFn: () => readVersion(draft?.baseVersion ?? 1),
     enabled: editSession === undefined && isBehind,
     staleTime: Infinity,
@@ -30,7 +30,7 @@ export function useEditSession(
     retry: false,
   });
   const initial = isBehind ? data : current;
-  if (!editSession && initial) setEditing(new EditSession(draftKey, initial, requested));
+  if (!editSession && initial) setEditSession(new EditSession(draftKey, initial, changeRequestText));
   const discardDraft = (): void => {
     deleteDraft(draftKey);
     setDraft(undefined);

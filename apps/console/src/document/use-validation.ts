@@ -22,7 +22,8 @@ export function useValidation(text: string | undefined, check: ContentCheck): Va
       } catch (error) {
         if (request.signal.aborted) return;
         if (!(error instanceof Problem)) throw error;
-        // Errors for an earlier text must not block publishing, which validates again anyway.
+        // Drop the errors of the previous text so that they do not block publishing. The node validates again on
+        // publish.
         setResult(error.isTemporary ? undefined : { text, errors: [] });
         if (error.isTemporary) timer = setTimeout(() => void validate(), error.retryAfterMs);
       }

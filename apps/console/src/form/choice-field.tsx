@@ -11,7 +11,7 @@ export function ChoiceField({ choices, ...props }: FieldProps & { readonly choic
   const { edit, isReadOnly } = useForm();
   // Normalize, because JSON can escape the same string in several ways.
   const current = kindOf(json) === 'string' ? JSON.stringify(json.node.value) : compact(textOf(json));
-  const isKnown = choices.some(({ text }) => text === current);
+  const isListed = choices.some(({ text }) => text === current);
   return (
     <FieldFrame {...props}>
       {(attributes) => (
@@ -22,7 +22,7 @@ export function ChoiceField({ choices, ...props }: FieldProps & { readonly choic
             value={current}
             onChange={({ currentTarget }) => edit((text) => setValue(text, path, currentTarget.value))}
           >
-            {!isKnown && <option value={current}>{current}</option>}
+            {!isListed && <option value={current}>{current}</option>}
             {choices.map(({ text, label }) => (
               <option key={text} value={text}>
                 {text === 'null' ? 'not set' : label}

@@ -3,6 +3,7 @@ import { act, screen } from '@testing-library/react';
 import { renderPage } from '../../test/render-page';
 import { Subject, useSubject } from '../api/subject';
 import { EditedDocument } from '../document/edited-document';
+import type { SchemaBundle } from '../document/schema-bundle';
 import type { JsonNode } from '../json/json-tree';
 import { ConfigForm } from './config-form';
 import type { ErrorsByPointer } from './form-context';
@@ -27,7 +28,7 @@ describe('ConfigForm', () => {
     const errors = new Subject<ErrorsByPointer>(new Map());
     const Form = () => {
       const { root } = useSubject(document.view).parsed;
-      const bundle = { root: jsonSchema, others: [] };
+      const bundle: SchemaBundle = { root: jsonSchema, others: [] };
       return (
         <ConfigForm
           document={document}

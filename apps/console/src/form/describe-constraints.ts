@@ -43,13 +43,16 @@ function describeNumber(schema: JsonSchema, omitType: boolean): string {
       ]
         .filter(Boolean)
         .join(' and ');
-  const subject = omitType ? '' : isInteger ? 'an integer' : range && 'a number';
-  const steps = isNumber(multipleOf) && multipleOf !== 1 && `a multiple of ${toExactJson(multipleOf)}`;
-  const limits = subject && range ? `${subject}${/^[-\d]/.test(range) ? ',' : ''} ${range}` : subject || range;
-  return [limits, steps].filter(Boolean).join(' · ');
+  const typeText = omitType ? '' : isInteger ? 'an integer' : range && 'a number';
+  const multipleText = isNumber(multipleOf) && multipleOf !== 1 && `a multiple of ${toExactJson(multipleOf)}`;
+  const limits = typeText && range ? `${typeText}${/^[-\d]/.test(range) ? ',' : ''} ${range}` : typeText || range;
+  return [limits, multipleText].filter(Boolean).join(' · ');
 }
 
-/** In draft-04, the exclusive keyword is a boolean that modifies the inclusive limit. */
+/**
+ * Returns the lower or upper bound of a number. In draft-04, the exclusive keyword is a boolean that modifies the
+ * inclusive limit.
+ */
 function limitOf(limit: unknown, exclusive: unknown) {
   const value = isNumber(exclusive) ? exclusive : limit;
   return isNumber(value)

@@ -3,7 +3,7 @@ import type { JsonNode } from '../json/json-tree';
 import { itemsOf, kindOf, fieldsOf, textOf } from '../json/json-tree';
 import { referencedSecret } from '../json/secret-references';
 
-const maxParts = 6;
+const maxSummarizedChildren = 6;
 const maxLength = 120;
 
 /** Summarizes a value on one line, for a table cell. */
@@ -19,11 +19,11 @@ export function summarize(json: JsonNode): string {
     case 'null':
       return 'not set';
     case 'array':
-      return shorten(itemsOf(json).slice(0, maxParts).map(summarize).join(', '), maxLength);
+      return shorten(itemsOf(json).slice(0, maxSummarizedChildren).map(summarize).join(', '), maxLength);
     case 'object': {
       const secret = referencedSecret(json);
       if (secret !== undefined) return shorten(`secret ${secret}`, maxLength);
-      const fields = fieldsOf(json).slice(0, maxParts);
+      const fields = fieldsOf(json).slice(0, maxSummarizedChildren);
       return shorten(fields.map((field) => `${field.name}: ${summarize(field)}`).join(', '), maxLength);
     }
     default:
@@ -49,11 +49,11 @@ export function columnsFor(entries: readonly JsonNode[]): readonly string[] {
   for (const field of sample.flatMap(fieldsOf)) values.set(field.name, [...(values.get(field.name) ?? []), field]);
   const names = [...values.keys()];
   const scores = new Map(
-    [...values].map(([name, found]) => {
-      const variety = new Set(found.map(textOf)).size / sample.length;
-      const isShort = found.every((value) => !value.node.children && value.node.length < longTextLength);
+    [...values].map(([name, occurrences]) => {
+      const variety = new Set(occurrences.map(textOf)).size / sample.length;
+      const isShort = occurrences.every((value) => !value.node.children && value.node.length < longTextLength);
       const bonus = identifierName.test(name) ? 2 : identifierSuffix.test(name) ? 0.5 : 0;
-      return [name, (variety + found.length / sample.length) * (isShort ? 1 : 0.5) + bonus];
+      return [name, (variety + occurrences.length / sample.length) * (isShort ? 1 : 0.5) + bonus];
     }),
   );
   const [first, ...others] = names.toSorted((a, b) => (scores.get(b) ?? 0) - (scores.get(a) ?? 0)).slice(0, maxColumns);

@@ -4,7 +4,10 @@ import { Icon } from '../ui/icons';
 import type { Subschema } from './subschema';
 import { useForm } from './form-context';
 
-/** A list's only entry is open from the start. An entry that was just added gets the focus. */
+/**
+ * Why the panel is open: initially, for a list's only entry (`start`), after a click (`press`), or because the entry
+ * was just added (`adding`), in which case it gets the focus.
+ */
 export type OpenedBy = 'start' | 'press' | 'adding';
 
 interface EntryPanelProps {

@@ -3,6 +3,7 @@ import { act, screen, within } from '@testing-library/react';
 import { renderPage } from '../../test/render-page';
 import { Subject, useSubject } from '../api/subject';
 import { EditedDocument } from '../document/edited-document';
+import type { SchemaBundle } from '../document/schema-bundle';
 import type { JsonNode } from '../json/json-tree';
 import { ConfigForm } from './config-form';
 import { goToFirstError } from './first-error';
@@ -24,7 +25,7 @@ describe('a list of objects', () => {
     const errors = new Subject<ErrorsByPointer>(new Map());
     const Form = () => {
       const { root } = useSubject(document.view).parsed;
-      const bundle = { root: { properties: { rules: schema } }, others: [] };
+      const bundle: SchemaBundle = { root: { properties: { rules: schema } }, others: [] };
       return (
         <ConfigForm document={document} root={root as JsonNode} schema={bundle} errors={errors} isReadOnly={false} />
       );
@@ -113,7 +114,7 @@ describe('a nullable field', () => {
     const document = new EditedDocument(text);
     const port = { anyOf: [{ type: 'integer' }, { type: 'null' }], default: null };
     const errors = new Subject<ErrorsByPointer>(new Map());
-    const bundle = { root: { properties: { port } }, others: [] };
+    const bundle: SchemaBundle = { root: { properties: { port } }, others: [] };
     const Form = () => {
       const { root } = useSubject(document.view).parsed;
       return (

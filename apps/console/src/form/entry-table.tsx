@@ -23,7 +23,7 @@ const minEntriesForSearch = 8;
  */
 export function EntryTable({ path, name, items, subschema, value, visibleCount }: ItemsProps) {
   const { edit, isReadOnly, added } = useForm();
-  const { keys, arrange } = useRowKeys(items.map(textOf));
+  const { keys, reorder } = useRowKeys(items.map(textOf));
   const [openRowKey, setOpenRowKey] = useState(items.length === 1 ? keys[0] : undefined);
   const [openedBy, setOpenedBy] = useState<OpenedBy>('start');
   const [query, setQuery] = useState('');
@@ -31,13 +31,13 @@ export function EntryTable({ path, name, items, subschema, value, visibleCount }
   // oxlint-disable-next-line react/exhaustive-deps -- Keep the columns stable while the user edits an entry.
   const columns = useMemo(() => columnsFor(items), [items.length]);
   const [first] = items;
-  const firstRules = first && subschemaForValue(childSubschema(subschema, 0, value), valueOf(first));
+  const firstItemSchema = first && subschemaForValue(childSubschema(subschema, 0, value), valueOf(first));
   const openIndex = keys.indexOf(openRowKey ?? -1);
   const rowElement = (row: number | undefined) => document.getElementById(`${id}${row}`);
   const terms = query.toLowerCase().split(/\s+/).filter(Boolean);
   const matches = items.flatMap((item, index) => {
     const text = terms.length > 0 ? textOf(item).toLowerCase() : '';
-    return terms.every((word) => text.includes(word)) ? { item, place: index, row: keys[index] ?? 0 } : [];
+    return terms.every((word) => text.includes(word)) ? { item, index, row: keys[index] ?? 0 } : [];
   });
 
   useEffect(() => {
@@ -55,12 +55,12 @@ export function EntryTable({ path, name, items, subschema, value, visibleCount }
     setOpenedBy('press');
   };
   const move = (index: number, direction: 1 | -1): void => {
-    const [upper, row] = [Math.min(index, index + direction), keys[index]];
-    if (isReadOnly || upper < 0 || upper + 1 >= items.length) return;
+    const [upperIndex, row] = [Math.min(index, index + direction), keys[index]];
+    if (isReadOnly || upperIndex < 0 || upperIndex + 1 >= items.length) return;
     const focused = document.activeElement;
     flushSync(() => {
-      arrange((rows) => rows.toSpliced(upper, 2, ...rows.slice(upper, upper + 2).toReversed()));
-      edit((text) => swapItems(text, path, [upper, upper + 1]));
+      reorder((rows) => rows.toSpliced(upperIndex, 2, ...rows.slice(upperIndex, upperIndex + 2).toReversed()));
+      edit((text) => swapItems(text, path, [upperIndex, upperIndex + 1]));
     });
     // The browser drops the focus when a row moves in the DOM.
     if (focused?.closest('tr')) rowElement(row)?.focus();
@@ -77,7 +77,7 @@ export function EntryTable({ path, name, items, subschema, value, visibleCount }
   const remove = (index: number): void => {
     const next = keys[index + 1] ?? keys[index - 1];
     flushSync(() => {
-      arrange((rows) => rows.toSpliced(index, 1));
+      reorder((rows) => rows.toSpliced(index, 1));
       edit((text) => removeValue(text, [...path, index]));
     });
     closeEntry(next);
@@ -86,7 +86,7 @@ export function EntryTable({ path, name, items, subschema, value, visibleCount }
     const direction = event.key === 'ArrowUp' ? -1 : event.key === 'ArrowDown' ? 1 : undefined;
     if (direction === undefined) return;
     event.preventDefault();
-    if (event.altKey) move(matches[matchIndex]?.place ?? 0, direction);
+    if (event.altKey) move(matches[matchIndex]?.index ?? 0, direction);
     else rowElement(matches[matchIndex + direction]?.row)?.focus();
   };
 
@@ -112,13 +112,15 @@ export function EntryTable({ path, name, items, subschema, value, visibleCount }
                 </th>
                 {columns.map((column) => (
                   <th key={column}>
-                    <UserText>{titleOf(firstRules && childSubschema(firstRules, column, {})) ?? column}</UserText>
+                    <UserText>
+                      {titleOf(firstItemSchema && childSubschema(firstItemSchema, column, {})) ?? column}
+                    </UserText>
                   </th>
                 ))}
               </tr>
             </thead>
             <tbody>
-              {matches.slice(0, visibleCount).map(({ item, place: index, row }, matchIndex) => (
+              {matches.slice(0, visibleCount).map(({ item, index, row }, matchIndex) => (
                 <EntryRow
                   key={row}
                   id={`${id}${row}`}

@@ -37,7 +37,7 @@ const { Judge, triedSchemas } = jest.requireActual<{ Judge: new () => Judge; tri
   '../../../../test/support/schemas-to-try',
 );
 
-const rulesFor = (schema: unknown): Subschema => compileBundle({ root: schema as object, others: [] });
+const compile = (schema: unknown): Subschema => compileBundle({ root: schema as object, others: [] });
 
 function rootOf(text: string): JsonNode {
   const { root } = parseJson(text);
@@ -66,16 +66,16 @@ function renderForm(root: JsonNode, subschema: Subschema, errors: readonly Conte
     renderToStaticMarkup(createElement(FormProvider, { value: tools }, createElement(RecordingField, field)));
   let html = renderField({ path: [], label: 'Value', json: root, subschema });
   // List entries start collapsed unless there is only one. Render the others too; they may contain nested lists.
-  for (const { path, json, subschema: own } of fields) {
-    if (controlFor(json, own) !== 'array' || !hasEntries(json) || itemsOf(json).length === 1) continue;
+  for (const { path, json, subschema: fieldSchema } of fields) {
+    if (controlFor(json, fieldSchema) !== 'array' || !hasEntries(json) || itemsOf(json).length === 1) continue;
     const value = valueOf(json);
-    const inner = subschemaForValue(own, value);
-    for (const [place, item] of itemsOf(json).entries())
+    const listSchema = subschemaForValue(fieldSchema, value);
+    for (const [index, item] of itemsOf(json).entries())
       html += renderField({
-        path: [...path, place],
+        path: [...path, index],
         label: 'Entry',
         json: item,
-        subschema: childSubschema(inner, place, value),
+        subschema: childSubschema(listSchema, index, value),
       });
   }
   return { fields, html };
@@ -121,32 +121,32 @@ interface Change {
  * Every single edit that the form offers: adding a field or an item, filling in a required number, or choosing a value.
  */
 function changesOf(text: string, fields: readonly FieldProps[]): readonly Change[] {
-  const put = (path: Path, value: string): Change => ({
+  const changeAt = (path: Path, value: string): Change => ({
     path,
     value,
     text: applyEdits(text, setValue(text, path, value)),
   });
   return fields.flatMap(({ path, json, subschema }) => {
     const choices = choicesIn(subschema);
-    if (choices) return choices.map((choice) => put(path, choice.text));
-    const own = subschemaForValue(subschema, valueOf(json));
+    if (choices) return choices.map((choice) => changeAt(path, choice.text));
+    const fieldSchema = subschemaForValue(subschema, valueOf(json));
     if (kindOf(json) === 'array') {
       const items = itemsOf(json);
-      const place = [...path, items.length];
-      return nextItems(own, items).map(({ initial }) => ({
-        path: place,
+      const itemPath = [...path, items.length];
+      return nextItems(fieldSchema, items).map(({ initial }) => ({
+        path: itemPath,
         value: initial,
-        text: applyEdits(text, insertItem(text, place, initial)),
+        text: applyEdits(text, insertItem(text, itemPath, initial)),
       }));
     }
     if (kindOf(json) !== 'object') return [];
-    const absent = Object.keys(keywordsOf(own).properties ?? {}).filter((name) => !fieldOf(json, name));
+    const absent = Object.keys(keywordsOf(fieldSchema).properties ?? {}).filter((name) => !fieldOf(json, name));
     return absent.flatMap((name) => {
-      const inner = childSubschema(own, name, {});
-      const initial = isBlankNumber(inner)
+      const childSchema = childSubschema(fieldSchema, name, {});
+      const initial = isBlankNumber(childSchema)
         ? []
-        : kindsToChoose(inner).map(({ initial }) => put([...path, name], initial));
-      return [...initial, put([...path, name], initialValue(inner))];
+        : kindsToChoose(childSchema).map(({ initial }) => changeAt([...path, name], initial));
+      return [...initial, changeAt([...path, name], initialValue(childSchema))];
     });
   });
 }
@@ -169,7 +169,7 @@ describe('the form for the schema', () => {
   it.each(triedSchemas().map((schema) => [schema.name, schema] as const))(
     '%s',
     async (_name, { text: schema, documents }) => {
-      const subschema = rulesFor(JSON.parse(schema));
+      const subschema = compile(JSON.parse(schema));
       const changes = new Map<string, Change>();
       for (const { name, text } of documents) {
         const root = rootOf(text);
@@ -177,8 +177,8 @@ describe('the form for the schema', () => {
         expect([name, ...displayedValues(html)].sort()).toEqual([name, ...scalarsOf(root)].sort());
         for (const change of changesOf(text, fields)) {
           // Try each edit only once: list items are alike, and so is the same field in different documents.
-          const place = pointerOf(change.path).replace(/\/\d+(?=\/|$)/g, '/0');
-          changes.set(`${place} ${change.value}`, change);
+          const normalizedPointer = pointerOf(change.path).replace(/\/\d+(?=\/|$)/g, '/0');
+          changes.set(`${normalizedPointer} ${change.value}`, change);
         }
       }
       const candidates = [...changes.values()];

@@ -14,6 +14,7 @@ interface FieldFrameProps {
   readonly label: string;
   readonly subschema: Subschema;
   readonly isRemovable?: boolean | undefined;
+  /** The hint for a value that is not in the text yet. */
   readonly missing?: string | undefined;
   /** Overrides the node's error message, which describes the underlying JSON rather than the input. */
   readonly errorOverride?: string | undefined;
@@ -42,14 +43,23 @@ export const titleOf = (subschema: Subschema): string | undefined => {
  * Wraps an input with its label, hint and error. If the schema has a title, the JSON field name is shown next to it.
  */
 export function FieldFrame(props: FieldFrameProps) {
-  const { path, label, subschema, isRemovable = false, missing, errorOverride, onFocusChange, children } = props;
+  const {
+    path,
+    label,
+    subschema,
+    isRemovable = false,
+    missing: missingHint,
+    errorOverride,
+    onFocusChange,
+    children,
+  } = props;
   const id = useId();
   const { edit } = useForm();
   const validationError = useErrorsIn(path);
   const error = validationError && (errorOverride ?? validationError);
   const title = titleOf(subschema);
   const { description } = keywordsOf(subschema);
-  const hint = [hintOf(subschema), missing].filter(Boolean).join(' · ');
+  const hint = [hintOf(subschema), missingHint].filter(Boolean).join(' · ');
   const describedBy = [description && `${id}-about`, hint && `${id}-hint`, error && `${id}-error`].filter(Boolean);
   return (
     <div className="field" onFocus={() => onFocusChange?.(true)} onBlur={() => onFocusChange?.(false)}>
@@ -72,7 +82,7 @@ export function FieldFrame(props: FieldFrameProps) {
             id,
             'aria-describedby': describedBy.join(' ') || undefined,
             'aria-invalid': error !== undefined,
-            'aria-required': missing === requiredHint || undefined,
+            'aria-required': missingHint === requiredHint || undefined,
           })}
           {isRemovable && (
             <RemoveButton label={title ?? label} onRemove={() => edit((text) => removeValue(text, path))} />

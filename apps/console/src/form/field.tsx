@@ -13,7 +13,16 @@ import { ObjectFields } from './object-fields';
 import { RawJsonField } from './raw-json-field';
 import { NumberField, SwitchField, TextField } from './scalar-fields';
 import { SecretField } from './secret-field';
-import { type Subschema, choicesIn, declaredKinds, followReference, isNullable, requiresNumber, subschemaForValue, keywordsOf } from './subschema';
+import {
+  type Subschema,
+  choicesIn,
+  declaredKinds,
+  followReference,
+  isNullable,
+  requiresNumber,
+  subschemaForValue,
+  keywordsOf,
+} from './subschema';
 
 /** Whether the schema marks the value as sensitive. */
 const isConfidential = (subschema: Subschema): boolean =>
@@ -35,7 +44,7 @@ export function controlFor(json: JsonNode, subschema: Subschema): Control {
 }
 
 /** Whether the control can display a value of this type. */
-function canKeep(control: Control, kind: Kind): boolean {
+function canDisplay(control: Control, kind: Kind): boolean {
   return control === 'json' || control === kind || (control === 'number' && kind === 'string');
 }
 
@@ -59,7 +68,7 @@ export const Field = memo(function Field(props: FieldProps) {
   const isInferred = infersType && (bestControl === 'number' || bestControl === 'boolean');
   const control = isInferred
     ? 'string'
-    : focusedControl && canKeep(focusedControl, kindOf(json))
+    : focusedControl && canDisplay(focusedControl, kindOf(json))
       ? focusedControl
       : bestControl;
   const onTypeChosen = (): void => {

@@ -17,6 +17,7 @@ export type ErrorsByPointer = ReadonlyMap<string, readonly FieldError[]>;
 
 const joinMessages = (errors: readonly FieldError[]): string => errors.map(({ message }) => message).join('; ');
 
+/** The state and actions that all fields of a form share. */
 export interface FormTools {
   /** Fields are recursive. Passing the component here avoids a circular import. */
   readonly Field: ComponentType<FieldProps>;
@@ -27,8 +28,8 @@ export interface FormTools {
   /** Fields with incomplete input that has not been written to the text yet. */
   readonly unfinished: Subject<ReadonlySet<string>>;
   /**
-   * The pointer of the value that was just added, so that its input gets the focus. `untyped` is the same pointer if
-   * the user has not chosen a type.
+   * `pointer` identifies the value that was just added, so that its input gets the focus. `untypedPointer` is set to
+   * the same pointer if the user has not chosen a type for the value.
    */
   readonly added: { pointer: string | undefined; untyped?: string | undefined };
   /** The config is being created, so no service depends on the types of its values yet. */
@@ -39,20 +40,26 @@ const FormContext = createContext<FormTools | undefined>(undefined);
 export const FormProvider = FormContext;
 
 export function useForm(): FormTools {
-  const tools = use(FormContext);
-  if (!tools) throw new Error('useForm must be called inside a FormProvider.');
-  return tools;
+  const context = use(FormContext);
+  if (!context) throw new Error('useForm must be called inside a FormProvider.');
+  return context;
 }
 
 /**
- * The errors at a path, except those for missing fields in `shown`, which report that themselves. Only the calling
- * field re-renders when the errors change.
+ * The errors at a path. Omits "missing field" errors for `renderedFields`, because those fields show that error
+ * themselves. Only the calling field re-renders when the errors change.
  */
-export function useErrorAt(path: Path, shown: readonly string[] = []): string | undefined {
+export function useErrorAt(path: Path, renderedFields: readonly string[] = []): string | undefined {
   const { errors } = useForm();
   const read = (): string | undefined => {
-    const found = errors.get().get(pointerOf(path)) ?? [];
-    return joinMessages(found.filter(({ missing }) => missing === undefined || !shown.includes(missing))) || undefined;
+    const fieldErrors = errors.get().get(pointerOf(path)) ?? [];
+    return (
+      joinMessages(
+        fieldErrors.filter(
+          ({ missing: missingField }) => missingField === undefined || !renderedFields.includes(missingField),
+        ),
+      ) || undefined
+    );
   };
   return useSyncExternalStore(errors.subscribe, read, read);
 }
@@ -62,25 +69,25 @@ export function useErrorsIn(path: Path): string | undefined {
   const { errors } = useForm();
   const read = (): string | undefined => {
     const pointer = pointerOf(path);
-    const found = [...errors.get()].flatMap(([errorPointer, fieldErrors]) =>
+    const messages = [...errors.get()].flatMap(([errorPointer, fieldErrors]) =>
       errorPointer === pointer
         ? joinMessages(fieldErrors)
         : errorPointer.startsWith(`${pointer}/`)
           ? `${errorPointer.slice(pointer.length + 1)}: ${joinMessages(fieldErrors)}`
           : [],
     );
-    return found.join('; ') || undefined;
+    return messages.join('; ') || undefined;
   };
   return useSyncExternalStore(errors.subscribe, read, read);
 }
 
 /** Registers a field's incomplete input, which blocks publishing. */
-export function useUnfinished(isUnfinished: boolean): void {
-  const { unfinished } = useForm();
+export function useUnfinished(isIncomplete: boolean): void {
+  const { unfinished: incompleteFields } = useForm();
   const id = useId();
   useEffect(() => {
-    if (!isUnfinished) return undefined;
-    unfinished.set(new Set([...unfinished.get(), id]));
-    return () => unfinished.set(new Set([...unfinished.get()].filter((other) => other !== id)));
-  }, [isUnfinished, unfinished, id]);
+    if (!isIncomplete) return undefined;
+    incompleteFields.set(new Set([...incompleteFields.get(), id]));
+    return () => incompleteFields.set(new Set([...incompleteFields.get()].filter((other) => other !== id)));
+  }, [isIncomplete, incompleteFields, id]);
 }

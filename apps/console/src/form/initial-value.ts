@@ -16,7 +16,7 @@ import {
   toExactJson,
 } from './subschema';
 
-const empty: Readonly<Record<Kind, string>> = {
+const emptyValues: Readonly<Record<Kind, string>> = {
   object: '{}',
   array: '[]',
   string: '""',
@@ -28,6 +28,7 @@ interface InitialValueOptions {
   /** The type to use if the schema does not specify one. */
   readonly kind?: Kind | undefined;
   readonly depth?: number;
+  /** Whether the value is for a form, where a number without a suggested value starts out blank. */
   readonly isForm?: boolean;
 }
 
@@ -78,15 +79,15 @@ export function initialValue(
   const allowed = declaredKinds(resolved);
   const childOptions = { depth: depth + 1, isForm };
   const chosenKind = kind ?? allowed.find((each) => each !== 'null') ?? allowed[0];
-  if (depth > maxSchemaDepth) return empty[chosenKind ?? 'string'];
+  if (depth > maxSchemaDepth) return emptyValues[chosenKind ?? 'string'];
   if (chosenKind === undefined) {
     const [branch] = alternativesIn(subschema);
-    return branch ? initialValue(branch, childOptions) : empty.string;
+    return branch ? initialValue(branch, childOptions) : emptyValues.string;
   }
   // In a form, a number starts as an empty string: the input is blank, and the node rejects it until the user enters a
   // number.
   if (chosenKind === 'number')
-    return isForm && requiresNumber(subschema) ? empty.string : toExactJson(initialNumber(schema));
+    return isForm && requiresNumber(subschema) ? emptyValues.string : toExactJson(initialNumber(schema));
   if (chosenKind === 'array') {
     const items = Array.from({ length: Math.min(Number(schema.minItems ?? 0), maxItems) }, (_, index) => {
       const item = childSubschema(resolved, index, []);
@@ -95,16 +96,18 @@ export function initialValue(
     });
     return `[${items.join(',')}]`;
   }
-  if (chosenKind !== 'object') return empty[chosenKind];
+  if (chosenKind !== 'object') return emptyValues[chosenKind];
   const required: readonly string[] = Array.isArray(schema.required) ? schema.required : [];
   const fields = required.flatMap((name) => {
-    const inner = childSubschema(resolved, name, {});
-    return isForm && isBlankNumber(inner) ? [] : `${JSON.stringify(name)}:${initialValue(inner, childOptions)}`;
+    const fieldSchema = childSubschema(resolved, name, {});
+    return isForm && isBlankNumber(fieldSchema)
+      ? []
+      : `${JSON.stringify(name)}:${initialValue(fieldSchema, childOptions)}`;
   });
   return `{${fields.join(',')}}`;
 }
 
-/** Zero if it is in range, otherwise some number that is. */
+/** Returns zero if the schema allows it, otherwise a number within the schema's range. */
 function initialNumber({ minimum, maximum, exclusiveMinimum, exclusiveMaximum, multipleOf = 1 }: JsonSchema): number {
   const lowest = Number(minimum ?? exclusiveMinimum ?? -Infinity);
   const highest = Number(maximum ?? exclusiveMaximum ?? Infinity);

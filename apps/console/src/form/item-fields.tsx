@@ -25,14 +25,14 @@ export interface ItemsProps {
 /** Renders each list item as a field. */
 export function ItemFields({ path, name, items, subschema, value, visibleCount }: ItemsProps) {
   const { Field, edit, isReadOnly } = useForm();
-  const { keys, arrange } = useRowKeys(items.map(textOf));
+  const { keys, reorder } = useRowKeys(items.map(textOf));
   const remove = (index: number): void => {
-    arrange((rows) => rows.toSpliced(index, 1));
+    reorder((rows) => rows.toSpliced(index, 1));
     edit((text) => removeValue(text, [...path, index]));
   };
   const moveUp = (index: number): void => {
     if (index === 0) return;
-    arrange((rows) => rows.toSpliced(index - 1, 2, ...rows.slice(index - 1, index + 1).toReversed()));
+    reorder((rows) => rows.toSpliced(index - 1, 2, ...rows.slice(index - 1, index + 1).toReversed()));
     edit((text) => swapItems(text, path, [index - 1, index]));
   };
   return items.slice(0, visibleCount).map((item, index) => (

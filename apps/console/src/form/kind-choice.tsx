@@ -9,19 +9,19 @@ interface KindChoiceProps {
   readonly title?: string | undefined;
   readonly kinds: () => readonly ValueKind[];
   /** Receives the initial value of the chosen type as JSON, and whether the user chose the type explicitly. */
-  readonly onChoose: (initial: string, isChosen: boolean) => void;
+  readonly onChoose: (initial: string, isTypeChosen: boolean) => void;
   readonly children: ReactNode;
 }
 
 /** A button that adds a value, and asks for its type if the schema allows several. */
 export function KindChoice({ label, title, kinds, onChoose, children }: KindChoiceProps) {
-  const [choice, setChoice] = useState<readonly ValueKind[]>();
+  const [offeredKinds, setOfferedKinds] = useState<readonly ValueKind[]>();
   const onAdd = (): void => {
     const [kind, ...others] = kinds();
-    if (others.length > 0) setChoice(kinds());
+    if (others.length > 0) setOfferedKinds(kinds());
     else if (kind) onChoose(kind.initial, false);
   };
-  if (!choice)
+  if (!offeredKinds)
     return (
       <button type="button" className="add" aria-label={label} title={title} onClick={onAdd}>
         {children}
@@ -30,20 +30,20 @@ export function KindChoice({ label, title, kinds, onChoose, children }: KindChoi
   return (
     <span className="kinds" role="group" aria-label="Choose a type">
       <span aria-hidden="true">Choose a type</span>
-      {choice.map((kind, index) => (
+      {offeredKinds.map((kind, index) => (
         <button
           key={kind.label}
           type="button"
           autoFocus={index === 0}
           onClick={() => {
-            setChoice(undefined);
+            setOfferedKinds(undefined);
             onChoose(kind.initial, true);
           }}
         >
           <UserText>{kind.label}</UserText>
         </button>
       ))}
-      <button type="button" className="quiet" onClick={() => setChoice(undefined)}>
+      <button type="button" className="quiet" onClick={() => setOfferedKinds(undefined)}>
         Cancel
       </button>
     </span>

@@ -26,7 +26,7 @@ const pageSize = 200;
 export function nextItems(subschema: Subschema, items: readonly JsonNode[]): readonly ValueKind[] {
   const itemSchema = childSubschema(subschema, items.length, [null]);
   const last = items.at(-1);
-  // Without a schema, assume that it resembles the last item.
+  // Without a schema, assume that the new item resembles the last item.
   const isUnconstrained = declaredKinds(subschemaForValue(itemSchema, undefined)).length === 0 && !itemSchema?.schema;
   return isUnconstrained && last ? [{ label: '', initial: emptyLike(last) }] : kindsToChoose(itemSchema);
 }
@@ -50,10 +50,10 @@ export function ListFields({ path, label, json, subschema, isRemovable, kinds }:
   const items = itemsOf(json);
   const name = titleOf(subschema) ?? label;
   const { description } = keywordsOf(subschema);
-  const add = (initial: string, isChosen: boolean): void => {
+  const add = (initial: string, isTypeChosen: boolean): void => {
     const itemPath = [...path, items.length];
     added.pointer = pointerOf(itemPath);
-    added.untyped = isChosen || items.some((item) => kindOf(item) === 'string') ? undefined : added.pointer;
+    added.untyped = isTypeChosen || items.some((item) => kindOf(item) === 'string') ? undefined : added.pointer;
     setVisibleCount(Math.max(visibleCount, items.length + 1));
     edit((text) => insertItem(text, itemPath, initial));
   };

@@ -16,13 +16,13 @@ interface NewFieldProps {
 }
 
 /** Adds a field that the schema does not define, if it allows additional properties. */
-export function NewField({ path, subschema, taken }: NewFieldProps) {
+export function NewField({ path, subschema, taken: existingNames }: NewFieldProps) {
   const { edit, isReadOnly, added } = useForm();
   const [name, setName] = useState<string>();
   const [kind, setKind] = useState<Kind>();
   const { additionalProperties, unevaluatedProperties, patternProperties } = keywordsOf(subschema);
-  const isClosed = (additionalProperties ?? unevaluatedProperties) === false && !patternProperties;
-  if (isReadOnly || isClosed) return null;
+  const forbidsAdditionalFields = (additionalProperties ?? unevaluatedProperties) === false && !patternProperties;
+  if (isReadOnly || forbidsAdditionalFields) return null;
   if (name === undefined)
     return (
       <button type="button" className="add" onClick={() => setName('')}>
@@ -31,9 +31,9 @@ export function NewField({ path, subschema, taken }: NewFieldProps) {
     );
   const fieldSchema = name === '' ? undefined : childSubschema(subschema, name, { [name]: null });
   const allowed = declaredKinds(subschemaForValue(fieldSchema, undefined));
-  const isTaken = taken.includes(name);
+  const isDuplicate = existingNames.includes(name);
   const add = (): void => {
-    if (name === '' || isTaken) return;
+    if (name === '' || isDuplicate) return;
     const fieldPath = [...path, name];
     added.pointer = pointerOf(fieldPath);
     added.untyped = kind === undefined ? added.pointer : undefined;
@@ -66,13 +66,13 @@ export function NewField({ path, subschema, taken }: NewFieldProps) {
           ))}
         </select>
       )}
-      <button type="button" onClick={add} disabled={name === '' || isTaken}>
+      <button type="button" onClick={add} disabled={name === '' || isDuplicate}>
         Add
       </button>
       <button type="button" onClick={() => setName(undefined)}>
         Cancel
       </button>
-      {isTaken && <span className="error">A field with this name already exists.</span>}
+      {isDuplicate && <span className="error">A field with this name already exists.</span>}
     </div>
   );
 }

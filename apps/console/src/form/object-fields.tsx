@@ -39,7 +39,7 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
   const isPending = (name: string): boolean =>
     pendingNumbers.has(name) ||
     (!isReadOnly && isRequired(name) && isBlankNumber(childSubschema(subschema, name, value)));
-  const present = [
+  const renderedNames = [
     ...schemaFields.filter((name) => fieldOf(json, name) ?? isPending(name)),
     ...fieldsOf(json)
       .map(({ name }) => name)
@@ -47,9 +47,9 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
   ];
   const error = useErrorAt(
     path,
-    present.filter((name) => !fieldOf(json, name)),
+    renderedNames.filter((name) => !fieldOf(json, name)),
   );
-  const fields = present.slice(0, visibleCount).map((name) => {
+  const fields = renderedNames.slice(0, visibleCount).map((name) => {
     const field = fieldOf(json, name);
     return (
       <Field
@@ -63,11 +63,11 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
       />
     );
   });
-  const rest = (
+  const footer = (
     <>
-      {present.length > visibleCount && (
+      {renderedNames.length > visibleCount && (
         <button type="button" onClick={() => setVisibleCount(visibleCount + pageSize)}>
-          Show {Math.min(pageSize, present.length - visibleCount)} more
+          Show {Math.min(pageSize, renderedNames.length - visibleCount)} more
         </button>
       )}
       {error && (
@@ -78,17 +78,17 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
       <UnsetFields
         path={path}
         subschema={subschema}
-        names={schemaFields.filter((name) => !present.includes(name))}
+        names={schemaFields.filter((name) => !renderedNames.includes(name))}
         onAddNumber={(name) => setPendingNumbers(new Set([...pendingNumbers, name]))}
       />
-      <NewField path={path} subschema={subschema} taken={present} />
+      <NewField path={path} subschema={subschema} taken={renderedNames} />
     </>
   );
   if (path.length === 0)
     return (
       <>
         {fields}
-        {rest}
+        {footer}
       </>
     );
   return (
@@ -109,7 +109,7 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
         </p>
       )}
       {fields}
-      {rest}
+      {footer}
     </fieldset>
   );
 }
@@ -125,10 +125,10 @@ function UnsetFields({ path, subschema, names, onAddNumber }: UnsetFieldsProps) 
   const { edit, isReadOnly, added } = useForm();
   const { required } = keywordsOf(subschema);
   if (names.length === 0 || isReadOnly) return null;
-  const add = (name: string, initial: string, isChosen: boolean): void => {
+  const add = (name: string, initial: string, isTypeChosen: boolean): void => {
     const fieldPath = [...path, name];
     added.pointer = pointerOf(fieldPath);
-    added.untyped = isChosen ? undefined : added.pointer;
+    added.untyped = isTypeChosen ? undefined : added.pointer;
     if (isBlankNumber(childSubschema(subschema, name, {}))) onAddNumber(name);
     else edit((text) => setValue(text, fieldPath, initial));
   };
@@ -145,7 +145,7 @@ function UnsetFields({ path, subschema, names, onAddNumber }: UnsetFieldsProps) 
             label={`Add ${titleOf(fieldSchema) ?? name}`}
             title={typeof description === 'string' ? description : undefined}
             kinds={() => kindsToChoose(fieldSchema)}
-            onChoose={(initial, isChosen) => add(name, initial, isChosen)}
+            onChoose={(initial, isTypeChosen) => add(name, initial, isTypeChosen)}
           >
             <Icon name="add" size={14} />
             <UserText>{titleOf(fieldSchema) ?? name}</UserText>

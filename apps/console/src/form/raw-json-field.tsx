@@ -12,8 +12,8 @@ export function RawJsonField(props: FieldProps) {
   const current = textOf(json);
   const [pending, setPending] = useState<{ readonly typed: string; readonly replaces: string }>();
   // An external change to the value, such as an undo, discards the typed text.
-  const typed = pending?.replaces === compact(current) ? pending.typed : undefined;
-  const syntaxError = typed === undefined ? undefined : parseJson(typed).syntaxErrors[0];
+  const typedText = pending?.replaces === compact(current) ? pending.typed : undefined;
+  const syntaxError = typedText === undefined ? undefined : parseJson(typedText).syntaxErrors[0];
   useUnfinished(syntaxError !== undefined);
   const change = (next: string): void => {
     const isJson = parseJson(next).root !== undefined;
@@ -29,8 +29,8 @@ export function RawJsonField(props: FieldProps) {
             className="code"
             spellCheck={false}
             readOnly={isReadOnly}
-            rows={Math.min(12, (typed ?? current).split('\n').length + 1)}
-            value={typed ?? current}
+            rows={Math.min(12, (typedText ?? current).split('\n').length + 1)}
+            value={typedText ?? current}
             onBlur={() => !syntaxError && setPending(undefined)}
             onChange={({ currentTarget }) => change(currentTarget.value)}
           />

@@ -32,8 +32,8 @@ function nextFocus(row: Element | null): HTMLElement | null {
   for (const element of siblings) {
     if (element instanceof HTMLButtonElement) return element;
     // Prefer buttons, because focusing an input opens the keyboard on a phone.
-    const found = element.querySelector<HTMLElement>('.remove') ?? element.querySelector<HTMLElement>('button, input');
-    if (found) return found;
+    const target = element.querySelector<HTMLElement>('.remove') ?? element.querySelector<HTMLElement>('button, input');
+    if (target) return target;
   }
   return null;
 }

@@ -19,10 +19,10 @@ export function reconcileKeys({ texts, keys }: Rows, next: readonly string[]): R
   while (prefix < maxCommon && texts[prefix] === next[prefix]) prefix++;
   let suffix = 0;
   while (suffix < maxCommon - prefix && texts.at(-1 - suffix) === next.at(-1 - suffix)) suffix++;
-  const changed = next.length - prefix - suffix;
+  const changedCount = next.length - prefix - suffix;
   const isSameLength = texts.length === next.length;
-  const between = isSameLength ? keys.slice(prefix, prefix + changed) : newKeys(changed);
-  return { texts: next, keys: [...keys.slice(0, prefix), ...between, ...keys.slice(keys.length - suffix)] };
+  const middleKeys = isSameLength ? keys.slice(prefix, prefix + changedCount) : newKeys(changedCount);
+  return { texts: next, keys: [...keys.slice(0, prefix), ...middleKeys, ...keys.slice(keys.length - suffix)] };
 }
 
 /**
@@ -36,5 +36,5 @@ export function useRowKeys(texts: readonly string[]) {
   if (!isSame) setPrevious(rows);
   const reorder = (change: <Item>(items: readonly Item[]) => readonly Item[]): void =>
     setPrevious({ texts: change(rows.texts), keys: change(rows.keys) });
-  return { keys: rows.keys, arrange: reorder };
+  return { keys: rows.keys, reorder };
 }

@@ -43,13 +43,13 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
   const kind = kindOf(json);
   const otherKinds = inferableKinds(fullSubschema);
   /** Keeps the spelling of an inferred value, so that `True` can be continued to `True story`. */
-  const [typed, setTyped] = useState('');
-  const spelling = parseLiteral(typed, otherKinds)?.json === textOf(json) ? typed : textOf(json);
+  const [typedText, setTypedText] = useState('');
+  const spelling = parseLiteral(typedText, otherKinds)?.json === textOf(json) ? typedText : textOf(json);
   const value = kind === 'string' ? String(json.node.value) : spelling;
   const literal = parseLiteral(value, otherKinds);
   const change = (next: string): void => {
     const inferred = infersType ? parseLiteral(next, otherKinds) : undefined;
-    setTyped(next);
+    setTypedText(next);
     edit((text) => setValue(text, path, inferred?.json ?? JSON.stringify(next)));
   };
   const control = useFocusWhenAdded<HTMLInputElement & HTMLTextAreaElement>(props);
@@ -77,7 +77,7 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
     edit((text) => setValue(text, path, JSON.stringify(before + after)));
     setCaret(before.length);
   };
-  const shared = {
+  const sharedProps = {
     dir: 'auto',
     spellCheck: false,
     autoComplete: 'off',
@@ -91,9 +91,9 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
       {(attributes) => (
         <>
           {isLong ? (
-            <textarea {...attributes} {...shared} ref={control} />
+            <textarea {...attributes} {...sharedProps} ref={control} />
           ) : (
-            <input {...attributes} {...shared} ref={control} onPaste={paste} />
+            <input {...attributes} {...sharedProps} ref={control} onPaste={paste} />
           )}
           {literal && !isReadOnly && (
             <select
@@ -127,16 +127,16 @@ export function NumberField({ isNumberRequired, ...props }: TypedFieldProps & { 
   const { edit, isReadOnly } = useForm();
   const control = useFocusWhenAdded<HTMLInputElement>(props);
   const current = kindOf(json) === 'string' ? String(json.node.value) : textOf(json);
-  const [unfinished, setUnfinished] = useState<{ readonly typed: string; readonly replaces: string }>();
+  const [incompleteInput, setIncompleteInput] = useState<{ readonly typed: string; readonly replaces: string }>();
   // An external change to the value, such as an undo, discards the typed text.
-  const typed = unfinished?.replaces === current ? unfinished.typed : undefined;
-  useUnfinished(typed !== undefined);
+  const typedText = incompleteInput?.replaces === current ? incompleteInput.typed : undefined;
+  useUnfinished(typedText !== undefined);
   const change = (input: string): void => {
     // Digits typed after a lone 0 replace it: 03000 is not a JSON number.
-    const next = (typed ?? current) === '0' ? input.replace(/^0(?=[\d-])/, '') : input;
+    const next = (typedText ?? current) === '0' ? input.replace(/^0(?=[\d-])/, '') : input;
     const isNumber = jsonNumber.test(next.trim());
     const shouldWrite = isNumber || isNumberRequired;
-    setUnfinished(shouldWrite ? undefined : { typed: next, replaces: current });
+    setIncompleteInput(shouldWrite ? undefined : { typed: next, replaces: current });
     if (shouldWrite) edit((text) => setValue(text, path, isNumber ? next.trim() : JSON.stringify(next)));
   };
   return (
@@ -150,10 +150,10 @@ export function NumberField({ isNumberRequired, ...props }: TypedFieldProps & { 
             inputMode="decimal"
             autoComplete="off"
             readOnly={isReadOnly}
-            value={typed ?? current}
+            value={typedText ?? current}
             onChange={({ currentTarget }) => change(currentTarget.value)}
           />
-          {typed !== undefined && (
+          {typedText !== undefined && (
             <span role="alert" className="error">
               Not a number. The value is still {current}.
             </span>

@@ -22,15 +22,15 @@ const subschema = compileBundle({
 const complete = (marked: string) => {
   const cursor = marked.indexOf('|');
   const text = marked.replace('|', '');
-  const found = completionsAt(subschema, text, cursor);
+  const completions = completionsAt(subschema, text, cursor);
   const apply = (label: string): string | undefined => {
-    const option = found?.options.find((each) => each.label === label);
-    if (!found || !option) return undefined;
+    const option = completions?.options.find((each) => each.label === label);
+    if (!completions || !option) return undefined;
     const [from, to] = option.selection;
     const inserted = `${option.text.slice(0, from)}<${option.text.slice(from, to)}>${option.text.slice(to)}`;
-    return text.slice(0, found.from) + inserted + text.slice(found.to);
+    return text.slice(0, completions.from) + inserted + text.slice(completions.to);
   };
-  return { labels: found?.options.map(({ label }) => label), apply };
+  return { labels: completions?.options.map(({ label }) => label), apply };
 };
 
 describe('completionsAt', () => {

@@ -31,7 +31,7 @@ function resolvePath(root: Subschema, tree: Node | undefined, path: Path) {
     subschema = childSubschema(subschemaForValue(subschema, value), step, value);
     value = typeof value === 'object' && value !== null ? (value as Record<string | number, unknown>)[step] : undefined;
   }
-  return { rules: subschema, value };
+  return { subschema, value };
 }
 
 /** The title, description and constraints of a value. */
@@ -50,25 +50,25 @@ export function completionsAt(root: Subschema, text: string, cursor: number): Sc
   const [word = ''] = /[\w$.+-]*$/.exec(text.slice(0, cursor)) ?? [];
   const from = isInside ? previousNode.offset : cursor - word.length;
   const to = isInside ? previousNode.offset + previousNode.length : cursor;
-  const typed = text.slice(from, cursor).replace(/^"/, '').toLowerCase();
+  const typedPrefix = text.slice(from, cursor).replace(/^"/, '').toLowerCase();
   // Remove a half-typed word, or the parser would miss what follows it. A name followed by a colon can stay.
   const isBeforeColon = text.slice(to).trimStart().startsWith(':');
   const tree = parseTree(isBeforeColon ? text : text.slice(0, from) + text.slice(to));
   const options = isAtPropertyKey
     ? fieldNamesAt(resolvePath(root, tree, path.slice(0, -1)), String(path.at(-1)), text, from, to)
     : valuesAt(resolvePath(root, tree, path));
-  const matching = options.filter(({ label }) => label.toLowerCase().includes(typed));
+  const matching = options.filter(({ label }) => label.toLowerCase().includes(typedPrefix));
   return matching.length > 0 ? { from, to, options: matching } : undefined;
 }
 
-function valuesAt({ rules: subschema, value }: ReturnType<typeof resolvePath>): readonly SchemaCompletion[] {
+function valuesAt({ subschema, value }: ReturnType<typeof resolvePath>): readonly SchemaCompletion[] {
   const info = describeValue(subschema, value);
   return valuesIn(subschema).map(({ text, label }) => ({ label, text, selection: [text.length, text.length], info }));
 }
 
 /** Suggests the missing fields, each with an initial value. */
 function fieldNamesAt(
-  { rules: subschema, value }: ReturnType<typeof resolvePath>,
+  { subschema, value }: ReturnType<typeof resolvePath>,
   currentName: string,
   text: string,
   from: number,
@@ -77,18 +77,18 @@ function fieldNamesAt(
   const resolved = subschemaForValue(subschema, value);
   const { properties } = keywordsOf(resolved);
   const schemaFields = Object.keys(typeof properties === 'object' && properties !== null ? properties : {});
-  const taken = new Set(Object.keys(typeof value === 'object' && value !== null ? value : {}));
+  const existingNames = new Set(Object.keys(typeof value === 'object' && value !== null ? value : {}));
   const [indent = ''] = /^[ \t]*/.exec(text.slice(text.lastIndexOf('\n', from - 1) + 1, from)) ?? [];
   const rest = text.slice(to).trimStart();
   return schemaFields
-    .filter((name) => name === currentName || !taken.has(name))
+    .filter((name) => name === currentName || !existingNames.has(name))
     .map((name) => {
-      const inner = childSubschema(resolved, name, value ?? {});
-      const info = describeValue(inner, undefined);
+      const fieldSchema = childSubschema(resolved, name, value ?? {});
+      const info = describeValue(fieldSchema, undefined);
       const quoted = JSON.stringify(name);
       // There is already a value, so replace only the name.
       if (rest.startsWith(':')) return { label: name, text: quoted, selection: [quoted.length, quoted.length], info };
-      const initial = pretty(initialValue(inner)).replaceAll('\n', `\n${indent}`);
+      const initial = pretty(initialValue(fieldSchema)).replaceAll('\n', `\n${indent}`);
       const start = quoted.length + 2;
       const end = start + initial.length;
       // Select a scalar without its quotation marks. For an object or array, just place the cursor: between empty
@@ -110,6 +110,6 @@ export function tooltipAt(root: Subschema, text: string, offset: number): string
   const tree = parseTree(text);
   const node = tree && findNodeAtOffset(tree, offset);
   if (!node || node.type === 'object' || node.type === 'array') return undefined;
-  const { rules: subschema, value } = resolvePath(root, tree, getNodePath(node));
+  const { subschema, value } = resolvePath(root, tree, getNodePath(node));
   return describeValue(subschema, value) || undefined;
 }

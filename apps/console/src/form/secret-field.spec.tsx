@@ -34,13 +34,13 @@ const secretNamed = (name: string): Secret => ({
   updatedBy: null,
   updatedByName: null,
 });
-const known: ProjectSecrets = {
+const defaultSecrets: ProjectSecrets = {
   projectId: 'shop',
   secrets: [secretNamed('db'), secretNamed('mail')],
   resolvesReferences: true,
 };
 
-const open = (text: string, projectSecrets: ProjectSecrets | undefined = known) => {
+const open = (text: string, projectSecrets: ProjectSecrets | undefined = defaultSecrets) => {
   const document = new EditedDocument(text);
   const errors = new Subject<ErrorsByPointer>(new Map());
   const Form = () => (
@@ -79,7 +79,7 @@ describe('secret references in a form', () => {
     open('{"password": {"$secret": "none"}}');
     expect(screen.getByRole('alert').textContent).toContain('This secret does not exist');
     screen.getByRole('button', { name: 'Create secret: none' });
-    open('{"user": {"$secret": "plain"}}', { ...known, resolvesReferences: false });
+    open('{"user": {"$secret": "plain"}}', { ...defaultSecrets, resolvesReferences: false });
     expect(screen.queryByRole('combobox', { name: 'user' })).toBeNull();
   });
 

@@ -110,14 +110,14 @@ describe('subschemas of a form', () => {
   });
 
   it('builds an initial value that meets the constraints, and ignores an invalid default', () => {
-    const first = (schema: object) => initialValue(compile(schema));
-    expect(first({ type: 'array', minItems: 2, items: { enum: ['a', 'b', 'c'] } })).toBe('["a","b"]');
-    expect(first({ type: 'boolean', default: 'false' })).toBe('false');
-    expect(first({ oneOf: [{ type: 'object', required: ['a'] }, { type: 'string' }] })).toBe('{"a":""}');
-    expect(first({ type: 'number', exclusiveMinimum: 0, exclusiveMaximum: 1 })).toBe('0.5');
-    expect(first({ type: 'integer', maximum: -5 })).toBe('-5');
-    expect(first({ type: 'integer', minimum: 1, examples: [8080, 9090] })).toBe('8080');
-    expect(first({ type: 'object', examples: [{ a: 1 }] })).toBe('{}');
+    const initialValueFor = (schema: object) => initialValue(compile(schema));
+    expect(initialValueFor({ type: 'array', minItems: 2, items: { enum: ['a', 'b', 'c'] } })).toBe('["a","b"]');
+    expect(initialValueFor({ type: 'boolean', default: 'false' })).toBe('false');
+    expect(initialValueFor({ oneOf: [{ type: 'object', required: ['a'] }, { type: 'string' }] })).toBe('{"a":""}');
+    expect(initialValueFor({ type: 'number', exclusiveMinimum: 0, exclusiveMaximum: 1 })).toBe('0.5');
+    expect(initialValueFor({ type: 'integer', maximum: -5 })).toBe('-5');
+    expect(initialValueFor({ type: 'integer', minimum: 1, examples: [8080, 9090] })).toBe('8080');
+    expect(initialValueFor({ type: 'object', examples: [{ a: 1 }] })).toBe('{}');
   });
 
   it('gives a Pydantic-style nullable field a non-null initial value', () => {

@@ -23,7 +23,10 @@ const valueDependentKeywords = [
 const isNode = (node: unknown): node is SchemaNode =>
   typeof node === 'object' && node !== null && 'reduceNode' in node && typeof node.reduceNode === 'function';
 
-/** Returns undefined if the library fails, because the form can still show a value without its schema. */
+/**
+ * Calls json-schema-library and returns undefined if it throws, because the form can still show a value without its
+ * schema.
+ */
 function tryNode(read: () => unknown): Subschema {
   try {
     const node = read();
@@ -34,14 +37,14 @@ function tryNode(read: () => unknown): Subschema {
 }
 
 /** The exact text of large integers in the current form's schema, keyed by the value JavaScript rounds them to. */
-const exactIntegers = new Map<number, string>();
+const currentExactIntegers = new Map<number, string>();
 /** Serializes a value from the schema without losing digits. */
 export const toExactJson = (value: unknown): string =>
-  writeJson(value, (number) => exactIntegers.get(number) ?? String(number));
+  writeJson(value, (number) => currentExactIntegers.get(number) ?? String(number));
 
 export function compileBundle({ root, others, rounded = new Map() }: SchemaBundle): Subschema {
-  exactIntegers.clear();
-  for (const [value, token] of rounded) exactIntegers.set(value, token);
+  currentExactIntegers.clear();
+  for (const [value, token] of rounded) currentExactIntegers.set(value, token);
   return tryNode(() => {
     const node = compileSchema(upgradeDraft(root));
     for (const { uri, schema } of others) node.addRemoteSchema(uri, upgradeDraft(schema) as JsonSchema);
@@ -101,19 +104,19 @@ const maxCacheSize = 200;
  * Resolves the subschema for a value. Equal results are the same object, because a field re-renders when its subschema
  * changes.
  */
-export function subschemaForValue(from: Subschema, value: unknown): Subschema {
-  const subschema = isPlainReference(from) ? followReference(from) : from;
+export function subschemaForValue(input: Subschema, value: unknown): Subschema {
+  const subschema = isPlainReference(input) ? followReference(input) : input;
   if (!subschema || !valueDependentKeywords.some((keyword) => keyword in keywordsOf(subschema))) return subschema;
-  const cached = reducedCache.get(subschema);
-  const found = cached && cached.size < maxCacheSize ? cached : new Map<string, Subschema>();
-  const text = JSON.stringify(value) ?? '';
-  if (!found.has(text)) {
+  const existingCache = reducedCache.get(subschema);
+  const cache = existingCache && existingCache.size < maxCacheSize ? existingCache : new Map<string, Subschema>();
+  const valueKey = JSON.stringify(value) ?? '';
+  if (!cache.has(valueKey)) {
     const reduced = reduceFor(subschema, value);
-    const schema = `rules ${JSON.stringify(keywordsOf(reduced))}`;
-    const same = found.get(schema) ?? reduced;
-    reducedCache.set(subschema, found.set(schema, same).set(text, same));
+    const schemaKey = `schema ${JSON.stringify(keywordsOf(reduced))}`;
+    const canonical = cache.get(schemaKey) ?? reduced;
+    reducedCache.set(subschema, cache.set(schemaKey, canonical).set(valueKey, canonical));
   }
-  return found.get(text);
+  return cache.get(valueKey);
 }
 
 function reduceFor(subschema: SchemaNode, value: unknown): Subschema {
@@ -135,12 +138,14 @@ function reduceFor(subschema: SchemaNode, value: unknown): Subschema {
  */
 function alternativeFor(subschema: SchemaNode, value: unknown): Subschema {
   const kind = kindOfValue(value);
-  const found = alternativesIn(subschema).find((branch) => declaredKinds(followReference(branch)).includes(kind));
-  if (!found) return undefined;
+  const matchingBranch = alternativesIn(subschema).find((branch) =>
+    declaredKinds(followReference(branch)).includes(kind),
+  );
+  if (!matchingBranch) return undefined;
   const { anyOf: _any, oneOf: _one, ...siblings } = keywordsOf(subschema);
-  const schema = { ...siblings, ...keywordsOf(found) };
+  const schema = { ...siblings, ...keywordsOf(matchingBranch) };
   return subschemaForValue(
-    tryNode(() => subschema.compileSchema(schema, found.evaluationPath, found.schemaLocation)),
+    tryNode(() => subschema.compileSchema(schema, matchingBranch.evaluationPath, matchingBranch.schemaLocation)),
     value,
   );
 }
@@ -169,26 +174,29 @@ export function followReference(subschema: Subschema): Subschema {
 
 /** Returns the subschema of a field or item. `value` is the containing object or array. */
 export function childSubschema(subschema: Subschema, name: string | number, value: unknown): Subschema {
-  const cached = typeof name === 'string' ? subschema?.properties?.[name] : undefined;
-  return cached ?? withSeveralTypes(subschema, name) ?? tryNode(() => subschema?.getNodeChild(name, value).node);
+  const declared = typeof name === 'string' ? subschema?.properties?.[name] : undefined;
+  return declared ?? multiTypeCatchAll(subschema, name) ?? tryNode(() => subschema?.getNodeChild(name, value).node);
 }
 
-/** The schema of all other fields or items, if it lists types. `getNodeChild` would keep only the current value's type. */
-function withSeveralTypes(subschema: Subschema, name: string | number): Subschema {
-  const [specific, rest] =
+/**
+ * Returns the catch-all schema (`additionalProperties` or `items`) if its `type` is a list. The library's
+ * `getNodeChild` would narrow that list to the current value's type.
+ */
+function multiTypeCatchAll(subschema: Subschema, name: string | number): Subschema {
+  const [specific, catchAll] =
     typeof name === 'string'
       ? [subschema?.patternProperties, subschema?.additionalProperties]
       : [subschema?.prefixItems, subschema?.items];
-  return !specific && Array.isArray(keywordsOf(rest).type) ? rest : undefined;
+  return !specific && Array.isArray(keywordsOf(catchAll).type) ? catchAll : undefined;
 }
 
-const kinds: Readonly<Record<string, Kind>> = { integer: 'number' };
+const kindAliases: Readonly<Record<string, Kind>> = { integer: 'number' };
 
 /** The types that the schema declares for a value; empty if it declares none. */
 export function declaredKinds(subschema: Subschema): readonly Kind[] {
   const { type, properties, items } = keywordsOf(subschema);
   const declared = type === undefined ? (properties ? ['object'] : items ? ['array'] : []) : [type].flat();
-  return [...new Set(declared.map((name) => kinds[String(name)] ?? (String(name) as Kind)))];
+  return [...new Set(declared.map((name) => kindAliases[String(name)] ?? (String(name) as Kind)))];
 }
 
 /** Depth limit, because a schema may be recursive. */
@@ -224,9 +232,9 @@ export interface Choice {
 /** The allowed values, if the schema lists them. */
 export function choicesIn(subschema: Subschema, depth = 0): readonly Choice[] | undefined {
   const { enum: values, oneOf, anyOf } = keywordsOf(followReference(subschema));
-  const [other, ...more] = isNullable(subschema) ? alternativesIn(subschema) : [];
-  if (other && more.length === 0) {
-    const choices = depth > maxSchemaDepth ? undefined : choicesIn(other, depth + 1);
+  const [nonNullBranch, ...otherBranches] = isNullable(subschema) ? alternativesIn(subschema) : [];
+  if (nonNullBranch && otherBranches.length === 0) {
+    const choices = depth > maxSchemaDepth ? undefined : choicesIn(nonNullBranch, depth + 1);
     return choices && [...choices, choiceOf(null)];
   }
   if (Array.isArray(values) && values.length > 0) return values.map((value) => choiceOf(value));

@@ -21,7 +21,8 @@ export const kindNames: Readonly<Record<Exclude<Kind, 'null'>, string>> = {
 /** The types that a new value can have. There is only one unless the schema has alternatives. */
 export function kindsToChoose(subschema: Subschema): readonly ValueKind[] {
   const branches = alternativesIn(subschema);
-  // The branches are a choice of types only if all of this holds. If not, they constrain the schema's own properties.
+  // Offer the branches as a choice only if each one declares a type. Otherwise they just add constraints to the
+  // schema's own properties.
   const isChoice =
     branches.length > 1 &&
     branches.every((branch) => declaredKinds(followReference(branch)).length > 0) &&
@@ -47,12 +48,12 @@ export function nonNullKinds(subschema: Subschema): readonly ValueKind[] {
 
 /** Strategies for labelling a branch, best first. */
 const labelStrategies: readonly ((branch: SchemaNode) => string | undefined)[] = [
-  titleIn,
-  constantIn,
-  referenceIn,
-  kindIn,
-  (branch) => titleIn(branch) ?? referenceIn(branch) ?? kindIn(branch),
-  fieldsIn,
+  labelByTitle,
+  labelByDiscriminator,
+  labelByReference,
+  labelByKind,
+  (branch) => labelByTitle(branch) ?? labelByReference(branch) ?? labelByKind(branch),
+  labelByFields,
 ];
 
 /** Uses the first strategy that gives every branch a unique label. */
@@ -61,16 +62,16 @@ function labelsOf(branches: readonly SchemaNode[]): readonly string[] {
     const labels = branches.map(strategy).filter((label) => label !== undefined);
     if (new Set(labels).size === branches.length) return labels;
   }
-  return branches.map((branch, index) => `${index + 1}: ${fieldsIn(branch) ?? ''}`);
+  return branches.map((branch, index) => `${index + 1}: ${labelByFields(branch) ?? ''}`);
 }
 
-function titleIn(branch: SchemaNode): string | undefined {
+function labelByTitle(branch: SchemaNode): string | undefined {
   const title: unknown = keywordsOf(branch)['title'] ?? keywordsOf(followReference(branch))['title'];
   return typeof title === 'string' && title !== '' ? title : undefined;
 }
 
 /** The value of a discriminator field, such as `type`. */
-function constantIn(branch: SchemaNode): string | undefined {
+function labelByDiscriminator(branch: SchemaNode): string | undefined {
   const { properties = {} } = followReference(branch) ?? {};
   for (const property of Object.values(properties)) {
     const { const: constant, enum: values } = keywordsOf(followReference(property));
@@ -80,17 +81,17 @@ function constantIn(branch: SchemaNode): string | undefined {
   return undefined;
 }
 
-function referenceIn(branch: SchemaNode): string | undefined {
+function labelByReference(branch: SchemaNode): string | undefined {
   return /#\/(?:\$defs|definitions)\/([^/]+)$/.exec(String(keywordsOf(branch)['$ref']))?.[1];
 }
 
-function kindIn(branch: SchemaNode): string | undefined {
+function labelByKind(branch: SchemaNode): string | undefined {
   const [kind] = declaredKinds(followReference(branch));
   return kind && kind !== 'null' ? kindNames[kind] : undefined;
 }
 
-function fieldsIn(branch: SchemaNode): string | undefined {
+function labelByFields(branch: SchemaNode): string | undefined {
   const { required, properties } = keywordsOf(followReference(branch));
   const names: readonly unknown[] = Array.isArray(required) ? required : Object.keys(properties ?? {});
-  return names.length > 0 ? `${kindIn(branch)} with ${names.slice(0, 3).join(', ')}` : kindIn(branch);
+  return names.length > 0 ? `${labelByKind(branch)} with ${names.slice(0, 3).join(', ')}` : labelByKind(branch);
 }

@@ -8,7 +8,7 @@ export interface Change {
   readonly pointer: string;
   /** Which segments of the pointer are array indexes. */
   readonly positions?: readonly number[];
-  /** As JSON. */
+  /** The old and new values, as JSON text. */
   readonly before?: string;
   readonly after?: string;
 }

@@ -15,10 +15,10 @@ export interface TextEdit {
 export function setValue(source: string, path: Path, valueText: string): readonly TextEdit[] {
   const { root } = parseJson(source);
   if (!root) return [];
-  const { json, path: found } = findNearest(root, pointerOf(path));
-  if (found.length < path.length) {
-    const [name = '', ...inner] = path.slice(found.length);
-    return add(root, json, [...found, name], wrap(inner, valueText));
+  const { json, path: existingPath } = findNearest(root, pointerOf(path));
+  if (existingPath.length < path.length) {
+    const [name = '', ...remainingPath] = path.slice(existingPath.length);
+    return addChild(root, json, [...existingPath, name], wrapInParents(remainingPath, valueText));
   }
   const { offset, length } = json.node;
   const edit = minimizeEdit(source, {
@@ -26,8 +26,11 @@ export function setValue(source: string, path: Path, valueText: string): readonl
     to: offset + length,
     insert: reindent(valueText, `\n${lineIndent(source, offset)}`),
   });
-  return verifyEdits(root, [edit], path, (parts) =>
-    parts.with(indexOfPart(parts, path.at(-1)), { ...parts[indexOfPart(parts, path.at(-1))], text: valueText }),
+  return verifyEdits(root, [edit], path, (children) =>
+    children.with(indexOfPart(children, path.at(-1)), {
+      ...children[indexOfPart(children, path.at(-1))],
+      text: valueText,
+    }),
   );
 }
 
@@ -35,7 +38,7 @@ export function setValue(source: string, path: Path, valueText: string): readonl
 export function insertItem(source: string, path: Path, valueText: string): readonly TextEdit[] {
   const { root } = parseJson(source);
   const list = root && findNearest(root, pointerOf(path.slice(0, -1)));
-  return list?.path.length === path.length - 1 ? add(root as JsonNode, list.json, path, valueText) : [];
+  return list?.path.length === path.length - 1 ? addChild(root as JsonNode, list.json, path, valueText) : [];
 }
 
 /** Removes a field or an item. */
@@ -43,12 +46,12 @@ export function removeValue(source: string, path: Path): readonly TextEdit[] {
   const { root } = parseJson(source);
   if (!root || path.length === 0 || findNearest(root, pointerOf(path)).path.length < path.length) return [];
   const { json } = findNearest(root, pointerOf(path.slice(0, -1)));
-  const parts = partsOf(json);
+  const children = partsOf(json);
   // Remove all duplicates of a field name. Only the last one takes effect, so removing just that would expose another.
-  const isRemoved = (part: Pick<Part, 'name'>, index: number): boolean =>
-    part.name === path.at(-1) || index === path.at(-1);
-  return verifyEdits(root, removals(json, isRemoved, parts), path, (all) =>
-    all.filter((part, index) => !isRemoved(part, index)),
+  const isRemoved = (child: Pick<Part, 'name'>, index: number): boolean =>
+    child.name === path.at(-1) || index === path.at(-1);
+  return verifyEdits(root, removalEdits(json, isRemoved, children), path, (all) =>
+    all.filter((child, index) => !isRemoved(child, index)),
   );
 }
 
@@ -59,9 +62,9 @@ export function renameField(source: string, path: Path, name: string): readonly 
   const key = fields.findLast(({ children }) => children?.[0]?.value === path.at(-1))?.children?.[0];
   if (!root || !key) return [];
   const edit = minimizeEdit(source, { from: key.offset, to: key.offset + key.length, insert: JSON.stringify(name) });
-  return verifyEdits(root, [edit], path, (parts) => {
-    const step = indexOfPart(parts, path.at(-1));
-    return parts.map((part, index) => (index === step ? { ...part, name } : part));
+  return verifyEdits(root, [edit], path, (children) => {
+    const step = indexOfPart(children, path.at(-1));
+    return children.map((child, index) => (index === step ? { ...child, name } : child));
   });
 }
 
@@ -79,17 +82,17 @@ export function swapItems(source: string, path: Path, [first, second]: readonly 
     root,
     edits.toSorted((left, right) => left.from - right.from),
     [...path, first],
-    (parts) => parts.map((part, index) => (index === first ? b : index === second ? a : part)),
+    (children) => children.map((child, index) => (index === first ? b : index === second ? a : child)),
   );
 }
 
 export function applyEdits(source: string, edits: readonly TextEdit[]): string {
-  let [out, copied] = ['', 0];
+  let [out, copiedUpTo] = ['', 0];
   for (const { from, to, insert } of edits) {
-    out += source.slice(copied, from) + insert;
-    copied = to;
+    out += source.slice(copiedUpTo, from) + insert;
+    copiedUpTo = to;
   }
-  return out + source.slice(copied);
+  return out + source.slice(copiedUpTo);
 }
 
 /** Combines several sequential edits into one undo step. */
@@ -109,35 +112,35 @@ function verifyEdits(root: JsonNode, edits: readonly TextEdit[], path: Path, cha
   return edits;
 }
 
-function add(root: JsonNode, container: JsonNode, path: Path, valueText: string): readonly TextEdit[] {
+function addChild(root: JsonNode, container: JsonNode, path: Path, valueText: string): readonly TextEdit[] {
   const { node } = container;
   const step = path.at(-1);
   const isList = kindOf(container) === 'array';
   if (typeof step !== (isList ? 'number' : 'string') || (!isList && kindOf(container) !== 'object')) return [];
-  const parts = partsOf(container);
-  const index = isList ? Math.min(Number(step), parts.length) : parts.length;
+  const children = partsOf(container);
+  const index = isList ? Math.min(Number(step), children.length) : children.length;
   const name = isList ? '' : `${JSON.stringify(step)}: `;
-  const gap = gapIn(container, parts, path.length);
-  const insertion = name + (gap.includes('\n') ? reindent(valueText, gap) : valueText);
-  const [before, following] = [parts[index - 1], parts[index]];
-  const inner = node.offset + 1;
+  const whitespace = whitespaceBeforeChild(container, children, path.length);
+  const insertion = name + (whitespace.includes('\n') ? reindent(valueText, whitespace) : valueText);
+  const [before, following] = [children[index - 1], children[index]];
+  const contentStart = node.offset + 1;
   const end = node.offset + node.length - 1;
   const edit = before
-    ? { from: before.to, to: before.to, insert: `,${gap}${insertion}` }
+    ? { from: before.to, to: before.to, insert: `,${whitespace}${insertion}` }
     : following
-      ? { from: following.from, to: following.from, insert: `${insertion},${gap}` }
-      : { from: inner, to: end, insert: gap + insertion + gap.replace(/(?:\t| {1,2})$/, '') };
+      ? { from: following.from, to: following.from, insert: `${insertion},${whitespace}` }
+      : { from: contentStart, to: end, insert: whitespace + insertion + whitespace.replace(/(?:\t| {1,2})$/, '') };
   const added = { ...(!isList && { name: String(step) }), text: valueText };
   return verifyEdits(root, [edit], path, (all) => all.toSpliced(index, 0, added));
 }
 
 /** The whitespace before each child of a container, which a new child copies. */
-function gapIn({ source, node }: JsonNode, parts: readonly Part[], depth: number): string {
-  const [last, previous] = [parts.at(-1), parts.at(-2)];
+function whitespaceBeforeChild({ source, node }: JsonNode, children: readonly Part[], depth: number): string {
+  const [last, previous] = [children.at(-1), children.at(-2)];
   if (last) {
     const begin = previous ? source.indexOf(',', previous.to) + 1 : node.offset + 1;
-    const gap = source.slice(begin, last.from);
-    return previous || gap.includes('\n') ? gap : ' ';
+    const whitespace = source.slice(begin, last.from);
+    return previous || whitespace.includes('\n') ? whitespace : ' ';
   }
   // An empty container in a single-line text stays on that line. An empty root is a new document, so it gets line
   // breaks.
@@ -147,28 +150,28 @@ function gapIn({ source, node }: JsonNode, parts: readonly Part[], depth: number
 }
 
 /**
- * Each part is removed with its following comma. Trailing parts are removed with the preceding comma, because JSON
- * forbids a trailing one.
+ * Returns the edits that remove fields or items. Each one is removed with the comma after it, except at the end of the
+ * container, where the comma before it is removed because JSON forbids trailing commas.
  */
-function removals(
+function removalEdits(
   { node }: JsonNode,
-  isRemoved: (part: Part, index: number) => boolean,
-  parts: readonly Part[],
+  isRemoved: (child: Part, index: number) => boolean,
+  children: readonly Part[],
 ): TextEdit[] {
-  const lastKept = parts.findLastIndex((part, index) => !isRemoved(part, index));
-  const [kept, end] = [parts[lastKept], parts.at(-1)];
+  const lastKept = children.findLastIndex((child, index) => !isRemoved(child, index));
+  const [kept, end] = [children[lastKept], children.at(-1)];
   if (!kept || !end) return [{ from: node.offset + 1, to: node.offset + node.length - 1, insert: '' }];
-  const inside = parts.slice(0, lastKept).flatMap((part, index) => {
-    const next = parts[index + 1];
-    return next && isRemoved(part, index) ? { from: part.from, to: next.from, insert: '' } : [];
+  const inside = children.slice(0, lastKept).flatMap((child, index) => {
+    const next = children[index + 1];
+    return next && isRemoved(child, index) ? { from: child.from, to: next.from, insert: '' } : [];
   });
   return kept === end ? inside : [...inside, { from: kept.to, to: end.to, insert: '' }];
 }
 
 /** Wraps the value in objects and arrays, for a path whose parents are missing too. */
-const wrap = (path: Path, valueText: string): string =>
+const wrapInParents = (path: Path, valueText: string): string =>
   path.reduceRight<string>(
-    (inner, part) => (typeof part === 'number' ? `[${inner}]` : `{${JSON.stringify(part)}: ${inner}}`),
+    (inner, segment) => (typeof segment === 'number' ? `[${inner}]` : `{${JSON.stringify(segment)}: ${inner}}`),
     valueText,
   );
 

@@ -27,8 +27,8 @@ export interface Merge {
 }
 
 /**
- * Merges objects field by field, like a promotion, and arrays of objects entry by entry. Anything else is merged as a
- * single value.
+ * Three-way merge. Objects are merged field by field, as when promoting to an environment, and arrays of objects entry
+ * by entry. Anything else is merged as a single value.
  */
 export function merge(versions: {
   readonly base: JsonNode;
@@ -39,9 +39,9 @@ export function merge(versions: {
 }
 
 function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge {
-  const { content, kept } = mergeDocuments(base, theirs, mine);
+  const { content, kept: conflictingPaths } = mergeDocuments(base, theirs, mine);
   const isInConflict = (pointer: string): boolean =>
-    kept.some((location) => `${pointer}/`.startsWith(`${location.pointer}/`));
+    conflictingPaths.some((location) => `${pointer}/`.startsWith(`${location.pointer}/`));
   const local = overridesIn(theirs, content)
     .filter(({ pointer }) => !isInConflict(pointer))
     .map(({ pointer, value }): LocalChange => ({ pointer, value: toText(value) }));
@@ -53,9 +53,9 @@ function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge
     myValue: MaybeJson,
   ): void =>
     void conflicts.push({ ...location, base: toText(baseValue), mine: toText(myValue), theirs: toText(theirValue) });
-  for (const { pointer, value, parentValue } of kept) {
-    const parts = tokensOf(pointer) ?? [];
-    const before = valueAt(base, parts);
+  for (const { pointer, value, parentValue } of conflictingPaths) {
+    const tokens = tokensOf(pointer) ?? [];
+    const before = valueAt(base, tokens);
     const list = mergeLists(before, parentValue, value);
     if (!list) {
       addConflict({ pointer }, before, parentValue, value);
@@ -65,16 +65,16 @@ function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge
     for (const entry of list.conflicts) {
       const entryPointer = `${pointer}/${entry.index}`;
       if (!list.isInPlace) {
-        addConflict({ pointer: entryPointer, positions: [parts.length] }, entry.base, entry.theirs, entry.mine);
+        addConflict({ pointer: entryPointer, positions: [tokens.length] }, entry.base, entry.theirs, entry.mine);
         continue;
       }
       const inner = mergeValues(entry.base, entry.theirs, entry.mine);
       local.push(...inner.local.map((each) => ({ ...each, pointer: entryPointer + each.pointer })));
       for (const { pointer: innerPointer, positions = [], ...sides } of inner.conflicts) {
-        const innerPositions = positions.map((location) => location + parts.length + 1);
+        const innerPositions = positions.map((position) => position + tokens.length + 1);
         conflicts.push({
           pointer: entryPointer + innerPointer,
-          positions: [parts.length, ...innerPositions],
+          positions: [tokens.length, ...innerPositions],
           ...sides,
         });
       }
@@ -85,7 +85,7 @@ function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge
 
 const toText = (value: MaybeJson): string | undefined => (value === undefined ? undefined : jsonText(value));
 
-/** Applies the local changes to their text, plus the local side of the conflicts in `keepMine`. */
+/** Applies the local changes to the other side's text, plus the local side of each conflict listed in `keepMine`. */
 export function applyMerge(theirs: string, { local, conflicts }: Merge, keepMine: ReadonlySet<string>): string {
   const resolved = conflicts
     .filter(({ pointer }) => keepMine.has(pointer))
@@ -99,6 +99,6 @@ export function applyMerge(theirs: string, { local, conflicts }: Merge, keepMine
 /** Converts a pointer to a path, with array indexes as numbers. */
 function pathIn(text: string, pointer: string): Path {
   const { root } = parseJson(text);
-  const found = root ? findNearest(root, pointer).path : [];
-  return [...found, ...(tokensOf(pointer) ?? []).slice(found.length)];
+  const existingPath = root ? findNearest(root, pointer).path : [];
+  return [...existingPath, ...(tokensOf(pointer) ?? []).slice(existingPath.length)];
 }

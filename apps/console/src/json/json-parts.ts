@@ -11,30 +11,30 @@ export interface Part {
   readonly to: number;
 }
 
-type PartText = Pick<Part, 'name' | 'text'>;
+type ChildText = Pick<Part, 'name' | 'text'>;
 
 /** The intended effect of an edit on an object's fields or an array's items. */
-export type PartsChange = (parts: readonly PartText[]) => readonly PartText[];
+export type PartsChange = (children: readonly ChildText[]) => readonly ChildText[];
 
-/** In source order, including duplicate field names. */
+/** The fields or items of a value in source order, including duplicate field names. */
 export const partsOf = ({ node, source }: JsonNode): readonly Part[] =>
-  (node.children ?? []).map((part) => {
-    const [name, value = part] = part.type === 'property' ? (part.children ?? []) : [undefined, part];
+  (node.children ?? []).map((child) => {
+    const [name, value = child] = child.type === 'property' ? (child.children ?? []) : [undefined, child];
     const text = textOf({ node: value, source });
-    return { ...(name && { name: String(name.value) }), text, from: part.offset, to: part.offset + part.length };
+    return { ...(name && { name: String(name.value) }), text, from: child.offset, to: child.offset + child.length };
   });
 
-/** The index of a part. For duplicate field names, the last one wins. */
-export const indexOfPart = (parts: readonly PartText[], step: string | number | undefined): number =>
-  typeof step === 'number' ? step : parts.findLastIndex(({ name }) => name === step);
+/** The index of the child at a path segment. For duplicate field names, the last one wins. */
+export const indexOfPart = (children: readonly ChildText[], step: string | number | undefined): number =>
+  typeof step === 'number' ? step : children.findLastIndex(({ name }) => name === step);
 
 /** Whether `after` equals `before` with exactly this change applied at the end of the path. */
 export function matchesChange(before: JsonNode, after: JsonNode, path: Path, change: PartsChange): boolean {
   if (path.length === 0) return change([{ text: '' }]).every(({ text }) => compact(text) === compact(textOf(after)));
-  const [parts, actual] = [partsOf(before), partsOf(after)];
+  const [children, actual] = [partsOf(before), partsOf(after)];
   const [step, ...inner] = path;
-  const changedIndex = indexOfPart(parts, step);
-  const expected = inner.length === 0 ? change(parts) : parts;
+  const changedIndex = indexOfPart(children, step);
+  const expected = inner.length === 0 ? change(children) : children;
   return (
     before.node.type === after.node.type &&
     expected.length === actual.length &&
@@ -50,7 +50,7 @@ export function matchesChange(before: JsonNode, after: JsonNode, path: Path, cha
 }
 
 function valueAt({ node, source }: JsonNode, position: number): JsonNode | undefined {
-  const part = node.children?.[position];
-  const value = part?.type === 'property' ? part.children?.[1] : part;
+  const child = node.children?.[position];
+  const value = child?.type === 'property' ? child.children?.[1] : child;
   return value && { node: value, source };
 }

@@ -11,8 +11,8 @@ const storedValueFields: ReadonlySet<string> = new Set(['content', 'value', 'bef
 /** Parses an API response, keeping stored values as text. */
 export function readJson(text: string): unknown {
   const values: JsonText[] = [];
-  let plain = '';
-  let copied = 0;
+  let rewritten = '';
+  let copiedUpTo = 0;
   for (let offset = 0; offset < text.length; offset++) {
     if (text[offset] !== '"') continue;
     const closingQuote = endOfString(text, offset);
@@ -22,13 +22,13 @@ export function readJson(text: string): unknown {
     if (text[end] !== ':' || !storedValueFields.has(name)) continue;
     const valueEnd = endOfValue(text, end + 1);
     // Replace the value with its index in `values`.
-    plain += `${text.slice(copied, end + 1)}${values.length}`;
+    rewritten += `${text.slice(copiedUpTo, end + 1)}${values.length}`;
     values.push(new JsonText(text.slice(end + 1, valueEnd)));
-    copied = valueEnd;
+    copiedUpTo = valueEnd;
     offset = valueEnd - 1;
   }
-  plain += text.slice(copied);
-  return JSON.parse(plain, (name, value: unknown) =>
+  rewritten += text.slice(copiedUpTo);
+  return JSON.parse(rewritten, (name, value: unknown) =>
     storedValueFields.has(name) && typeof value === 'number' ? values[value] : value,
   );
 }

@@ -23,7 +23,7 @@ export type Parsed =
   | { readonly root: JsonNode; readonly syntaxErrors: readonly [] }
   | { readonly root: undefined; readonly syntaxErrors: readonly JsonSyntaxError[] };
 
-const strict = { disallowComments: true, allowTrailingComma: false, allowEmptyContent: false };
+const strictOptions = { disallowComments: true, allowTrailingComma: false, allowEmptyContent: false };
 
 const errorMessages: Readonly<Record<string, string>> = {
   InvalidSymbol: 'Invalid value: strings need double quotes',
@@ -44,17 +44,17 @@ const errorMessages: Readonly<Record<string, string>> = {
   InvalidCharacter: 'This character must be escaped, e.g. as \\n',
 };
 
-let last: { readonly source: string; readonly parsed: Parsed } | undefined;
+let lastParse: { readonly source: string; readonly parsed: Parsed } | undefined;
 
 /** Caches the last result, because the page, the form and each edit all parse the same text. */
 export function parseJson(source: string): Parsed {
-  if (last?.source !== source) last = { source, parsed: parse(source) };
-  return last.parsed;
+  if (lastParse?.source !== source) lastParse = { source, parsed: parse(source) };
+  return lastParse.parsed;
 }
 
 function parse(source: string): Parsed {
   const errors: ParseError[] = [];
-  const node = parseTree(source, errors, strict);
+  const node = parseTree(source, errors, strictOptions);
   if (node && errors.length === 0) return { root: { node, source }, syntaxErrors: [] };
   const syntaxErrors = errors.map(({ error, offset, length }) => ({
     from: Math.min(offset, source.length),
@@ -119,12 +119,12 @@ export function findNearest(root: JsonNode, pointer: string): { readonly json: J
 /** Pretty-prints JSON, leaving numbers and strings exactly as written. */
 export function pretty(text: string): string {
   const options = { insertSpaces: true, tabSize: 2, eol: '\n' };
-  let [out, copied] = ['', 0];
+  let [out, copiedUpTo] = ['', 0];
   for (const { offset, length, content } of format(text, undefined, options).sort((a, b) => a.offset - b.offset)) {
-    out += text.slice(copied, offset) + content;
-    copied = offset + length;
+    out += text.slice(copiedUpTo, offset) + content;
+    copiedUpTo = offset + length;
   }
-  return out + text.slice(copied);
+  return out + text.slice(copiedUpTo);
 }
 
 /** Removes insignificant whitespace, so that texts can be compared. */

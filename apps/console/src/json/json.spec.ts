@@ -7,7 +7,7 @@ import { matchesChange } from './json-parts';
 import type { JsonNode } from './json-tree';
 import { compact, parseJson, pretty } from './json-tree';
 
-const exact =
+const exactText =
   '{\n  "id": 9223372036854775807,\n  "rate": 1.0,\n  "port": 8080,\n  "hosts": [\n    "a",\n    "b"\n  ]\n}';
 const parse = (text: string): JsonNode => {
   const { root } = parseJson(text);
@@ -35,18 +35,18 @@ describe('readJson and writeJson', () => {
 
 describe('editing one field', () => {
   it('leaves the other fields untouched', () => {
-    const edits = setValue(exact, ['port'], '8081');
-    expect(edits).toEqual([{ from: exact.indexOf('8080') + 3, to: exact.indexOf('8080') + 4, insert: '1' }]);
-    expect(applyEdits(exact, edits)).toBe(exact.replace('8080', '8081'));
+    const edits = setValue(exactText, ['port'], '8081');
+    expect(edits).toEqual([{ from: exactText.indexOf('8080') + 3, to: exactText.indexOf('8080') + 4, insert: '1' }]);
+    expect(applyEdits(exactText, edits)).toBe(exactText.replace('8080', '8081'));
   });
 
   it('adds, removes and moves fields and items', () => {
-    const added = applyEdits(exact, setValue(exact, ['pool'], '{"max":1.0}'));
+    const added = applyEdits(exactText, setValue(exactText, ['pool'], '{"max":1.0}'));
     expect(added).toContain('"pool": {\n    "max": 1.0\n  }\n}');
-    expect(compact(applyEdits(exact, insertItem(exact, ['hosts', 2], '"c"')))).toContain('["a","b","c"]');
-    expect(compact(applyEdits(exact, removeValue(exact, ['hosts', 0])))).toContain('["b"]');
-    expect(compact(applyEdits(exact, swapItems(exact, ['hosts'], [0, 1])))).toContain('["b","a"]');
-    expect(compact(applyEdits(exact, removeValue(exact, ['port'])))).toBe(
+    expect(compact(applyEdits(exactText, insertItem(exactText, ['hosts', 2], '"c"')))).toContain('["a","b","c"]');
+    expect(compact(applyEdits(exactText, removeValue(exactText, ['hosts', 0])))).toContain('["b"]');
+    expect(compact(applyEdits(exactText, swapItems(exactText, ['hosts'], [0, 1])))).toContain('["b","a"]');
+    expect(compact(applyEdits(exactText, removeValue(exactText, ['port'])))).toBe(
       '{"id":9223372036854775807,"rate":1.0,"hosts":["a","b"]}',
     );
     expect(applyEdits('{}', setValue('{}', ['a'], '1'))).toMatch(/^\{\s*"a": 1\s*\}$/);
@@ -78,7 +78,7 @@ describe('editing one field', () => {
   });
 
   it('pretty-prints without changing any value', () => {
-    expect(pretty(compact(exact))).toBe(exact);
+    expect(pretty(compact(exactText))).toBe(exactText);
   });
 });
 
@@ -86,7 +86,7 @@ describe('changesBetween', () => {
   it('reports changes by pointer, regardless of field order', () => {
     const after = '{"port": 1, "rate": 1.00, "id": 9223372036854775807, "hosts": ["a", "c"], "a/b": true}';
     expect(
-      changesBetween(parse(exact), parse(after)).map(({ pointer, before, after }) => [pointer, before, after]),
+      changesBetween(parse(exactText), parse(after)).map(({ pointer, before, after }) => [pointer, before, after]),
     ).toEqual([
       ['/rate', '1.0', '1.00'],
       ['/port', '8080', '1'],
@@ -137,28 +137,33 @@ describe('merging arrays of objects', () => {
   const [one, two, three] = ['{"name":"a","share":1}', '{"name":"b","share":2.0}', '{"name":"c","share":3}'];
   const base = [one, two, three];
   const run = (mine: readonly string[], theirs: readonly string[], keepMine: readonly string[] = []) => {
-    const [before, own, other] = [base, mine, theirs].map((entries) => `{"rules":[${entries.join()}]}`);
-    const versions = { base: parse(before ?? ''), mine: parse(own ?? ''), theirs: parse(other ?? '') };
+    const [before, myText, other] = [base, mine, theirs].map((entries) => `{"rules":[${entries.join()}]}`);
+    const versions = { base: parse(before ?? ''), mine: parse(myText ?? ''), theirs: parse(other ?? '') };
     const outcome = merge(versions);
     const text = compact(applyMerge(other ?? '', outcome, new Set(keepMine)));
     return { rules: text.slice('{"rules":['.length, -2), conflicts: outcome.conflicts.map(({ pointer }) => pointer) };
   };
-  const other = (entry: string) => entry.replace(/"share":[\d.]+/, '"share":9');
+  const withNewShare = (entry: string) => entry.replace(/"share":[\d.]+/, '"share":9');
   const renamed = (entry: string) => entry.replace(/"name":"(.)"/, '"name":"$1!"');
 
   it.each([
-    ['two entries', [other(one), two, three], [one, two, renamed(three)], [other(one), two, renamed(three)]],
+    [
+      'two entries',
+      [withNewShare(one), two, three],
+      [one, two, renamed(three)],
+      [withNewShare(one), two, renamed(three)],
+    ],
     [
       'two fields of one entry',
-      [one, other(two), three],
+      [one, withNewShare(two), three],
       [one, renamed(two), three],
-      [one, renamed(other(two)), three],
+      [one, renamed(withNewShare(two)), three],
     ],
     [
       'an edit and an insertion',
       [one, two, three, '{"name":"d"}'],
-      [one, other(two), three],
-      [one, other(two), three, '{"name":"d"}'],
+      [one, withNewShare(two), three],
+      [one, withNewShare(two), three, '{"name":"d"}'],
     ],
     [
       'two new entries',
@@ -166,23 +171,25 @@ describe('merging arrays of objects', () => {
       [...base, '{"name":"e"}'],
       [...base, '{"name":"e"}', '{"name":"d"}'],
     ],
-    ['an edit and a removal', [two, three], [one, two, other(three)], [two, other(three)]],
-    ['an edit and a reordering', [three, one, two], [one, other(two), three], [three, one, other(two)]],
+    ['an edit and a removal', [two, three], [one, two, withNewShare(three)], [two, withNewShare(three)]],
+    ['an edit and a reordering', [three, one, two], [one, withNewShare(two), three], [three, one, withNewShare(two)]],
   ])('merges %s', (_what, mine, theirs, merged) => {
     expect(run(mine, theirs)).toEqual({ rules: merged.join(), conflicts: [] });
   });
 
   it('reports a conflict only for the field that both sides changed', () => {
     const [mine, theirs] = [
-      [one, other(two), three],
-      [one, renamed(two.replace('2.0', '5')), other(three)],
+      [one, withNewShare(two), three],
+      [one, renamed(two.replace('2.0', '5')), withNewShare(three)],
     ];
     expect(run(mine, theirs)).toEqual({ rules: theirs.join(), conflicts: ['/rules/1/share'] });
-    expect(run(mine, theirs, ['/rules/1/share']).rules).toBe([one, renamed(other(two)), other(three)].join());
+    expect(run(mine, theirs, ['/rules/1/share']).rules).toBe(
+      [one, renamed(withNewShare(two)), withNewShare(three)].join(),
+    );
   });
 
   it.each([
-    ['one side removed an entry and the other changed it', [one, three], [one, other(two), three]],
+    ['one side removed an entry and the other changed it', [one, three], [one, withNewShare(two), three]],
     ['both sides moved the same entry', [two, three, one], [two, one, three]],
   ])('reports a conflict for the whole array if %s', (_what, mine, theirs) => {
     expect(run(mine, theirs)).toEqual({ rules: theirs.join(), conflicts: ['/rules'] });
@@ -191,11 +198,11 @@ describe('merging arrays of objects', () => {
 
   it('reports a conflict for a whole entry if others were inserted, because its identity is uncertain', () => {
     const [mine, theirs] = [
-      [one, other(two), three],
+      [one, withNewShare(two), three],
       ['{"name":"0"}', one, renamed(two), three],
     ];
     expect(run(mine, theirs)).toEqual({ rules: theirs.join(), conflicts: ['/rules/2'] });
-    expect(run(mine, theirs, ['/rules/2']).rules).toBe(['{"name":"0"}', one, other(two), three].join());
+    expect(run(mine, theirs, ['/rules/2']).rules).toBe(['{"name":"0"}', one, withNewShare(two), three].join());
   });
 });
 

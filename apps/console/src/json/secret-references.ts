@@ -10,8 +10,8 @@ export const referenceTo = (name: string): string => JSON.stringify({ $secret: n
 
 /** The name of the secret that a value references. */
 export function referencedSecret(json: JsonNode): string | undefined {
-  const [only, ...others] = fieldsOf(json);
-  const name: unknown = only?.name === '$secret' && others.length === 0 ? only.node.value : undefined;
+  const [firstField, ...others] = fieldsOf(json);
+  const name: unknown = firstField?.name === '$secret' && others.length === 0 ? firstField.node.value : undefined;
   return typeof name === 'string' && name !== '' ? name : undefined;
 }
 
@@ -39,12 +39,12 @@ const secretNameSuffix = /\/\$secret$/;
 
 /** Formats the references in a change for display, including a switch from one secret to another. */
 export function formatSecretChange<Item extends Change>({ pointer, before, after, ...others }: Item) {
-  const isSwitched = secretNameSuffix.test(pointer) && before !== undefined && after !== undefined;
+  const isSecretSwitch = secretNameSuffix.test(pointer) && before !== undefined && after !== undefined;
   const format = (text: string | undefined): string | undefined =>
-    text === undefined ? undefined : isSwitched ? `secret ${text}` : formatSecretReferences(text);
+    text === undefined ? undefined : isSecretSwitch ? `secret ${text}` : formatSecretReferences(text);
   return {
     ...others,
-    pointer: isSwitched ? pointer.replace(secretNameSuffix, '') : pointer,
+    pointer: isSecretSwitch ? pointer.replace(secretNameSuffix, '') : pointer,
     before: format(before),
     after: format(after),
   };

@@ -4,7 +4,7 @@ import { useForm, useUnfinished } from '../form/form-context';
 interface BufferedInputProps {
   readonly label: string;
   readonly value: string;
-  /** Updates the schema, or returns an error message. Rejected text stays in the input until it is valid. */
+  /** Updates the schema, or returns an error message. Rejected text stays in the input until the user corrects it. */
   readonly onType: (next: string) => string | undefined;
   readonly className?: string;
   readonly placeholder?: string;
@@ -23,8 +23,8 @@ export function BufferedInput({ label, value, onType, className, placeholder, po
     readonly error: string;
   }>();
   // An external change to the value, such as an undo, discards the typed text.
-  const invalid = buffered?.replaces === value ? buffered : undefined;
-  useUnfinished(invalid !== undefined);
+  const invalidInput = buffered?.replaces === value ? buffered : undefined;
+  useUnfinished(invalidInput !== undefined);
   useEffect(() => {
     if (pointer === undefined || added.pointer !== pointer) return;
     added.pointer = undefined;
@@ -42,18 +42,18 @@ export function BufferedInput({ label, value, onType, className, placeholder, po
         ref={control}
         dir="auto"
         aria-label={label}
-        aria-invalid={invalid !== undefined}
-        aria-describedby={invalid && id}
+        aria-invalid={invalidInput !== undefined}
+        aria-describedby={invalidInput && id}
         autoComplete="off"
         spellCheck={false}
         placeholder={placeholder}
         readOnly={isReadOnly}
-        value={invalid?.typed ?? value}
+        value={invalidInput?.typed ?? value}
         onChange={({ currentTarget }) => change(currentTarget.value)}
       />
-      {invalid && (
+      {invalidInput && (
         <span id={id} role="alert" className="error">
-          {invalid.error}
+          {invalidInput.error}
         </span>
       )}
     </span>

@@ -22,7 +22,7 @@ export function ConstraintButtons({ rule, name, isOpen, onOpen }: ConstraintButt
   const { showJson } = useTable();
   const { kind, corePath, path, hidden } = rule;
   const summary = summarizeConstraints(rule);
-  const [first] = hidden;
+  const [firstHiddenKeyword] = hidden;
   return (
     <>
       {kind && (
@@ -39,13 +39,13 @@ export function ConstraintButtons({ rule, name, isOpen, onOpen }: ConstraintButt
           <UserText>{summary || (isReadOnly ? 'none' : 'Add constraints')}</UserText>
         </button>
       )}
-      {(first !== undefined || !kind) && (
+      {(firstHiddenKeyword !== undefined || !kind) && (
         <button
           type="button"
           className="quiet written-in-json"
           title={hidden.join(', ')}
           aria-label={`Defined in JSON: ${name}`}
-          onClick={() => showJson(first === undefined ? path : [...corePath, first])}
+          onClick={() => showJson(firstHiddenKeyword === undefined ? path : [...corePath, firstHiddenKeyword])}
         >
           Defined in JSON
         </button>

@@ -2,6 +2,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { Subject } from '../api/subject';
 import { Field } from '../form/field';
+import type { FormTools } from '../form/form-context';
 import { FormProvider } from '../form/form-context';
 import type { JsonNode } from '../json/json-tree';
 import { parseJson } from '../json/json-tree';
@@ -14,15 +15,15 @@ const { storedSchemas } = jest.requireActual<{ storedSchemas: () => readonly { n
   '../../../../test/support/schemas-to-try',
 );
 
-const namesIn = (inner: readonly ChildRule[]): readonly string[] =>
-  inner.flatMap(({ name, rule }) => [...(name === undefined ? [] : [name]), ...namesIn(childRulesOf(rule))]);
+const namesIn = (rules: readonly ChildRule[]): readonly string[] =>
+  rules.flatMap(({ name, rule }) => [...(name === undefined ? [] : [name]), ...namesIn(childRulesOf(rule))]);
 
 describe('the table for the schema', () => {
   it.each(storedSchemas().map(({ name, text }) => [name, text]))(
     '%s has a row for each value and does not edit the text',
     (_name, text) => {
       const root = parseJson(text).root as JsonNode;
-      const form = {
+      const form: FormTools = {
         Field,
         edit: () => {
           throw new Error('Rendering the table must not edit the text.');
@@ -33,7 +34,7 @@ describe('the table for the schema', () => {
         added: { pointer: undefined },
       };
       const { definitions } = definitionsIn(root);
-      const whole = { rule: ruleAt(root, []), name: 'Root', isRequired: false };
+      const rootRow = { rule: ruleAt(root, []), name: 'Root', isRequired: false };
       const html = renderToStaticMarkup(
         createElement(
           FormProvider,
@@ -41,11 +42,11 @@ describe('the table for the schema', () => {
           createElement(
             TableContext,
             { value: { shared: [], isShort: true, showJson: () => undefined } },
-            [whole, ...definitions].map((each, index) => createElement(RuleRow, { ...each, key: index, depth: 0 })),
+            [rootRow, ...definitions].map((each, index) => createElement(RuleRow, { ...each, key: index, depth: 0 })),
           ),
         ),
       );
-      const names = namesIn([whole, ...definitions]);
+      const names = namesIn([rootRow, ...definitions]);
       expect(html.match(/aria-label="Type of /g)?.length ?? 0).toBeGreaterThanOrEqual(names.length);
       expect(names.length).toBeGreaterThan(1);
     },

@@ -18,18 +18,18 @@ function sampleOf(subschema: Subschema, depth = 0): string {
   if (depth > maxDepth) return initial;
   const resolved = subschemaForValue(subschema, JSON.parse(initial));
   if (initial === '[]') {
-    const entry = childSubschema(resolved, 0, []);
-    return entry ? `[${sampleOf(entry, depth + 1)}]` : initial;
+    const itemSchema = childSubschema(resolved, 0, []);
+    return itemSchema ? `[${sampleOf(itemSchema, depth + 1)}]` : initial;
   }
   if (!initial.startsWith('{')) return initial;
   const { properties, required } = keywordsOf(resolved);
   const names = Object.keys((properties as object | undefined) ?? {});
   if (names.length === 0) return initial;
   const fields = names.flatMap((name) => {
-    const inner = childSubschema(resolved, name, {});
-    // Leave it out, so that the form shows it as required.
-    const isMissing = isBlankNumber(inner) && Array.isArray(required) && required.includes(name);
-    return isMissing ? [] : `${JSON.stringify(name)}:${sampleOf(inner, depth + 1)}`;
+    const fieldSchema = childSubschema(resolved, name, {});
+    // Omit a required number that has no suggested value, so that the form shows its "required" hint.
+    const isMissing = isBlankNumber(fieldSchema) && Array.isArray(required) && required.includes(name);
+    return isMissing ? [] : `${JSON.stringify(name)}:${sampleOf(fieldSchema, depth + 1)}`;
   });
   return `{${fields.join(',')}}`;
 }
@@ -44,12 +44,16 @@ interface FormPreviewProps {
 }
 
 /** A live preview of the form for the schema being edited. Input is not saved. */
-export function FormPreview({ text, others, values }: FormPreviewProps) {
+export function FormPreview({ text, others: referencedSchemas, values }: FormPreviewProps) {
   // Deferred, so that rendering the preview never slows down typing.
   const schema = useDeferredValue(text);
   const bundle = useMemo(
-    (): SchemaBundle => ({ root: JSON.parse(schema) as SchemaBundle['root'], others, rounded: findRounded(schema) }),
-    [schema, others],
+    (): SchemaBundle => ({
+      root: JSON.parse(schema) as SchemaBundle['root'],
+      others: referencedSchemas,
+      rounded: findRounded(schema),
+    }),
+    [schema, referencedSchemas],
   );
   const sample = useMemo(() => values ?? sampleOf(compileBundle(bundle)), [bundle, values]);
   const [document] = useState(() => new EditedDocument(sample));

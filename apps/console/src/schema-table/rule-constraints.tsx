@@ -6,15 +6,16 @@ import type { Rule } from './rule';
 import { keywordText } from './rule';
 import { setChoices, setKeyword, setNullable } from './rule-edits';
 
+/** Converts the text of an input to the JSON value of a keyword, or returns an error message. */
 type Parser = (text: string) => { readonly json: string } | { readonly error: string };
 
-const asText: Parser = (text) => ({ json: JSON.stringify(text) });
-const asNumber: Parser = (text) => {
+const parseText: Parser = (text) => ({ json: JSON.stringify(text) });
+const parseNumber: Parser = (text) => {
   const { root } = parseJson(text);
   return root && kindOf(root) === 'number' ? { json: text.trim() } : { error: 'Enter a number' };
 };
-const asCount: Parser = (text) => (/^\d+$/.test(text) ? asNumber(text) : { error: 'Enter a whole number' });
-const asPattern: Parser = (text) => {
+const parseCount: Parser = (text) => (/^\d+$/.test(text) ? parseNumber(text) : { error: 'Enter a whole number' });
+const parsePattern: Parser = (text) => {
   try {
     return { json: JSON.stringify(new RegExp(text, 'u').source && text) };
   } catch {
@@ -32,7 +33,7 @@ interface RuleConstraintsProps {
 export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
   const { edit, isReadOnly } = useForm();
   const { kind, corePath, constraints, path, json } = rule;
-  const field = (label: string, keyword: string, parse: Parser, isConstraint = true) => {
+  const renderInput = (label: string, keyword: string, parse: Parser, isConstraint = true) => {
     const [targetPath, target] = isConstraint ? [corePath, constraints] : [path, json];
     const onType = (text: string): string | undefined => {
       const parsed = text === '' ? undefined : parse(text);
@@ -47,7 +48,7 @@ export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
       </label>
     );
   };
-  const checkbox = (label: string, isOn: boolean, change: (isOn: boolean) => void) => (
+  const renderCheckbox = (label: string, isOn: boolean, change: (isOn: boolean) => void) => (
     <label key={label} className="tick">
       <input
         type="checkbox"
@@ -65,32 +66,32 @@ export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
   return (
     <div className="rule-limits">
       {kind === 'text' && [
-        field('Minimum length', 'minLength', asCount),
-        field('Maximum length', 'maxLength', asCount),
+        renderInput('Minimum length', 'minLength', parseCount),
+        renderInput('Maximum length', 'maxLength', parseCount),
         <FormatChoice key="format" rule={rule} name={name} />,
-        field('Pattern', 'pattern', asPattern),
+        renderInput('Pattern', 'pattern', parsePattern),
       ]}
       {(kind === 'whole' || kind === 'number') && [
-        field('Minimum', 'minimum', asNumber),
-        field('Maximum', 'maximum', asNumber),
+        renderInput('Minimum', 'minimum', parseNumber),
+        renderInput('Maximum', 'maximum', parseNumber),
       ]}
       {kind === 'choice' && <Choices rule={rule} name={name} />}
       {kind === 'list' && [
-        field('Minimum items', 'minItems', asCount),
-        field('Maximum items', 'maxItems', asCount),
-        checkbox('Unique items', isOn('uniqueItems', true), (isSet) =>
+        renderInput('Minimum items', 'minItems', parseCount),
+        renderInput('Maximum items', 'maxItems', parseCount),
+        renderCheckbox('Unique items', isOn('uniqueItems', true), (isSet) =>
           edit(setKeyword(corePath, 'uniqueItems', isSet ? 'true' : undefined)),
         ),
       ]}
       {kind === 'group' &&
         additionalPropertiesKind(rule) !== 'object' &&
-        checkbox('Disallow additional fields', isOn('additionalProperties', false), toggleAdditionalFields)}
-      {(kind === 'text' || kind === 'choice') && field('Default', 'default', asText, false)}
-      {(kind === 'whole' || kind === 'number') && field('Default', 'default', asNumber, false)}
-      {field('Form label', 'title', asText, false)}
+        renderCheckbox('Disallow additional fields', isOn('additionalProperties', false), toggleAdditionalFields)}
+      {(kind === 'text' || kind === 'choice') && renderInput('Default', 'default', parseText, false)}
+      {(kind === 'whole' || kind === 'number') && renderInput('Default', 'default', parseNumber, false)}
+      {renderInput('Form label', 'title', parseText, false)}
       {corePath === path &&
         fieldOf(constraints, 'type') &&
-        checkbox('Nullable', rule.isNullable, (isSet) => edit(setNullable(rule, isSet)))}
+        renderCheckbox('Nullable', rule.isNullable, (isSet) => edit(setNullable(rule, isSet)))}
     </div>
   );
 }
@@ -103,7 +104,7 @@ const additionalPropertiesKind = ({ constraints }: Rule) => {
 function FormatChoice({ rule: { corePath, constraints }, name }: RuleConstraintsProps) {
   const { edit, isReadOnly } = useForm();
   const current = keywordText(constraints, 'format');
-  const known = Object.entries(formatDescriptions);
+  const formats = Object.entries(formatDescriptions);
   return (
     <label>
       <span>Format</span>
@@ -116,7 +117,7 @@ function FormatChoice({ rule: { corePath, constraints }, name }: RuleConstraints
         }
       >
         <option value="">any text</option>
-        {known.map(([format, description]) => (
+        {formats.map(([format, description]) => (
           <option key={format} value={format}>
             {description}
           </option>

@@ -11,8 +11,8 @@ export type SchemaChange = (text: string) => readonly TextEdit[];
 
 const nodeAt = (text: string, path: Path): JsonNode | undefined => {
   const { root } = parseJson(text);
-  const found = root && findNearest(root, pointerOf(path));
-  return found?.path.length === path.length ? found.json : undefined;
+  const nearest = root && findNearest(root, pointerOf(path));
+  return nearest?.path.length === path.length ? nearest.json : undefined;
 };
 
 const sequence =
@@ -21,7 +21,7 @@ const sequence =
     combineEdits(text, steps);
 
 /** The schema `true` has no keywords, so convert it to `{}` first. */
-const asObject =
+const ensureObject =
   (path: Path): SchemaChange =>
   (text) => {
     const json = nodeAt(text, path);
@@ -32,7 +32,7 @@ const asObject =
 export const setKeyword = (path: Path, keyword: string, value: string | undefined): SchemaChange =>
   value === undefined
     ? (text) => removeValue(text, [...path, keyword])
-    : sequence(asObject(path), (text) => setValue(text, [...path, keyword], value));
+    : sequence(ensureObject(path), (text) => setValue(text, [...path, keyword], value));
 
 /** Marks a field as required or optional. `objectPath` is the path of the containing object's schema. */
 export const setRequired =
@@ -41,21 +41,21 @@ export const setRequired =
     const constraints = nodeAt(text, objectPath);
     const names = constraints ? requiredIn(constraints) : [];
     const index = names.indexOf(name);
-    const list = [...objectPath, 'required'];
+    const requiredPath = [...objectPath, 'required'];
     if (isRequired === index >= 0) return [];
-    if (!isRequired) return removeValue(text, names.length > 1 ? [...list, index] : list);
+    if (!isRequired) return removeValue(text, names.length > 1 ? [...requiredPath, index] : requiredPath);
     // Draft-04 forbids an empty `required` list, so it may not exist yet.
-    if (names.length > 0) return insertItem(text, [...list, names.length], JSON.stringify(name));
-    return setValue(text, list, JSON.stringify([name]));
+    if (names.length > 0) return insertItem(text, [...requiredPath, names.length], JSON.stringify(name));
+    return setValue(text, requiredPath, JSON.stringify([name]));
   };
 
-export const renameRule = (objectPath: Path, name: string, next: string): SchemaChange =>
+export const renameRule = (objectPath: Path, name: string, newName: string): SchemaChange =>
   sequence(
-    (text) => renameField(text, [...objectPath, 'properties', name], next),
+    (text) => renameField(text, [...objectPath, 'properties', name], newName),
     (text) => {
       const constraints = nodeAt(text, objectPath);
       const index = constraints ? requiredIn(constraints).indexOf(name) : -1;
-      return index < 0 ? [] : setValue(text, [...objectPath, 'required', index], JSON.stringify(next));
+      return index < 0 ? [] : setValue(text, [...objectPath, 'required', index], JSON.stringify(newName));
     },
   );
 
@@ -70,7 +70,9 @@ export function unusedName(names: readonly string[]): string {
 }
 
 export const addRule = (objectPath: Path, name: string): SchemaChange =>
-  sequence(asObject(objectPath), (text) => setValue(text, [...objectPath, 'properties', name], '{"type":"string"}'));
+  sequence(ensureObject(objectPath), (text) =>
+    setValue(text, [...objectPath, 'properties', name], '{"type":"string"}'),
+  );
 
 export const moveRule =
   (objectPath: Path, indexes: readonly [number, number]): SchemaChange =>
@@ -115,15 +117,15 @@ export const changeKind = (
       text,
       obsolete.map(
         ({ name }) =>
-          (each) =>
-            removeValue(each, [...corePath, name]),
+          (current) =>
+            removeValue(current, [...corePath, name]),
       ),
     );
   };
   const keywords = reference === undefined ? initialKeywords[kind] : ([['$ref', JSON.stringify(reference)]] as const);
   const hasType = keywords.some(([keyword]) => keyword === 'type');
   return sequence(
-    asObject(corePath),
+    ensureObject(corePath),
     clearKeywords,
     (text) => (hasType ? [] : removeValue(text, [...corePath, 'type'])),
     ...keywords.map(
@@ -138,8 +140,8 @@ export const changeKind = (
 export const setChoices =
   (corePath: Path, next: readonly string[]): SchemaChange =>
   (text) => {
-    const list = [...corePath, 'enum'];
-    const json = nodeAt(text, list);
+    const enumPath = [...corePath, 'enum'];
+    const json = nodeAt(text, enumPath);
     const names = json ? itemsOf(json).map(({ node }) => String(node.value)) : [];
     const maxCommon = Math.min(names.length, next.length);
     let prefix = 0;
@@ -148,11 +150,11 @@ export const setChoices =
     while (suffix < maxCommon - prefix && names.at(-1 - suffix) === next.at(-1 - suffix)) suffix++;
     const steps: SchemaChange[] = [];
     for (let index = names.length - suffix - 1; index >= next.length - suffix; index--)
-      steps.push((each) => removeValue(each, [...list, index]));
+      steps.push((current) => removeValue(current, [...enumPath, index]));
     for (let index = prefix; index < next.length - suffix; index++) {
       const value = JSON.stringify(next[index]);
       const exists = index < names.length - suffix;
-      steps.push((each) => (exists ? setValue : insertItem)(each, [...list, index], value));
+      steps.push((current) => (exists ? setValue : insertItem)(current, [...enumPath, index], value));
     }
     return combineEdits(text, steps);
   };

@@ -57,7 +57,7 @@ export function RuleRow({
   name,
   label = name ?? '',
   group: parent,
-  taken = [],
+  taken: siblingNames = [],
   isRequired,
   depth,
   ...actions
@@ -69,7 +69,7 @@ export function RuleRow({
   const hasChildren = rule.kind === 'group' || rule.kind === 'list';
   const rename = (next: string): string | undefined => {
     if (next === '') return 'Enter a name';
-    if (next !== name && taken.includes(next)) return 'A field with this name already exists';
+    if (next !== name && siblingNames.includes(next)) return 'A field with this name already exists';
     if (parent && name !== undefined) edit(renameRule(parent.corePath, name, next));
     return undefined;
   };
@@ -162,18 +162,18 @@ function ChildRows({ rule, name, depth }: ChildRowsProps) {
   const { edit, isReadOnly, added } = useForm();
   const children = childRulesOf(rule);
   const fields = children.flatMap((each) => (each.name === undefined ? [] : { ...each, name: each.name }));
-  const taken = fields.map((each) => each.name);
-  const { keys, arrange } = useRowKeys(fields.map((each) => `${each.name} ${textOf(each.rule.json)}`));
+  const siblingNames = fields.map((each) => each.name);
+  const { keys, reorder } = useRowKeys(fields.map((each) => `${each.name} ${textOf(each.rule.json)}`));
   const moveUp = (index: number): void => {
-    arrange((rows) => rows.toSpliced(index - 1, 2, ...rows.slice(index - 1, index + 1).toReversed()));
+    reorder((rows) => rows.toSpliced(index - 1, 2, ...rows.slice(index - 1, index + 1).toReversed()));
     edit(moveRule(rule.corePath, [index - 1, index]));
   };
   const remove = (index: number): void => {
-    arrange((rows) => rows.toSpliced(index, 1));
-    edit(removeRule(rule.corePath, taken[index] ?? ''));
+    reorder((rows) => rows.toSpliced(index, 1));
+    edit(removeRule(rule.corePath, siblingNames[index] ?? ''));
   };
   const add = (): void => {
-    const next = unusedName(taken);
+    const next = unusedName(siblingNames);
     added.pointer = pointerOf([...rule.corePath, 'properties', next]);
     edit(addRule(rule.corePath, next));
   };
@@ -182,7 +182,9 @@ function ChildRows({ rule, name, depth }: ChildRowsProps) {
       {fields.map((each, index) => (
         <RuleRow
           key={keys[index]}
-          {...{ ...each, taken, depth }}
+          {...each}
+          taken={siblingNames}
+          depth={depth}
           group={rule}
           onMoveUp={index === 0 ? undefined : () => moveUp(index)}
           onRemove={() => remove(index)}
@@ -193,7 +195,8 @@ function ChildRows({ rule, name, depth }: ChildRowsProps) {
         .map((each) => (
           <RuleRow
             key="others"
-            {...{ ...each, depth }}
+            {...each}
+            depth={depth}
             label={rule.kind === 'list' ? 'each item' : 'additional fields'}
           />
         ))}

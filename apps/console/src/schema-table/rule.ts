@@ -1,7 +1,10 @@
 import type { Path, JsonNode } from '../json/json-tree';
 import { itemsOf, kindOf, fieldOf, fieldsOf, textOf, valueOf } from '../json/json-tree';
 
-/** The types that the table offers, with their labels. */
+/**
+ * The types that the schema table offers, with their labels. `whole` is an integer, `switch` a boolean and `group` an
+ * object.
+ */
 export const kindNames = {
   text: 'Text',
   whole: 'Integer',
@@ -15,26 +18,27 @@ export const kindNames = {
 /** `shared` means a reference to a definition. */
 export type RuleKind = keyof typeof kindNames | 'shared';
 
-/** One row of the table: the schema of one value, as far as the table can show it. */
+/** A rule is one row of the schema table: the schema of one value, as far as the table can show it. */
 export interface Rule {
-  /** Its path in the schema. */
+  /** The rule's path in the schema document. */
   readonly path: Path;
   readonly json: JsonNode;
   /**
-   * The path of its type and constraints. For a Pydantic-style nullable field, that is the non-null branch of `anyOf`.
+   * The path of the object that holds the rule's type and constraints. It equals `path`, except for a Pydantic-style
+   * nullable field, where it is the non-null branch of `anyOf`.
    */
   readonly corePath: Path;
   readonly constraints: JsonNode;
   /** Undefined if the schema can only be edited as JSON. */
   readonly kind: RuleKind | undefined;
   readonly isNullable: boolean;
-  /** The name of the definition that it references. */
+  /** The name of the shared definition that the rule references. */
   readonly definition?: string | undefined;
   /** The keywords that the table does not show. */
   readonly hidden: readonly string[];
 }
 
-const kindsOfTypes: Readonly<Record<string, RuleKind>> = {
+const kindsByJsonType: Readonly<Record<string, RuleKind>> = {
   string: 'text',
   integer: 'whole',
   number: 'number',
@@ -106,32 +110,36 @@ export const editableKeywords: Readonly<Record<RuleKind, readonly string[]>> = {
 };
 
 export function ruleAt(json: JsonNode, path: Path): Rule {
-  const { corePath, constraints } = coreOf(json, path);
-  const kind = kindIn(constraints);
-  const location = { path, json, corePath, constraints, kind };
+  const { corePath: constraintsPath, constraints } = locateConstraints(json, path);
+  const kind = ruleKindOf(constraints);
   const types = fieldOf(constraints, 'type');
-  const hidden =
-    kind === undefined ? [] : fieldsOf(constraints).filter(({ name }) => isHidden(constraints, kind, name));
+  const hiddenKeywords =
+    kind === undefined ? [] : fieldsOf(constraints).filter(({ name }) => isHiddenKeyword(constraints, kind, name));
   const siblings =
-    corePath === path
+    constraintsPath === path
       ? []
-      : fieldsOf(json).filter(({ name }) => validationKeywords.has(name) && name !== corePath.at(-2));
+      : fieldsOf(json).filter(({ name }) => validationKeywords.has(name) && name !== constraintsPath.at(-2));
   return {
-    ...location,
-    isNullable: corePath !== path || (types !== undefined && itemsOf(types).some(({ node }) => node.value === 'null')),
-    definition: kind === 'shared' ? definitionIn(constraints) : undefined,
-    hidden: [...siblings, ...hidden].map(({ name }) => name),
+    path,
+    json,
+    corePath: constraintsPath,
+    constraints,
+    kind,
+    isNullable:
+      constraintsPath !== path || (types !== undefined && itemsOf(types).some(({ node }) => node.value === 'null')),
+    definition: kind === 'shared' ? referencedDefinition(constraints) : undefined,
+    hidden: [...siblings, ...hiddenKeywords].map(({ name }) => name),
   };
 }
 
 /** Finds the non-null branch of a nullable schema. */
-function coreOf(json: JsonNode, path: Path): Pick<Rule, 'corePath' | 'constraints'> {
+function locateConstraints(json: JsonNode, path: Path): Pick<Rule, 'corePath' | 'constraints'> {
   for (const keyword of ['anyOf', 'oneOf']) {
     const branches = fieldOf(json, keyword);
-    const others = branches ? itemsOf(branches).filter((branch) => !isNull(branch)) : [];
-    const [constraints] = others;
+    const nonNullBranches = branches ? itemsOf(branches).filter((branch) => !isNull(branch)) : [];
+    const [constraints] = nonNullBranches;
     const hasKind = ['type', '$ref', 'enum', 'properties'].some((name) => fieldOf(json, name));
-    if (branches && constraints && !hasKind && others.length === 1 && itemsOf(branches).length === 2)
+    if (branches && constraints && !hasKind && nonNullBranches.length === 1 && itemsOf(branches).length === 2)
       return { corePath: [...path, keyword, itemsOf(branches).findIndex((branch) => !isNull(branch))], constraints };
   }
   return { corePath: path, constraints: json };
@@ -139,29 +147,29 @@ function coreOf(json: JsonNode, path: Path): Pick<Rule, 'corePath' | 'constraint
 
 const isNull = (branch: JsonNode): boolean => fieldOf(branch, 'type')?.node.value === 'null';
 
-function kindIn(constraints: JsonNode): RuleKind | undefined {
+function ruleKindOf(constraints: JsonNode): RuleKind | undefined {
   if (kindOf(constraints) === 'boolean') return constraints.node.value === true ? 'any' : undefined;
   if (kindOf(constraints) !== 'object') return undefined;
-  if (fieldOf(constraints, '$ref')) return definitionIn(constraints) === undefined ? undefined : 'shared';
+  if (fieldOf(constraints, '$ref')) return referencedDefinition(constraints) === undefined ? undefined : 'shared';
   const [choices, type] = [fieldOf(constraints, 'enum'), fieldOf(constraints, 'type')];
   if (choices) return itemsOf(choices).every((choice) => kindOf(choice) === 'string') ? 'choice' : undefined;
   if (type) {
     const names = kindOf(type) === 'array' ? itemsOf(type).map(({ node }) => String(node.value)) : [type.node.value];
     const [name, ...others] = names.filter((each) => each !== 'null');
-    return others.length === 0 ? kindsOfTypes[String(name)] : undefined;
+    return others.length === 0 ? kindsByJsonType[String(name)] : undefined;
   }
   if (fieldOf(constraints, 'properties')) return 'group';
   return fieldsOf(constraints).some(({ name }) => validationKeywords.has(name)) ? undefined : 'any';
 }
 
 /** The definition name in a local `$ref`. */
-function definitionIn(constraints: JsonNode): string | undefined {
+function referencedDefinition(constraints: JsonNode): string | undefined {
   const [, name] =
     /^#\/(?:\$defs|definitions)\/([^/~%]+)$/.exec(String(fieldOf(constraints, '$ref')?.node.value)) ?? [];
   return name;
 }
 
-function isHidden(constraints: JsonNode, kind: RuleKind, name: string): boolean {
+function isHiddenKeyword(constraints: JsonNode, kind: RuleKind, name: string): boolean {
   if (!validationKeywords.has(name)) return false;
   if (!editableKeywords[kind].includes(name)) return true;
   const value = fieldOf(constraints, name);
@@ -179,11 +187,11 @@ export interface ChildRule {
   readonly isRequired: boolean;
 }
 
-export function childRulesOf({ kind, corePath, constraints }: Rule): readonly ChildRule[] {
+export function childRulesOf({ kind, corePath: constraintsPath, constraints }: Rule): readonly ChildRule[] {
   const childAt = (keyword: string): readonly ChildRule[] => {
     const json = fieldOf(constraints, keyword);
     if (!json || kindOf(json) !== 'object') return [];
-    return [{ rule: ruleAt(json, [...corePath, keyword]), isRequired: false }];
+    return [{ rule: ruleAt(json, [...constraintsPath, keyword]), isRequired: false }];
   };
   if (kind === 'list') return childAt('items');
   if (kind !== 'group') return [];
@@ -192,7 +200,7 @@ export function childRulesOf({ kind, corePath, constraints }: Rule): readonly Ch
   const fields = properties ? fieldsOf(properties) : [];
   return [
     ...fields.map(({ name, ...json }) => ({
-      rule: ruleAt(json, [...corePath, 'properties', name]),
+      rule: ruleAt(json, [...constraintsPath, 'properties', name]),
       name,
       isRequired: required.includes(name),
     })),

@@ -16,7 +16,7 @@ interface SchemaEditorProps extends SchemaSearch {
   readonly label: string;
   readonly diagnostics: readonly Diagnostic[];
   readonly isReadOnly?: boolean;
-  /** The schemas that it references. */
+  /** The other schemas that this schema references. */
   readonly others?: SchemaBundle['others'] | undefined;
   /** The values to show in the form preview. */
   readonly values?: string;
@@ -27,17 +27,26 @@ const noSchemas: SchemaBundle['others'] = [];
 
 /** Edits a schema as a table with a form preview, or as JSON. Both views edit the same text. */
 export function SchemaEditor(props: SchemaEditorProps) {
-  const { document, label, diagnostics, isReadOnly = false, others = noSchemas, values, tab, onTab } = props;
+  const {
+    document,
+    label,
+    diagnostics,
+    isReadOnly = false,
+    others: referencedSchemas = noSchemas,
+    values,
+    tab,
+    onTab: onTabChange,
+  } = props;
   const { text, parsed } = useSubject(document.view);
   const showJson = useCallback(
     (offset: number): void => {
       document.moveCursor(offset);
-      onTab({ tab: 'json' });
+      onTabChange({ tab: 'json' });
     },
-    [document, onTab],
+    [document, onTabChange],
   );
   return (
-    <Tabs value={tab ?? 'table'} onChange={(next) => onTab(readSchemaSearch({ tab: next }))} keepMounted={false}>
+    <Tabs value={tab ?? 'table'} onChange={(next) => onTabChange(readSchemaSearch({ tab: next }))} keepMounted={false}>
       <Tabs.List mb="md">
         <Tabs.Tab value="table">Table</Tabs.Tab>
         <Tabs.Tab value="json">JSON</Tabs.Tab>
@@ -46,7 +55,7 @@ export function SchemaEditor(props: SchemaEditorProps) {
         {parsed.root ? (
           <div className="schema-sides">
             <SchemaTable document={document} root={parsed.root} isReadOnly={isReadOnly} onShowJson={showJson} />
-            <FormPreview text={text} others={others} values={values} />
+            <FormPreview text={text} others={referencedSchemas} values={values} />
           </div>
         ) : (
           <Text>

@@ -7,21 +7,21 @@ const typeOf = (value: JsonNode): string => {
 };
 
 /**
- * Infers a schema from sample values: their type, and which fields they all have. It adds no bounds, because a sample
- * does not show the valid range.
+ * Infers a schema from sample values: their type and, for objects, the fields that every sample has, which become
+ * required. It adds no bounds, because samples do not show the valid range.
  */
 export function schemaFromValues(values: readonly JsonNode[]): object {
   const nonNull = values.filter((value) => kindOf(value) !== 'null');
   const types = new Set(nonNull.map(typeOf));
   if (types.has('number')) types.delete('integer');
-  const [name, ...others] = types;
-  if (name === undefined || others.length > 0) return {};
-  const type = nonNull.length < values.length ? [name, 'null'] : name;
-  if (name === 'array') {
+  const [typeName, ...otherTypes] = types;
+  if (typeName === undefined || otherTypes.length > 0) return {};
+  const type = nonNull.length < values.length ? [typeName, 'null'] : typeName;
+  if (typeName === 'array') {
     const items = nonNull.flatMap(itemsOf);
     return { type, ...(items.length > 0 && { items: schemaFromValues(items) }) };
   }
-  if (name !== 'object') return { type };
+  if (typeName !== 'object') return { type };
   const names = [...new Set(nonNull.flatMap(fieldsOf).map((field) => field.name))];
   const valuesOf = (field: string): readonly JsonNode[] => nonNull.flatMap((value) => fieldOf(value, field) ?? []);
   const required = names.filter((field) => valuesOf(field).length === nonNull.length);

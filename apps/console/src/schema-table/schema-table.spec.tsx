@@ -24,13 +24,13 @@ const { storedSchemas } = jest.requireActual<{ storedSchemas: () => readonly { n
 describe('SchemaTable', () => {
   const open = (schema = text) => {
     const document = new EditedDocument(schema);
-    const shown: string[] = [];
+    const jsonTargets: string[] = [];
     const Table = () => {
       const { root } = useSubject(document.view).parsed;
-      const onShowJson = (offset: number) => shown.push(document.text.slice(offset));
+      const onShowJson = (offset: number) => jsonTargets.push(document.text.slice(offset));
       return <SchemaTable document={document} root={root as JsonNode} isReadOnly={false} onShowJson={onShowJson} />;
     };
-    return { ...renderPage(<Table />), document, shown };
+    return { ...renderPage(<Table />), document, shown: jsonTargets };
   };
   const nameInput = (name: string) => screen.getByRole<HTMLInputElement>('textbox', { name: `Name of ${name}` });
   const typeSelect = (name: string) => screen.getByRole<HTMLSelectElement>('combobox', { name: `Type of ${name}` });
@@ -76,8 +76,9 @@ describe('SchemaTable', () => {
     'leaves %s unchanged after expanding every row',
     (_name, schema) => {
       const { document, container, unmount } = open(schema);
-      const closed = () => container.querySelectorAll('.fold[aria-expanded="false"]');
-      for (let rows = closed(); rows.length > 0; rows = closed()) for (const row of rows) fireEvent.click(row);
+      const collapsedRows = () => container.querySelectorAll('.fold[aria-expanded="false"]');
+      for (let rows = collapsedRows(); rows.length > 0; rows = collapsedRows())
+        for (const row of rows) fireEvent.click(row);
       expect(container.querySelectorAll('tr.rule').length).toBeGreaterThan(2);
       unmount();
       expect(document.text).toBe(schema);
@@ -106,15 +107,16 @@ describe('SchemaTable', () => {
   });
 
   it('keeps annotations when the type changes', async () => {
-    const more = '"$schema": "https://json-schema.org/draft/2020-12/schema", "title": "Ports", "$defs": {"a": true}';
-    const { user, document } = open(`{${more}, "type": "object", "properties": {}, "default": {}}`);
+    const annotations =
+      '"$schema": "https://json-schema.org/draft/2020-12/schema", "title": "Ports", "$defs": {"a": true}';
+    const { user, document } = open(`{${annotations}, "type": "object", "properties": {}, "default": {}}`);
     await user.selectOptions(typeSelect('Root'), 'Boolean');
-    expect(document.text).toBe(`{${more}, "type": "boolean"}`);
+    expect(document.text).toBe(`{${annotations}, "type": "boolean"}`);
   });
 
   it('links to keywords that can only be edited as JSON', async () => {
-    const { user, shown } = open();
+    const { user, shown: jsonTargets } = open();
     await user.click(screen.getByRole('button', { name: 'Defined in JSON: tags' }));
-    expect(shown[0]).toMatch(/^\{"const": "a"\}/);
+    expect(jsonTargets[0]).toMatch(/^\{"const": "a"\}/);
   });
 });

@@ -11,6 +11,7 @@ import { findNearest, parseJson, textOf } from '../json/json-tree';
 import { definitionsIn, ruleAt } from './rule';
 import { RuleRow } from './rule-rows';
 import './schema-table.css';
+import type { TableTools } from './table-context';
 import { TableContext } from './table-context';
 
 interface SchemaTableProps {
@@ -28,20 +29,20 @@ const maxExpandedLength = 6_000;
 export function SchemaTable({ document, root, isReadOnly, onShowJson }: SchemaTableProps) {
   const [errors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
   const form = useFormTools(document, errors, isReadOnly);
-  const [isShort] = useState(() => textOf(root).length <= maxExpandedLength);
+  const [startsExpanded] = useState(() => textOf(root).length <= maxExpandedLength);
   const { keyword, definitions } = definitionsIn(root);
   const names = definitions.map(({ name = '' }) => name);
   const table = useMemo(
-    () => ({
+    (): TableTools => ({
       shared: names.map((name) => ({ name, reference: `#/${keyword}/${name}` })),
-      isShort,
+      isShort: startsExpanded,
       showJson: (path: readonly (string | number)[]): void => {
         const current = parseJson(document.text).root;
         if (current) onShowJson(findNearest(current, pointerOf(path)).json.node.offset);
       },
     }),
     // oxlint-disable-next-line react/exhaustive-deps, react/use-memo -- `names` is a new array on every render, so compare its content.
-    [names.join('\n'), keyword, isShort, document, onShowJson],
+    [names.join('\n'), keyword, startsExpanded, document, onShowJson],
   );
   return (
     <FormProvider value={form}>

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { instances } from '../api/queries';
 import { CurrentEnvironment } from './current-environment';
 
-/** The connected instances that receive what is published to this project. */
+/** Counts the connected service instances, which receive the changes published to this project. */
 function useInstanceCount(projectId: string) {
   const { data, error, refetch } = useQuery(instances(projectId));
   const count = data?.items.filter(({ lost }) => !lost).length;
@@ -15,8 +15,8 @@ export function useAreInstancesLoaded(projectId: string): boolean | undefined {
   return count !== undefined ? true : error ? false : undefined;
 }
 
-export const formatInstanceCount = (count: number, subject = 'it'): string =>
-  count === 0 ? 'No services connected' : `${count} ${count === 1 ? 'instance' : 'instances'} running ${subject}`;
+export const formatInstanceCount = (count: number, target = 'it'): string =>
+  count === 0 ? 'No services connected' : `${count} ${count === 1 ? 'instance' : 'instances'} running ${target}`;
 
 /** Shows the target environment and its instance count next to a publish button. */
 export const PublishTarget = ({ projectId }: { projectId: string }) => (

@@ -14,6 +14,7 @@ type Deletion = Pick<ApiSchemas['ProjectDto'], 'deletedAt' | 'deletedBy' | 'dele
 
 interface DeletedListProps<Item extends Deletion> {
   readonly query: ReturnType<typeof pagedQuery<Item>>;
+  /** Provides the name of an item and the request that restores it. */
   readonly toRestorable: (item: Item) => Restorable;
   /** Renders an item whose name alone is ambiguous. */
   readonly renderName?: (item: Item) => ReactNode;

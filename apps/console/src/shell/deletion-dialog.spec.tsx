@@ -19,15 +19,15 @@ describe('DeletionDialog', () => {
 
   const open = (response: DeletionPreview) => {
     mockApi({ [`DELETE ${path}?dryRun=true`]: response });
-    const confirmed = jest.fn();
+    const onConfirm = jest.fn();
     const dialog = (
-      <DeletionDialog kind="project" path={path} name="shop" onConfirm={confirmed} onClose={() => undefined} />
+      <DeletionDialog kind="project" path={path} name="shop" onConfirm={onConfirm} onClose={() => undefined} />
     );
-    return { ...renderPage(dialog), confirmed };
+    return { ...renderPage(dialog), confirmed: onConfirm };
   };
 
   it('shows what will be deleted and what uses it, and requires typing the name of a project with a production environment', async () => {
-    const { user, confirmed } = open(preview);
+    const { user, confirmed: onConfirm } = open(preview);
     const button = await screen.findByRole('button', { name: 'Delete' });
     const { textContent } = screen.getByRole('dialog');
     expect(textContent).toMatch(
@@ -35,10 +35,10 @@ describe('DeletionDialog', () => {
     );
     expect(textContent).toContain('This cannot be undone.');
     await user.click(button);
-    expect(confirmed).not.toHaveBeenCalled();
+    expect(onConfirm).not.toHaveBeenCalled();
     await user.type(screen.getByLabelText('Type shop to confirm'), 'shop');
     await user.click(button);
-    expect(confirmed).toHaveBeenCalledTimes(1);
+    expect(onConfirm).toHaveBeenCalledTimes(1);
   });
 
   it('does not offer to delete until the preview has loaded', async () => {

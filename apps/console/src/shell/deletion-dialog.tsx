@@ -18,7 +18,10 @@ interface DeletionDialogProps {
   readonly kind: Kind;
   /** The API path of the resource. */
   readonly path: string;
-  /** For kind `other`, this replaces the name in the preview, which may be a chat webhook's secret URL. */
+  /**
+   * The resource's name. For kind `other`, it is shown instead of the name from the node's preview, which for a chat
+   * webhook may be a secret URL.
+   */
   readonly name: string;
   /** Additional consequences of the deletion. */
   readonly children?: ReactNode;
@@ -28,7 +31,7 @@ interface DeletionDialogProps {
   readonly onClose: () => void;
 }
 
-/** Shows what will be deleted, where it is and what uses it. Deleting is not possible until that has loaded. */
+/** Shows what will be deleted, where it is and what uses it. The user can confirm only after this preview has loaded. */
 export function DeletionDialog({ path, name, children, onClose, ...props }: DeletionDialogProps) {
   const query = useQuery(deletionPreview(path));
   return (
@@ -48,9 +51,9 @@ type ConfirmationProps = Omit<DeletionDialogProps, 'path' | 'name'> & { readonly
 
 function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: ConfirmationProps) {
   const { name } = preview;
-  const [typed, setTyped] = useState('');
+  const [typedName, setTypedName] = useState('');
   const requiresName = touchesProduction(kind, preview);
-  const isConfirmed = !requiresName || typed.trim() === name;
+  const isConfirmed = !requiresName || typedName.trim() === name;
   return (
     <form
       onSubmit={(event) => {
@@ -61,7 +64,7 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: C
       }}
     >
       <Stack>
-        <Location kind={kind} {...preview} />
+        <ResourceLocation kind={kind} {...preview} />
         {kind === 'project' && <ProjectImpact {...preview} />}
         {kind === 'config' && <ConfigImpact {...preview} />}
         {children}
@@ -71,8 +74,8 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: C
             label={`Type ${name} to confirm`}
             autoComplete="off"
             data-autofocus
-            value={typed}
-            onChange={(event) => setTyped(event.currentTarget.value)}
+            value={typedName}
+            onChange={(event) => setTypedName(event.currentTarget.value)}
           />
         )}
         {footer?.(isConfirmed) ?? (
@@ -100,7 +103,7 @@ function touchesProduction(kind: Kind, { name, projectId, projectName, parentNam
   return parentName !== undefined && projectName !== undefined && isProductionName(projectName);
 }
 
-function Location({ kind, name, projectName, parentName }: DeletionPreview & { readonly kind: Kind }) {
+function ResourceLocation({ kind, name, projectName, parentName }: DeletionPreview & { readonly kind: Kind }) {
   if (projectName === undefined) return <Name text={name} />;
   if (kind === 'project') return <InEnvironment environment={name} project={projectName} />;
   return (
@@ -140,10 +143,10 @@ const InstanceUsage = ({ count, unreachableNodes = [] }: InstanceUsageProps) => 
 );
 
 function ConfigImpact({ instances, environments, unreachableNodes }: DeletionPreview) {
-  const inEnvironments = environments.reduce((sum, environment) => sum + environment.instances, 0);
+  const environmentInstances = environments.reduce((sum, environment) => sum + environment.instances, 0);
   return (
     <>
-      <InstanceUsage count={instances - inEnvironments} unreachableNodes={unreachableNodes} />
+      <InstanceUsage count={instances - environmentInstances} unreachableNodes={unreachableNodes} />
       {environments.length > 0 && (
         <p>It remains in {environments.map(({ name }) => name).join(' and ')} until the deletion is promoted.</p>
       )}
@@ -172,13 +175,13 @@ const ProjectImpact = ({ configs, instances, environments, unreachableNodes }: D
 );
 
 /** The node reports a far-future date for items that can be restored for as long as their project exists. */
-const farFuture = '2100';
+const farFutureYear = '2100';
 
 const RestoreNote = ({ restorableUntil }: DeletionPreview) => (
   <p>
     {restorableUntil === null ? (
       'This cannot be undone.'
-    ) : restorableUntil > farFuture ? (
+    ) : restorableUntil > farFutureYear ? (
       'It can be restored later, with its history.'
     ) : (
       <>

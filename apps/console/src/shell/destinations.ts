@@ -6,7 +6,7 @@ interface Destination<To extends string> {
   readonly icon: IconName;
   readonly label: string;
   readonly to: To;
-  /** Whether it belongs in the Settings group. */
+  /** Whether the link belongs in the Settings group. */
   readonly isSetting?: boolean;
 }
 
@@ -20,7 +20,7 @@ const setting = <To extends string>(icon: IconName, label: string, to: To): Dest
   isSetting: true,
 });
 
-/** The screens in the navigation, in order. Those that the user cannot access are left out. */
+/** The screens in the navigation, in order, without the screens that the user cannot access. */
 export function useDestinations(projectId: string | undefined) {
   const { data: currentUser } = useQuery(me());
   const { data: access } = useQuery({ ...permissions(projectId ?? ''), enabled: projectId !== undefined });
@@ -52,5 +52,5 @@ export function useDestinations(projectId: string | undefined) {
       : []),
     destination('cluster', 'Cluster', '/cluster'),
   ];
-  return { projectScreens: projectId === undefined ? [] : projectScreens, ofAll: globalScreens };
+  return { projectScreens: projectId === undefined ? [] : projectScreens, globalScreens };
 }

@@ -14,26 +14,26 @@ import { UserText } from '../ui/user-text';
 
 const maxReasonLength = 160;
 
-/** Flags the project's emergency changes until another user acknowledges them. */
+/** Shows a banner for the project's emergency changes until another user acknowledges them. */
 export function Emergencies({ projectId }: { projectId: string }) {
-  const { data: waiting = [] } = useQuery(waitingRequests());
-  // Skip the change request that is open, because its page has the same button.
+  const { data: pendingRequests = [] } = useQuery(waitingRequests());
+  // Skip the change request that the user is viewing, because its page has its own Acknowledge button.
   const { requestId } = useParams({ strict: false });
-  const [first, ...others] = waiting.filter(
+  const [first, ...otherCount] = pendingRequests.filter(
     ({ id, projectIds, actions }) => id !== requestId && projectIds.includes(projectId) && actions.includes('seen'),
   );
   if (!first) return null;
-  return <Emergency projectId={projectId} request={first} others={others.length} />;
+  return <Emergency projectId={projectId} request={first} others={otherCount.length} />;
 }
 
 interface EmergencyProps {
   readonly projectId: string;
   readonly request: ChangeRequest;
-  /** How many more there are. They are only linked, so that the banner stays small. */
+  /** The number of other unacknowledged emergency changes. The banner only links to them, so that it stays small. */
   readonly others: number;
 }
 
-function Emergency({ projectId, request, others }: EmergencyProps) {
+function Emergency({ projectId, request, others: otherCount }: EmergencyProps) {
   const { id: requestId, title, hash, emergency, createdBy, createdByName, createdAt } = request;
   const acknowledge = useChange(
     (_input: undefined, header) => decideRequest(requestId, { decision: 'seen', hash }, header),
@@ -56,11 +56,11 @@ function Emergency({ projectId, request, others }: EmergencyProps) {
           </TextLink>{' '}
           by <Person id={createdBy} name={createdByName} />, <RelativeTime time={createdAt} />:{' '}
           <UserText>{shorten(emergency ?? '', maxReasonLength)}</UserText>
-          {others > 0 && (
+          {otherCount > 0 && (
             <>
               {' '}
               <TextLink to="/projects/$projectId/requests" params={{ projectId }} underline="always" inherit>
-                {others === 1 ? '1 more' : `${others} more`}
+                {otherCount === 1 ? '1 more' : `${otherCount} more`}
               </TextLink>
             </>
           )}

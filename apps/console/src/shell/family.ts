@@ -9,7 +9,7 @@ export type Project = ApiSchemas['ProjectDto'];
 export interface Family {
   readonly current: Project;
   readonly parent: Project | undefined;
-  /** The ones that the user can open, base project first. */
+  /** The projects in the family that the user can open, base project first. */
   readonly all: readonly Project[];
   /** Environments that the user can see by name but cannot open. */
   readonly inaccessible: readonly Project[];
@@ -21,20 +21,23 @@ const stageRank = (project: Project): number => (project.parentId === null ? 0 :
 /** Base project first, then environments with no recognizable stage, then the stages up to production. */
 const byStage = (a: Project, b: Project): number => stageRank(a) - stageRank(b);
 
-/** Only project admins can list all environments. Other users know only those in which they have a role. */
+/**
+ * Loads the family of a project. Only admins of the base project can list all its environments; other users see only
+ * the environments in which they have a role.
+ */
 export function useFamily(projectId: string | undefined): Family | undefined {
   const { data: currentUser } = useQuery(me());
   const { data: current } = useQuery({ ...project(projectId ?? ''), enabled: projectId !== undefined });
   const parentId = current && (current.parentId ?? current.id);
   const parentRole = currentUser?.roles.find((role) => role.projectId === parentId);
-  const seesParent = parentId !== undefined && (currentUser?.isAdmin === true || parentRole !== undefined);
-  const seesAll = parentId !== undefined && (currentUser?.isAdmin === true || parentRole?.role === 'admin');
-  const environmentRoles = seesAll
+  const canReadParent = parentId !== undefined && (currentUser?.isAdmin === true || parentRole !== undefined);
+  const canListEnvironments = parentId !== undefined && (currentUser?.isAdmin === true || parentRole?.role === 'admin');
+  const environmentRoles = canListEnvironments
     ? []
     : (currentUser?.roles ?? []).filter((role) => role.parentId === parentId && parentId);
-  const { data: parent, isLoading } = useQuery({ ...project(parentId ?? ''), enabled: seesParent });
-  const { data: allEnvironments = [] } = useQuery({ ...environments(parentId ?? ''), enabled: seesAll });
-  const ownEnvironments = useQueries({
+  const { data: parent, isLoading } = useQuery({ ...project(parentId ?? ''), enabled: canReadParent });
+  const { data: allEnvironments = [] } = useQuery({ ...environments(parentId ?? ''), enabled: canListEnvironments });
+  const memberEnvironments = useQueries({
     queries: environmentRoles.map((role) => project(role.projectId)),
     combine: (results) => results.flatMap(({ data }) => data ?? []).toSorted(byEnvironment),
   });
@@ -42,10 +45,11 @@ export function useFamily(projectId: string | undefined): Family | undefined {
   if (!current || !currentUser || isLoading) return undefined;
   const canOpen = ({ id }: Project): boolean =>
     currentUser.isAdmin || currentUser.roles.some((role) => role.projectId === id);
-  const all = [...(parent ? [parent] : []), ...(seesAll ? allEnvironments.filter(canOpen) : ownEnvironments)].toSorted(
-    byStage,
-  );
+  const accessible = [
+    ...(parent ? [parent] : []),
+    ...(canListEnvironments ? allEnvironments.filter(canOpen) : memberEnvironments),
+  ].toSorted(byStage);
   const inaccessible = allEnvironments.filter((each) => !canOpen(each));
-  const hasEnvironments = current.parentId !== null || all.length + inaccessible.length > 1;
-  return { current, parent, all: all.length > 0 ? all : [current], inaccessible, hasEnvironments };
+  const hasEnvironments = current.parentId !== null || accessible.length + inaccessible.length > 1;
+  return { current, parent, all: accessible.length > 0 ? accessible : [current], inaccessible, hasEnvironments };
 }

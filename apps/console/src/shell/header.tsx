@@ -25,7 +25,7 @@ interface HeaderProps {
   readonly onMenu: () => void;
 }
 
-export function Header({ isMenuOpen, onMenu }: HeaderProps) {
+export function Header({ isMenuOpen, onMenu: onToggleMenu }: HeaderProps) {
   const { projectId } = useParams({ strict: false });
   const family = useFamily(projectId);
   const { data: waiting = [] } = useQuery(waitingRequests());
@@ -35,7 +35,7 @@ export function Header({ isMenuOpen, onMenu }: HeaderProps) {
         <span className="burger" data-waiting={(!isMenuOpen && waiting.length > 0) || undefined}>
           <Burger
             opened={isMenuOpen}
-            onClick={onMenu}
+            onClick={onToggleMenu}
             size="sm"
             aria-label={isMenuOpen ? 'Close menu' : 'Open menu'}
             aria-expanded={isMenuOpen}

@@ -14,14 +14,14 @@ const shortcuts = [
 
 /** Registers the global shortcuts, including `?`, which lists them all. */
 export function KeyboardShortcuts() {
-  const [isOpen, list] = useDisclosure();
+  const [isOpen, dialog] = useDisclosure();
   useHotkeys([
-    ['shift+?', list.open],
-    ['?', list.open],
+    ['shift+?', dialog.open],
+    ['?', dialog.open],
     ['/', () => document.querySelector<HTMLInputElement>('main [data-filter]')?.focus()],
   ]);
   return (
-    <Modal opened={isOpen} onClose={list.close} title="Keyboard shortcuts">
+    <Modal opened={isOpen} onClose={dialog.close} title="Keyboard shortcuts">
       <table className="rows">
         <tbody>
           {shortcuts.map(([key, description]) => (

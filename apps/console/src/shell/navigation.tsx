@@ -11,7 +11,7 @@ import { EntryLink, TextLink } from '../ui/links';
 import { UserText } from '../ui/user-text';
 import { useDestinations } from './destinations';
 
-const states: Readonly<Record<NodeHealth['status'], string>> = {
+const statusLabels: Readonly<Record<NodeHealth['status'], string>> = {
   healthy: 'ready',
   noQuorum: 'read-only',
   unready: 'not ready',
@@ -25,7 +25,7 @@ export function Navigation() {
   const { projectId } = useParams({ strict: false });
   const { data: node } = useQuery({ ...cluster(), staleTime: 60_000 });
   const { status } = useSubject(health);
-  const { projectScreens, ofAll } = useDestinations(projectId);
+  const { projectScreens, globalScreens } = useDestinations(projectId);
   const drafts = useDrafts(projectId ?? '');
   const { data: waiting = [] } = useQuery(waitingRequests());
   const waitingInProject = waiting.filter(({ projectIds }) => projectIds.includes(projectId ?? ''));
@@ -52,7 +52,7 @@ export function Navigation() {
           </>
         )}
         <Group name={projectId === undefined ? undefined : 'All projects'}>
-          {ofAll.map(({ icon, label, to }) => (
+          {globalScreens.map(({ icon, label, to }) => (
             <EntryLink key={to} icon={icon} to={to} activeOptions={{ exact: to === '/', includeSearch: false }}>
               {label} <Badge count={counts[label]} />
             </EntryLink>
@@ -64,7 +64,7 @@ export function Navigation() {
           <TextLink to="/cluster" underline="always" inherit c="dimmed">
             <UserText>{node.nodeId}</UserText>
           </TextLink>{' '}
-          <span data-is={status}>{states[status]}</span>
+          <span data-is={status}>{statusLabels[status]}</span>
         </div>
       )}
     </nav>

@@ -19,9 +19,9 @@ const maxConfigs = 12;
 /** The maximum number of results of each other kind. */
 const maxPerKind = 5;
 
-const isOpen = new Subject(false);
-export const openPalette = (): void => isOpen.set(true);
-const close = (): void => isOpen.set(false);
+const isPaletteOpen = new Subject(false);
+export const openPalette = (): void => isPaletteOpen.set(true);
+const close = (): void => isPaletteOpen.set(false);
 
 /**
  * The Ctrl+K command palette. Finds configs by key and content in all the user's projects, and everything else by name.
@@ -31,7 +31,7 @@ export function Palette() {
   useHotkeys([['mod+K', openPalette]], [], true);
   return (
     <Modal
-      opened={useSubject(isOpen)}
+      opened={useSubject(isPaletteOpen)}
       onClose={close}
       title="Search"
       size="lg"
@@ -44,23 +44,23 @@ export function Palette() {
   );
 }
 
-const idOf = (position: number): string => `found-${position}`;
+const resultElementId = (position: number): string => `found-${position}`;
 
-/** The focus stays in the input while the arrow keys move through the results. */
+/** The search input and its results. The focus stays in the input while the arrow keys move through the results. */
 function Search() {
   const [query, setQuery] = useState('');
   const [term] = useDebouncedValue(query.trim(), debounceMs);
   const { results, isLoading } = useResults(term);
-  // Tracked by ID, because later responses can move it in the list.
-  const [chosenId, setChosenId] = useState('');
-  const chosen = Math.max(
-    results.findIndex(({ id }) => id === chosenId),
+  // Track the selected result by ID, because later responses can change its position in the list.
+  const [selectedId, setSelectedId] = useState('');
+  const selectedIndex = Math.max(
+    results.findIndex(({ id }) => id === selectedId),
     0,
   );
   /** True from Enter until the results for the typed query have loaded. */
   const [isSubmitted, setIsSubmitted] = useState(false);
   const isSettled = term === query.trim() && !isLoading;
-  const go = (result: Result | undefined): void => {
+  const openResult = (result: Result | undefined): void => {
     if (!result) return;
     close();
     void result.go();
@@ -68,17 +68,20 @@ function Search() {
   useEffect(() => {
     if (!isSubmitted || !isSettled) return;
     setIsSubmitted(false);
-    go(results[chosen]);
+    openResult(results[selectedIndex]);
     // oxlint-disable-next-line react/exhaustive-deps -- Navigate once, when the submitted search settles.
   }, [isSubmitted, isSettled]);
-  useEffect(() => void document.getElementById(idOf(chosen))?.scrollIntoView({ block: 'nearest' }), [chosen]);
+  useEffect(
+    () => void document.getElementById(resultElementId(selectedIndex))?.scrollIntoView({ block: 'nearest' }),
+    [selectedIndex],
+  );
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (step) setChosenId(results.at((chosen + step) % results.length)?.id ?? '');
+    if (step) setSelectedId(results.at((selectedIndex + step) % results.length)?.id ?? '');
     else if (event.key === 'Enter') {
       setIsSubmitted(true);
       // Keep the selected result when more arrive.
-      if (term === query.trim()) setChosenId(results[chosen]?.id ?? '');
+      if (term === query.trim()) setSelectedId(results[selectedIndex]?.id ?? '');
     } else return;
     event.preventDefault();
   };
@@ -95,27 +98,27 @@ function Search() {
         value={query}
         onChange={(event) => {
           setQuery(event.currentTarget.value);
-          setChosenId('');
+          setSelectedId('');
           setIsSubmitted(false);
         }}
         onKeyDown={onKeyDown}
         role="combobox"
         aria-expanded
         aria-controls="found"
-        aria-activedescendant={results.length > 0 ? idOf(chosen) : undefined}
+        aria-activedescendant={results.length > 0 ? resultElementId(selectedIndex) : undefined}
       />
       <div id="found" role="listbox" aria-label="Results" className="found">
         {results.map((result, index) => (
           <div
             key={result.id}
-            id={idOf(index)}
+            id={resultElementId(index)}
             role="option"
-            aria-selected={index === chosen}
-            onClick={() => go(result)}
+            aria-selected={index === selectedIndex}
+            onClick={() => openResult(result)}
             // Browsers also fire mousemove when the list appears under a stationary pointer. That must not select a
             // result.
             onMouseMove={({ movementX, movementY }) => {
-              if (movementX !== 0 || movementY !== 0) setChosenId(result.id);
+              if (movementX !== 0 || movementY !== 0) setSelectedId(result.id);
             }}
           >
             <Icon name={result.icon} /> {result.text} {result.about && <span className="mark">{result.about}</span>}
@@ -149,20 +152,20 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
   const projectResults = useInfiniteQuery(projects(term));
   const schemaResults = useInfiniteQuery({ ...schemas(term), enabled: hasQuery });
   const userResults = useInfiniteQuery({ ...users(term), enabled: hasQuery && currentUser?.isAdmin === true });
-  const { projectScreens, ofAll } = useDestinations(currentProjectId);
+  const { projectScreens, globalScreens } = useDestinations(currentProjectId);
   const configs = hasQuery ? [byKey, byText].flatMap(({ data }) => data?.items ?? []) : [];
   const items = [...new Map(configs.map((config) => [`${config.projectId} ${config.key}`, config])).values()];
-  const places = useProjectInfos(items.map(({ projectId }) => projectId));
+  const projectInfos = useProjectInfos(items.map(({ projectId }) => projectId));
   const words = searchTermsOf(term);
-  const countIn = (key: string): number =>
+  const countMatchingWords = (key: string): number =>
     words.filter((word) => key.toLowerCase().includes(word.toLowerCase())).length;
   /**
    * Exact key matches rank first, then keys that contain the most search terms. Ties go to production, then to the
    * current project.
    */
   const rank = ({ projectId, key }: { readonly projectId: string; readonly key: string }): number =>
-    (key === term ? 0 : 4 * (1 + words.length - countIn(key))) +
-    (isInProduction(places.get(projectId)) ? 0 : 2) +
+    (key === term ? 0 : 4 * (1 + words.length - countMatchingWords(key))) +
+    (isInProduction(projectInfos.get(projectId)) ? 0 : 2) +
     Number(projectId !== currentProjectId);
   const matchesQuery = ({ label }: { readonly label: string }): boolean =>
     label.toLowerCase().includes(term.toLowerCase());
@@ -174,7 +177,7 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
       about: 'in this project',
       go: () => navigate({ to, params: { projectId: currentProjectId ?? '' } }),
     })),
-    ...[...ofAll, { icon: 'account', label: 'Sessions and tokens', to: '/account' } as const]
+    ...[...globalScreens, { icon: 'account', label: 'Sessions and tokens', to: '/account' } as const]
       .filter(matchesQuery)
       .map(({ icon, label, to }): Result => ({ id: to, icon, text: label, go: () => navigate({ to }) })),
   ];
@@ -183,12 +186,12 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
       .toSorted((a, b) => rank(a) - rank(b))
       .slice(0, maxConfigs)
       .map(({ projectId, key, matches = [] }): Result => {
-        const position = places.get(projectId);
+        const projectInfo = projectInfos.get(projectId);
         return {
           id: `${projectId} ${key}`,
           icon: 'configs',
           text: <UserText isCode>{key}</UserText>,
-          about: position && <QualifiedName info={position} />,
+          about: projectInfo && <QualifiedName info={projectInfo} />,
           values: matches.length > 0 && <SearchMatches values={matches} words={words} />,
           go: () => navigate({ to: '/projects/$projectId/configs/$key', params: { projectId, key } }),
         };
@@ -214,7 +217,7 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
       go: () => navigate({ to: '/users', search: { q: email } }),
     })),
   ];
-  const all: Result = {
+  const allResultsLink: Result = {
     id: 'all',
     icon: 'search',
     text: 'All results',
@@ -222,7 +225,9 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
   };
   return {
     // Screens come first, because few of them match a query while many configs do.
-    results: hasQuery ? [...screens, ...resources, ...(items.length > 0 ? [all] : [])] : [...resources, ...screens],
+    results: hasQuery
+      ? [...screens, ...resources, ...(items.length > 0 ? [allResultsLink] : [])]
+      : [...resources, ...screens],
     isLoading: [byKey, byText, projectResults, schemaResults, userResults].some(({ isFetching }) => isFetching),
   };
 }

@@ -20,13 +20,13 @@ export function useProjectInfos(projectIds: readonly string[]): ProjectInfos {
     combine: (results: readonly { readonly data?: Project }[]) => results.flatMap(({ data }) => data ?? []),
   });
   const { data: currentUser } = useQuery(me());
-  const found = useQueries(queriesFor([...new Set(projectIds)]));
+  const projects = useQueries(queriesFor([...new Set(projectIds)]));
   const canSee = (id: string | null): id is string =>
     id !== null &&
     (currentUser?.isAdmin === true || currentUser?.roles.some(({ projectId }) => projectId === id) === true);
-  const parents = useQueries(queriesFor([...new Set(found.map(({ parentId }) => parentId).filter(canSee))]));
+  const parents = useQueries(queriesFor([...new Set(projects.map(({ parentId }) => parentId).filter(canSee))]));
   return new Map(
-    found.map((each) => [each.id, { project: each, parent: parents.find(({ id }) => id === each.parentId) }]),
+    projects.map((each) => [each.id, { project: each, parent: parents.find(({ id }) => id === each.parentId) }]),
   );
 }
 

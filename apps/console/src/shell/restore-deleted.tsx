@@ -14,7 +14,7 @@ import { UserText } from '../ui/user-text';
 export interface Restorable {
   readonly id: string;
   readonly name: string;
-  /** The input label if the name is taken. Defaults to `New name`. */
+  /** The label of the input that asks for another name if the old name is in use. Defaults to `New name`. */
   readonly nameLabel?: string;
   /** Sends the restore request, optionally with a new name. */
   readonly restore: (name?: string) => Promise<unknown>;
@@ -25,8 +25,8 @@ export interface Restorable {
 /** The resource that needs a new name, because its old one has been reused. */
 const nameConflict = new Subject<Restorable | undefined>(undefined);
 
-function notifyRestored({ changes }: Restorable, name: string): void {
-  for (const queryKey of changes) void queryClient.invalidateQueries({ queryKey });
+function notifyRestored({ changes: invalidates }: Restorable, name: string): void {
+  for (const queryKey of invalidates) void queryClient.invalidateQueries({ queryKey });
   notifySuccess(`Restored ${name}.`);
 }
 
@@ -41,8 +41,8 @@ export async function restoreDeleted(deleted: Restorable): Promise<void> {
 }
 
 /**
- * Asks for a new name if the old one is taken. Part of the shell, because an Undo notification can trigger it on any
- * screen.
+ * Asks for a new name if the old name is in use. The dialog is part of the shell, because the Undo button of a
+ * notification can start a restore on any screen.
  */
 export function RestoreConflictDialog() {
   const deleted = useSubject(nameConflict);

@@ -7,8 +7,9 @@ import { ssoUrl } from '../screens/sign-in/sso-result';
 import { Icon } from '../ui/icons';
 
 /**
- * Without a refresh token, a session lasts 15 minutes. This renews it through the identity provider when the user moves
- * to another screen, where a page load interrupts nothing, and warns admins about the configuration.
+ * Without a refresh token, an SSO session lasts only 15 minutes. This component renews such a session by redirecting
+ * to the identity provider when the user moves to another screen, where a page load interrupts nothing. It also warns
+ * admins that the provider issues no refresh tokens.
  */
 export function ShortSessions() {
   const state = useSubject(login.state);
@@ -17,7 +18,7 @@ export function ShortSessions() {
     select: ({ resolvedLocation, location }) => (resolvedLocation ?? location).pathname,
   });
   const { renewAt = Infinity, shortSessions = 0 } = state.status === 'signedIn' ? state : {};
-  // Not on mount: a failed renewal returns to this page, and would loop.
+  // Skip the first render: a failed renewal returns to this page, and would start a redirect loop.
   useDidUpdate(() => {
     if (Date.now() >= renewAt) location.replace(ssoUrl());
   }, [pathname]);

@@ -12,6 +12,7 @@ export interface DiffLimits {
 /** A value's path in the old and the new document. Pointers are built only for the changes that are reported. */
 export interface DiffPath {
   readonly parent: DiffPath | null;
+  /** The field name or index in the old document, and in the new one. */
   readonly old: string;
   readonly new: string;
   /** Whether this segment is an array index rather than a field name. */
@@ -27,6 +28,7 @@ export interface Difference {
   readonly before: JsonValue;
   readonly after: JsonValue;
   readonly nested: readonly Difference[] | undefined;
+  /** The number of changes that this difference reports. */
   readonly changes: number;
   readonly bytes: number;
 }
@@ -36,9 +38,12 @@ interface DiffOutput {
   readonly changes: Change[];
 }
 
-/** `{"op":"replace","path":"","value":},{"pointer":"","kind":"changed","before":,"after":},` */
+/**
+ * The fixed size of one change in the output:
+ * `{"op":"replace","path":"","value":},{"pointer":"","kind":"changed","before":,"after":},`
+ */
 const overheadBytes = 90;
-/** `"positions":[1],` */
+/** The size that one array index adds to a change: `"positions":[1],` */
 const positionBytes = 16;
 
 /** Measures the differences before writing any, and reports fewer, coarser ones if they exceed the limits. */
@@ -48,14 +53,14 @@ export class DiffPlan {
     private readonly bytesOf: (value: JsonValue) => number,
   ) {}
 
-  path(parent: DiffPath | null, old: string | number, now: string | number): DiffPath {
-    const tokens = old === now ? [old] : [old, now];
+  path(parent: DiffPath | null, oldToken: string | number, newToken: string | number): DiffPath {
+    const tokens = oldToken === newToken ? [oldToken] : [oldToken, newToken];
     const tokenBytes = tokens.map((token) =>
       typeof token === 'number' ? String(token).length : utf8Length(JSON.stringify(escapeToken(token))) - 2,
     );
-    const isIndex = typeof old === 'number';
+    const isIndex = typeof oldToken === 'number';
     const bytes = (tokenBytes[0] ?? 0) + (tokenBytes.at(-1) ?? 0) + 2 + (isIndex ? positionBytes : 0);
-    return { parent, old: String(old), new: String(now), isIndex, bytes: (parent?.bytes ?? 0) + bytes };
+    return { parent, old: String(oldToken), new: String(newToken), isIndex, bytes: (parent?.bytes ?? 0) + bytes };
   }
 
   change(kind: Change['kind'], diffPath: DiffPath | null, before: JsonValue, after: JsonValue): Difference {
@@ -69,29 +74,30 @@ export class DiffPlan {
    * collapsed into single replacements, and finally the value itself.
    */
   nested(diffPath: DiffPath | null, before: JsonValue, after: JsonValue, children: readonly Difference[]): Difference {
-    let [changes, bytes] = [0, 0];
-    for (const each of children) {
-      changes += each.changes;
-      bytes += each.bytes;
+    let [changeCount, bytes] = [0, 0];
+    for (const child of children) {
+      changeCount += child.changes;
+      bytes += child.bytes;
     }
-    const exceeds = (): boolean => changes > this.limits.maxChanges || bytes > this.limits.maxBytes;
-    const whole = this.change('changed', diffPath, before, after);
-    if (!exceeds()) return { ...whole, nested: children, changes, bytes };
+    const exceedsLimits = (): boolean => changeCount > this.limits.maxChanges || bytes > this.limits.maxBytes;
+    const wholeReplacement = this.change('changed', diffPath, before, after);
+    if (!exceedsLimits()) return { ...wholeReplacement, nested: children, changes: changeCount, bytes };
     const collapsed = new Map<Difference, Difference>();
-    for (const each of children.filter(({ nested }) => nested).sort((a, b) => b.changes - a.changes)) {
-      const coarse = this.change('changed', each.path, each.before, each.after);
-      if (coarse.changes >= each.changes && coarse.bytes >= each.bytes) continue;
-      collapsed.set(each, coarse);
-      changes += coarse.changes - each.changes;
-      bytes += coarse.bytes - each.bytes;
-      if (!exceeds()) return { ...whole, nested: children.map((a) => collapsed.get(a) ?? a), changes, bytes };
+    for (const child of children.filter(({ nested }) => nested).sort((a, b) => b.changes - a.changes)) {
+      const coarse = this.change('changed', child.path, child.before, child.after);
+      if (coarse.changes >= child.changes && coarse.bytes >= child.bytes) continue;
+      collapsed.set(child, coarse);
+      changeCount += coarse.changes - child.changes;
+      bytes += coarse.bytes - child.bytes;
+      if (!exceedsLimits())
+        return { ...wholeReplacement, nested: children.map((a) => collapsed.get(a) ?? a), changes: changeCount, bytes };
     }
-    return whole;
+    return wholeReplacement;
   }
 
   write({ kind, path: diffPath, before, after, nested }: Difference, output: DiffOutput): void {
     if (nested) {
-      for (const each of nested) this.write(each, output);
+      for (const child of nested) this.write(child, output);
       return;
     }
     const path = pointerTo(diffPath, 'new');
@@ -107,9 +113,9 @@ export class DiffPlan {
 }
 
 function positionsIn(diffPath: DiffPath | null): Pick<Change, 'positions'> {
-  const parts: boolean[] = [];
-  for (let segment = diffPath; segment; segment = segment.parent) parts.push(segment.isIndex);
-  const positions = parts.reverse().flatMap((isIndex, part) => (isIndex ? [part] : []));
+  const isIndexFlags: boolean[] = [];
+  for (let segment = diffPath; segment; segment = segment.parent) isIndexFlags.push(segment.isIndex);
+  const positions = isIndexFlags.reverse().flatMap((isIndex, position) => (isIndex ? [position] : []));
   return positions.length > 0 ? { positions } : {};
 }
 

@@ -7,13 +7,13 @@ describe('alignItems', () => {
   it.each([0, 40, 10_000])('consumes both sequences and keeps only equal items, with a budget of %i', (budget) => {
     fc.assert(
       fc.property(sequences, sequences, (before, after) => {
-        let [old, now] = [0, 0];
+        let [oldIndex, newIndex] = [0, 0];
         for (const step of alignItems(before, after, budget).steps) {
-          if (step === 'keep') expect(before[old]).toBe(after[now]);
-          if (step !== 'add') old++;
-          if (step !== 'remove') now++;
+          if (step === 'keep') expect(before[oldIndex]).toBe(after[newIndex]);
+          if (step !== 'add') oldIndex++;
+          if (step !== 'remove') newIndex++;
         }
-        expect([old, now]).toEqual([before.length, after.length]);
+        expect([oldIndex, newIndex]).toEqual([before.length, after.length]);
       }),
       { numRuns: 1000 },
     );

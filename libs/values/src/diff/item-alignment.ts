@@ -17,7 +17,7 @@ export interface Alignment {
  */
 export function alignItems(before: readonly number[], after: readonly number[], budget: number): Alignment {
   const writer = new AlignmentWriter(before, after, budget);
-  writer.align({ old: 0, now: 0 }, { old: before.length, now: after.length }, true);
+  writer.align({ oldIndex: 0, newIndex: 0 }, { oldIndex: before.length, newIndex: after.length }, true);
   return { steps: writer.steps, work: writer.work };
 }
 
@@ -32,20 +32,25 @@ class AlignmentWriter {
   ) {}
 
   align(from: IndexPair, to: IndexPair, maySplit: boolean): void {
-    let [old, now] = [from.old, from.now];
-    let [oldEnd, nowEnd] = [to.old, to.now];
-    for (; old < oldEnd && now < nowEnd && this.before[old] === this.after[now]; old++, now++) this.steps.push('keep');
+    let [oldIndex, newIndex] = [from.oldIndex, from.newIndex];
+    let [oldEnd, newEnd] = [to.oldIndex, to.newIndex];
+    for (
+      ;
+      oldIndex < oldEnd && newIndex < newEnd && this.before[oldIndex] === this.after[newIndex];
+      oldIndex++, newIndex++
+    )
+      this.steps.push('keep');
     let tail = 0;
-    for (; old < oldEnd && now < nowEnd && this.before[oldEnd - 1] === this.after[nowEnd - 1]; tail++) {
+    for (; oldIndex < oldEnd && newIndex < newEnd && this.before[oldEnd - 1] === this.after[newEnd - 1]; tail++) {
       oldEnd--;
-      nowEnd--;
+      newEnd--;
     }
-    this.#alignMiddle({ old, now }, { old: oldEnd, now: nowEnd }, maySplit);
+    this.#alignMiddle({ oldIndex, newIndex }, { oldIndex: oldEnd, newIndex: newEnd }, maySplit);
     for (; tail > 0; tail--) this.steps.push('keep');
   }
 
   #alignMiddle(from: IndexPair, to: IndexPair, maySplit: boolean): void {
-    const [removed, added] = [to.old - from.old, to.now - from.now];
+    const [removed, added] = [to.oldIndex - from.oldIndex, to.newIndex - from.newIndex];
     const cells = (removed + 1) * (added + 1);
     if (removed === 0 || added === 0) return this.#replace(removed, added);
     if (this.work + cells <= this.budget) {
@@ -54,77 +59,86 @@ class AlignmentWriter {
     }
     if (this.#alignByMyers(from, to)) return;
     if (!maySplit) return this.#replace(removed, added);
-    let at = from;
+    let segmentStart = from;
     for (const anchor of this.#anchors(from, to)) {
-      this.align(at, anchor, false);
+      this.align(segmentStart, anchor, false);
       this.steps.push('keep');
-      at = { old: anchor.old + 1, now: anchor.now + 1 };
+      segmentStart = { oldIndex: anchor.oldIndex + 1, newIndex: anchor.newIndex + 1 };
     }
-    this.align(at, to, false);
+    this.align(segmentStart, to, false);
   }
 
   /** Returns false if too many items differ. Uses at most half of the remaining budget. */
   #alignByMyers(from: IndexPair, to: IndexPair): boolean {
-    const [before, after] = [this.before.slice(from.old, to.old), this.after.slice(from.now, to.now)];
+    const [before, after] = [
+      this.before.slice(from.oldIndex, to.oldIndex),
+      this.after.slice(from.newIndex, to.newIndex),
+    ];
     const { pairs, work } = myersDiff(before, after, Math.floor((this.budget - this.work) / 2));
     this.work += work;
     if (!pairs) return false;
-    let [old, now] = [0, 0];
-    for (const pair of [...pairs, { old: before.length, now: after.length }]) {
-      this.#replace(pair.old - old, pair.now - now);
-      if (pair.old < before.length) this.steps.push('keep');
-      [old, now] = [pair.old + 1, pair.now + 1];
+    let [oldIndex, newIndex] = [0, 0];
+    for (const pair of [...pairs, { oldIndex: before.length, newIndex: after.length }]) {
+      this.#replace(pair.oldIndex - oldIndex, pair.newIndex - newIndex);
+      if (pair.oldIndex < before.length) this.steps.push('keep');
+      [oldIndex, newIndex] = [pair.oldIndex + 1, pair.newIndex + 1];
     }
     return true;
   }
 
   /** The longest common subsequence of the items that occur exactly once on each side. */
   #anchors(from: IndexPair, to: IndexPair): readonly IndexPair[] {
-    const once = indexesOfUnique(this.before, from.old, to.old);
+    const uniqueOldIndexes = indexesOfUnique(this.before, from.oldIndex, to.oldIndex);
     const pairs: IndexPair[] = [];
-    for (const [item, now] of indexesOfUnique(this.after, from.now, to.now)) {
-      const old = once.get(item);
-      if (old !== undefined) pairs.push({ old, now });
+    for (const [item, newIndex] of indexesOfUnique(this.after, from.newIndex, to.newIndex)) {
+      const oldIndex = uniqueOldIndexes.get(item);
+      if (oldIndex !== undefined) pairs.push({ oldIndex, newIndex });
     }
-    return longestIncreasing(pairs.sort((a, b) => a.now - b.now));
+    return longestIncreasing(pairs.sort((a, b) => a.newIndex - b.newIndex));
   }
 
   #alignBySubsequence(from: IndexPair, to: IndexPair): void {
     const { before, after } = this;
-    const width = to.now - from.now + 1;
-    // lengths[i * width + j] is the LCS length of before[from.old + i..] and after[from.now + j..].
-    const lengths = new Uint32Array((to.old - from.old + 1) * width);
-    const at = (old: number, now: number): number => lengths[(old - from.old) * width + now - from.now] ?? 0;
-    for (let old = to.old - 1; old >= from.old; old--) {
-      for (let now = to.now - 1; now >= from.now; now--) {
-        lengths[(old - from.old) * width + now - from.now] =
-          before[old] === after[now] ? at(old + 1, now + 1) + 1 : Math.max(at(old + 1, now), at(old, now + 1));
+    const width = to.newIndex - from.newIndex + 1;
+    // lengths[i * width + j] is the LCS length of before[from.oldIndex + i..] and after[from.newIndex + j..].
+    const lengths = new Uint32Array((to.oldIndex - from.oldIndex + 1) * width);
+    const lcsLength = (oldIndex: number, newIndex: number): number =>
+      lengths[(oldIndex - from.oldIndex) * width + newIndex - from.newIndex] ?? 0;
+    for (let oldIndex = to.oldIndex - 1; oldIndex >= from.oldIndex; oldIndex--) {
+      for (let newIndex = to.newIndex - 1; newIndex >= from.newIndex; newIndex--) {
+        lengths[(oldIndex - from.oldIndex) * width + newIndex - from.newIndex] =
+          before[oldIndex] === after[newIndex]
+            ? lcsLength(oldIndex + 1, newIndex + 1) + 1
+            : Math.max(lcsLength(oldIndex + 1, newIndex), lcsLength(oldIndex, newIndex + 1));
       }
     }
-    let [old, now, removed, added] = [from.old, from.now, 0, 0];
-    while (old < to.old || now < to.now) {
-      if (old < to.old && now < to.now && before[old] === after[now]) {
+    let [oldIndex, newIndex, removed, added] = [from.oldIndex, from.newIndex, 0, 0];
+    while (oldIndex < to.oldIndex || newIndex < to.newIndex) {
+      if (oldIndex < to.oldIndex && newIndex < to.newIndex && before[oldIndex] === after[newIndex]) {
         this.#replace(removed, added);
         this.steps.push('keep');
         removed = added = 0;
-        old++;
-        now++;
-      } else if (now >= to.now || (old < to.old && at(old + 1, now) >= at(old, now + 1))) {
+        oldIndex++;
+        newIndex++;
+      } else if (
+        newIndex >= to.newIndex ||
+        (oldIndex < to.oldIndex && lcsLength(oldIndex + 1, newIndex) >= lcsLength(oldIndex, newIndex + 1))
+      ) {
         removed++;
-        old++;
+        oldIndex++;
       } else {
         added++;
-        now++;
+        newIndex++;
       }
     }
     this.#replace(removed, added);
   }
 
   #replace(removed: number, added: number): void {
-    const both = Math.min(removed, added);
-    for (let index = 0; index < both; index++) this.steps.push('change');
-    for (let index = both; index < removed; index++) this.steps.push('remove');
-    for (let index = both; index < added; index++) this.steps.push('add');
+    const changedCount = Math.min(removed, added);
+    for (let index = 0; index < changedCount; index++) this.steps.push('change');
+    for (let index = changedCount; index < removed; index++) this.steps.push('remove');
+    for (let index = changedCount; index < added; index++) this.steps.push('add');
   }
 }
 
@@ -136,13 +150,13 @@ function indexesOfUnique(items: readonly number[], start: number, end: number): 
 }
 
 /**
- * The longest subsequence in which `old` also increases (patience sorting): each pair goes on the leftmost pile whose
+ * The longest subsequence in which `oldIndex` also increases (patience sorting): each pair goes on the leftmost pile whose
  * top is not smaller.
  */
 function longestIncreasing(pairs: readonly IndexPair[]): readonly IndexPair[] {
   const tops: number[] = [];
   const previous = new Int32Array(pairs.length);
-  const oldAt = (index: number | undefined): number => (index === undefined ? -1 : (pairs[index]?.old ?? -1));
+  const oldAt = (index: number | undefined): number => (index === undefined ? -1 : (pairs[index]?.oldIndex ?? -1));
   for (let index = 0; index < pairs.length; index++) {
     let [low, high] = [0, tops.length];
     while (low < high) {

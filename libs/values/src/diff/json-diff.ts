@@ -7,8 +7,8 @@ import { isJsonArray, isJsonObject, getOwnField } from '../json/json-value';
 import { StructuralIds } from './structural-ids';
 
 /**
- * The largest diff that is still readable, and a size cap that applies regardless of MAX_RESPONSE_BYTES, because
- * strings have a maximum length.
+ * `maxChanges` is the largest diff that is still readable. `maxBytes` applies regardless of MAX_RESPONSE_BYTES,
+ * because JavaScript strings have a maximum length.
  */
 const limits: DiffLimits = { maxChanges: 10_000, maxBytes: 64 * 1024 ** 2 };
 /** The total number of table cells for all arrays: a few milliseconds of work. */
@@ -56,10 +56,12 @@ class DocumentComparison {
     const differences: Difference[] = [];
     for (const name of Object.keys(before)) {
       const path = this.#plan.path(parent, name, name);
-      const old = getOwnField(before, name) ?? null;
-      const now = getOwnField(after, name);
+      const oldValue = getOwnField(before, name) ?? null;
+      const newValue = getOwnField(after, name);
       const difference =
-        now === undefined ? this.#plan.change('removed', path, old, null) : this.#difference(old, now, path);
+        newValue === undefined
+          ? this.#plan.change('removed', path, oldValue, null)
+          : this.#difference(oldValue, newValue, path);
       if (difference) differences.push(difference);
     }
     for (const name of Object.keys(after)) {
@@ -82,22 +84,23 @@ class DocumentComparison {
     );
     this.#work += work;
     const differences: Difference[] = [];
-    let old = 0;
-    let now = 0;
+    let oldIndex = 0;
+    let newIndex = 0;
     for (const kind of steps) {
       if (kind === 'keep') {
-        old++;
-        now++;
+        oldIndex++;
+        newIndex++;
         continue;
       }
-      // Everything before `now` already matches the new document, so `now` is also the index in the patched one.
-      const path = this.#plan.path(parent, old, now);
+      // Everything before `newIndex` already matches the new document, so it is also the index in the partly patched
+      // document.
+      const path = this.#plan.path(parent, oldIndex, newIndex);
       const difference =
         kind === 'remove'
-          ? this.#plan.change('removed', path, before[old++] ?? null, null)
+          ? this.#plan.change('removed', path, before[oldIndex++] ?? null, null)
           : kind === 'add'
-            ? this.#plan.change('added', path, null, after[now++] ?? null)
-            : this.#difference(before[old++] ?? null, after[now++] ?? null, path);
+            ? this.#plan.change('added', path, null, after[newIndex++] ?? null)
+            : this.#difference(before[oldIndex++] ?? null, after[newIndex++] ?? null, path);
       if (difference) differences.push(difference);
     }
     return differences;

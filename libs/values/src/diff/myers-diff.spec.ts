@@ -21,10 +21,10 @@ describe('myersDiff', () => {
     const property = fc.property(sequences, sequences, (before, after) => {
       const { pairs = [] } = myersDiff(before, after, 100_000);
       expect(pairs).toHaveLength(longestCommon(before, after));
-      let last = { old: -1, now: -1 };
+      let last = { oldIndex: -1, newIndex: -1 };
       for (const pair of pairs) {
-        expect(before[pair.old]).toBe(after[pair.now]);
-        expect(pair.old > last.old && pair.now > last.now).toBe(true);
+        expect(before[pair.oldIndex]).toBe(after[pair.newIndex]);
+        expect(pair.oldIndex > last.oldIndex && pair.newIndex > last.newIndex).toBe(true);
         last = pair;
       }
     });

@@ -1,7 +1,7 @@
 /** An index into each sequence. */
 export interface IndexPair {
-  readonly old: number;
-  readonly now: number;
+  readonly oldIndex: number;
+  readonly newIndex: number;
 }
 
 export interface MyersResult {
@@ -19,7 +19,7 @@ const equalItemsPerStep = 16;
  * for similar sequences of any length. `maxWork` bounds both time and memory.
  */
 export function myersDiff(before: readonly number[], after: readonly number[], maxWork: number): MyersResult {
-  const [removed, added] = [before.length, after.length];
+  const [beforeLength, afterLength] = [before.length, after.length];
   /** For each edit count, the furthest index into `before` reached on each diagonal (old index minus new index). */
   const rows: Int32Array[] = [];
   let work = 0;
@@ -28,12 +28,19 @@ export function myersDiff(before: readonly number[], after: readonly number[], m
     rows.push(row);
     for (let step = 0; step <= edits; step++) {
       const diagonal = 2 * step - edits;
-      let old = edits === 0 ? 0 : predecessor(rows[edits - 1], step, diagonal, removed, added).old;
-      const start = old;
-      if (old >= 0) while (old < removed && old - diagonal < added && before[old] === after[old - diagonal]) old++;
-      row[step] = old;
-      work += 1 + Math.floor((old - start) / equalItemsPerStep);
-      if (old === removed && old - diagonal === added) return { pairs: pairsOf(rows, removed, added), work };
+      let oldIndex = edits === 0 ? 0 : predecessor(rows[edits - 1], step, diagonal, beforeLength, afterLength).oldIndex;
+      const start = oldIndex;
+      if (oldIndex >= 0)
+        while (
+          oldIndex < beforeLength &&
+          oldIndex - diagonal < afterLength &&
+          before[oldIndex] === after[oldIndex - diagonal]
+        )
+          oldIndex++;
+      row[step] = oldIndex;
+      work += 1 + Math.floor((oldIndex - start) / equalItemsPerStep);
+      if (oldIndex === beforeLength && oldIndex - diagonal === afterLength)
+        return { pairs: pairsOf(rows, beforeLength, afterLength), work };
       if (work >= maxWork) return { pairs: undefined, work: maxWork };
     }
   }
@@ -45,24 +52,26 @@ function predecessor(
   row: Int32Array | undefined,
   step: number,
   diagonal: number,
-  removed: number,
-  added: number,
-): { readonly old: number; readonly step: number } {
+  beforeLength: number,
+  afterLength: number,
+): { readonly oldIndex: number; readonly step: number } {
   const [left, right] = [row?.[step - 1] ?? unreachable, row?.[step] ?? unreachable];
-  const byRemoval = left >= 0 && left < removed ? left + 1 : unreachable;
-  const byAddition = right >= 0 && right - diagonal <= added ? right : unreachable;
-  return byRemoval > byAddition ? { old: byRemoval, step: step - 1 } : { old: byAddition, step };
+  const byRemoval = left >= 0 && left < beforeLength ? left + 1 : unreachable;
+  const byAddition = right >= 0 && right - diagonal <= afterLength ? right : unreachable;
+  return byRemoval > byAddition ? { oldIndex: byRemoval, step: step - 1 } : { oldIndex: byAddition, step };
 }
 
-function pairsOf(rows: readonly Int32Array[], removed: number, added: number): readonly IndexPair[] {
+function pairsOf(rows: readonly Int32Array[], beforeLength: number, afterLength: number): readonly IndexPair[] {
   const pairs: IndexPair[] = [];
-  let [old, step] = [removed, 0];
+  let [oldIndex, step] = [beforeLength, 0];
   for (let edits = rows.length - 1; edits >= 0; edits--) {
-    const diagonal = edits === rows.length - 1 ? removed - added : 2 * step - edits;
+    const diagonal = edits === rows.length - 1 ? beforeLength - afterLength : 2 * step - edits;
     step = (diagonal + edits) / 2;
-    const entry = edits === 0 ? { old: 0, step: 0 } : predecessor(rows[edits - 1], step, diagonal, removed, added);
-    for (; old > entry.old; old--) pairs.push({ old: old - 1, now: old - 1 - diagonal });
-    if (edits > 0) old = rows[edits - 1]?.[entry.step] ?? 0;
+    const entry =
+      edits === 0 ? { oldIndex: 0, step: 0 } : predecessor(rows[edits - 1], step, diagonal, beforeLength, afterLength);
+    for (; oldIndex > entry.oldIndex; oldIndex--)
+      pairs.push({ oldIndex: oldIndex - 1, newIndex: oldIndex - 1 - diagonal });
+    if (edits > 0) oldIndex = rows[edits - 1]?.[entry.step] ?? 0;
     step = entry.step;
   }
   return pairs.reverse();

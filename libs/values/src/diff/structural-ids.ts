@@ -29,9 +29,9 @@ export class StructuralIds {
     }
     const cached = this.#byContainer.get(value);
     if (cached) return cached;
-    const found = isJsonArray(value) ? this.#internArray(value) : this.#internObject(value);
-    this.#byContainer.set(value, found);
-    return found;
+    const interned = isJsonArray(value) ? this.#internArray(value) : this.#internObject(value);
+    this.#byContainer.set(value, interned);
+    return interned;
   }
 
   #internArray(items: readonly JsonValue[]): Interned {

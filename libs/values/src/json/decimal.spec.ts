@@ -68,10 +68,10 @@ describe('decimals', () => {
   );
 
   it('detects underflow without parsing a huge exponent', () => {
-    const read = jest.spyOn(globalThis, 'BigInt');
+    const bigIntSpy = jest.spyOn(globalThis, 'BigInt');
     const isExact = isExactNumber(`1e-${'9'.repeat(1_000)}`);
-    const reads = read.mock.calls.length;
-    read.mockRestore();
-    expect([isExact, reads]).toEqual([false, 0]);
+    const bigIntCalls = bigIntSpy.mock.calls.length;
+    bigIntSpy.mockRestore();
+    expect([isExact, bigIntCalls]).toEqual([false, 0]);
   });
 });

@@ -8,18 +8,19 @@ export interface Decimal {
 /** Parses a JSON number exactly. The exponent is never expanded: 1e999999999 has one digit. */
 export function decimalOf(token: string): Decimal {
   const negative = token.startsWith('-');
-  const mark = token.search(/[eE]/);
-  const mantissa = token.slice(negative ? 1 : 0, mark < 0 ? undefined : mark);
+  const exponentIndex = token.search(/[eE]/);
+  const mantissa = token.slice(negative ? 1 : 0, exponentIndex < 0 ? undefined : exponentIndex);
   const point = mantissa.indexOf('.');
   const whole = point < 0 ? mantissa : mantissa.slice(0, point);
-  const all = point < 0 ? whole : whole + mantissa.slice(point + 1);
+  const allDigits = point < 0 ? whole : whole + mantissa.slice(point + 1);
   let first = 0;
-  while (first < all.length && all[first] === '0') first++;
-  let end = all.length;
-  while (end > first && all[end - 1] === '0') end--;
+  while (first < allDigits.length && allDigits[first] === '0') first++;
+  let end = allDigits.length;
+  while (end > first && allDigits[end - 1] === '0') end--;
   if (first === end) return { negative: false, digits: '', exponent: 0n };
-  const exponent = (mark < 0 ? 0n : BigInt(token.slice(mark + 1).replace('+', ''))) + BigInt(whole.length - first);
-  return { negative, digits: all.slice(first, end), exponent };
+  const exponent =
+    (exponentIndex < 0 ? 0n : BigInt(token.slice(exponentIndex + 1).replace('+', ''))) + BigInt(whole.length - first);
+  return { negative, digits: allDigits.slice(first, end), exponent };
 }
 
 /** A comparator: returns a negative number, zero or a positive number. */

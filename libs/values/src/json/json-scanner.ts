@@ -46,8 +46,8 @@ export function positionOf(text: string, offset: number, start: TextPosition = s
 /** Builds the syntax error for an offset, with a hint if one applies. */
 export function malformedAt(text: string, offset: number, expected: string, start?: TextPosition): MalformedJson {
   const char = text.codePointAt(offset);
-  const found = char === undefined ? 'the end of the text' : JSON.stringify(String.fromCodePoint(char));
-  const message = syntaxHintAt(text, offset, expected) ?? `Expected ${expected} but found ${found}`;
+  const token = char === undefined ? 'the end of the text' : JSON.stringify(String.fromCodePoint(char));
+  const message = syntaxHintAt(text, offset, expected) ?? `Expected ${expected} but found ${token}`;
   return new MalformedJson(message, positionOf(text, offset, start));
 }
 
@@ -59,12 +59,12 @@ interface Container {
 }
 
 const maxProblems = 20;
-const number = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
+const numberPattern = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 /** RFC 8259 section 7: control characters must be escaped. */
 // oxlint-disable-next-line no-control-regex -- JSON strings cannot contain raw control characters.
-const string = /"[^"\\\x00-\x1f]*(?:\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})[^"\\\x00-\x1f]*)*"/y;
-const literal = /true|false|null/y;
-const whitespace = /[ \t\n\r]*/y;
+const stringPattern = /"[^"\\\x00-\x1f]*(?:\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})[^"\\\x00-\x1f]*)*"/y;
+const literalPattern = /true|false|null/y;
+const whitespacePattern = /[ \t\n\r]*/y;
 
 /**
  * Finds the values in well-formed JSON that JavaScript would change. Stops after 20, or at the first one that is nested
@@ -79,12 +79,15 @@ export function assertValidSyntax(text: string, start?: TextPosition): void {
   new JsonScanner(text, Infinity, 0, 0, start).scan();
 }
 
-/** Uses an explicit stack, so that deep nesting cannot overflow the call stack. */
+/**
+ * Checks JSON syntax and finds values that JavaScript would change. Uses an explicit stack, so that deep nesting
+ * cannot overflow the call stack.
+ */
 class JsonScanner {
   private readonly stack: Container[] = [];
   private readonly problems: JsonProblem[] = [];
   private offset = 0;
-  private tooDeep = false;
+  private isTooDeep = false;
 
   constructor(
     private readonly text: string,
@@ -100,9 +103,9 @@ class JsonScanner {
     if (this.offset === this.text.length) throw new MalformedJson('The text is empty: a JSON value is expected');
     do {
       this.readValue();
-      if (!this.tooDeep) this.closeContainers();
-    } while (this.stack.length > 0 && !this.tooDeep && !this.isFull());
-    if (this.stack.length === 0 && !this.tooDeep && this.offset < this.text.length) this.fail('the end of the text');
+      if (!this.isTooDeep) this.closeContainers();
+    } while (this.stack.length > 0 && !this.isTooDeep && !this.isFull());
+    if (this.stack.length === 0 && !this.isTooDeep && this.offset < this.text.length) this.fail('the end of the text');
     return this.problems;
   }
 
@@ -111,10 +114,10 @@ class JsonScanner {
     const char = this.text[this.offset];
     if (char === '{' || char === '[') return this.open(char);
     if (char === '"') this.checkSurrogates(this.readString('a string'));
-    else if (char === '-' || (char !== undefined && char >= '0' && char <= '9')) this.match(number, 'a number');
-    else this.match(literal, 'a value');
+    else if (char === '-' || (char !== undefined && char >= '0' && char <= '9')) this.match(numberPattern, 'a number');
+    else this.match(literalPattern, 'a value');
     this.skipWhitespace();
-    this.next();
+    this.readSeparator();
   }
 
   private open(char: '{' | '['): void {
@@ -124,7 +127,7 @@ class JsonScanner {
       this.stack.length--;
       const origin = this.outerLevels > 0 ? 'the content' : 'the outermost bracket';
       this.report(`is nested more than ${this.maxDepth} levels deep, counted from ${origin}`);
-      this.tooDeep = true;
+      this.isTooDeep = true;
       return;
     }
     this.skipWhitespace();
@@ -139,14 +142,14 @@ class JsonScanner {
       this.offset++;
       this.stack.pop();
       this.skipWhitespace();
-      this.next();
+      this.readSeparator();
     }
   }
 
   /**
    * After a value, consumes a comma and any field name that follows. A closing bracket is left for `closeContainers`.
    */
-  private next(): void {
+  private readSeparator(): void {
     const top = this.stack.at(-1);
     if (top === undefined) return;
     const char = this.text[this.offset];
@@ -178,20 +181,20 @@ class JsonScanner {
   }
 
   private readString(expected: string): string {
-    return JSON.parse(this.match(string, expected)) as string;
+    return JSON.parse(this.match(stringPattern, expected)) as string;
   }
 
   private match(pattern: RegExp, expected: string): string {
     pattern.lastIndex = this.offset;
-    const found = pattern.exec(this.text)?.[0];
-    if (found === undefined || found === '') this.fail(expected);
-    this.offset += found.length;
-    return found;
+    const token = pattern.exec(this.text)?.[0];
+    if (token === undefined || token === '') this.fail(expected);
+    this.offset += token.length;
+    return token;
   }
 
   private skipWhitespace(): void {
-    whitespace.lastIndex = this.offset;
-    this.offset += whitespace.exec(this.text)?.[0].length ?? 0;
+    whitespacePattern.lastIndex = this.offset;
+    this.offset += whitespacePattern.exec(this.text)?.[0].length ?? 0;
   }
 
   private checkSurrogates(value: string): void {
@@ -207,7 +210,7 @@ class JsonScanner {
     this.problems.push({ pointer: this.pointer().toWellFormed(), message });
   }
 
-  /** Truncated as in a response, because field names can be megabytes long. */
+  /** The current JSON Pointer, shortened as in an API response, because field names can be megabytes long. */
   private pointer(): string {
     let pointer = '';
     for (const { token } of this.stack) {

@@ -1,8 +1,15 @@
-/** A placeholder that `jsonText` replaces. It is unambiguous, because no other string is a lone surrogate. */
+/**
+ * A placeholder that `jsonText` replaces. It is unambiguous, because `parseJson` rejects strings with a lone
+ * surrogate.
+ */
 const placeholder = '\ud800';
 const serializedPlaceholder = JSON.stringify(placeholder);
 
-let texts: string[] | undefined;
+/**
+ * The texts that `toJSON` has replaced with placeholders during the current `jsonText` call. Undefined outside such a
+ * call.
+ */
+let pendingTexts: string[] | undefined;
 
 /** Raw JSON text that is serialized verbatim, such as stored content inside a response. */
 export class JsonText {
@@ -10,8 +17,8 @@ export class JsonText {
 
   /** Other serializers, such as the logger, get the parsed value. */
   toJSON(): unknown {
-    if (!texts) return JSON.parse(this.text);
-    texts.push(this.text);
+    if (!pendingTexts) return JSON.parse(this.text);
+    pendingTexts.push(this.text);
     return placeholder;
   }
 }
@@ -21,8 +28,8 @@ export class RawNumber extends JsonText {}
 
 /** Like `JSON.stringify`, but writes each `JsonText` verbatim. */
 export function jsonText(value: unknown): string {
-  const outer = texts;
-  const collected = (texts = [] as string[]);
+  const outer = pendingTexts;
+  const collected = (pendingTexts = [] as string[]);
   try {
     const serialized = JSON.stringify(value);
     if (collected.length === 0) return serialized;
@@ -35,6 +42,6 @@ export function jsonText(value: unknown): string {
     }
     return result + serialized.slice(from);
   } finally {
-    texts = outer;
+    pendingTexts = outer;
   }
 }

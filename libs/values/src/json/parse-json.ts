@@ -16,7 +16,7 @@ export interface ParseLimits {
 /** The text is valid JSON, but JavaScript would change some of its values, or it is nested too deeply. */
 export class UnrepresentableJson extends Error {
   constructor(
-    /** The first 20. */
+    /** The first 20 problems. */
     readonly problems: readonly JsonProblem[],
   ) {
     super(problems.map(({ pointer, message }) => `${pointer || 'The value'} ${message}`).join('; '));
@@ -40,44 +40,45 @@ export function parseJson(text: string, limits: ParseLimits): JsonValue {
   if (isTooDeep) throwOnProblems(text, limits);
   let value: JsonValue;
   try {
-    value = JSON.parse(rawNumbers.length === 0 ? text : withMarks(text, rawNumbers)) as JsonValue;
+    value = JSON.parse(rawNumbers.length === 0 ? text : markRawNumbers(text, rawNumbers)) as JsonValue;
   } catch (error) {
     const unmarked = withoutByteOrderMarks(text);
     if (unmarked !== text) return parseJson(unmarked, limits);
     throwMalformed(text, error);
   }
   if (isSuspicious || fields !== countFields(value)) throwOnProblems(text, limits);
-  return rawNumbers.length === 0 ? value : withRawNumbers(value);
+  return rawNumbers.length === 0 ? value : restoreRawNumbers(value);
 }
 
 /** Parses stored text, which is known to be valid. */
 export function parseStored(text: string): JsonValue {
   const rawNumbers = findRawNumbers(text);
   if (rawNumbers.length === 0) return JSON.parse(text) as JsonValue;
-  return withRawNumbers(JSON.parse(withMarks(text, rawNumbers)) as JsonValue);
+  return restoreRawNumbers(JSON.parse(markRawNumbers(text, rawNumbers)) as JsonValue);
 }
 
-/** Unambiguous, because no other string starts with a low surrogate. */
-const mark = '\udfff';
+/** Marks a string that stands for a raw number. It is unambiguous, because no valid string starts with a low surrogate. */
+const rawNumberMarker = '\udfff';
 
 /**
- * Replaces each raw number with an array holding one marked string. As a field name, an array is just as invalid as a
- * number.
+ * Replaces each raw number with an array that holds one marked string. A bare string would make `{1.0: 2}` valid JSON,
+ * whereas an array is as invalid in a field name's position as the number was.
  */
-function withMarks(text: string, rawNumbers: readonly NumberRange[]): string {
-  return replaceNumbers(text, rawNumbers, (token) => `[${JSON.stringify(mark + token)}]`);
+function markRawNumbers(text: string, rawNumbers: readonly NumberRange[]): string {
+  return replaceNumbers(text, rawNumbers, (token) => `[${JSON.stringify(rawNumberMarker + token)}]`);
 }
 
-function withRawNumbers(value: JsonValue): JsonValue {
+function restoreRawNumbers(value: JsonValue): JsonValue {
   if (typeof value !== 'object' || value === null) return value;
   if (isArray(value)) {
     const [first] = value;
-    if (typeof first === 'string' && first.startsWith(mark)) return new RawNumber(first.slice(mark.length));
-    return value.map(withRawNumbers);
+    if (typeof first === 'string' && first.startsWith(rawNumberMarker))
+      return new RawNumber(first.slice(rawNumberMarker.length));
+    return value.map(restoreRawNumbers);
   }
   const fields = value as Record<string, JsonValue>;
   // These are already own properties, so assigning `__proto__` is safe.
-  for (const name in fields) fields[name] = withRawNumbers(fields[name] ?? null);
+  for (const name in fields) fields[name] = restoreRawNumbers(fields[name] ?? null);
   return value;
 }
 
@@ -116,6 +117,7 @@ interface Prescan {
   readonly isTooDeep: boolean;
   /** The numbers that JavaScript would print differently. */
   readonly kept: readonly NumberRange[];
+  /** Whether the text may contain a lone surrogate. */
   readonly isSuspicious: boolean;
   /** The number of object fields, assuming that the text is well-formed. */
   readonly members: number;
@@ -152,7 +154,8 @@ function prescan(text: string, maxDepth: number): Prescan {
 const isArray: (value: JsonValue) => value is readonly JsonValue[] = Array.isArray;
 
 /**
- * `JSON.parse` drops duplicate field names, so fewer fields than the text has colons means that there were duplicates.
+ * Counts the fields of all objects. `JSON.parse` drops duplicate field names, so a count below the number of colons in
+ * the text means that there were duplicates.
  */
 function countFields(root: JsonValue): number {
   let fields = 0;

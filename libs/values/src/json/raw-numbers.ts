@@ -1,5 +1,6 @@
 /** The range of a number in a JSON text. */
 export interface NumberRange {
+  /** The offset of the number's first character. */
   readonly at: number;
   readonly end: number;
 }
@@ -7,13 +8,13 @@ export interface NumberRange {
 /** Finds, in order, the numbers in well-formed JSON that JavaScript would print differently. */
 export function findRawNumbers(text: string): NumberRange[] {
   const ranges: NumberRange[] = [];
-  for (let at = 0; at < text.length; at++) {
-    const char = text.charCodeAt(at);
-    if (char === 0x22) at = endOfString(text, at);
+  for (let offset = 0; offset < text.length; offset++) {
+    const char = text.charCodeAt(offset);
+    if (char === 0x22) offset = endOfString(text, offset);
     else if (char === 0x2d || (char >= 0x30 && char <= 0x39)) {
-      const end = endOfNumber(text, at);
-      if (needsRawNumber(text, at, end)) ranges.push({ at, end });
-      at = end - 1;
+      const end = endOfNumber(text, offset);
+      if (needsRawNumber(text, offset, end)) ranges.push({ at: offset, end });
+      offset = end - 1;
     }
   }
   return ranges;
@@ -48,27 +49,31 @@ export function endOfNumber(text: string, start: number): number {
   return at;
 }
 
-/** Schema validation uses doubles beyond these two limits as stand-ins for exact numbers. */
+/**
+ * Numbers beyond these two limits are always kept as `RawNumber`, because schema validation reserves the doubles in
+ * those ranges as stand-ins for exact numbers.
+ */
 export const largestOrdinary = 2 ** 1000;
 export const smallestOrdinary = 2 ** -1000;
 
-const number = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
+const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 
 /** Whether JavaScript would print the number differently, as it does for `1.0`, `1E2` and 9007199254740993. */
-export function needsRawNumber(text: string, at: number, end: number): boolean {
-  if (end - at <= 16 && isPlain(text, at, end)) return false;
-  const token = text.slice(at, end);
+export function needsRawNumber(text: string, start: number, end: number): boolean {
+  if (end - start <= 16 && isPlainDecimal(text, start, end)) return false;
+  const token = text.slice(start, end);
   const value = Number(token);
-  const size = Math.abs(value);
-  const isAsPrinted = String(value) === token && size < largestOrdinary && (size > smallestOrdinary || size === 0);
-  return !isAsPrinted && number.test(token);
+  const magnitude = Math.abs(value);
+  const isAsPrinted =
+    String(value) === token && magnitude < largestOrdinary && (magnitude > smallestOrdinary || magnitude === 0);
+  return !isAsPrinted && numberPattern.test(token);
 }
 
 /**
  * A fast check that the number round-trips: a decimal with at most 15 digits, none of them redundant. False if in
  * doubt.
  */
-function isPlain(text: string, start: number, end: number): boolean {
+function isPlainDecimal(text: string, start: number, end: number): boolean {
   let point = -1;
   for (let at = start; at < end; at++) {
     const char = text.charCodeAt(at);
@@ -91,8 +96,8 @@ export function replaceNumbers(
 ): string {
   let result = '';
   let from = 0;
-  for (const { at, end } of ranges) {
-    result += text.slice(from, at) + replace(text.slice(at, end));
+  for (const { at: start, end } of ranges) {
+    result += text.slice(from, start) + replace(text.slice(start, end));
     from = end;
   }
   return result + text.slice(from);

@@ -13,7 +13,7 @@ const errorFor = (text: string): string | undefined => {
 };
 
 /** Text that users paste as config content, and the error they get. */
-const pasted: readonly (readonly [content: string, told: string])[] = [
+const pasted: readonly (readonly [content: string, expectedMessage: string])[] = [
   ['"C:\\Users"', '\\U is not a valid JSON escape: write a backslash as \\\\, at line 1, column 15 (offset 14).'],
   ['"\\d+"', '\\d is not a valid JSON escape: write a backslash as \\\\'],
   ['"\\x41"', '\\x is not a valid JSON escape'],

@@ -12,25 +12,28 @@ interface SyntaxHint {
   readonly pattern: RegExp;
   /** Applies only if the scanner expected this token. Undefined means any. */
   readonly whenExpecting?: Expected;
-  readonly message: string | ((found: string) => string);
+  readonly message: string | ((matchedText: string) => string);
 }
 
 /** Common mistakes, most distinctive first. The messages never quote the text, which may be a secret. */
 const hints: readonly SyntaxHint[] = [
   { pattern: /\/\/|\/\*|#/y, message: 'Comments are not JSON: remove them' },
   { pattern: /```/y, message: 'A Markdown fence (```) is not JSON: send only the content between the fences' },
-  { pattern: /\$\{|<%/y, message: (found) => `${found} starts a template placeholder that was not substituted` },
+  {
+    pattern: /\$\{|<%/y,
+    message: (matchedText) => `${matchedText} starts a template placeholder that was not substituted`,
+  },
   { pattern: /<{7}|={7}|>{7}/y, message: 'This is a merge conflict marker: resolve the conflict' },
   { pattern: /</y, message: 'This looks like XML or HTML, not JSON' },
-  { pattern: /&(?:quot|#34);/y, message: (found) => `${found} is an HTML-escaped quote: use "` },
+  { pattern: /&(?:quot|#34);/y, message: (matchedText) => `${matchedText} is an HTML-escaped quote: use "` },
   { pattern: /\\"/y, message: 'The quotes around a string must not be escaped: use " without a backslash' },
-  { pattern: /\.{3}|…/y, message: (found) => `${found} is not JSON: replace it with the omitted content` },
+  { pattern: /\.{3}|…/y, message: (matchedText) => `${matchedText} is not JSON: replace it with the omitted content` },
   {
     pattern: /\p{Cc}/uy,
-    message: (found) =>
-      found === '\0'
+    message: (matchedText) =>
+      matchedText === '\0'
         ? 'Found U+0000, so the text is probably UTF-16 or UTF-32: save it as UTF-8'
-        : `Found the control character ${formatCodePoint(found)} between values: remove it`,
+        : `Found the control character ${formatCodePoint(matchedText)} between values: remove it`,
   },
   {
     // A header row, or the cells that precede a cell with JSON.
@@ -61,26 +64,30 @@ const hints: readonly SyntaxHint[] = [
   },
   {
     pattern: /-?(?:NaN|Infinity|\.inf)\b/y,
-    message: (found) => `${found} is not a JSON number: use null or a string`,
+    message: (matchedText) => `${matchedText} is not a JSON number: use null or a string`,
   },
-  { pattern: /True\b|False\b/y, message: (found) => `${found} must be written as ${found.toLowerCase()} in JSON` },
+  {
+    pattern: /True\b|False\b/y,
+    message: (matchedText) => `${matchedText} must be written as ${matchedText.toLowerCase()} in JSON`,
+  },
   {
     pattern: /None\b|nil\b|NULL\b|Null\b|undefined\b/y,
-    message: (found) => `${found} must be written as null in JSON`,
+    message: (matchedText) => `${matchedText} must be written as null in JSON`,
   },
   { pattern: /'/y, message: 'Single quotes are not JSON: strings and names need double quotes' },
-  { pattern: /[“”„‟«»‘’]/y, message: (found) => `The typographic quote ${found} is not JSON: use "` },
+  { pattern: /[“”„‟«»‘’]/y, message: (matchedText) => `The typographic quote ${matchedText} is not JSON: use "` },
   {
     pattern: /[−–—]/y,
     whenExpecting: 'a value',
-    message: (found) => `The dash ${found} is not a minus sign in JSON: use -`,
+    message: (matchedText) => `The dash ${matchedText} is not a minus sign in JSON: use -`,
   },
   { pattern: /`/y, message: 'Backticks are not JSON: strings need double quotes' },
   { pattern: /\+[\d.]/y, message: 'JSON numbers cannot start with a plus sign' },
   { pattern: /-?\.\d/y, message: 'JSON numbers must start with a digit: 0.5, not .5' },
   {
     pattern: /[^\S \t\r\n]|[\u200b\u2060]/uy,
-    message: (found) => `Found the special space ${formatCodePoint(found)} between values: use a regular space`,
+    message: (matchedText) =>
+      `Found the special space ${formatCodePoint(matchedText)} between values: use a regular space`,
   },
   {
     pattern: /[\p{L}_][\p{L}\p{N}_./-]*/uy,
@@ -108,12 +115,12 @@ export function syntaxHintAt(text: string, offset: number, expected: Expected): 
     return expected === 'the end of the text'
       ? undefined
       : `The text seems to be truncated: it ends where ${expected} is expected`;
-  const before = text
+  const previousNonSpace = text
     .slice(Math.max(0, offset - 1000), offset)
     .trimEnd()
     .at(-1);
-  if ((char === '}' || char === ']') && before === ',') return `Trailing comma before ${char}: remove it`;
-  if (before === ':' && '}],'.includes(char)) return 'A value is missing after the colon';
+  if ((char === '}' || char === ']') && previousNonSpace === ',') return `Trailing comma before ${char}: remove it`;
+  if (previousNonSpace === ':' && '}],'.includes(char)) return 'A value is missing after the colon';
   if (isAfterDoubledQuote(text, offset)) return `${doubledQuotes}, or a comma is missing between two strings`;
   if ('"{['.includes(char) && text[offset - 1] !== undefined && expected.startsWith("','"))
     return 'A comma is missing before the next value';
@@ -124,8 +131,8 @@ export function syntaxHintAt(text: string, offset: number, expected: Expected): 
   if (/\d/.test(previous)) {
     if (/\d/.test(char) && previous === '0')
       return 'JSON numbers cannot have leading zeros: use 7, or the string "007"';
-    const found = firstMatchingHint(hintsAfterNumber, text, offset, expected);
-    if (found) return found;
+    const hint = firstMatchingHint(hintsAfterNumber, text, offset, expected);
+    if (hint) return hint;
   }
   if (expected === 'the end of the text' && /["{[\d]/.test(char))
     return 'Found a second value after the first: send one JSON value';
@@ -153,8 +160,8 @@ function firstMatchingHint(
   for (const { pattern, whenExpecting, message } of list) {
     if (whenExpecting !== undefined && whenExpecting !== (expected === 'a number' ? 'a value' : expected)) continue;
     pattern.lastIndex = offset;
-    const found = pattern.exec(text)?.[0];
-    if (found !== undefined) return typeof message === 'string' ? message : message(found);
+    const matchedText = pattern.exec(text)?.[0];
+    if (matchedText !== undefined) return typeof message === 'string' ? message : message(matchedText);
   }
   return undefined;
 }
@@ -163,9 +170,9 @@ const characterNames: Readonly<Record<string, string>> = { '\t': 'A tab', '\n': 
 
 /** Explains where and why the string at `start` is invalid, regardless of what follows it. */
 export function explainInvalidString(text: string, start: number): { readonly at: number; readonly message: string } {
-  const cell = /"[\s{[]+""/y;
-  cell.lastIndex = start;
-  if (cell.test(text)) return { at: start, message: doubledQuotes };
+  const spreadsheetCell = /"[\s{[]+""/y;
+  spreadsheetCell.lastIndex = start;
+  if (spreadsheetCell.test(text)) return { at: start, message: doubledQuotes };
   for (let offset = start + 1; offset < text.length; offset++) {
     const char = text.charAt(offset);
     if (char < ' ') {

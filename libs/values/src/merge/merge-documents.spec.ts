@@ -6,8 +6,8 @@ import { parseStored } from '../json/parse-json';
 import type { MaybeJson } from './merge-documents';
 import { mergeDocuments, overridesIn } from './merge-documents';
 
-const merge = (base: string, parent: string, own: string) => {
-  const { content, kept, ended } = mergeDocuments(parseStored(base), parseStored(parent), parseStored(own));
+const merge = (base: string, parent: string, derived: string) => {
+  const { content, kept, ended } = mergeDocuments(parseStored(base), parseStored(parent), parseStored(derived));
   const pointers = (overrides: typeof kept) => overrides.map(({ pointer }) => pointer);
   return { content: jsonText(content), kept: pointers(kept), ended: pointers(ended) };
 };
@@ -21,20 +21,26 @@ function leaves(value: MaybeJson, path: readonly string[] = []): Map<string, str
 }
 
 const leaf = fc.oneof(fc.integer({ min: 0, max: 2 }), fc.constantFrom('x', null, true), fc.constantFrom([1], [1, 2]));
-const maybe = fc.option(leaf, { nil: undefined });
+const optionalLeaf = fc.option(leaf, { nil: undefined });
 /**
  * Documents with a fixed object structure, so that each value merges independently and a flat table can serve as the
  * model.
  */
-const shaped = fc.record({ a: maybe, b: fc.record({ c: maybe, d: fc.record({ e: maybe }) }), 'f/~': maybe }).map(plain);
-const anything = fc
+const fixedShapeDocument = fc
+  .record({
+    a: optionalLeaf,
+    b: fc.record({ c: optionalLeaf, d: fc.record({ e: optionalLeaf }) }),
+    'f/~': optionalLeaf,
+  })
+  .map(roundTrip);
+const anyDocument = fc
   .letrec((tie) => ({
     value: fc.oneof({ maxDepth: 3 }, leaf, fc.dictionary(fc.constantFrom('a', 'b', '__proto__'), tie('value'))),
   }))
-  .value.map((value) => plain(value));
+  .value.map((value) => roundTrip(value));
 
 /** Round-trips through JSON to drop undefined fields. */
-function plain(value: unknown): JsonValue {
+function roundTrip(value: unknown): JsonValue {
   return parseStored(JSON.stringify(value));
 }
 
@@ -55,8 +61,8 @@ describe('mergeDocuments', () => {
     ['a name with a slash', '{"a/b":1}', '{"a/b":2}', '{"a/b":3}', '{"a/b":3}', ['/a~1b'], []],
     ['a different field order', '{"a":1,"b":2}', '{"b":2,"a":9}', '{"b":2,"a":1}', '{"b":2,"a":9}', [], []],
     ['a scalar document', '1', '2', '1', '2', [], []],
-  ])('merges %s', (_what, base, parent, own, content, kept, ended) => {
-    expect(merge(base, parent, own)).toEqual({ content, kept, ended });
+  ])('merges %s', (_what, base, parent, derived, content, kept, ended) => {
+    expect(merge(base, parent, derived)).toEqual({ content, kept, ended });
   });
 
   it('compares and preserves numbers that JavaScript cannot represent', () => {
@@ -67,17 +73,25 @@ describe('mergeDocuments', () => {
 
   it('matches a flat table model', () => {
     fc.assert(
-      fc.property(shaped, shaped, shaped, (base, parent, own) => {
-        const { content, kept, ended } = mergeDocuments(base, parent, own);
-        const [before, now, mine] = [base, parent, own].map((value) => leaves(value));
+      fc.property(fixedShapeDocument, fixedShapeDocument, fixedShapeDocument, (base, parent, derived) => {
+        const { content, kept, ended } = mergeDocuments(base, parent, derived);
+        const [baseLeaves, parentLeaves, derivedLeaves] = [base, parent, derived].map((value) => leaves(value));
         const expected = new Map<string, string>();
         const expectedOverrides: Record<'kept' | 'ended', string[]> = { kept: [], ended: [] };
-        for (const path of new Set([...(now?.keys() ?? []), ...(mine?.keys() ?? []), ...(before?.keys() ?? [])])) {
-          const [baseValue, parentValue, ownValue] = [before?.get(path), now?.get(path), mine?.get(path)];
-          const result = ownValue === baseValue ? parentValue : ownValue;
+        for (const path of new Set([
+          ...(parentLeaves?.keys() ?? []),
+          ...(derivedLeaves?.keys() ?? []),
+          ...(baseLeaves?.keys() ?? []),
+        ])) {
+          const [baseValue, parentValue, derivedValue] = [
+            baseLeaves?.get(path),
+            parentLeaves?.get(path),
+            derivedLeaves?.get(path),
+          ];
+          const result = derivedValue === baseValue ? parentValue : derivedValue;
           if (result !== undefined) expected.set(path, result);
-          if (ownValue !== baseValue && parentValue !== baseValue)
-            expectedOverrides[ownValue === parentValue ? 'ended' : 'kept'].push(path);
+          if (derivedValue !== baseValue && parentValue !== baseValue)
+            expectedOverrides[derivedValue === parentValue ? 'ended' : 'kept'].push(path);
         }
         expect(Object.fromEntries(leaves(content))).toEqual(Object.fromEntries(expected));
         expect([kept.length, ended.length]).toEqual([expectedOverrides.kept.length, expectedOverrides.ended.length]);
@@ -86,10 +100,10 @@ describe('mergeDocuments', () => {
     );
   });
 
-  it('is idempotent, and keeps each override until it ends', () => {
+  it('is idempotent, and keeps each override until the parent has the same value', () => {
     fc.assert(
-      fc.property(anything, anything, anything, (base, parent, own) => {
-        const first = mergeDocuments(base, parent, own);
+      fc.property(anyDocument, anyDocument, anyDocument, (base, parent, derived) => {
+        const first = mergeDocuments(base, parent, derived);
         const second = mergeDocuments(parent, parent, first.content);
         expect(second).toMatchObject({ kept: [], ended: [] });
         expect(overridesIn(first.content, second.content)).toEqual([]);

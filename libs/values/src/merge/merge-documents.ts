@@ -19,21 +19,21 @@ export interface Override {
 export interface Merged {
   /** Undefined when the config is to be deleted. */
   readonly content: MaybeJson;
-  /** Overrides that remain although the parent changed the same path. */
+  /** Overrides that remain although the parent changed the same path: the conflicts. */
   readonly kept: readonly Override[];
-  /** Overrides that ended because the parent now has the same value. */
+  /** Overrides that no longer exist because the parent now has the same value. */
   readonly ended: readonly Override[];
 }
 
 /**
  * Three-way merge that keeps an environment's overrides on top of the parent's current value. `base` is the parent
- * value that `own` was derived from. Concurrent edits of one config merge the same way, with `parent` as the version
- * that the other user published.
+ * value that the environment's value (`derived`) was derived from. Concurrent edits of one config merge the same way,
+ * with `parent` as the version that the other user published.
  *
- * Objects are merged field by field. Arrays, scalars and values that are not objects on all three sides are replaced as
- * a whole. Fields follow the parent's order, followed by those that only the environment has.
+ * Objects are merged field by field. Arrays, scalars and values that are not objects on all three sides are replaced
+ * as a whole. The result has the parent's fields in the parent's order, then the fields that only the environment has.
  */
-export function mergeDocuments(base: MaybeJson, parent: MaybeJson, own: MaybeJson): Merged {
+export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: MaybeJson): Merged {
   const ids = new StructuralIds();
   const kept: Override[] = [];
   const ended: Override[] = [];
@@ -42,29 +42,30 @@ export function mergeDocuments(base: MaybeJson, parent: MaybeJson, own: MaybeJso
     if (isJsonObject(before) && isJsonObject(parentValue) && isJsonObject(value)) {
       const merged: Record<string, JsonValue> = {};
       for (const name of namesOf(parentValue, value, before)) {
-        const [baseField, parentField, ownField] = [
+        const [baseField, parentField, derivedField] = [
           getOwnField(before, name),
           getOwnField(parentValue, name),
           getOwnField(value, name),
         ];
-        const result = merge(baseField, parentField, ownField, appendToken(pointer, name));
+        const result = merge(baseField, parentField, derivedField, appendToken(pointer, name));
         if (result !== undefined) setOwnField(merged, name, result);
       }
       return merged;
     }
-    const isEnded = isSame(ids, value, parentValue);
-    if (isEnded || !isSame(ids, parentValue, before)) (isEnded ? ended : kept).push({ pointer, value, parentValue });
-    return isEnded ? parentValue : value;
+    const matchesParent = isSame(ids, value, parentValue);
+    if (matchesParent || !isSame(ids, parentValue, before))
+      (matchesParent ? ended : kept).push({ pointer, value, parentValue });
+    return matchesParent ? parentValue : value;
   };
-  const content = merge(base, parent, own, '');
+  const content = merge(base, parent, derived, '');
   return { content, kept, ended };
 }
 
 /**
- * Lists the differences between an environment's content and the parent value that it was derived from, by the same
- * rules.
+ * Lists an environment's overrides: the differences between its content (`derived`) and the parent value that it was
+ * derived from (`base`). Values are compared as in `mergeDocuments`.
  */
-export function overridesIn(base: MaybeJson, own: MaybeJson): readonly Override[] {
+export function overridesIn(base: MaybeJson, derived: MaybeJson): readonly Override[] {
   const ids = new StructuralIds();
   const overrides: Override[] = [];
   const compare = (parentValue: MaybeJson, value: MaybeJson, pointer: string): void => {
@@ -74,7 +75,7 @@ export function overridesIn(base: MaybeJson, own: MaybeJson): readonly Override[
         compare(getOwnField(parentValue, name), getOwnField(value, name), appendToken(pointer, name));
     else overrides.push({ pointer, value, parentValue });
   };
-  compare(base, own, '');
+  compare(base, derived, '');
   return overrides;
 }
 

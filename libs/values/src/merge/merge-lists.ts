@@ -6,7 +6,7 @@ import type { MaybeJson } from './merge-documents';
 
 /** An entry that both sides changed. */
 interface ConflictingEntry {
-  /** Its index in the merged list, which holds their version. */
+  /** The entry's index in the merged list, which holds the `theirs` version. */
   readonly index: number;
   readonly base: JsonObject;
   readonly theirs: JsonObject;
@@ -23,9 +23,9 @@ interface MergedList {
 type Entries = readonly JsonObject[];
 
 /** The maximum table size for aligning entries. */
-const budget = 1_000_000;
+const maxAlignmentCells = 1_000_000;
 
-const isEntries = (value: MaybeJson): value is Entries =>
+const isObjectList = (value: MaybeJson): value is Entries =>
   value !== undefined && isJsonArray(value) && value.length > 0 && value.every(isJsonObject);
 
 /**
@@ -34,7 +34,7 @@ const isEntries = (value: MaybeJson): value is Entries =>
  * meaningful together.
  */
 export function mergeLists(base: MaybeJson, theirs: MaybeJson, mine: MaybeJson): MergedList | undefined {
-  if (!isEntries(base) || !isEntries(theirs) || !isEntries(mine)) return undefined;
+  if (!isObjectList(base) || !isObjectList(theirs) || !isObjectList(mine)) return undefined;
   const ids = new StructuralIds();
   const isSame = (a: JsonValue | undefined, b: JsonValue | undefined): boolean =>
     a === undefined || b === undefined ? a === b : ids.of(a) === ids.of(b);
@@ -47,9 +47,9 @@ export function mergeLists(base: MaybeJson, theirs: MaybeJson, mine: MaybeJson):
     items.push(...(theirEdits.added.get(index) ?? []), ...(myEdits.added.get(index) ?? []));
     const [baseEntry, theirEntry, myEntry] = [base[index], theirEdits.kept[index], myEdits.kept[index]];
     if (baseEntry === undefined) break;
-    const isMine = isSame(theirEntry, baseEntry);
-    const entry = isMine ? myEntry : theirEntry;
-    if (!isMine && !isSame(myEntry, baseEntry) && !isSame(myEntry, theirEntry)) {
+    const isUnchangedByThem = isSame(theirEntry, baseEntry);
+    const entry = isUnchangedByThem ? myEntry : theirEntry;
+    if (!isUnchangedByThem && !isSame(myEntry, baseEntry) && !isSame(myEntry, theirEntry)) {
       if (theirEntry === undefined || myEntry === undefined) return undefined;
       conflicts.push({ index: items.length, base: baseEntry, theirs: theirEntry, mine: myEntry });
     }
@@ -67,14 +67,17 @@ interface ListEdits {
 }
 
 function trackEdits(ids: StructuralIds, before: Entries, after: Entries): ListEdits {
-  const [old, now] = [before, after].map((entries) => entries.map((entry) => ids.of(entry))) as [number[], number[]];
-  const kept: (JsonObject | undefined)[] = [];
+  const [beforeIds, afterIds] = [before, after].map((entries) => entries.map((entry) => ids.of(entry))) as [
+    number[],
+    number[],
+  ];
+  const baseEntries: (JsonObject | undefined)[] = [];
   const added = new Map<number, Entries>();
   let index = 0;
-  for (const step of alignItems(old, now, budget).steps) {
+  for (const step of alignItems(beforeIds, afterIds, maxAlignmentCells).steps) {
     const entry = step === 'remove' ? undefined : after[index++];
-    if (step !== 'add') kept.push(entry);
-    else if (entry) added.set(kept.length, [...(added.get(kept.length) ?? []), entry]);
+    if (step !== 'add') baseEntries.push(entry);
+    else if (entry) added.set(baseEntries.length, [...(added.get(baseEntries.length) ?? []), entry]);
   }
-  return { kept, added, isInPlace: added.size === 0 && !kept.includes(undefined) };
+  return { kept: baseEntries, added, isInPlace: added.size === 0 && !baseEntries.includes(undefined) };
 }

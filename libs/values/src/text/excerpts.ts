@@ -24,10 +24,10 @@ export function shortenPair(
 ): readonly [left: string, right: string] {
   if (left.length <= maxLength && right.length <= maxLength) return [left, right];
   if (left === right) return [truncate(left, maxLength), truncate(right, maxLength)];
-  const shared = Math.min(left.length, right.length);
+  const minLength = Math.min(left.length, right.length);
   let [prefix, suffix] = [0, 0];
-  while (prefix < shared && left[prefix] === right[prefix]) prefix += 1;
-  while (prefix + suffix < shared && left.at(-1 - suffix) === right.at(-1 - suffix)) suffix += 1;
+  while (prefix < minLength && left[prefix] === right[prefix]) prefix += 1;
+  while (prefix + suffix < minLength && left.at(-1 - suffix) === right.at(-1 - suffix)) suffix += 1;
   const start = prefix > 2 * contextLength ? characterStart(left, prefix - contextLength) : 0;
   const excerpt = (text: string): string => {
     const end = suffix > 2 * contextLength ? characterStart(text, text.length - suffix + contextLength) : text.length;
@@ -39,7 +39,7 @@ export function shortenPair(
       : `${text.slice(start, characterStart(text, start + half))}…${text.slice(characterStart(text, end - half), end)}`;
     return `${start > 0 ? '…' : ''}${middle}${end < text.length ? '…' : ''}`;
   };
-  const [one, other] = [excerpt(left), excerpt(right)];
+  const [leftExcerpt, rightExcerpt] = [excerpt(left), excerpt(right)];
   // An ellipsis in a value, or a character that is longer than the context, can still hide the difference.
-  return one === other ? [left, right] : [one, other];
+  return leftExcerpt === rightExcerpt ? [left, right] : [leftExcerpt, rightExcerpt];
 }

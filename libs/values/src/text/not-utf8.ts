@@ -11,11 +11,11 @@ export function describeNotUtf8(bytes: Uint8Array, firstLine = 1): string {
     line++;
     lineStart = end + 1;
   }
-  const wide = wideEncodingOf(bytes);
-  if (wide) return `The body is ${wide}, at least from line ${line} on. Save the file as UTF-8.`;
-  const found = `0x${(bytes[offset] ?? 0).toString(16).padStart(2, '0').toUpperCase()}`;
+  const wideEncoding = wideEncodingOf(bytes);
+  if (wideEncoding) return `The body is ${wideEncoding}, at least from line ${line} on. Save the file as UTF-8.`;
+  const invalidByte = `0x${(bytes[offset] ?? 0).toString(16).padStart(2, '0').toUpperCase()}`;
   const position = `line ${line}, byte ${offset - lineStart + 1} (offset ${offset})`;
-  return `The body is not UTF-8: found ${found} at ${position}. Save the file as UTF-8.`;
+  return `The body is not UTF-8: found ${invalidByte} at ${position}. Save the file as UTF-8.`;
 }
 
 const lineFeed = 0x0a;
@@ -42,13 +42,13 @@ const utf16Signatures = [
  * contain zero bytes.
  */
 function wideEncodingOf(bytes: Uint8Array): string | undefined {
-  const has = (signature: readonly number[]): boolean =>
+  const containsSignature = (signature: readonly number[]): boolean =>
     bytes.some(
       (byte, offset) => byte === signature[0] && signature.every((each, distance) => bytes[offset + distance] === each),
     );
   if (!bytes.includes(0)) return undefined;
-  if (utf32Signatures.some(has)) return 'UTF-32';
-  return utf16Signatures.some(has) ? 'UTF-16' : undefined;
+  if (utf32Signatures.some(containsSignature)) return 'UTF-32';
+  return utf16Signatures.some(containsSignature) ? 'UTF-16' : undefined;
 }
 
 /**

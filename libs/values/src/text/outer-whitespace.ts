@@ -1,6 +1,6 @@
 /** Includes the zero-width characters that come with text copied from web pages. */
 const whitespace = /[\s\u200b\u2060]/;
-const names: Readonly<Record<string, string>> = {
+const whitespaceNames: Readonly<Record<string, string>> = {
   ' ': 'a space',
   '\t': 'a tab',
   '\n': 'a line break',
@@ -10,7 +10,7 @@ const names: Readonly<Record<string, string>> = {
 function nameOf(character: string | undefined): string | undefined {
   if (character === undefined || !whitespace.test(character)) return undefined;
   const code = character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
-  return names[character] ?? `the invisible character U+${code}`;
+  return whitespaceNames[character] ?? `the invisible character U+${code}`;
 }
 
 /**
@@ -19,8 +19,8 @@ function nameOf(character: string | undefined): string | undefined {
  */
 export function describeOuterWhitespace(value: string): string | undefined {
   const withoutEnd = value.replace(/\r?\n$/, '');
-  const checked = withoutEnd.includes('\n') ? withoutEnd : value;
-  const [first, last] = [nameOf(checked.at(0)), nameOf(checked.at(-1))];
+  const textToCheck = withoutEnd.includes('\n') ? withoutEnd : value;
+  const [first, last] = [nameOf(textToCheck.at(0)), nameOf(textToCheck.at(-1))];
   const parts = [...(first ? [`begins with ${first}`] : []), ...(last ? [`ends with ${last}`] : [])];
   return parts.length === 0 ? undefined : `The value ${parts.join(' and ')}, which services receive too.`;
 }

@@ -1,4 +1,7 @@
-/** A shorter path is too short to reveal any of its characters. */
+/**
+ * The last characters of a URL's path are shown only if the path is at least this long, so that they reveal little of
+ * it.
+ */
 const minLengthForHint = 24;
 
 /**

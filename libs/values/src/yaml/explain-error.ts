@@ -11,7 +11,7 @@ const rewordings: readonly (readonly [RegExp, string])[] = [
   [/^nesting exceeded/, 'The value is nested too deeply'],
 ];
 
-/** Problems with the text as a whole, which take precedence over the library's error position. */
+/** Markers that show that the text is not plain YAML. They are reported instead of the library's error. */
 const markers: readonly (readonly [RegExp, string])[] = [
   [/^(?:<{7}|={7}|>{7})(?: |$)/m, 'This is a merge conflict marker: resolve the conflict'],
   [/^```/m, 'A Markdown fence (```) is not YAML: keep only the content between the fences'],
@@ -24,8 +24,8 @@ export function toYamlError(error: unknown, text: string): unknown {
   if (error instanceof RangeError) return new YamlSyntaxError('The value is nested too deeply', 1, 1);
   if (!(error instanceof YAMLException)) return error;
   for (const [pattern, message] of markers) {
-    const found = pattern.exec(text);
-    if (found) return yamlErrorAt(text, found.index, message);
+    const match = pattern.exec(text);
+    if (match) return yamlErrorAt(text, match.index, message);
   }
   const space = misplacedSpace.exec(text);
   if (space) {
@@ -34,13 +34,13 @@ export function toYamlError(error: unknown, text: string): unknown {
   }
   const offset = error.mark?.position ?? 0;
   const message = rewordings.find(([original]) => original.test(error.reason))?.[1] ?? strayBracketIn(text, offset);
-  return yamlErrorAt(text, offset, message ?? capitalised(error.reason));
+  return yamlErrorAt(text, offset, message ?? capitalize(error.reason));
 }
 
 function strayBracketIn(text: string, offset: number): string | undefined {
-  const pattern = text.charAt(offset);
-  return /[,\]}]/.test(pattern)
-    ? `A value cannot start with ${pattern}: remove it, or quote the value if it is intended`
+  const character = text.charAt(offset);
+  return /[,\]}]/.test(character)
+    ? `A value cannot start with ${character}: remove it, or quote the value if it is intended`
     : undefined;
 }
 
@@ -49,4 +49,4 @@ export function yamlErrorAt(text: string, offset: number, message: string): Yaml
   return new YamlSyntaxError(message, lines.length, (lines.at(-1) ?? '').length + 1);
 }
 
-const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

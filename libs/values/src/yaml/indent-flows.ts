@@ -6,8 +6,8 @@ export interface IndentedText {
 
 /**
  * Indents the continuation lines of flow collections and quoted scalars past their key, and replaces the tabs around
- * them with spaces. Neither is significant there and most parsers accept both, but the library does not. Values and
- * line numbers are unchanged.
+ * them with spaces. Neither indentation nor tabs are significant there and most parsers accept any, but js-yaml does
+ * not. Values and line numbers are unchanged.
  */
 export function indentFlows(text: string): IndentedText {
   return new FlowIndenter(text).indent();
@@ -26,36 +26,39 @@ const isSpace = (char: string | undefined): boolean => char === undefined || ' \
 
 /** Parses just enough YAML to find where flow collections and quoted scalars start and end. */
 class FlowIndenter {
-  readonly #added = new Map<number, number>();
-  readonly #parts: string[] = [];
-  #copied = 0;
+  readonly #addedSpacesByLine = new Map<number, number>();
+  readonly #outputChunks: string[] = [];
+  #copiedUpTo = 0;
   #offset = 0;
   #lineStart = 0;
   #line = 1;
   /** The indentation of the sequence or mapping that contains the current entry. */
-  #parent = -1;
+  #parentIndent = -1;
 
   constructor(private readonly text: string) {}
 
   indent(): IndentedText {
     while (this.#offset < this.text.length) this.#readEntry();
-    return { indented: this.#parts.join('') + this.text.slice(this.#copied), added: this.#added };
+    return {
+      indented: this.#outputChunks.join('') + this.text.slice(this.#copiedUpTo),
+      added: this.#addedSpacesByLine,
+    };
   }
 
   /** Reads one line of a mapping or sequence, plus the continuation lines of its last value. */
   #readEntry(): void {
-    if (this.#match(marker)) this.#parent = -1;
+    if (this.#match(marker)) this.#parentIndent = -1;
     for (;;) {
-      const space = this.#offset;
+      const blankStart = this.#offset;
       this.#match(blank);
       const from = this.#offset;
       const char = this.text[from] ?? '\n';
       if ('"\'[{'.includes(char)) {
-        if (space !== this.#lineStart) this.#replaceTabs(space, from);
+        if (blankStart !== this.#lineStart) this.#replaceTabs(blankStart, from);
         if (char === '[' || char === '{') this.#readFlow();
         else this.#readQuoted(from - this.#lineStart);
         this.#enterIfKey(from);
-      } else if (this.#match(indicator)) this.#parent = from - this.#lineStart;
+      } else if (this.#match(indicator)) this.#parentIndent = from - this.#lineStart;
       else if (this.#match(blockHeader)) return this.#skipIndented();
       else if (!this.#match(property)) {
         this.#skipPlain('');
@@ -69,7 +72,7 @@ class FlowIndenter {
   #enterIfKey(from: number): boolean {
     this.#match(blank);
     if (this.text[this.#offset] !== ':') return false;
-    this.#parent = from - this.#lineStart;
+    this.#parentIndent = from - this.#lineStart;
     this.#offset++;
     return true;
   }
@@ -129,7 +132,7 @@ class FlowIndenter {
 
   /** Skips the lines that belong to a value because they are indented further than its key. */
   #skipIndented(): void {
-    const indented = new RegExp(` {${this.#parent + 1}}|[ \\t]*(?:[\\r\\n]|$)`, 'y');
+    const indented = new RegExp(` {${this.#parentIndent + 1}}|[ \\t]*(?:[\\r\\n]|$)`, 'y');
     do {
       this.#skipLine();
       marker.lastIndex = indented.lastIndex = this.#offset;
@@ -149,22 +152,22 @@ class FlowIndenter {
 
   #indentLine(column: number): void {
     this.#copyTo(this.#offset);
-    this.#parts.push(' '.repeat(column));
-    this.#added.set(this.#line, column);
+    this.#outputChunks.push(' '.repeat(column));
+    this.#addedSpacesByLine.set(this.#line, column);
   }
 
   #replaceTabs(from: number, to: number): void {
     for (let at = from; at < to; at++) {
       if (this.text[at] !== '\t') continue;
       this.#copyTo(at);
-      this.#parts.push(' ');
-      this.#copied = at + 1;
+      this.#outputChunks.push(' ');
+      this.#copiedUpTo = at + 1;
     }
   }
 
   #copyTo(at: number): void {
-    this.#parts.push(this.text.slice(this.#copied, at));
-    this.#copied = at;
+    this.#outputChunks.push(this.text.slice(this.#copiedUpTo, at));
+    this.#copiedUpTo = at;
   }
 
   #match(pattern: RegExp): boolean {

@@ -11,9 +11,9 @@ const constants = new Map<string, JsonValue>([
   ...['true', 'True', 'TRUE'].map((source): [string, JsonValue] => [source, true]),
   ...['false', 'False', 'FALSE'].map((source): [string, JsonValue] => [source, false]),
 ]);
-/** These are booleans in YAML 1.1. */
+/** Words that are booleans in YAML 1.1 but strings in 1.2. */
 const yaml11Boolean = /^(?:yes|Yes|YES|no|No|NO|on|On|ON|off|Off|OFF)$/;
-/** So are these, but nearly all parsers treat them as strings: `axis: y`. */
+/** Single letters are booleans in YAML 1.1 too, but nearly all parsers treat them as strings: `axis: y`. */
 const shortBoolean = /^[yYnN]$/;
 
 const jsonNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;

@@ -22,7 +22,7 @@ const errorFor = (text: string): readonly [string, number] => {
 };
 
 /** Strings that some YAML parsers read as another value unless they are quoted. */
-const tricky = [
+const ambiguousStrings = [
   'no',
   'Yes',
   'on',
@@ -112,7 +112,7 @@ describe('YAML', () => {
     expect(read('axes: [x, y]\nanswer: N')).toBe('{"axes":["x","y"],"answer":"N"}');
   });
 
-  it.each(tricky)('round-trips the string %j as a value and as a key', (text) => {
+  it.each(ambiguousStrings)('round-trips the string %j as a value and as a key', (text) => {
     const value = { value: text, list: [text, { [text]: text }], [text]: 1, last: text };
     for (const each of [value, text, [text]]) {
       const written = yamlText(each);

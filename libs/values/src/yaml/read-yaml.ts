@@ -11,13 +11,13 @@ import { YamlSyntaxError } from './yaml-syntax-error';
 /** The value that an alias refers to. */
 export interface Anchor {
   readonly value: JsonValue;
-  /** Its approximate JSON length with all aliases expanded. */
+  /** The value's approximate JSON length with all aliases expanded. */
   readonly size: number;
-  /** Its nesting depth. */
+  /** The value's nesting depth. */
   readonly depth: number;
 }
 
-/** An anchor that was too large to keep maps to undefined. */
+/** The anchors defined earlier in the same file, by name. An anchor that was too large to keep maps to undefined. */
 export type EarlierAnchors = ReadonlyMap<string, Anchor | undefined>;
 
 export interface YamlText {
@@ -32,18 +32,18 @@ const maxExpandedLength = 16 * 1024 ** 2;
 
 /**
  * Parses one value. Numbers keep their notation. Supports comments, anchors and merges (`<<`); an alias can also refer
- * to an anchor in `before`. Throws `YamlSyntaxError` for invalid YAML, for anything that JSON cannot represent, and for
- * anything that other YAML parsers read differently.
+ * to one of `earlierAnchors`. Throws `YamlSyntaxError` for invalid YAML, for anything that JSON cannot represent, and
+ * for anything that other YAML parsers read differently.
  */
-export function readYaml(text: string, before: EarlierAnchors = new Map()): YamlText {
+export function readYaml(text: string, earlierAnchors: EarlierAnchors = new Map()): YamlText {
   try {
-    return new YamlReader(text, before).read();
+    return new YamlReader(text, earlierAnchors).read();
   } catch (error) {
     if (!(error instanceof YAMLException) || error.reason !== 'deficient indentation') throw toYamlError(error, text);
   }
   const { indented, added } = indentFlows(text);
   try {
-    return new YamlReader(indented, before).read();
+    return new YamlReader(indented, earlierAnchors).read();
   } catch (error) {
     const yamlError = toYamlError(error, indented);
     if (!(yamlError instanceof YamlSyntaxError)) throw yamlError;
@@ -57,19 +57,20 @@ const leadingEndMarker = /^(?:[ \t]*(?:#.*)?(?:\r\n|\n|\r))*\.\.\.(?=\s|$)/;
 /** Characters that are line breaks in YAML 1.1 but not in 1.2. */
 const yaml11LineBreak = /[\u0085\u2028\u2029]/;
 
+/** Builds a JSON value from the events of the YAML parser. */
 class YamlReader {
   readonly #events: readonly Event[];
   /** An anchor maps to undefined while its value is being read. */
   readonly #anchors = new Map<string, Anchor | undefined>();
-  #next = 0;
+  #nextEventIndex = 0;
   /** The offset of the last node that has a position. */
   #offset = 0;
-  #size = 0;
-  #deepest = 0;
+  #expandedLength = 0;
+  #maxDepthSeen = 0;
 
   constructor(
     private readonly text: string,
-    private readonly before: EarlierAnchors,
+    private readonly earlierAnchors: EarlierAnchors,
   ) {
     const { index, 0: found = '' } = yaml11LineBreak.exec(text) ?? {};
     if (index !== undefined) {
@@ -97,9 +98,9 @@ class YamlReader {
         'YAML parsers disagree about the indentation of this string: put it in double quotes',
         first.valueStart,
       );
-    this.#next = 1;
-    const value = this.#node(1);
-    if (this.#events.length > this.#next + 1) this.#rejectSecondDocument();
+    this.#nextEventIndex = 1;
+    const value = this.#readNode(1);
+    if (this.#events.length > this.#nextEventIndex + 1) this.#rejectSecondDocument();
     return { value, anchors: this.#anchors as ReadonlyMap<string, Anchor> };
   }
 
@@ -110,103 +111,103 @@ class YamlReader {
   }
 
   /** `level` is the nesting depth that the value has if it is a container. */
-  #node(level: number): JsonValue {
-    const event = this.#events[this.#next++];
-    if (event?.type === EVENT_ID.ALIAS) return this.#alias(event, level);
+  #readNode(level: number): JsonValue {
+    const event = this.#events[this.#nextEventIndex++];
+    if (event?.type === EVENT_ID.ALIAS) return this.#readAlias(event, level);
     if (event?.type !== EVENT_ID.SCALAR && event?.type !== EVENT_ID.SEQUENCE && event?.type !== EVENT_ID.MAPPING)
       throw new Error('expected a value event');
-    if (event.anchorStart < 0) return this.#value(event, level);
+    if (event.anchorStart < 0) return this.#readValue(event, level);
     const name = this.text.slice(event.anchorStart, event.anchorEnd);
-    const [size, deepest] = [this.#size, this.#deepest];
-    this.#deepest = level - 1;
+    const [size, deepest] = [this.#expandedLength, this.#maxDepthSeen];
+    this.#maxDepthSeen = level - 1;
     this.#anchors.set(name, undefined);
-    const value = this.#value(event, level);
-    this.#anchors.set(name, { value, size: this.#size - size, depth: this.#deepest - level + 1 });
-    this.#deepest = Math.max(this.#deepest, deepest);
+    const value = this.#readValue(event, level);
+    this.#anchors.set(name, { value, size: this.#expandedLength - size, depth: this.#maxDepthSeen - level + 1 });
+    this.#maxDepthSeen = Math.max(this.#maxDepthSeen, deepest);
     return value;
   }
 
-  #alias({ anchorStart, anchorEnd }: AliasEvent, level: number): JsonValue {
+  #readAlias({ anchorStart, anchorEnd }: AliasEvent, level: number): JsonValue {
     this.#offset = anchorStart - 1;
     const name = this.text.slice(anchorStart, anchorEnd);
-    const anchor = this.#anchors.has(name) ? this.#anchors.get(name) : this.before.get(name);
+    const anchor = this.#anchors.has(name) ? this.#anchors.get(name) : this.earlierAnchors.get(name);
     if (!anchor) return this.#rejectAlias(name);
-    this.#size += anchor.size;
-    this.#deepest = Math.max(this.#deepest, level - 1 + anchor.depth);
-    if (this.#size > maxExpandedLength)
+    this.#expandedLength += anchor.size;
+    this.#maxDepthSeen = Math.max(this.#maxDepthSeen, level - 1 + anchor.depth);
+    if (this.#expandedLength > maxExpandedLength)
       this.#fail(`With its aliases expanded, the value is longer than ${maxExpandedLength} characters`);
-    if (this.#deepest > maxDepth) this.#fail('With its aliases expanded, the value is nested too deeply');
+    if (this.#maxDepthSeen > maxDepth) this.#fail('With its aliases expanded, the value is nested too deeply');
     return anchor.value;
   }
 
   #rejectAlias(name: string): never {
     if (this.#anchors.has(name)) return this.#fail('An alias cannot be inside its own anchor');
-    if (!this.before.has(name)) return this.#fail(`The anchor &${name} is not defined above`);
+    if (!this.earlierAnchors.has(name)) return this.#fail(`The anchor &${name} is not defined above`);
     return this.#fail(`The anchors above are too large to keep &${name}: write its value here`);
   }
 
-  #value(event: ScalarEvent | SequenceEvent | MappingEvent, level: number): JsonValue {
-    if (event.type === EVENT_ID.SCALAR) return this.#scalar(event, valueOfPlain);
+  #readValue(event: ScalarEvent | SequenceEvent | MappingEvent, level: number): JsonValue {
+    if (event.type === EVENT_ID.SCALAR) return this.#readScalar(event, valueOfPlain);
     this.#offset = event.start;
-    this.#size += 2;
-    this.#deepest = Math.max(this.#deepest, level);
+    this.#expandedLength += 2;
+    this.#maxDepthSeen = Math.max(this.#maxDepthSeen, level);
     const isSequence = event.type === EVENT_ID.SEQUENCE;
     if (event.tagStart >= 0 && !['', isSequence ? 'seq' : 'map'].includes(this.#tagOf(event))) this.#rejectTag(event);
-    return isSequence ? this.#sequence(level) : this.#mapping(level);
+    return isSequence ? this.#readSequence(level) : this.#readMapping(level);
   }
 
-  #sequence(level: number): readonly JsonValue[] {
+  #readSequence(level: number): readonly JsonValue[] {
     const items: JsonValue[] = [];
-    while (this.#events[this.#next]?.type !== EVENT_ID.POP) {
-      this.#size++;
-      items.push(this.#node(level + 1));
+    while (this.#events[this.#nextEventIndex]?.type !== EVENT_ID.POP) {
+      this.#expandedLength++;
+      items.push(this.#readNode(level + 1));
     }
-    this.#next++;
+    this.#nextEventIndex++;
     return items;
   }
 
-  #mapping(level: number): JsonObject {
+  #readMapping(level: number): JsonObject {
     const object: Record<string, JsonValue> = {};
     /** Keys set only by a merge. The mapping's own keys override them. */
     let merged: Map<string, JsonValue> | undefined;
-    while (this.#events[this.#next]?.type !== EVENT_ID.POP) {
-      const name = this.#key(level);
+    while (this.#events[this.#nextEventIndex]?.type !== EVENT_ID.POP) {
+      const name = this.#readKey(level);
       if (name === undefined) {
         merged ??= new Map();
-        this.#merge(object, merged, level);
+        this.#readMerge(object, merged, level);
         continue;
       }
       if (Object.hasOwn(object, name) && !merged?.delete(name)) this.#fail('Duplicate key in this mapping');
-      this.#size += name.length + 4;
-      setOwnField(object, name, this.#node(level + 1));
+      this.#expandedLength += name.length + 4;
+      setOwnField(object, name, this.#readNode(level + 1));
     }
-    this.#next++;
+    this.#nextEventIndex++;
     return object;
   }
 
   /** Reads a key. Returns undefined for `<<`. */
-  #key(level: number): string | undefined {
-    const event = this.#events[this.#next];
+  #readKey(level: number): string | undefined {
+    const event = this.#events[this.#nextEventIndex];
     if (event?.type === EVENT_ID.SCALAR) {
-      this.#next++;
+      this.#nextEventIndex++;
       const isPlain = event.style === SCALAR_STYLE.PLAIN && event.tagStart < 0;
       if (isPlain && event.valueEnd - event.valueStart === 2 && this.text.startsWith('<<', event.valueStart))
         return void (this.#offset = event.valueStart);
-      const name = String(this.#scalar(event, keyOfPlain));
+      const name = String(this.#readScalar(event, keyOfPlain));
       if (event.anchorStart >= 0) {
-        const value = isPlain ? this.#scalar(event, valueOfPlain) : name;
+        const value = isPlain ? this.#readScalar(event, valueOfPlain) : name;
         this.#anchors.set(this.text.slice(event.anchorStart, event.anchorEnd), { value, size: name.length, depth: 0 });
       }
       return name;
     }
-    const name = this.#node(level + 1);
+    const name = this.#readNode(level + 1);
     if (isJsonArray(name) || isJsonObject(name)) return this.#fail('A key must be a scalar');
     return typeof name === 'string' ? name : jsonText(name);
   }
 
-  #merge(object: Record<string, JsonValue>, merged: Map<string, JsonValue>, level: number): void {
+  #readMerge(object: Record<string, JsonValue>, merged: Map<string, JsonValue>, level: number): void {
     const offset = this.#offset;
-    const source = this.#node(level + 1);
+    const source = this.#readNode(level + 1);
     const sources = isJsonArray(source) ? source : [source];
     const mergedValues = new Map<string, JsonValue>();
     for (const each of sources) {
@@ -214,8 +215,8 @@ class YamlReader {
       for (const name of Object.keys(each)) if (!mergedValues.has(name)) mergedValues.set(name, each[name] ?? null);
     }
     for (const [name, value] of mergedValues) {
-      const before = merged.get(name);
-      if (before !== undefined && jsonText(before) !== jsonText(value))
+      const earlierValue = merged.get(name);
+      if (earlierValue !== undefined && jsonText(earlierValue) !== jsonText(value))
         this.#fail(
           `YAML parsers disagree about which of two << keys applies to ${jsonText(name)}: use one << with a list`,
           offset,
@@ -226,10 +227,10 @@ class YamlReader {
     }
   }
 
-  #scalar(event: ScalarEvent, resolvePlain: (source: string) => JsonValue): JsonValue {
+  #readScalar(event: ScalarEvent, resolvePlain: (source: string) => JsonValue): JsonValue {
     if (event.valueStart >= 0) this.#offset = event.valueStart;
     const source = event.valueStart < 0 ? '' : getScalarValue(this.text, event);
-    this.#size += source.length + 2;
+    this.#expandedLength += source.length + 2;
     try {
       if (event.tagStart >= 0) {
         const tag = this.#tagOf(event);

@@ -13,7 +13,7 @@ const numberTag = defineScalarTag(floatTag, {
   identify: (value) => typeof value === 'number' || value instanceof RawNumber,
   represent: (value: number | RawNumber) => (value instanceof RawNumber ? value.text : String(value)),
 });
-/** `numberTag` writes integers too. */
+/** Disables the library's integer tag, because `numberTag` writes integers too. */
 const disabledIntTag = defineScalarTag('tag:yaml.org,2002:int', { resolve: () => NOT_RESOLVED, identify: () => false });
 
 const options = {
