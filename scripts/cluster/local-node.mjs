@@ -1,9 +1,43 @@
 // One node of the local cluster: a separate process with its own data, database and ports.
 import { spawn } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
 import { once } from 'node:events';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { eachLine, label, formatLine } from './log-line.mjs';
+
+// Formats a node's output for the terminal: a coloured name prefix, and JSON log lines as plain text.
+const colours = [36, 33, 35, 32, 34, 31];
+const levels = { 10: 'trace', 20: 'debug', 30: 'info', 40: 'warn', 50: 'error', 60: 'fatal' };
+const isColoured = process.stdout.isTTY && !process.env.NO_COLOR;
+const paint = (code, text) => (isColoured ? `\x1b[${code}m${text}\x1b[0m` : text);
+
+function label(number) {
+  return paint(colours[(number - 1) % colours.length], `node-${number} |`);
+}
+
+function formatLine(line) {
+  let entry;
+  try {
+    entry = JSON.parse(line);
+  } catch {
+    return line;
+  }
+  if (typeof entry?.msg !== 'string') return line;
+  const { level, msg, req, res, responseTime, err } = entry;
+  const request = req ? ` ${req.method} ${req.path} ${res?.status} in ${responseTime} ms` : '';
+  const reason = err ? ` ${typeof err === 'string' ? err : (err.message ?? JSON.stringify(err))}` : '';
+  const text = `${levels[level] ?? level} ${msg}${request}${reason}`;
+  return level >= 40 ? paint(level >= 50 ? 31 : 33, text) : text;
+}
+
+/** Calls back with each complete line of the stream. */
+function eachLine(stream, onLine) {
+  let rest = '';
+  stream.setEncoding('utf8').on('data', (text) => {
+    const lines = (rest + text).split('\n');
+    rest = lines.pop() ?? '';
+    for (const line of lines) if (line !== '') onLine(line);
+  });
+}
 
 /** Per-node variables, which must not be inherited from the shell. */
 const nodeVariables = ['NODE_ID', 'PORT', 'HOST', 'DATA_DIR', 'DATABASE_URL', 'CLUSTER_PEERS', 'CLUSTER_JOIN'];

@@ -1,30 +1,53 @@
-import { membersOf, nodeOf, RawNode, votersOf } from '@config-guardian/raft';
-import type { Entry, MemberId, Message, Ready, Snapshot } from '@config-guardian/raft';
+import {
+  membersOf,
+  nodeOf,
+  RawNode,
+  votersOf,
+  type Entry,
+  type MemberId,
+  type Message,
+  type Ready,
+  type Snapshot,
+} from '@config-guardian/raft';
 import type { Clock } from '../clock';
-import { Watermark } from '../watermark';
-import { BatchGate } from './batch-gate';
 import type { DurableLog } from '../durable-log';
-import type { LogConsumer } from '../replicated-log';
-import { LogError } from '../replicated-log';
+import { type LogConsumer, LogError } from '../replicated-log';
 import type { Transport } from '../transport/transport';
+import { Watermark } from '../watermark';
 import { ApplyQueue } from './apply-queue';
+import { BatchGate } from './batch-gate';
 import { ClockGuard } from './clock-guard';
-import { Contacts } from './contacts';
-import { CoreLoop } from './core-loop';
 import { CommitNotifier } from './commit-notifier';
+import { CoreLoop } from './core-loop';
 import type { LeaderRequest } from './leader-requests';
 import type { LeaderView } from './leader-view';
+import { LeadershipTransfers } from './leadership-transfers';
 import type { LogLimits } from './limits';
 import type { LogCache } from './log-cache';
 import { inLogMemory } from './log-memory';
-import { LogWriter } from './log-writer';
-import type { ObserveWrite } from './log-writer';
+import { LogWriter, type ObserveWrite } from './log-writer';
 import { MembershipChanges } from './membership-changes';
 import { Proposer } from './proposer';
 import { Reads } from './reads';
 import { SnapshotTransfers } from './snapshots/snapshot-transfers';
 import { Ticker, TICK_MS } from './ticker';
-import { LeadershipTransfers } from './leadership-transfers';
+
+/** Records when each member was last heard from. */
+class Contacts {
+  private readonly heardAt = new Map<MemberId, number>();
+
+  constructor(private readonly clock: Clock) {}
+
+  record(member: MemberId): void {
+    this.heardAt.set(member, this.clock.monotonic());
+  }
+
+  /** Returns the milliseconds since the last contact, or null if there has been none. */
+  msSinceContact(member: MemberId): number | null {
+    const at = this.heardAt.get(member);
+    return at === undefined ? null : Math.max(0, this.clock.monotonic() - at);
+  }
+}
 
 export interface Timing {
   readonly heartbeatMs: number;
