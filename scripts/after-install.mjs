@@ -15,7 +15,7 @@ else {
 
 /**
  * Builds the console now, so that the first start does not wait for it. Production installs are prebuilt and lack the
- * tools.
+ * build tools.
  */
 async function prebuildConsole() {
   if (!existsSync('apps/console') || !existsSync('node_modules/vite')) return;

@@ -7,26 +7,29 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const [sources, out] = [join(root, 'apps/console'), join(root, 'dist/console')];
+const [sourceDirectory, outputDirectory] = [join(root, 'apps/console'), join(root, 'dist/console')];
 
 /** Returns whether anything was built. Does nothing without the sources, as in the published package. */
 export async function buildConsole() {
-  if (!existsSync(join(sources, 'index.html'))) return false;
+  if (!existsSync(join(sourceDirectory, 'index.html'))) return false;
   const marker = `<!-- Built from ${hashOfSources()} -->\n`;
-  if (existsSync(join(out, 'index.html')) && readFileSync(join(out, 'index.html'), 'utf8').endsWith(marker))
+  if (
+    existsSync(join(outputDirectory, 'index.html')) &&
+    readFileSync(join(outputDirectory, 'index.html'), 'utf8').endsWith(marker)
+  )
     return false;
-  mkdirSync(join(out, 'assets'), { recursive: true });
-  const staging = mkdtempSync(join(out, 'draft-'));
+  mkdirSync(join(outputDirectory, 'assets'), { recursive: true });
+  const staging = mkdtempSync(join(outputDirectory, 'draft-'));
   try {
     // Test builds must produce the same output. With any other value, React includes its development checks.
     process.env.NODE_ENV = 'production';
     const { build } = await import('vite');
     const options = { outDir: staging, emptyOutDir: false };
-    await build({ configFile: join(sources, 'vite.config.mjs'), logLevel: 'error', build: options });
+    await build({ configFile: join(sourceDirectory, 'vite.config.mjs'), logLevel: 'error', build: options });
     appendFileSync(join(staging, 'index.html'), marker);
     const assets = new Set(readdirSync(join(staging, 'assets')));
-    for (const name of assets) renameSync(join(staging, 'assets', name), join(out, 'assets', name));
-    renameSync(join(staging, 'index.html'), join(out, 'index.html'));
+    for (const name of assets) renameSync(join(staging, 'assets', name), join(outputDirectory, 'assets', name));
+    renameSync(join(staging, 'index.html'), join(outputDirectory, 'index.html'));
     removeLeftovers(assets);
   } finally {
     rmSync(staging, { recursive: true, force: true });
@@ -37,7 +40,7 @@ export async function buildConsole() {
 function hashOfSources() {
   const { devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const hash = createHash('sha256').update(JSON.stringify(devDependencies));
-  const files = [sources, join(root, 'libs/values/src')]
+  const files = [sourceDirectory, join(root, 'libs/values/src')]
     .flatMap((folder) => readdirSync(folder, { recursive: true, withFileTypes: true }))
     .filter((entry) => entry.isFile() && !entry.name.endsWith('.spec.ts') && entry.name !== 'api-types.ts')
     .map((entry) => join(entry.parentPath ?? entry.path, entry.name))
@@ -51,8 +54,9 @@ const maxBuildMs = 10 * 60_000;
 
 function removeLeftovers(assets) {
   const isOld = (path) => Date.now() - (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0) > maxBuildMs;
-  for (const name of readdirSync(out))
-    if (name.startsWith('draft-') && isOld(join(out, name))) rmSync(join(out, name), { recursive: true, force: true });
-  for (const name of readdirSync(join(out, 'assets')))
-    if (!assets.has(name)) rmSync(join(out, 'assets', name), { force: true });
+  for (const name of readdirSync(outputDirectory))
+    if (name.startsWith('draft-') && isOld(join(outputDirectory, name)))
+      rmSync(join(outputDirectory, name), { recursive: true, force: true });
+  for (const name of readdirSync(join(outputDirectory, 'assets')))
+    if (!assets.has(name)) rmSync(join(outputDirectory, 'assets', name), { force: true });
 }

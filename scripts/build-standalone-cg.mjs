@@ -19,8 +19,8 @@ const stripPrograms = { x64: 'x86_64-linux-gnu-strip', arm64: 'aarch64-linux-gnu
 const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const bundle = join(root, 'dist', 'apps', 'cli');
-const target = join(root, 'dist', 'standalone');
+const bundleDirectory = join(root, 'dist', 'apps', 'cli');
+const outputDirectory = join(root, 'dist', 'standalone');
 
 /** Returns the program's stdout. Its stderr is shown only on failure, because postject prints harmless warnings. */
 function run(program, ...args) {
@@ -57,15 +57,22 @@ function latestCommonNodeVersion() {
  */
 function unpackNode(architecture, version, folder) {
   mkdirSync(folder);
-  const packed = run('npm', 'pack', `node-linux-${architecture}@${version}`, '--silent', '--pack-destination', folder);
-  run('tar', '-xzf', join(folder, packed.trim()), '-C', folder, 'package/bin/node', 'package/LICENSE');
+  const tarballName = run(
+    'npm',
+    'pack',
+    `node-linux-${architecture}@${version}`,
+    '--silent',
+    '--pack-destination',
+    folder,
+  );
+  run('tar', '-xzf', join(folder, tarballName.trim()), '-C', folder, 'package/bin/node', 'package/LICENSE');
   return join(folder, 'package');
 }
 
 function createBlob(node, isNative, folder) {
   const blob = join(folder, 'note');
   const settings = {
-    main: join(bundle, 'cg.js'),
+    main: join(bundleDirectory, 'cg.js'),
     output: blob,
     disableExperimentalSEAWarning: true,
     // The code cache works only on the architecture that generates it.
@@ -87,16 +94,16 @@ function pack(architecture, hostNode, folder) {
   const postject = createRequire(import.meta.url).resolve('postject/dist/cli.js');
   run(process.execPath, postject, program, 'NODE_SEA_BLOB', blob, '--sentinel-fuse', fuse);
   const licences = [
-    ['cg', join(bundle, 'LICENSE')],
-    ['Packages in cg', join(bundle, 'LICENSES.txt')],
+    ['cg', join(bundleDirectory, 'LICENSE')],
+    ['Packages in cg', join(bundleDirectory, 'LICENSES.txt')],
     ['Node', join(folder, 'package', 'LICENSE')],
   ].map(([name, path]) => `${name}\n${'='.repeat(name.length)}\n\n${readFileSync(path, 'utf8').trim()}\n`);
   writeFileSync(join(contents, 'LICENSES.txt'), licences.join('\n\n'));
   const archive = `cg-linux-${architecture}.tar.gz`;
-  run('tar', '-czf', join(target, archive), '--owner=0', '--group=0', '-C', contents, 'cg', 'LICENSES.txt');
-  const hash = createHash('sha256').update(readFileSync(join(target, archive)));
-  writeFileSync(join(target, `${archive}.sha256`), `${hash.digest('hex')}  ${archive}\n`);
-  return join(target, archive);
+  run('tar', '-czf', join(outputDirectory, archive), '--owner=0', '--group=0', '-C', contents, 'cg', 'LICENSES.txt');
+  const hash = createHash('sha256').update(readFileSync(join(outputDirectory, archive)));
+  writeFileSync(join(outputDirectory, `${archive}.sha256`), `${hash.digest('hex')}  ${archive}\n`);
+  return join(outputDirectory, archive);
 }
 
 async function build(architectures) {
@@ -106,15 +113,15 @@ async function build(architectures) {
   if (process.platform !== 'linux' || !(process.arch in stripPrograms))
     throw new Error(`This script requires Linux on ${Object.keys(stripPrograms).join(' or ')}.`);
   await bundleCommandLine();
-  mkdirSync(target, { recursive: true });
+  mkdirSync(outputDirectory, { recursive: true });
   const folder = mkdtempSync(join(tmpdir(), 'standalone-cg-'));
   try {
     const version = latestCommonNodeVersion();
-    const nodes = new Map();
+    const nodeDirectories = new Map();
     for (const architecture of new Set([process.arch, ...architectures]))
-      nodes.set(architecture, unpackNode(architecture, version, join(folder, architecture)));
+      nodeDirectories.set(architecture, unpackNode(architecture, version, join(folder, architecture)));
     for (const architecture of architectures)
-      console.log(pack(architecture, nodes.get(process.arch), dirname(nodes.get(architecture))));
+      console.log(pack(architecture, nodeDirectories.get(process.arch), dirname(nodeDirectories.get(architecture))));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -13,7 +13,7 @@ export const toolFolders = [...sourceFolders, 'test'];
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { $schema: _schema, exclude, ...options } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8'));
-const excluded = exclude.map((pattern) => new RegExp(pattern));
+const excludedPatterns = exclude.map((pattern) => new RegExp(pattern));
 
 /** Returns the number of files compiled. Throws the first compiler error. */
 export async function build(out = 'dist', folders = sourceFolders) {
@@ -24,7 +24,7 @@ export async function build(out = 'dist', folders = sourceFolders) {
   const outputs = new Set(copyPackageFiles(out, packages));
   const stale = sources
     .map((source) => ({ source, target: targetOf(out, source), marker: sourceMarker(source, salt) }))
-    .filter(({ target, marker }) => !readOr(target, '').endsWith(marker));
+    .filter(({ target, marker }) => !readTextOr(target, '').endsWith(marker));
   if (stale.length > 0) {
     const { transformFile } = await import('@swc/core');
     const isPackaged = ({ source }) => packages.some((folder) => source.startsWith(folder));
@@ -50,7 +50,7 @@ const filesBelow = (folder) =>
     .filter((entry) => entry.isFile())
     .map((entry) => relative(root, join(entry.parentPath ?? entry.path, entry.name)));
 
-const isCompiled = (path) => path.endsWith('.ts') && !excluded.some((pattern) => pattern.test(path));
+const isCompiled = (path) => path.endsWith('.ts') && !excludedPatterns.some((pattern) => pattern.test(path));
 
 const targetOf = (out, source) => join(root, out, source.replace(/\.ts$/, '.js'));
 
@@ -60,7 +60,7 @@ const sourceMarker = (source, salt) =>
     .update(readFileSync(join(root, source)))
     .digest('hex')}\n`;
 
-function readOr(path, fallback) {
+function readTextOr(path, fallback) {
   try {
     return readFileSync(path, 'utf8');
   } catch {
@@ -89,7 +89,7 @@ function copyPackageFiles(out, packages) {
   ]);
   return copies.map(([from, to]) => {
     const [text, target] = [readFileSync(join(root, from), 'utf8'), join(root, out, to)];
-    if (readOr(target, undefined) !== text) {
+    if (readTextOr(target, undefined) !== text) {
       mkdirSync(dirname(target), { recursive: true });
       writeAtomically(target, text);
     }

@@ -6,17 +6,17 @@ import { join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const source = join(root, 'apps', 'cli');
-const target = join(root, 'dist', 'apps', 'cli');
-const manifestPath = join(target, 'made-from.json');
+const sourceDirectory = join(root, 'apps', 'cli');
+const outputDirectory = join(root, 'dist', 'apps', 'cli');
+const manifestPath = join(outputDirectory, 'made-from.json');
 
 /** Does nothing if the bundle is up to date. The file is replaced atomically, so `cg` can be run during a build. */
 export async function bundleCommandLine() {
-  if (isCurrent()) return;
+  if (isUpToDate()) return;
   const { rolldown } = await import('rolldown');
-  const missing = [];
+  const unresolvedImports = [];
   const bundle = await rolldown({
-    input: join(source, 'src', 'cg.ts'),
+    input: join(sourceDirectory, 'src', 'cg.ts'),
     platform: 'node',
     tsconfig: join(root, 'tsconfig.json'),
     resolve: {
@@ -26,7 +26,7 @@ export async function bundleCommandLine() {
     logLevel: 'warn',
     // The bundler would leave an unresolved import for run time, where no other packages are installed.
     onLog(level, log, defaultHandler) {
-      if (log.code === 'UNRESOLVED_IMPORT') missing.push(log.message);
+      if (log.code === 'UNRESOLVED_IMPORT') unresolvedImports.push(log.message);
       else defaultHandler(level, log);
     },
   });
@@ -36,15 +36,15 @@ export async function bundleCommandLine() {
     minify: { compress: true, mangle: false, codegen: false },
   });
   await bundle.close();
-  if (missing.length > 0)
-    throw new Error(`${missing.join('\n')}\ncg was not bundled, because packages are missing: run npm ci.`);
+  if (unresolvedImports.length > 0)
+    throw new Error(`${unresolvedImports.join('\n')}\ncg was not bundled, because packages are missing: run npm ci.`);
   const files = output
     .flatMap(({ moduleIds }) => moduleIds)
     .filter((id) => existsSync(id))
     .map((id) => relative(root, id));
-  mkdirSync(target, { recursive: true });
+  mkdirSync(outputDirectory, { recursive: true });
   writeAtomically('cg.js', joinChunks(output), 0o755);
-  for (const name of ['package.json', 'README.md']) writeAtomically(name, readFileSync(join(source, name)));
+  for (const name of ['package.json', 'README.md']) writeAtomically(name, readFileSync(join(sourceDirectory, name)));
   writeAtomically('LICENSE', readFileSync(join(root, 'LICENSE')));
   writeAtomically('LICENSES.txt', licencesOf(files));
   const ownFiles = files.filter((path) => !path.startsWith(`node_modules${sep}`));
@@ -56,8 +56,8 @@ export async function bundleCommandLine() {
  * only a third of the code and of Node's modules. Characters outside Latin-1 are escaped, because they would double the
  * source's memory use.
  */
-function joinChunks(parts) {
-  const functions = parts.map(
+function joinChunks(chunks) {
+  const functions = chunks.map(
     ({ fileName, code }) => `${JSON.stringify(`./${fileName}`)}(require, module, exports) {\n${code}\n}`,
   );
   const text = `#!/usr/bin/env node
@@ -72,7 +72,7 @@ function load(name) {
   }
   return loaded.get(name).exports;
 }
-load(${JSON.stringify(`./${parts.find(({ isEntry }) => isEntry).fileName}`)});
+load(${JSON.stringify(`./${chunks.find(({ isEntry }) => isEntry).fileName}`)});
 `;
   return text.replace(/[^\0-\xff]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
@@ -80,11 +80,14 @@ load(${JSON.stringify(`./${parts.find(({ isEntry }) => isEntry).fileName}`)});
 /** Inputs of every bundle. The lock file covers dependency changes. */
 const commonInputs = ['package-lock.json', 'scripts/bundle-cli.mjs', 'apps/cli/package.json', 'apps/cli/README.md'];
 
-function isCurrent() {
+function isUpToDate() {
   try {
-    const before = JSON.parse(readFileSync(manifestPath, 'utf8'));
-    const now = hashesOf(Object.keys(before));
-    return existsSync(join(target, 'cg.js')) && Object.keys(before).every((path) => before[path] === now[path]);
+    const recordedHashes = JSON.parse(readFileSync(manifestPath, 'utf8'));
+    const currentHashes = hashesOf(Object.keys(recordedHashes));
+    return (
+      existsSync(join(outputDirectory, 'cg.js')) &&
+      Object.keys(recordedHashes).every((path) => recordedHashes[path] === currentHashes[path])
+    );
   } catch {
     return false;
   }
@@ -101,9 +104,9 @@ const hashesOf = (paths) =>
   );
 
 function writeAtomically(name, content, mode = 0o644) {
-  const ownFiles = join(target, `${name}.${process.pid}.new`);
-  writeFileSync(ownFiles, content, { mode });
-  renameSync(ownFiles, join(target, name));
+  const temporaryPath = join(outputDirectory, `${name}.${process.pid}.new`);
+  writeFileSync(temporaryPath, content, { mode });
+  renameSync(temporaryPath, join(outputDirectory, name));
 }
 
 /** Collects the licences of the bundled packages, which require attribution. */

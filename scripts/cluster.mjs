@@ -13,7 +13,7 @@ import { replicasIn } from './cluster/replicas.mjs';
 const options = parseOptions();
 const initialNodes = [1, 2, 3];
 const root = fileURLToPath(new URL('..', import.meta.url));
-const entry = join(root, 'dist', 'apps', 'server', 'src', 'main.js');
+const serverEntry = join(root, 'dist', 'apps', 'server', 'src', 'main.js');
 const help = `Commands:
   status     show each node's status
   kill 2     kill node-2 (kill -9)
@@ -26,7 +26,7 @@ const help = `Commands:
 const topology = options.database
   ? await replicasIn(join(root, 'data', 'replicas'), root)
   : membersIn(join(root, 'data', 'cluster'), initialNodes);
-const nodes = new Map(initialNodes.map((number) => [number, new LocalNode(number, entry, topology)]));
+const nodes = new Map(initialNodes.map((number) => [number, new LocalNode(number, serverEntry, topology)]));
 
 function parseOptions() {
   try {
@@ -37,31 +37,34 @@ function parseOptions() {
   }
 }
 
-/** Nodes that joined in an earlier run must be restarted with `start`. */
-function nodeOf(text) {
+/**
+ * Returns the node that a command names (`4` or `node-4`), creating it if needed. A node that joined in an earlier run
+ * does not start by itself: use `start`.
+ */
+function getOrCreateNode(text) {
   const number = Number(/^(?:node-)?([1-9])$/.exec(text ?? '')?.[1]);
   if (Number.isNaN(number)) return undefined;
-  const node = nodes.get(number) ?? new LocalNode(number, entry, topology);
+  const node = nodes.get(number) ?? new LocalNode(number, serverEntry, topology);
   nodes.set(number, node);
   return node;
 }
 
-let stopping;
+let stopPromise;
 function stopAll() {
   const running = [...nodes.values()].filter((node) => node.isRunning);
   // A second Ctrl-C kills the nodes immediately.
-  if (stopping) return running.forEach((node) => void node.end('SIGKILL'));
+  if (stopPromise) return running.forEach((node) => void node.end('SIGKILL'));
   console.log('stopping all nodes ...');
-  stopping = Promise.all(running.map((node) => node.end('SIGTERM')))
+  stopPromise = Promise.all(running.map((node) => node.end('SIGTERM')))
     .then(() => topology.stop())
     .then(() => process.exit(0));
 }
 
 async function runCommand(line) {
   const [verb = '', name] = line.trim().split(/\s+/);
-  const node = nodeOf(name);
+  const node = getOrCreateNode(name);
   if (verb === '') return;
-  if (verb === 'status') for (const each of nodes.values()) each.say(await each.status());
+  if (verb === 'status') for (const localNode of nodes.values()) localNode.say(await localNode.status());
   else if (verb === 'quit' || verb === 'exit') stopAll();
   else if (verb === 'start' && node) node.start();
   else if (verb === 'stop' && node) await node.end('SIGTERM');
@@ -70,9 +73,9 @@ async function runCommand(line) {
 }
 
 async function printLoginHint() {
-  while (!stopping && (await Promise.all([...nodes.values()].map((node) => node.status()))).some(notReady))
+  while (!stopPromise && (await Promise.all([...nodes.values()].map((node) => node.status()))).some(isNotReady))
     await wait(500);
-  if (stopping) return;
+  if (stopPromise) return;
   const file = topology.passwordFile([...nodes.values()]);
   const password = process.env.ADMIN_PASSWORD
     ? 'the password in ADMIN_PASSWORD'
@@ -85,7 +88,7 @@ Log in as             ${process.env.ADMIN_EMAIL ?? 'admin@example.com'} with ${p
 
 ${help}`);
 }
-const notReady = (status) => !status.startsWith('ready');
+const isNotReady = (status) => !status.startsWith('ready');
 const formatPath = (file) => (file ? relative(process.cwd(), file) : 'the admin-password file of the first leader');
 
 process.on('SIGINT', stopAll);

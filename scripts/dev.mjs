@@ -11,13 +11,13 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 /** Debounce, because editors and git write several files in a row. */
 const debounceMs = 100;
 let node;
-let changed = true;
-let wake = () => undefined;
+let hasChanges = true;
+let onChange = () => undefined;
 
 for (const folder of sourceFolders)
   watch(join(root, folder), { recursive: true }, () => {
-    changed = true;
-    wake();
+    hasChanges = true;
+    onChange();
   });
 for (const signal of ['SIGINT', 'SIGTERM'])
   // oxlint-disable-next-line typescript/no-misused-promises -- An unhandled rejection exits the script, which is stopping anyway.
@@ -27,9 +27,9 @@ for (const signal of ['SIGINT', 'SIGTERM'])
   });
 
 for (;;) {
-  if (!changed) await new Promise((resolve) => (wake = resolve));
+  if (!hasChanges) await new Promise((resolve) => (onChange = resolve));
   await wait(debounceMs);
-  changed = false;
+  hasChanges = false;
   try {
     if ((await build()) === 0 && node) continue;
   } catch (error) {
@@ -42,7 +42,7 @@ for (;;) {
 
 async function stopNode() {
   if (!node || node.exitCode !== null || node.signalCode !== null) return;
-  const ended = once(node, 'exit');
+  const exited = once(node, 'exit');
   node.kill('SIGTERM');
-  await ended;
+  await exited;
 }

@@ -2,33 +2,33 @@
 import { spawnSync } from 'node:child_process';
 import { build, buildAll, toolFolders } from './build.mjs';
 
-function node(args, env = {}) {
+function runNode(args, env = {}) {
   const { status } = spawnSync(process.execPath, args, { stdio: 'inherit', env: { ...process.env, ...env } });
   if (status !== 0) process.exit(status ?? 1);
 }
 
-const defaults = {
-  openapi: () => node(['dist/apps/server/src/write-openapi.js']),
-  configuration: () => node(['scripts/write-configuration-document.mjs']),
-  database: () => node(['scripts/write-database-document.mjs']),
-  cli: () => node(['scripts/write-cli-document.mjs']),
-  dashboards: () => node(['scripts/write-dashboards.mjs']),
+const defaultGenerators = {
+  openapi: () => runNode(['dist/apps/server/src/write-openapi.js']),
+  configuration: () => runNode(['scripts/write-configuration-document.mjs']),
+  database: () => runNode(['scripts/write-database-document.mjs']),
+  cli: () => runNode(['scripts/write-cli-document.mjs']),
+  dashboards: () => runNode(['scripts/write-dashboards.mjs']),
 };
 const generators = {
-  ...defaults,
+  ...defaultGenerators,
   // These run only when named: they need Go, take minutes, or append to a file that is frozen at release.
-  helm: () => node(['scripts/render-chart.mjs']),
+  helm: () => runNode(['scripts/render-chart.mjs']),
   sessions: () =>
-    node(['scripts/test.mjs', 'test/e2e/readme.e2e-spec.ts', 'test/slow/agent-guide.slow-spec.ts'], {
+    runNode(['scripts/test.mjs', 'test/e2e/readme.e2e-spec.ts', 'test/slow/agent-guide.slow-spec.ts'], {
       UPDATE_SESSIONS: 'true',
     }),
   async golden() {
     await build('dist/tools', toolFolders);
-    node(['dist/tools/test/golden/write-golden.js']);
+    runNode(['dist/tools/test/golden/write-golden.js']);
   },
 };
 
-const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(defaults);
+const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(defaultGenerators);
 const unknown = names.find((name) => !Object.hasOwn(generators, name));
 if (unknown !== undefined) {
   console.error(`Unknown generator "${unknown}". Choose from: ${Object.keys(generators).join(', ')}.`);

@@ -5,8 +5,8 @@ import { get } from 'node:http';
 import { get as getOverTls } from 'node:https';
 
 const { PORT = '8080', HOST = '127.0.0.1', TLS_CERT, TLS_CERT_FILE } = process.env;
-const anyAddress = new Set(['', '0.0.0.0', '::']);
-const host = anyAddress.has(HOST) ? '127.0.0.1' : HOST;
+const wildcardAddresses = new Set(['', '0.0.0.0', '::']);
+const host = wildcardAddresses.has(HOST) ? '127.0.0.1' : HOST;
 const path = process.argv[2] ?? '/health';
 
 try {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 export const isSet = (name) => Boolean(process.env[name] || process.env[`${name}_FILE`]);
 
-/** One encryption key for all nodes, unless the shell sets SECRETS_KEYS. */
+/** Returns the variables that give all nodes the same encryption key, unless the shell sets SECRETS_KEYS. */
 export const encryptionKeyIn = (directory) =>
   isSet('SECRETS_KEYS') ? {} : { SECRETS_KEYS_FILE: ensureSecret(directory, 'secrets-keys', 'local:') };
 

@@ -4,16 +4,17 @@ import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-// Formats a node's output for the terminal: a coloured name prefix, and JSON log lines as plain text.
+// ANSI colour codes for the node name that prefixes each line of output.
 const colours = [36, 33, 35, 32, 34, 31];
 const levels = { 10: 'trace', 20: 'debug', 30: 'info', 40: 'warn', 50: 'error', 60: 'fatal' };
 const isColoured = process.stdout.isTTY && !process.env.NO_COLOR;
-const paint = (code, text) => (isColoured ? `\x1b[${code}m${text}\x1b[0m` : text);
+const colourize = (code, text) => (isColoured ? `\x1b[${code}m${text}\x1b[0m` : text);
 
-function label(number) {
-  return paint(colours[(number - 1) % colours.length], `node-${number} |`);
+function formatNodeLabel(number) {
+  return colourize(colours[(number - 1) % colours.length], `node-${number} |`);
 }
 
+/** Formats a JSON log line as plain text. Other lines are returned unchanged. */
 function formatLine(line) {
   let entry;
   try {
@@ -26,11 +27,11 @@ function formatLine(line) {
   const request = req ? ` ${req.method} ${req.path} ${res?.status} in ${responseTime} ms` : '';
   const reason = err ? ` ${typeof err === 'string' ? err : (err.message ?? JSON.stringify(err))}` : '';
   const text = `${levels[level] ?? level} ${msg}${request}${reason}`;
-  return level >= 40 ? paint(level >= 50 ? 31 : 33, text) : text;
+  return level >= 40 ? colourize(level >= 50 ? 31 : 33, text) : text;
 }
 
 /** Calls back with each complete line of the stream. */
-function eachLine(stream, onLine) {
+function forEachLine(stream, onLine) {
   let rest = '';
   stream.setEncoding('utf8').on('data', (text) => {
     const lines = (rest + text).split('\n');
@@ -51,13 +52,13 @@ const apiPort = (number) => 8080 + number;
 export class LocalNode {
   #child;
 
-  /** `kind` holds the settings that all nodes share, for either Raft members or replicas. */
-  constructor(number, entry, kind) {
+  /** `topology` holds the settings that all nodes share, for either Raft members or shared-database replicas. */
+  constructor(number, entry, topology) {
     this.number = number;
     this.url = `http://127.0.0.1:${apiPort(number)}`;
-    this.dataDir = join(kind.directory, `node-${number}`);
+    this.dataDir = join(topology.directory, `node-${number}`);
     this.entry = entry;
-    this.kind = kind;
+    this.topology = topology;
   }
 
   get isRunning() {
@@ -74,16 +75,16 @@ export class LocalNode {
     this.#child = child;
     this.say(`starting at ${this.url} (process ${child.pid})`);
     for (const stream of [child.stdout, child.stderr])
-      eachLine(stream, (line) => banner.test(line) || this.say(formatLine(line)));
+      forEachLine(stream, (line) => banner.test(line) || this.say(formatLine(line)));
     child.once('exit', (code, signal) => this.say(`exited (${signal ?? `exit code ${code}`})`));
   }
 
   /** Resolves when the process has exited. */
   async end(signal) {
     if (!this.isRunning) return this.say('not running');
-    const ended = once(this.#child, 'exit');
+    const exited = once(this.#child, 'exit');
     this.#child.kill(signal);
-    await ended;
+    await exited;
   }
 
   /** Returns a one-line status. */
@@ -99,7 +100,7 @@ export class LocalNode {
   }
 
   say(text) {
-    console.log(`${label(this.number)} ${text}`);
+    console.log(`${formatNodeLabel(this.number)} ${text}`);
   }
 
   #environment() {
@@ -112,7 +113,7 @@ export class LocalNode {
       NODE_ID: `node-${this.number}`,
       PORT: String(apiPort(this.number)),
       DATA_DIR: this.dataDir,
-      ...this.kind.variablesOf(this.number),
+      ...this.topology.variablesOf(this.number),
     };
   }
 }

@@ -9,8 +9,17 @@ export async function replicasIn(directory, root) {
     ensureSecret(directory, 'jwt-secrets', 'local:'),
     ensureSecret(directory, 'admin-password'),
   ];
-  const built = join(root, 'dist', 'apps', 'server', 'src', 'database', 'embedded-postgres', 'embedded-postgres.js');
-  const { startEmbeddedPostgres } = createRequire(import.meta.url)(built);
+  const modulePath = join(
+    root,
+    'dist',
+    'apps',
+    'server',
+    'src',
+    'database',
+    'embedded-postgres',
+    'embedded-postgres.js',
+  );
+  const { startEmbeddedPostgres } = createRequire(import.meta.url)(modulePath);
   const log = (level, message) => level !== 'info' && console.log(`postgres | ${level} ${message}`);
   const postgres = await startEmbeddedPostgres({ dataDirectory: join(directory, 'postgres'), log });
   console.log(`postgres | running, shared by all replicas (process ${postgres.processId})`);

@@ -1,5 +1,5 @@
 const datasource = { type: 'prometheus', uid: '${datasource}' };
-const columns = 24;
+const gridColumns = 24;
 
 /** Builds a dashboard's Grafana JSON. Each row's panels are laid out from left to right. */
 export function grafana({ uid, title, rows }) {
@@ -12,18 +12,18 @@ export function grafana({ uid, title, rows }) {
       title: row.title,
       collapsed: false,
       panels: [],
-      gridPos: { x: 0, y, w: columns, h: 1 },
+      gridPos: { x: 0, y, w: gridColumns, h: 1 },
     });
     y += 1;
     let x = 0;
-    let tallest = 0;
-    for (const each of row.panels) {
-      if (x + each.width > columns) [x, y, tallest] = [0, y + tallest, 0];
-      panels.push(panel(each, panels.length + 1, { x, y, w: each.width, h: each.height }));
-      x += each.width;
-      tallest = Math.max(tallest, each.height);
+    let rowHeight = 0;
+    for (const definition of row.panels) {
+      if (x + definition.width > gridColumns) [x, y, rowHeight] = [0, y + rowHeight, 0];
+      panels.push(buildPanel(definition, panels.length + 1, { x, y, w: definition.width, h: definition.height }));
+      x += definition.width;
+      rowHeight = Math.max(rowHeight, definition.height);
     }
-    y += tallest;
+    y += rowHeight;
   }
   return {
     uid,
@@ -36,16 +36,16 @@ export function grafana({ uid, title, rows }) {
     templating: {
       list: [
         { name: 'datasource', type: 'datasource', query: 'prometheus' },
-        variable('namespace'),
-        variable('service', 'namespace="$namespace"'),
+        buildVariable('namespace'),
+        buildVariable('service', 'namespace="$namespace"'),
       ],
     },
     panels,
   };
 }
 
-function variable(label, within = '') {
-  const query = `label_values(config_guardian_raft_term{${within}}, ${label})`;
+function buildVariable(label, labelMatchers = '') {
+  const query = `label_values(config_guardian_raft_term{${labelMatchers}}, ${label})`;
   return {
     name: label,
     type: 'query',
@@ -57,14 +57,15 @@ function variable(label, within = '') {
   };
 }
 
-function panel({ title, type, unit = 'short', worst, queries }, id, gridPos) {
+/** Builds one panel. Its value turns red below `redWhen.below`, or from `redWhen.from` upward. */
+function buildPanel({ title, type, unit = 'short', redWhen, queries }, id, gridPos) {
   const steps =
-    worst?.below !== undefined
+    redWhen?.below !== undefined
       ? [
           { color: 'red', value: null },
-          { color: 'green', value: worst.below },
+          { color: 'green', value: redWhen.below },
         ]
-      : [{ color: 'green', value: null }, ...(worst ? [{ color: 'red', value: worst.from }] : [])];
+      : [{ color: 'green', value: null }, ...(redWhen ? [{ color: 'red', value: redWhen.from }] : [])];
   return {
     id,
     type,

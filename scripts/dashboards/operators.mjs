@@ -21,11 +21,11 @@ export const operators = {
       title: 'Health',
       panels: [
         stat('Nodes up', `sum(up{${clusterLabels}})`),
-        stat('Leaders', `sum(${series('raft_is_leader')})`, { worst: { below: 1 } }),
-        stat('Diverged nodes', `max(${series('state_members_apart')})`, { worst: { from: 1 } }),
+        stat('Leaders', `sum(${series('raft_is_leader')})`, { redWhen: { below: 1 } }),
+        stat('Diverged nodes', `max(${series('state_members_apart')})`, { redWhen: { from: 1 } }),
         stat('Databases connected', `sum(${series('persister_connected')})`),
         stat('Term', `max(${series('raft_term')})`),
-        stat('Errors', errors, { unit: 'percentunit', worst: { from: 0.02 } }),
+        stat('Errors', errors, { unit: 'percentunit', redWhen: { from: 0.02 } }),
       ],
     },
     {

@@ -1,23 +1,25 @@
 // Label matchers for the cluster that is selected in the dashboard.
 export const clusterLabels = 'job="config-guardian",namespace="$namespace",service="$service"';
-export const series = (name, more = '') => `config_guardian_${name}{${clusterLabels}${more && `,${more}`}}`;
+/** Selects one of Config Guardian's metrics for the cluster, with optional extra label matchers. */
+export const series = (name, matchers = '') => `config_guardian_${name}{${clusterLabels}${matchers && `,${matchers}`}}`;
+/** Selects a standard Node.js process metric for the cluster. */
 export const node = (name) => `${name}{${clusterLabels}}`;
 export const requests = 'http_request_duration_seconds';
 export const clientRoutes = 'route!~"/health|/ready|/metrics|/v1/watch.*"';
 export const rate = (selector) => `rate(${selector}[$__rate_interval])`;
-export const latencyQuantile = (q, more) =>
-  `histogram_quantile(${q}, sum by (le) (${rate(series(`${requests}_bucket`, more))}))`;
+export const latencyQuantile = (q, matchers) =>
+  `histogram_quantile(${q}, sum by (le) (${rate(series(`${requests}_bucket`, matchers))}))`;
 /** The p99 of a histogram, per node. */
 export const p99PerNode = (name) =>
   `histogram_quantile(0.99, sum by (instance, le) (${rate(series(`${name}_bucket`))}))`;
 
-export const stat = (title, expr, more = {}) => ({
+export const stat = (title, expr, overrides = {}) => ({
   title,
   type: 'stat',
   width: 4,
   height: 4,
   queries: [{ expr }],
-  ...more,
+  ...overrides,
 });
 export const graph = (title, unit, ...queries) => ({ title, type: 'timeseries', unit, width: 8, height: 8, queries });
 
