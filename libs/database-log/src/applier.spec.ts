@@ -2,7 +2,7 @@ import { RecordingConsumer } from '../../raft-node/test/recording-consumer';
 import { Applier } from './applier';
 
 describe('Applier', () => {
-  it('wakes all waiting fetches once there is room, and not before', async () => {
+  it('wakes all waiting fetches once the queue has capacity, and not before', async () => {
     const consumer = new RecordingConsumer();
     const fail = (error: unknown): void => {
       throw error;
@@ -13,11 +13,11 @@ describe('Applier', () => {
     applier.add({ first: 1, last: 1, id: 1, previous: 0, term: 1, at: 1, commands }, 1);
     const applied: number[] = [];
     // A read and a proposal may wait at the same time.
-    const waiting = [1, 2].map(() => applier.waitForRoom().then(() => applied.push(consumer.appliedIndex)));
+    const waiters = [1, 2].map(() => applier.waitForRoom().then(() => applied.push(consumer.appliedIndex)));
     await new Promise((resolve) => setImmediate(resolve));
     expect(applied).toEqual([]);
     consumer.reopen();
-    await Promise.all(waiting);
+    await Promise.all(waiters);
     await applier.applied.untilReached(1);
     expect(applied).toHaveLength(2);
   });

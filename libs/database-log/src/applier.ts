@@ -9,7 +9,8 @@ const maxEntriesPerStep = 256;
 /** A command of at least this size starts a new step, and is prepared one event loop turn earlier. */
 const largeCommandBytes = 512 * 1024;
 
-interface Part {
+/** The part of a batch that is applied in one step. */
+interface BatchSlice {
   readonly batch: Batch;
   readonly from: number;
   readonly entries: readonly CommittedEntry[];
@@ -17,7 +18,7 @@ interface Part {
 
 export interface ApplierOptions<Result> {
   readonly consumer: LogConsumer<Result>;
-  /** `results` belong to the entries starting at index `from`. */
+  /** Called after entries of `batch` were applied. `results[0]` is the result of the entry at index `from`. */
   onApplied(batch: Batch, from: number, results: readonly Result[]): void;
   fail(error: unknown): void;
 }
@@ -28,46 +29,47 @@ export interface ApplierOptions<Result> {
  */
 export class Applier<Result> {
   readonly applied: Watermark;
-  #waiting: { readonly batch: Batch; readonly bytes: number; from: number }[] = [];
-  #bytes = 0;
-  #waitingForRoom: (() => void)[] = [];
+  #queue: { readonly batch: Batch; readonly bytes: number; from: number }[] = [];
+  #queuedBytes = 0;
+  #capacityWaiters: (() => void)[] = [];
   // oxlint-disable-next-line no-unused-private-class-members -- `??=` reads it to prevent concurrent runs.
   #running: Promise<void> | undefined;
   #isStopped = false;
 
-  constructor(private readonly parts: ApplierOptions<Result>) {
-    this.applied = new Watermark(parts.consumer.appliedIndex);
+  constructor(private readonly options: ApplierOptions<Result>) {
+    this.applied = new Watermark(options.consumer.appliedIndex);
   }
 
+  /** Queues the entries of `batch`, starting at index `from`. */
   add(batch: Batch, from: number): void {
     const bytes = batch.commands?.reduce((sum, { byteLength }) => sum + byteLength, 0) ?? 0;
-    this.#bytes += bytes;
-    this.#waiting.push({ batch, bytes, from });
+    this.#queuedBytes += bytes;
+    this.#queue.push({ batch, bytes, from });
     this.#start();
   }
 
   /** Resolves when more commands may be added, which is immediately unless the queue is full. */
   async waitForRoom(): Promise<void> {
-    if (this.#bytes > maxQueuedBytes && !this.#isStopped)
-      await new Promise<void>((resolve) => this.#waitingForRoom.push(resolve));
+    if (this.#queuedBytes > maxQueuedBytes && !this.#isStopped)
+      await new Promise<void>((resolve) => this.#capacityWaiters.push(resolve));
   }
 
   /** Stops applying entries. Resolves when the current step has finished. */
   async stop(): Promise<void> {
     this.#isStopped = true;
-    this.#waiting = [];
-    this.#notifyRoom();
+    this.#queue = [];
+    this.#notifyCapacityWaiters();
     // Do not wait for the consumer: it may be blocked on backpressure, which is released only after the log has
     // stopped.
     await nextTurn();
   }
 
-  #notifyRoom(): void {
-    for (const resolve of this.#waitingForRoom.splice(0)) resolve();
+  #notifyCapacityWaiters(): void {
+    for (const resolve of this.#capacityWaiters.splice(0)) resolve();
   }
 
   #start(): void {
-    if (this.#waiting.length === 0 || this.#isStopped) return;
+    if (this.#queue.length === 0 || this.#isStopped) return;
     this.#running ??= this.#run().finally(() => {
       this.#running = undefined;
       this.#start();
@@ -76,47 +78,47 @@ export class Applier<Result> {
 
   async #run(): Promise<void> {
     try {
-      while (this.#waiting.length > 0 && !this.#isStopped) {
+      while (this.#queue.length > 0 && !this.#isStopped) {
         await nextTurn();
-        await this.#prepare();
-        await this.parts.consumer.ready();
-        if (!this.#isStopped) this.#apply(this.#next());
+        await this.#prepareLargeCommand();
+        await this.options.consumer.ready();
+        if (!this.#isStopped) this.#apply(this.#takeNextSlices());
       }
     } catch (error) {
       this.#isStopped = true;
-      this.parts.fail(error);
+      this.options.fail(error);
     }
   }
 
-  async #prepare(): Promise<void> {
-    const [next] = this.#waiting;
+  async #prepareLargeCommand(): Promise<void> {
+    const [next] = this.#queue;
     if (next === undefined || !isLarge(next.batch, next.from)) return;
-    for (const entry of entriesOf(next.batch, next.from, next.from)) this.parts.consumer.prepare?.(entry);
+    for (const entry of entriesOf(next.batch, next.from, next.from)) this.options.consumer.prepare?.(entry);
     await nextTurn();
   }
 
-  #next(): readonly Part[] {
-    const parts: Part[] = [];
-    for (let remaining = maxEntriesPerStep; remaining > 0 && this.#waiting[0];) {
-      const [next] = this.#waiting;
+  #takeNextSlices(): readonly BatchSlice[] {
+    const slices: BatchSlice[] = [];
+    for (let remaining = maxEntriesPerStep; remaining > 0 && this.#queue[0];) {
+      const [next] = this.#queue;
       const { batch, from } = next;
-      if (parts.length > 0 && isLarge(batch, from)) break;
+      if (slices.length > 0 && isLarge(batch, from)) break;
       let upTo = from;
       while (upTo < Math.min(batch.last, from + remaining - 1) && !isLarge(batch, upTo + 1)) upTo += 1;
-      parts.push({ batch, from, entries: entriesOf(batch, from, upTo) });
+      slices.push({ batch, from, entries: entriesOf(batch, from, upTo) });
       remaining -= upTo - from + 1;
       next.from = upTo + 1;
       if (upTo < batch.last) break;
-      this.#waiting.shift();
-      this.#bytes -= next.bytes;
+      this.#queue.shift();
+      this.#queuedBytes -= next.bytes;
     }
-    if (this.#bytes <= maxQueuedBytes / 2) this.#notifyRoom();
-    return parts;
+    if (this.#queuedBytes <= maxQueuedBytes / 2) this.#notifyCapacityWaiters();
+    return slices;
   }
 
-  #apply(parts: readonly Part[]): void {
-    const { consumer, onApplied } = this.parts;
-    const entries = parts.length === 1 && parts[0] ? parts[0].entries : parts.flatMap((part) => part.entries);
+  #apply(slices: readonly BatchSlice[]): void {
+    const { consumer, onApplied } = this.options;
+    const entries = slices.length === 1 && slices[0] ? slices[0].entries : slices.flatMap((slice) => slice.entries);
     const results = consumer.apply(entries);
     const last = entries.at(-1)?.index ?? consumer.appliedIndex;
     if (results.length !== entries.length || consumer.appliedIndex !== last)
@@ -124,10 +126,10 @@ export class Applier<Result> {
         `the consumer applied ${results.length} of ${entries.length} entries and is at index ` +
           `${consumer.appliedIndex} instead of ${last}`,
       );
-    let at = 0;
-    for (const part of parts) {
-      onApplied(part.batch, part.from, results.slice(at, at + part.entries.length));
-      at += part.entries.length;
+    let offset = 0;
+    for (const slice of slices) {
+      onApplied(slice.batch, slice.from, results.slice(offset, offset + slice.entries.length));
+      offset += slice.entries.length;
     }
     this.applied.raise(last);
   }

@@ -23,27 +23,27 @@ const lengthBytes = 4;
 export function packCommands(commands: readonly Uint8Array[]): Buffer {
   const bytes = commands.reduce((sum, command) => sum + lengthBytes + command.byteLength, 0);
   const packed = Buffer.allocUnsafe(bytes);
-  let at = 0;
+  let offset = 0;
   for (const command of commands) {
-    at = packed.writeUInt32BE(command.byteLength, at);
-    packed.set(command, at);
-    at += command.byteLength;
+    offset = packed.writeUInt32BE(command.byteLength, offset);
+    packed.set(command, offset);
+    offset += command.byteLength;
   }
   return packed;
 }
 
 export function unpackCommands(packed: Buffer): readonly Uint8Array[] {
   const commands: Uint8Array[] = [];
-  for (let at = 0; at < packed.byteLength;) {
-    const end = at + lengthBytes + packed.readUInt32BE(at);
+  for (let offset = 0; offset < packed.byteLength;) {
+    const end = offset + lengthBytes + packed.readUInt32BE(offset);
     if (end > packed.byteLength) throw new Error(`a command in the log ends at byte ${end} of ${packed.byteLength}`);
-    commands.push(packed.subarray(at + lengthBytes, end));
-    at = end;
+    commands.push(packed.subarray(offset + lengthBytes, end));
+    offset = end;
   }
   return commands;
 }
 
-/** `row` has the columns selected in `statements.ts`. */
+/** Parses a row of `log_entries`, with the columns in the order of `entryColumns` in `statements.ts`. */
 export function parseBatch([last, first, id, previous, term, at, data]: Row): Batch {
   const commands = typeof data === 'string' ? unpackCommands(Buffer.from(data.slice(2), 'hex')) : null;
   const batch = {

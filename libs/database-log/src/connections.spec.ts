@@ -7,12 +7,12 @@ import { defaultTiming } from './options';
 
 describe('Connections to an unresponsive database', () => {
   it('retries indefinitely, with a limited number of concurrent attempts', async () => {
-    const open = new Set<Socket>();
-    let tried = 0;
+    const openSockets = new Set<Socket>();
+    let attemptCount = 0;
     const server = createServer((socket) => {
-      tried += 1;
-      open.add(socket);
-      socket.on('error', () => undefined).on('close', () => open.delete(socket));
+      attemptCount += 1;
+      openSockets.add(socket);
+      socket.on('error', () => undefined).on('close', () => openSockets.delete(socket));
       socket.resume();
     }).listen(0, '127.0.0.1');
     await once(server, 'listening');
@@ -25,12 +25,12 @@ describe('Connections to an unresponsive database', () => {
     });
     connections.start();
     try {
-      await eventually('many attempts were made', () => tried >= 30);
-      await eventually('abandoned attempts are closed', () => open.size <= 8);
+      await eventually('many attempts were made', () => attemptCount >= 30);
+      await eventually('abandoned attempts are closed', () => openSockets.size <= 8);
     } finally {
       connections.stop();
       server.close();
     }
-    await eventually('all sockets are closed', () => open.size === 0);
+    await eventually('all sockets are closed', () => openSockets.size === 0);
   });
 });

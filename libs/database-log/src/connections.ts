@@ -5,14 +5,15 @@ import type { Server } from './session';
 import { findBackend } from './statements';
 
 /**
- * The connections' purposes, most urgent first. Proposals wait for the lock on the head row. Reads and heartbeats must
- * not, so each has its own connection.
+ * Each replica has three connections, listed here most urgent first: `propose` appends entries, `confirm` runs read
+ * barriers, and `live` carries heartbeats and messages. Appends wait for the lock on the `log_head` row, and must not
+ * hold up the other two.
  */
 const purposes = ['propose', 'confirm', 'live'] as const;
 export type Purpose = (typeof purposes)[number];
 
 const maxConcurrentAttempts = 8;
-/** The delay between attempts, as a fraction of the time spent without a connection. */
+/** The delay between connection attempts, as a fraction of the time spent without a connection. */
 const backoffRatio = 0.1;
 
 export interface ConnectionsOptions {
@@ -37,11 +38,11 @@ export class Connections {
   #timer: NodeJS.Timeout | undefined;
   /** When a connection first went missing or started to hang. */
   #unhealthySince: number | undefined;
-  #triedAt = -Infinity;
+  #lastAttemptAt = -Infinity;
   #lastError = '';
   #isStopped = false;
 
-  constructor(private readonly parts: ConnectionsOptions) {}
+  constructor(private readonly options: ConnectionsOptions) {}
 
   /** The latest connection error, or an empty string while connected. */
   get lastError(): string {
@@ -53,8 +54,8 @@ export class Connections {
   }
 
   start(): void {
-    this.#check();
-    this.#timer = setInterval(() => this.#check(), this.parts.timing.reconnectMs);
+    this.#reconnectIfNeeded();
+    this.#timer = setInterval(() => this.#reconnectIfNeeded(), this.options.timing.reconnectMs);
     this.#timer.unref();
   }
 
@@ -65,42 +66,47 @@ export class Connections {
     for (const session of this.#sessions.values()) session.close(new Error('the log is stopped'));
   }
 
-  #check(): void {
-    const missing = purposes.length - this.#sessions.size;
+  #reconnectIfNeeded(): void {
+    const missingCount = purposes.length - this.#sessions.size;
     const now = performance.now();
-    if (missing === 0 && this.#hanging.length === 0) {
+    if (missingCount === 0 && this.#hangingSessions.length === 0) {
       this.#unhealthySince = undefined;
       return;
     }
     this.#unhealthySince ??= now;
-    const { hangMs } = this.parts.timing;
-    const isDue = now - this.#triedAt >= Math.max(hangMs / 5, backoffRatio * (now - this.#unhealthySince));
-    // Start one attempt per missing connection, and more if those are slow. With no connection at all, start only one
-    // at a time, so that the first is not delayed by the others.
-    const desired = Math.max(missing, isDue ? this.#attempts.size + 1 : 0);
-    const allowed = this.#sessions.size === 0 ? this.#attempts.size + 1 : desired;
+    const { hangMs } = this.options.timing;
+    const isRetryDue = now - this.#lastAttemptAt >= Math.max(hangMs / 5, backoffRatio * (now - this.#unhealthySince));
+    // Start one attempt per missing connection, and another if the pending attempts are slow. With no connection at
+    // all, add only one attempt per check, so that the first connection is not delayed by the others.
+    const desiredAttempts = Math.max(missingCount, isRetryDue ? this.#attempts.size + 1 : 0);
+    const allowedAttempts = this.#sessions.size === 0 ? this.#attempts.size + 1 : desiredAttempts;
     // Counted before the loop, because at the limit each new attempt aborts an old one.
-    for (let more = Math.min(desired, allowed) - this.#attempts.size; more > 0; more -= 1) this.#attempt(now);
+    for (
+      let attemptsToStart = Math.min(desiredAttempts, allowedAttempts) - this.#attempts.size;
+      attemptsToStart > 0;
+      attemptsToStart -= 1
+    )
+      this.#startAttempt(now);
   }
 
   /**
    * Connections whose statement has gone unanswered for too long. The primary may have failed over without closing
    * them.
    */
-  get #hanging(): readonly Session[] {
-    return [...this.#sessions.values()].filter(({ oldestPendingMs }) => oldestPendingMs > this.parts.timing.hangMs);
+  get #hangingSessions(): readonly Session[] {
+    return [...this.#sessions.values()].filter(({ oldestPendingMs }) => oldestPendingMs > this.options.timing.hangMs);
   }
 
-  #attempt(now: number): void {
+  #startAttempt(now: number): void {
     const attempt = new AbortController();
-    this.#triedAt = now;
+    this.#lastAttemptAt = now;
     const [oldest] = this.#attempts.keys();
     if (oldest && this.#attempts.size >= maxConcurrentAttempts) {
       oldest.abort();
       this.#attempts.delete(oldest);
     }
     this.#attempts.set(attempt, now);
-    Session.open(this.parts.connection, attempt.signal)
+    Session.open(this.options.connection, attempt.signal)
       .then((session) => {
         this.#attempts.delete(attempt);
         return this.#onConnected(session);
@@ -112,7 +118,7 @@ export class Connections {
   #onFailure(error: string): void {
     if (this.#isStopped) return;
     if (this.#lastError !== error && this.#sessions.size === 0)
-      this.parts.onWarning(`the log cannot connect to the database: ${error}`);
+      this.options.onWarning(`the log cannot connect to the database: ${error}`);
     this.#lastError = error;
   }
 
@@ -131,37 +137,37 @@ export class Connections {
     session.onLost((error) => {
       if (this.#sessions.get(purpose) === session) this.#sessions.delete(purpose);
       this.#onFailure(error.message);
-      if (!this.#isStopped) this.#check();
+      if (!this.#isStopped) this.#reconnectIfNeeded();
     });
     this.#lastError = '';
-    this.parts.onOpen(purpose, session);
-    this.#check();
+    this.options.onOpen(purpose, session);
+    this.#reconnectIfNeeded();
   }
 
   #trackServer(server: Server): void {
-    const known = this.#server;
-    if (known?.systemId === server.systemId && known.timeline === server.timeline) return;
+    const previousServer = this.#server;
+    if (previousServer?.systemId === server.systemId && previousServer.timeline === server.timeline) return;
     this.#server = server;
-    for (const former of this.#sessions.values()) former.close(new Error('the primary has changed'));
-    if (known !== undefined) this.parts.onOtherPrimary();
+    for (const session of this.#sessions.values()) session.close(new Error('the primary has changed'));
+    if (previousServer !== undefined) this.options.onOtherPrimary();
   }
 
   /**
-   * Closes connections that will never get a response. The server still knows about a statement that is waiting for a
-   * standby or a lock. If it does not, the statement or its response was lost in transit.
+   * Closes hanging connections that will never get a response. A statement that is waiting for a standby or a lock
+   * still shows as active on the server. If it does not, the statement or its response was lost in transit.
    */
   async #closeOrphaned(session: Session): Promise<void> {
-    for (const hanging of this.#hanging) {
-      const isWorking = (await session.ask(findBackend, [hanging.pid])).length > 0;
-      if (!isWorking) hanging.close(new Error('the connection to the database was lost'));
+    for (const hanging of this.#hangingSessions) {
+      const isExecuting = (await session.ask(findBackend, [hanging.pid])).length > 0;
+      if (!isExecuting) hanging.close(new Error('the connection to the database was lost'));
     }
   }
 
   #findProblem({ isStandby, server }: Session): string | undefined {
     if (this.#isStopped) return 'the log is stopped';
     if (isStandby) return 'DATABASE_URL points to a standby, which does not accept writes';
-    const isFormer = this.#server?.systemId === server.systemId && this.#server.timeline > server.timeline;
-    return isFormer ? 'DATABASE_URL points to a former primary: another server has replaced it' : undefined;
+    const isFormerPrimary = this.#server?.systemId === server.systemId && this.#server.timeline > server.timeline;
+    return isFormerPrimary ? 'DATABASE_URL points to a former primary: another server has replaced it' : undefined;
   }
 }
 

@@ -4,77 +4,77 @@ import { describeReplicatedLog } from '../../raft-node/test/replicated-log.contr
 import { ReplicaCluster, TestReplica } from '../test/test-replicas';
 
 describeReplicatedLog('three replicas on one PostgreSQL', async (count) => {
-  const world = await ReplicaCluster.with(count);
+  const cluster = await ReplicaCluster.with(count);
   return {
-    members: world.replicas,
+    members: cluster.replicas,
     settled: (promise) => promise,
-    until: (what, condition) => world.until(what, condition),
-    close: () => world.close(),
+    until: (description, condition) => cluster.until(description, condition),
+    close: () => cluster.close(),
   };
 });
 
 describe('DatabaseLog', () => {
-  let world: ReplicaCluster;
-  beforeEach(async () => (world = await ReplicaCluster.with(2)));
-  afterEach(() => world.close());
-  const both = (): [TestReplica, TestReplica] => world.replicas as [TestReplica, TestReplica];
+  let cluster: ReplicaCluster;
+  beforeEach(async () => (cluster = await ReplicaCluster.with(2)));
+  afterEach(() => cluster.close());
+  const bothReplicas = (): [TestReplica, TestReplica] => cluster.replicas as [TestReplica, TestReplica];
 
   it("resumes from a replica's applied index, even in the middle of a batch", async () => {
-    const [one] = both();
+    const [one] = bothReplicas();
     const proposed = await Promise.all(['a', 'b', 'c', 'd'].map((text) => one.propose(text)));
-    const third = new TestReplica('replica-3', world.database.url);
-    world.replicas.push(third);
+    const third = new TestReplica('replica-3', cluster.database.url);
+    cluster.replicas.push(third);
     await third.start(proposed[1]?.index);
     expect(third.consumer.commands).toEqual(['c', 'd']);
   });
 
   it("never moves time backward, even if the database's clock does", async () => {
-    const [one] = both();
+    const [one] = bothReplicas();
     const later = Date.now() + 3_600_000;
-    await world.query('UPDATE log_head SET last_at = $1', [later]);
+    await cluster.query('UPDATE log_head SET last_at = $1', [later]);
     await one.propose('after the clock went back');
     expect(one.consumer.times.at(-1)).toBe(later);
   });
 
   it('skips indexes after a failover, identically on every replica', async () => {
-    const [one, two] = both();
+    const [one, two] = bothReplicas();
     const { index: before } = await one.propose('before');
-    await world.query("UPDATE log_head SET server = 'another/1'");
+    await cluster.query("UPDATE log_head SET server = 'another/1'");
     const { index } = await two.propose('after');
     expect(index).toBeGreaterThan(before + 4_096);
     expect(index).toBeLessThan(before + 65_536);
-    await world.until('both have caught up', () => one.consumer.appliedIndex === index);
+    await cluster.until('both have caught up', () => one.consumer.appliedIndex === index);
     expect(one.consumer.commands).toEqual(['before', 'after']);
     expect([one.behind, two.behind]).toEqual([[], []]);
   });
 
   it('tells a replica to reload its state when a failover lost entries that it applied', async () => {
-    const [one, two] = both();
-    const { index: kept } = await one.propose('kept');
-    const [head] = await world.query('SELECT last_index, last_batch, previous_index, previous_batch FROM log_head');
-    const { index: lost } = await one.propose('lost');
-    await world.until('both have applied it', () => two.consumer.appliedIndex === lost);
+    const [one, two] = bothReplicas();
+    const { index: keptIndex } = await one.propose('kept');
+    const [head] = await cluster.query('SELECT last_index, last_batch, previous_index, previous_batch FROM log_head');
+    const { index: lostIndex } = await one.propose('lost');
+    await cluster.until('both have applied it', () => two.consumer.appliedIndex === lostIndex);
     // Roll the log back to what the standby, now the primary, had received.
-    await world.query(
-      `WITH gone AS (DELETE FROM log_entries WHERE last_index > $1)
+    await cluster.query(
+      `WITH deleted AS (DELETE FROM log_entries WHERE last_index > $1)
         UPDATE log_head SET last_index = $1, last_batch = $2, previous_index = $3, previous_batch = $4, server = 'former/1'`,
-      [kept, head?.['last_batch'], head?.['previous_index'], head?.['previous_batch']],
+      [keptIndex, head?.['last_batch'], head?.['previous_index'], head?.['previous_batch']],
     );
-    await world.until('both have noticed', () => one.behind.length + two.behind.length === 2);
+    await cluster.until('both have noticed', () => one.behind.length + two.behind.length === 2);
     expect(one.behind[0]).toMatch(/lost entries that this replica applied/);
-    const restarted = new TestReplica('replica-3', world.database.url, { exposedIndex: lost });
-    world.replicas.push(restarted);
-    await restarted.start(kept);
-    expect((await restarted.propose('new')).index).toBeGreaterThan(lost);
+    const restarted = new TestReplica('replica-3', cluster.database.url, { exposedIndex: lostIndex });
+    cluster.replicas.push(restarted);
+    await restarted.start(keptIndex);
+    expect((await restarted.propose('new')).index).toBeGreaterThan(lostIndex);
   });
 
   it('tells a replica to reload its state when the log was trimmed past its position', async () => {
-    const [one] = both();
+    const [one] = bothReplicas();
     const { index } = await one.propose('old');
     await one.propose('new');
-    await world.query('DELETE FROM log_entries WHERE last_index <= $1', [index]);
-    const late = new TestReplica('replica-3', world.database.url);
-    world.replicas.push(late);
+    await cluster.query('DELETE FROM log_entries WHERE last_index <= $1', [index]);
+    const late = new TestReplica('replica-3', cluster.database.url);
+    cluster.replicas.push(late);
     await expect(late.start(index - 1)).rejects.toMatchObject({ code: 'no-leader' });
     expect(late.behind).toEqual([
       expect.stringMatching(/^the log starts at \d+, but this replica has applied only up to/),
@@ -82,8 +82,8 @@ describe('DatabaseLog', () => {
   });
 
   it('distrusts a commit that came with a warning, as when the wait for a standby is cancelled', async () => {
-    const [one] = both();
-    await world.query(`CREATE TABLE warned (backend integer);
+    const [one] = bothReplicas();
+    await cluster.query(`CREATE TABLE warned (backend integer);
       CREATE FUNCTION warn_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
         IF NOT EXISTS (SELECT FROM warned) THEN
           INSERT INTO warned VALUES (pg_backend_pid());
@@ -96,52 +96,52 @@ describe('DatabaseLog', () => {
     // The first attempt was committed despite the warning, so it counts whether or not there was time for a second.
     expect(one.consumer.entries.find((entry) => entry.index === index)?.data?.toString()).toBe('doubted');
     // The connection that delivered the response is closed, and the response is discarded.
-    const backends = () => world.query('SELECT pid FROM pg_stat_activity JOIN warned ON backend = pid');
+    const backends = () => cluster.query('SELECT pid FROM pg_stat_activity JOIN warned ON backend = pid');
     await eventually('the connection is closed', async () => (await backends()).length === 0);
-    expect(await world.query('SELECT count(*)::integer AS count FROM warned')).toEqual([{ count: 1 }]);
+    expect(await cluster.query('SELECT count(*)::integer AS count FROM warned')).toEqual([{ count: 1 }]);
     await expect(one.log.readIndex()).resolves.toBeGreaterThanOrEqual(index);
   });
 
   it('elects another replica when the leader disappears without notice', async () => {
-    const [one, two] = both();
-    await world.until('one leads', () => one.log.status().role === 'leader');
+    const [one, two] = bothReplicas();
+    await cluster.until('one leads', () => one.log.status().role === 'leader');
     const { term } = one.log.status();
     // Simulate a crash of this replica: it has no connections and opens no new ones.
-    await world.query('REVOKE ALL ON SCHEMA public FROM PUBLIC');
-    await world.query("UPDATE log_replicas SET backend = 0, beats = beats + 1 WHERE node_id = 'replica-1'");
+    await cluster.query('REVOKE ALL ON SCHEMA public FROM PUBLIC');
+    await cluster.query("UPDATE log_replicas SET backend = 0, beats = beats + 1 WHERE node_id = 'replica-1'");
     await one.log.stop();
-    await world.until('the other leads', () => two.log.status().role === 'leader');
+    await cluster.until('the other leads', () => two.log.status().role === 'leader');
     expect(two.log.status().term).toBeGreaterThan(term);
     expect(two.log.status().members.map(({ nodeId }) => nodeId)).toEqual(['replica-2']);
   });
 
   it('transfers the lease to a replica that is about to start, and fails if the replica never appears', async () => {
-    const [one, two] = both();
+    const [one, two] = bothReplicas();
     const transfer = one.log.transferLeadership('replica-3', { deadlineMs: performance.now() + waitTimeoutMs });
-    const third = await world.add('replica-3');
+    const third = await cluster.add('replica-3');
     await transfer;
-    await world.until('it leads', () => third.log.status().role === 'leader');
+    await cluster.until('it leads', () => third.log.status().role === 'leader');
     await two.log.transferLeadership('replica-3');
     const late = two.log.transferLeadership('replica-9', { deadlineMs: performance.now() });
     await expect(late).rejects.toMatchObject({ code: 'refused', reason: 'not-a-voter' });
   });
 
   it('rejects a second replica with the same node ID while the first is alive', async () => {
-    const duplicate = new TestReplica('replica-1', world.database.url);
-    world.replicas.push(duplicate);
+    const duplicate = new TestReplica('replica-1', cluster.database.url);
+    cluster.replicas.push(duplicate);
     await expect(duplicate.start()).rejects.toThrow(
       'NODE_ID: another replica named replica-1 is using this database. Give each replica its own NODE_ID',
     );
   });
 
   it('carries requests and responses between replicas', async () => {
-    const answer = (method: string, body: Uint8Array): Promise<Uint8Array> =>
+    const handleRequest = (method: string, body: Uint8Array): Promise<Uint8Array> =>
       method === 'echo'
         ? Promise.resolve(Buffer.concat([Buffer.from('heard '), body]))
         : Promise.reject(new PeerError('unknown', `no ${method} here`));
-    await world.add('replica-3', { answer });
-    const [one] = both();
-    await world.until('the new replica is visible', () => one.log.peers.some(({ nodeId }) => nodeId === 'replica-3'));
+    await cluster.add('replica-3', { answer: handleRequest });
+    const [one] = bothReplicas();
+    await cluster.until('the new replica is visible', () => one.log.peers.some(({ nodeId }) => nodeId === 'replica-3'));
     const responses = Array.from({ length: 20 }, (_, n) =>
       one.log.request('replica-3', 'echo', Buffer.from(`"${n}" \\ é`), 60_000),
     );
@@ -153,18 +153,18 @@ describe('DatabaseLog', () => {
   });
 
   it('applies every proposal at least once when connections are terminated', async () => {
-    const [one, two] = both();
+    const [one, two] = bothReplicas();
     const texts = Array.from({ length: 400 }, (_, n) => `cut ${n}`);
     const proposed = [];
     for (const [n, text] of texts.entries()) {
       proposed.push((n % 2 === 0 ? one : two).propose(text));
       if (n % 100 === 50)
-        await world.query(`SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+        await cluster.query(`SELECT pg_terminate_backend(pid) FROM pg_stat_activity
           WHERE datname = current_database() AND pid <> pg_backend_pid()`);
     }
     expect(new Set((await Promise.all(proposed)).map(({ index }) => index)).size).toBe(texts.length);
     await one.log.readIndex();
-    await world.until('both have caught up', () => one.consumer.appliedIndex === two.consumer.appliedIndex);
+    await cluster.until('both have caught up', () => one.consumer.appliedIndex === two.consumer.appliedIndex);
     expect(new Set(one.consumer.commands)).toEqual(new Set(texts));
     expect(one.consumer.commands).toEqual(two.consumer.commands);
   });

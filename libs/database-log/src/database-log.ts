@@ -55,20 +55,21 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   #phase: 'opened' | 'serving' | 'stopping' | 'ended' = 'opened';
   #tickTimer: NodeJS.Timeout | undefined;
   #stopped: Promise<void> | undefined;
-  /** Indexes up to which the tables contain the state, each with the time at which that was reached. */
-  #released: { readonly index: number; readonly at: number }[] = [];
+  /** The indexes passed to `release`, with the time of each call. The state tables include everything up to them. */
+  #releasedIndexes: { readonly index: number; readonly at: number }[] = [];
   #trimmedAt = 0;
 
-  constructor(private readonly parts: DatabaseLogConfig) {
-    const { options, timing, identity } = parts;
-    const { onPeer = noop, onWarning = noop, answer = rejectUnknownMethod } = options;
+  constructor(private readonly config: DatabaseLogConfig) {
+    const { options, timing, identity } = config;
+    const { onPeer = noop, onWarning = noop, answer: handleRequest = rejectUnknownMethod } = options;
     this.identity = identity;
     this.member = memberId(identity.nodeId, identity.incarnation);
     this.#throttles = {
       // The threshold is low because several processes may share a machine, whose cores can all be busy while each
       // event loop is mostly idle.
       reads: new Throttle(timing.gatherMs, 0.1),
-      // A proposal also waits for disks and locks, so at a lower threshold the pause would cost more than it saves.
+      // A proposal also waits for disks and locks, so at a lower threshold the pause would cost more time than it
+      // saves.
       proposals: new Throttle(timing.paceMs, 0.5),
     };
     this.#connections = new Connections({
@@ -89,14 +90,18 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
       durable: () => this.#connections.get('propose'),
       onPeer,
     });
-    this.#messages = new ReplicaMessages({ member: this.member, answer, peerOf: (member) => this.#peerOf(member) });
+    this.#messages = new ReplicaMessages({
+      member: this.member,
+      answer: handleRequest,
+      peerOf: (member) => this.#peerOf(member),
+    });
     this.#connections.start();
   }
 
   async start(consumer: LogConsumer<Result>): Promise<void> {
     if (this.#phase !== 'opened' || this.#running !== undefined)
       throw stoppedError('The log has already been started.');
-    const { timing, limits, identity, options } = this.parts;
+    const { timing, limits, identity, options } = this.config;
     const fail = (error: unknown): void => this.#fail(error);
     const describeProblem = (): string => this.#describeProblem();
     const applier = new Applier<Result>({
@@ -105,14 +110,14 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
       fail,
     });
     const feed = new Feed(consumer.appliedIndex, (batch, from) => applier.add(batch, from));
-    const shared = { feed, clusterId: identity.clusterId, timing, limits, describeProblem, fail };
+    const sharedOptions = { feed, clusterId: identity.clusterId, timing, limits, describeProblem, fail };
     const confirmer = new ReadConfirmer({
-      ...shared,
+      ...sharedOptions,
       waitForRoom: () => applier.waitForRoom(),
       exposedIndex: options.exposedIndex ?? 0,
     });
     const proposer = new Proposer<Result>({
-      ...shared,
+      ...sharedOptions,
       throttle: this.#throttles.proposals,
       fetch: (session, upTo) => confirmer.fetch(session, upTo),
     });
@@ -158,18 +163,19 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     return this.#whenServing(() => this.#replicas.transfer(to, deadlineMs ?? performance.now() + defaultTimeoutMs));
   }
 
-  onLeadership(listener: (now: Leadership) => void): void {
+  onLeadership(listener: (leadership: Leadership) => void): void {
     this.#replicas.onLeadership(listener);
   }
 
   release(index: number): void {
-    const last = this.#released.at(-1);
+    const last = this.#releasedIndexes.at(-1);
     const now = performance.now();
     if (last !== undefined && now - last.at < trimIntervalMs) return;
-    // Keep only the newest position that is old enough to trim. A replica without the lease never trims, so its list
-    // would otherwise keep growing.
-    while (this.#released[1] && now - this.#released[1].at >= this.parts.timing.retentionMs) this.#released.shift();
-    this.#released.push({ index, at: now });
+    // Of the indexes that are old enough to trim, keep only the newest. A replica without the lease never trims, so
+    // its list would otherwise keep growing.
+    while (this.#releasedIndexes[1] && now - this.#releasedIndexes[1].at >= this.config.timing.retentionMs)
+      this.#releasedIndexes.shift();
+    this.#releasedIndexes.push({ index, at: now });
   }
 
   /** Sends a request to another replica. Rejects with a PeerError. */
@@ -194,7 +200,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   }
 
   stop(): Promise<void> {
-    return (this.#stopped ??= this.#finish());
+    return (this.#stopped ??= this.#stopGracefully());
   }
 
   #peerOf(member: string): PeerIdentity | undefined {
@@ -205,7 +211,8 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   #assignSession(purpose: Purpose, session: Session): void {
     if (purpose === 'propose') {
       this.#running?.proposer.use(session);
-      // A write needs both connections, and after a failover this one opens well before the other, so use it for both.
+      // A write needs both the proposer and the confirmer. After a failover the `propose` connection opens well before
+      // the `confirm` connection, so the confirmer borrows it until then.
       if (!this.#connections.get('confirm')) this.#running?.confirmer.use(session);
     } else if (purpose === 'confirm') this.#running?.confirmer.use(session);
     else {
@@ -224,15 +231,18 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     if (now - this.#trimmedAt > trimIntervalMs) void this.#trim(now);
   }
 
-  /** Deletes entries that every live replica has applied and that have been in the tables for long enough. */
+  /** Deletes entries that every live replica has applied and that have been in the state tables for `retentionMs`. */
   async #trim(now: number): Promise<void> {
     this.#trimmedAt = now;
-    const old = this.#released.filter(({ at }) => now - at >= this.parts.timing.retentionMs);
+    const trimmable = this.#releasedIndexes.filter(({ at }) => now - at >= this.config.timing.retentionMs);
     const session = this.#connections.get('live');
     if (this.#replicas.leads) void session?.ask(removeReplicas, [textArray([])]).catch(noop);
-    const index = Math.min(old.at(-1)?.index ?? 0, ...this.#replicas.others.map(({ appliedIndex }) => appliedIndex));
+    const index = Math.min(
+      trimmable.at(-1)?.index ?? 0,
+      ...this.#replicas.others.map(({ appliedIndex }) => appliedIndex),
+    );
     if (!this.#replicas.leads || session === undefined || index === 0) return;
-    this.#released = this.#released.slice(old.length);
+    this.#releasedIndexes = this.#releasedIndexes.slice(trimmable.length);
     await session.ask(trim, [index]).catch(noop);
   }
 
@@ -248,13 +258,13 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     return work(this.#running);
   }
 
-  async #finish(): Promise<void> {
+  async #stopGracefully(): Promise<void> {
     if (this.#phase !== 'ended') {
       const wasServing = this.#phase === 'serving';
       this.#phase = 'stopping';
-      const endsAt = performance.now() + this.parts.limits.stopMs;
-      while (wasServing && (this.#running?.proposer.size ?? 0) > 0 && performance.now() < endsAt) await pause();
-      await Promise.race([this.#replicas.leave(), pause(endsAt - performance.now())]);
+      const deadlineMs = performance.now() + this.config.limits.stopMs;
+      while (wasServing && (this.#running?.proposer.size ?? 0) > 0 && performance.now() < deadlineMs) await sleep();
+      await Promise.race([this.#replicas.leave(), sleep(deadlineMs - performance.now())]);
     }
     this.#end(stoppedError('The log is stopped.'));
     await this.#running?.applier.stop();
@@ -272,7 +282,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
 
   #fail(error: unknown): void {
     if (this.#phase === 'ended') return;
-    const { onBehind, onFatal } = this.parts.options;
+    const { onBehind, onFatal } = this.config.options;
     if (error instanceof LogBehind) {
       this.#end(new LogError('no-leader', 'This replica is reloading its state.'));
       onBehind(error.message);
@@ -286,7 +296,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
 
 const noop = (): void => undefined;
 
-const pause = (ms = 5): Promise<void> =>
+const sleep = (ms = 5): Promise<void> =>
   new Promise((resolve) => {
     setTimeout(resolve, Math.max(0, ms)).unref();
   });

@@ -5,17 +5,17 @@ import { Feed, LogBehind } from './feed';
 /** Builds consecutive batches of these lengths, starting after index 100. */
 function aLog(lengths: readonly number[]): readonly Batch[] {
   const batches: Batch[] = [];
-  for (const [at, length] of lengths.entries()) {
+  for (const [position, length] of lengths.entries()) {
     const first = (batches.at(-1)?.last ?? 100) + 1;
     const last = first + length - 1;
-    batches.push({ first, last, id: at + 1, previous: at, term: 1, at: 0, commands: null });
+    batches.push({ first, last, id: position + 1, previous: position, term: 1, at: 0, commands: null });
   }
   return batches;
 }
 
-function aFeed(index: number): { readonly feed: Feed; readonly taken: [number, number][] } {
+function aFeed(index: number): { readonly feed: Feed; readonly delivered: [number, number][] } {
   const delivered: [number, number][] = [];
-  return { feed: new Feed(index, ({ last }, from) => delivered.push([from, last])), taken: delivered };
+  return { feed: new Feed(index, ({ last }, from) => delivered.push([from, last])), delivered };
 }
 
 describe('Feed', () => {
@@ -26,7 +26,7 @@ describe('Feed', () => {
       fc.property(lengths, fc.nat(3), steps, (batchLengths, offset, actions) => {
         const log = aLog(batchLengths);
         const end = log.at(-1)?.last ?? 0;
-        const { feed, taken: delivered } = aFeed(Math.min(100 + offset, end));
+        const { feed, delivered } = aFeed(Math.min(100 + offset, end));
         const start = feed.tail.index;
         feed.learn({ index: log[0]?.last ?? 0, batch: 1 });
         feed.addFetched(log.slice(0, 1));

@@ -2,13 +2,13 @@ import type { Batch } from './batch';
 
 /** The log does not continue from this replica's applied index, so the state must be reloaded. */
 export class LogBehind extends Error {
-  override readonly name = 'LogBehind';
+  override readonly name = 'StateReloadRequired';
 }
 
 /** The last entry that was delivered. The next batch must follow it. */
 export interface Tail {
   readonly index: number;
-  /** The batch ID. Null while only the index is known, because the tables do not record the batch. */
+  /** The batch ID. Null while only the index is known, because the state tables do not record the batch. */
   readonly batch: number | null;
 }
 
@@ -44,17 +44,20 @@ export class Feed {
     this.#deliverPending();
   }
 
-  /** Adds fetched batches, which must be in order and without gaps. Throws LogBehind if they do not follow the tail. */
+  /**
+   * Adds fetched batches, which must be in order and without gaps. Throws StateReloadRequired if they do not follow
+   * the tail.
+   */
   addFetched(batches: readonly Batch[]): void {
     for (const batch of batches) {
       if (batch.last <= this.#tail.index) continue;
-      this.#requireNext(batch);
+      this.#assertFollowsTail(batch);
       this.#append(batch);
     }
     this.#deliverPending();
   }
 
-  #requireNext({ first, previous }: Batch): void {
+  #assertFollowsTail({ first, previous }: Batch): void {
     const { index, batch } = this.#tail;
     if (first > index + 1)
       throw new LogBehind(`the log starts at ${first}, but this replica has applied only up to ${index}`);

@@ -23,7 +23,7 @@ export async function openDatabaseLog<Result>(options: DatabaseLogOptions): Prom
   return new DatabaseLog<Result>({ options, timing, limits, identity });
 }
 
-/** The caller has just used the database, so this timeout is rarely reached. */
+/** The caller has just connected to the same database, so this timeout is rarely reached. */
 const connectTimeoutMs = 60_000;
 
 /**
@@ -31,14 +31,14 @@ const connectTimeoutMs = 60_000;
  */
 export async function prepareDatabaseLog(
   connection: ClientConfig,
-  clusterOfTables: string | null,
+  storedStateClusterId: string | null,
 ): Promise<{ readonly clusterId: string; readonly lastIndex: number }> {
   const session = await Session.open(connection, AbortSignal.timeout(connectTimeoutMs));
   try {
     await session.run(createTables);
     const clusterId = randomUUID();
     await session.ask(beginLog, [tablesFormat, clusterId, startIndexOf(clusterId), formatServer(session.server)]);
-    await recoverReplacement(session, clusterOfTables);
+    await recoverReplacement(session, storedStateClusterId);
     const [[format, storedClusterId, lastIndex] = []] = await session.ask(readHead, []);
     if (Number(format) !== tablesFormat)
       throw new Error(

@@ -9,8 +9,8 @@ export interface DatabaseLogOptions {
   readonly connection: ClientConfig;
   readonly replica: ReplicaIdentity;
   /**
-   * The ID of the cluster whose state is in the tables. It determines whether an interrupted restore is completed or
-   * undone.
+   * The ID of the cluster whose state is in the state tables. It determines whether an interrupted restore is
+   * completed or undone.
    */
   readonly clusterOfTables?: string | null;
   /** The highest index that this process has exposed to clients. The log issues only higher ones from now on. */
@@ -26,7 +26,7 @@ export interface DatabaseLogOptions {
   /**
    * Called once if the log no longer continues from the consumer's applied index: a failover lost the latest entries,
    * the log was trimmed past this replica's position, or a backup was restored. Nothing more is applied. The caller
-   * must reload the state from the tables and open a new log.
+   * must reload the state from the state tables and open a new log.
    */
   readonly onBehind: (reason: string) => void;
   /**
@@ -53,13 +53,13 @@ export interface DatabaseLogTiming {
   readonly hangMs: number;
   /** The interval for polling new entries while there are no reads. */
   readonly pollIntervalMs: number;
-  /** Under load, the pause after a round of reads. Reads that arrive during the pause share the next round. */
+  /** Under load, the pause after each read barrier. Reads that arrive during the pause share the next barrier. */
   readonly gatherMs: number;
-  /** Like `gatherMs`, for proposals. */
+  /** Under load, the pause after each append. Proposals that arrive during the pause share the next append. */
   readonly paceMs: number;
   /**
-   * How long entries stay in the log after they are in the tables. A replica that was disconnected for less time need
-   * not reload the tables.
+   * How long entries stay in the log after their effects were written to the state tables. A replica that was
+   * disconnected for less time can catch up from the log instead of reloading the state.
    */
   readonly retentionMs: number;
 }
@@ -74,7 +74,8 @@ export interface DatabaseLogLimits {
   readonly maxBatchEntries: number;
   readonly maxBatchBytes: number;
   /**
-   * How many indexes to skip after a failover: more than a failover can lose, but fewer than the exactly-once window.
+   * How many indexes to skip after a failover. It must exceed the number of entries that a failover can lose, and stay
+   * below the window in which the state machine deduplicates retried commands.
    */
   readonly skippedIndexes: number;
   /** How long `stop` waits for pending proposals. */
@@ -102,5 +103,5 @@ export const defaultLimits: DatabaseLogLimits = {
   stopMs: 3_000,
 };
 
-/** The default timeout. */
+/** Used when a caller sets no deadline. */
 export const defaultTimeoutMs = 10_000;

@@ -11,7 +11,7 @@ export interface Statement {
 export type Row = readonly (string | null)[];
 
 /** `Connection` methods that the driver uses internally but omits from its types. */
-interface Wire {
+interface ConnectionInternals {
   readonly stream: { cork(): void; uncork(): void };
   parse(query: { readonly name: string; readonly text: string; readonly types: readonly number[] }): void;
   bind(config: { readonly statement: string; readonly values: readonly (string | Buffer | null)[] }): void;
@@ -20,8 +20,8 @@ interface Wire {
 }
 
 /**
- * A minimal query that skips the driver features this library does not need: column descriptions, type parsing and
- * events. On a busy replica they account for half the cost of a round.
+ * A minimal query that skips the `pg` driver features that this library does not need: column descriptions, type
+ * parsing and events. On a busy replica those features account for half the cost of a query.
  */
 export class PreparedQuery extends Query {
   readonly #rows: Row[] = [];
@@ -29,18 +29,18 @@ export class PreparedQuery extends Query {
   constructor(
     private readonly statement: Statement,
     private readonly parameters: readonly (string | number | Buffer | null)[],
-    private readonly isNew: boolean,
+    private readonly needsParse: boolean,
     private readonly settle: { resolve(rows: readonly Row[]): void; reject(error: Error): void },
   ) {
     super(statement);
   }
 
   override readonly submit = (connection: Connection): void => {
-    const wire = connection as unknown as Wire;
+    const wire = connection as unknown as ConnectionInternals;
     const { name } = this.statement;
     wire.stream.cork();
     try {
-      if (this.isNew) wire.parse({ ...this.statement, types: [] });
+      if (this.needsParse) wire.parse({ ...this.statement, types: [] });
       const values = this.parameters.map((value) => (typeof value === 'number' ? String(value) : value));
       wire.bind({ statement: name, values });
       wire.execute(null);

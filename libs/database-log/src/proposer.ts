@@ -17,7 +17,7 @@ interface Proposal<Result> {
   readonly deadlineMs: number;
   readonly resolve: (proposed: Proposed<Result>) => void;
   readonly reject: (error: LogError) => void;
-  /** True if an attempt was sent and not rejected, so the proposal may be in the log. */
+  /** True if the proposal was sent and the database did not reject it, so it may be in the log. */
   mayBeLogged: boolean;
   isSettled: boolean;
 }
@@ -39,17 +39,17 @@ export interface ProposerOptions {
  * consumer deduplicates commands by ID.
  */
 export class Proposer<Result> {
-  #waiting: Proposal<Result>[] = [];
+  #queue: Proposal<Result>[] = [];
   /** The proposals of each sent batch, by batch ID. */
-  readonly #sent = new Map<number, readonly Proposal<Result>[]>();
+  readonly #sentBatches = new Map<number, readonly Proposal<Result>[]>();
   readonly #pending = new Set<Proposal<Result>>();
-  #bytes = 0;
-  #isBusy = false;
-  #endedAt = -Infinity;
+  #pendingBytes = 0;
+  #isSending = false;
+  #lastSendEndedAt = -Infinity;
   #timer: NodeJS.Timeout | undefined;
   #session: Session | undefined;
 
-  constructor(private readonly parts: ProposerOptions) {}
+  constructor(private readonly options: ProposerOptions) {}
 
   get size(): number {
     return this.#pending.size;
@@ -61,28 +61,28 @@ export class Proposer<Result> {
     return new Promise((resolve, reject) => {
       const proposal = { data, deadlineMs, resolve, reject, mayBeLogged: false, isSettled: false };
       this.#pending.add(proposal);
-      this.#bytes += data.byteLength;
-      this.#waiting.push(proposal);
+      this.#pendingBytes += data.byteLength;
+      this.#queue.push(proposal);
       this.#start();
     });
   }
 
   use(session: Session): void {
     this.#session = session;
-    // This must precede the first batch, which would be rejected if the primary has changed.
-    this.#skip(session).catch(() => undefined);
+    // Skip indexes first: if the primary has changed, the database rejects every append until that is done.
+    this.#skipIndexesAfterFailover(session).catch(() => undefined);
     this.#start();
   }
 
   /** Resolves the proposals whose entries were applied. `results` starts with the entry at index `from`. */
   settle({ id, first, term }: Batch, from: number, results: readonly Result[]): void {
-    const proposals = this.#sent.get(id);
+    const proposals = this.#sentBatches.get(id);
     if (proposals === undefined) return;
-    for (const [at, result] of results.entries()) {
-      const proposal = proposals[from - first + at];
-      if (proposal && this.#markSettled(proposal)) proposal.resolve({ index: from + at, term, result });
+    for (const [offset, result] of results.entries()) {
+      const proposal = proposals[from - first + offset];
+      if (proposal && this.#markSettled(proposal)) proposal.resolve({ index: from + offset, term, result });
     }
-    if (from - first + results.length === proposals.length) this.#sent.delete(id);
+    if (from - first + results.length === proposals.length) this.#sentBatches.delete(id);
   }
 
   tick(now: number): void {
@@ -91,25 +91,26 @@ export class Proposer<Result> {
       this.#markSettled(proposal);
       proposal.reject(this.#timeoutError(proposal));
     }
-    for (const [id, proposals] of this.#sent) if (proposals.every(({ isSettled }) => isSettled)) this.#sent.delete(id);
+    for (const [id, proposals] of this.#sentBatches)
+      if (proposals.every(({ isSettled }) => isSettled)) this.#sentBatches.delete(id);
   }
 
   end(error: LogError): void {
     clearTimeout(this.#timer);
     this.#session = undefined;
-    this.#waiting = [];
+    this.#queue = [];
     for (const proposal of this.#pending) {
       this.#markSettled(proposal);
       proposal.reject(proposal.mayBeLogged ? new LogError('outcome-unknown', error.message) : error);
     }
-    this.#sent.clear();
+    this.#sentBatches.clear();
   }
 
   #checkLimits(bytes: number): LogError | undefined {
-    const { maxEntryBytes, maxPending, maxPendingBytes } = this.parts.limits;
+    const { maxEntryBytes, maxPending, maxPendingBytes } = this.options.limits;
     if (bytes > maxEntryBytes)
       return new LogError('too-large', `A proposal of ${bytes} bytes exceeds the limit of ${maxEntryBytes}.`);
-    if (this.size >= maxPending || (this.size > 0 && this.#bytes + bytes > maxPendingBytes))
+    if (this.size >= maxPending || (this.size > 0 && this.#pendingBytes + bytes > maxPendingBytes))
       return new LogError('overloaded', `${this.size} proposals are already pending. Try again later.`);
     return undefined;
   }
@@ -119,7 +120,7 @@ export class Proposer<Result> {
       return new LogError('outcome-unknown', 'The proposal was not confirmed as committed before the deadline.');
     return new LogError(
       'no-leader',
-      `The database did not accept the proposal in time${this.parts.describeProblem()}.`,
+      `The database did not accept the proposal in time${this.options.describeProblem()}.`,
     );
   }
 
@@ -128,14 +129,14 @@ export class Proposer<Result> {
     if (proposal.isSettled) return false;
     proposal.isSettled = true;
     this.#pending.delete(proposal);
-    this.#bytes -= proposal.data.byteLength;
+    this.#pendingBytes -= proposal.data.byteLength;
     return true;
   }
 
   #start(): void {
     const session = this.#session;
-    if (this.#isBusy || session === undefined || session.lost || this.#waiting.length === 0) return;
-    const pauseMs = this.#endedAt + this.parts.throttle.ms - performance.now();
+    if (this.#isSending || session === undefined || session.lost || this.#queue.length === 0) return;
+    const pauseMs = this.#lastSendEndedAt + this.options.throttle.ms - performance.now();
     if (pauseMs > 0) {
       this.#timer ??= setTimeout(() => {
         this.#timer = undefined;
@@ -143,69 +144,70 @@ export class Proposer<Result> {
       }, pauseMs);
       return;
     }
-    const proposals = this.#next();
+    const proposals = this.#takeNextBatch();
     if (proposals.length === 0) return;
-    this.#isBusy = true;
+    this.#isSending = true;
     void this.#send(session, proposals).finally(() => {
-      this.#endedAt = performance.now();
-      this.#isBusy = false;
+      this.#lastSendEndedAt = performance.now();
+      this.#isSending = false;
       this.#start();
     });
   }
 
-  #next(): readonly Proposal<Result>[] {
-    const { maxBatchEntries, maxBatchBytes } = this.parts.limits;
-    this.#waiting = this.#waiting.filter(({ isSettled }) => !isSettled);
+  #takeNextBatch(): readonly Proposal<Result>[] {
+    const { maxBatchEntries, maxBatchBytes } = this.options.limits;
+    this.#queue = this.#queue.filter(({ isSettled }) => !isSettled);
     let bytes = 0;
     let count = 0;
-    for (const { data } of this.#waiting) {
+    for (const { data } of this.#queue) {
       bytes += data.byteLength;
       if (count >= maxBatchEntries || (count > 0 && bytes > maxBatchBytes)) break;
       count += 1;
     }
-    return this.#waiting.splice(0, count);
+    return this.#queue.splice(0, count);
   }
 
   async #send(session: Session, proposals: readonly Proposal<Result>[]): Promise<void> {
-    const { feed, clusterId } = this.parts;
+    const { feed, clusterId } = this.options;
     const id = randomId();
     const server = formatServer(session.server);
     const commands = proposals.map(({ data }) => data);
-    this.#sent.set(id, proposals);
-    const wasLogged = proposals.map(({ mayBeLogged }) => mayBeLogged);
+    this.#sentBatches.set(id, proposals);
+    const previousMayBeLogged = proposals.map(({ mayBeLogged }) => mayBeLogged);
     for (const proposal of proposals) proposal.mayBeLogged = true;
     try {
       const [row] = await session.ask(append, [commands.length, id, packCommands(commands), server, clusterId]);
       if (row === undefined) {
-        this.#sent.delete(id);
-        for (const [at, proposal] of proposals.entries()) proposal.mayBeLogged = wasLogged[at] ?? true;
-        this.#waiting.unshift(...proposals);
-        await this.#skip(session);
+        this.#sentBatches.delete(id);
+        for (const [position, proposal] of proposals.entries())
+          proposal.mayBeLogged = previousMayBeLogged[position] ?? true;
+        this.#queue.unshift(...proposals);
+        await this.#skipIndexesAfterFailover(session);
         return;
       }
       const batch = toBatch(row, id, commands);
       feed.offer(batch);
       if (feed.tail.index < batch.last) void this.#fillGap(session, batch.first - 1);
     } catch {
-      this.#waiting.unshift(...proposals);
+      this.#queue.unshift(...proposals);
     }
   }
 
-  async #skip(session: Session): Promise<void> {
+  async #skipIndexesAfterFailover(session: Session): Promise<void> {
     const id = randomId();
-    const [row] = await session.ask(skip, [this.parts.limits.skippedIndexes, id, formatServer(session.server), 0]);
-    if (row !== undefined) this.parts.feed.offer(toBatch(row, id, null));
+    const [row] = await session.ask(skip, [this.options.limits.skippedIndexes, id, formatServer(session.server), 0]);
+    if (row !== undefined) this.options.feed.offer(toBatch(row, id, null));
   }
 
   /**
-   * Fetches the entries missing before one of this replica's batches. Runs before the next batch, on the connection
-   * that just appended it.
+   * Fetches the entries that other replicas appended before this replica's latest batch. Uses the connection that just
+   * appended that batch, so the fetch runs before the next append.
    */
   async #fillGap(session: Session, upTo: number): Promise<void> {
     try {
-      while (this.parts.feed.tail.index < upTo) await this.parts.fetch(session, upTo);
+      while (this.options.feed.tail.index < upTo) await this.options.fetch(session, upTo);
     } catch (error) {
-      if (session.lost === undefined || error instanceof LogBehind) this.parts.fail(error);
+      if (session.lost === undefined || error instanceof LogBehind) this.options.fail(error);
     }
   }
 }

@@ -10,7 +10,7 @@ import { randomId } from './random-id';
 import type { Session } from './session';
 import { confirm, confirmHead, fetchEntries, skip } from './statements';
 
-interface Reader {
+interface PendingRead {
   readonly deadlineMs: number;
   readonly resolve: (index: number) => void;
   readonly reject: (error: LogError) => void;
@@ -35,23 +35,23 @@ export interface ReadConfirmerOptions {
  */
 const targetResponseBytes = 4 * 1024 ** 2;
 const [initialFetchRows, maxFetchRows] = [16, 256];
-const headColumns = 6;
+const headColumnCount = 6;
 
 /**
- * Confirms the state for all waiting reads with one statement, which also returns new entries. A round serves only the
- * reads that arrived before it was sent.
+ * Implements read barriers. Each round sends one statement that confirms the end of the log for all waiting reads and
+ * also returns any new entries. A round serves only the reads that arrived before it was sent.
  */
 export class ReadConfirmer {
-  #waiting: Reader[] = [];
-  #isBusy = false;
-  #startedAt = -Infinity;
-  #rows = initialFetchRows;
+  #pendingReads: PendingRead[] = [];
+  #isRoundRunning = false;
+  #lastRoundStartedAt = -Infinity;
+  #fetchRowLimit = initialFetchRows;
   /** True if the last round returned no new entries. */
   #isIdle = false;
   #session: Session | undefined;
   #confirmedAt = -Infinity;
 
-  constructor(private readonly parts: ReadConfirmerOptions) {}
+  constructor(private readonly options: ReadConfirmerOptions) {}
 
   /** When the latest successful round was sent, from `performance.now()`. */
   get confirmedAt(): number {
@@ -61,7 +61,7 @@ export class ReadConfirmer {
   /** Resolves with an index that covers every write acknowledged before this call. */
   readIndex(deadlineMs: number): Promise<number> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ deadlineMs, resolve, reject });
+      this.#pendingReads.push({ deadlineMs, resolve, reject });
       this.#start();
     });
   }
@@ -76,68 +76,69 @@ export class ReadConfirmer {
    * recently.
    */
   tick(now: number): void {
-    const expired = this.#waiting.filter(({ deadlineMs }) => deadlineMs <= now);
+    const expired = this.#pendingReads.filter(({ deadlineMs }) => deadlineMs <= now);
     if (expired.length > 0) {
-      this.#waiting = this.#waiting.filter(({ deadlineMs }) => deadlineMs > now);
+      this.#pendingReads = this.#pendingReads.filter(({ deadlineMs }) => deadlineMs > now);
       const error = new LogError(
         'no-leader',
-        `The database did not confirm the read in time${this.parts.describeProblem()}.`,
+        `The database did not confirm the read in time${this.options.describeProblem()}.`,
       );
       for (const { reject } of expired) reject(error);
     }
-    if (now - this.#startedAt >= this.parts.timing.pollIntervalMs) this.#start(true);
+    if (now - this.#lastRoundStartedAt >= this.options.timing.pollIntervalMs) this.#start(true);
   }
 
   end(error: LogError): void {
     this.#session = undefined;
-    for (const { reject } of this.#waiting.splice(0)) reject(error);
+    for (const { reject } of this.#pendingReads.splice(0)) reject(error);
   }
 
   #start(isPoll = false): void {
     const session = this.#session;
-    if (this.#isBusy || session === undefined || session.lost || (this.#waiting.length === 0 && !isPoll)) return;
-    this.#isBusy = true;
-    void this.#round(session).finally(() => {
-      this.#isBusy = false;
+    if (this.#isRoundRunning || session === undefined || session.lost || (this.#pendingReads.length === 0 && !isPoll))
+      return;
+    this.#isRoundRunning = true;
+    void this.#runRound(session).finally(() => {
+      this.#isRoundRunning = false;
       this.#start();
     });
   }
 
-  async #round(session: Session): Promise<void> {
-    const startedAt = (this.#startedAt = performance.now());
-    const readers = this.#waiting.splice(0);
+  async #runRound(session: Session): Promise<void> {
+    const startedAt = (this.#lastRoundStartedAt = performance.now());
+    const reads = this.#pendingReads.splice(0);
     try {
       const index = await this.#confirm(session);
       this.#confirmedAt = startedAt;
-      for (const { resolve } of readers) resolve(index);
+      for (const { resolve } of reads) resolve(index);
     } catch (error) {
-      // These reads still have time, so the next connection can serve them.
-      this.#waiting.unshift(...readers);
-      if (session.lost === undefined || error instanceof LogBehind) this.parts.fail(error);
+      // The connection failed. Requeue the reads, so that the next connection can serve them before their deadlines.
+      this.#pendingReads.unshift(...reads);
+      if (session.lost === undefined || error instanceof LogBehind) this.options.fail(error);
     }
   }
 
   async #confirm(session: Session): Promise<number> {
-    const { feed, limits, exposedIndex } = this.parts;
+    const { feed, limits, exposedIndex } = this.options;
     for (;;) {
-      const known = feed.tail;
+      const tail = feed.tail;
       const rows = this.#isIdle
-        ? await session.ask(confirmHead, [known.index, known.batch])
-        : await session.ask(confirm, [known.index, known.batch, this.#rows]);
-      const head = this.#headOf(rows[0], session);
+        ? await session.ask(confirmHead, [tail.index, tail.batch])
+        : await session.ask(confirm, [tail.index, tail.batch, this.#fetchRowLimit]);
+      const head = this.#parseHead(rows[0], session);
       if (head.server !== formatServer(session.server) || head.index < exposedIndex) {
         await session.ask(skip, [limits.skippedIndexes, randomId(), formatServer(session.server), exposedIndex]);
         continue;
       }
-      const hasDiverged = head.index === known.index && known.batch !== null && known.batch !== head.batch;
-      if (head.index < known.index || hasDiverged)
-        throw new LogBehind(`the log has lost entries that this replica applied, up to index ${known.index}`);
-      this.#isIdle = head.index === known.index;
+      const hasDiverged = head.index === tail.index && tail.batch !== null && tail.batch !== head.batch;
+      if (head.index < tail.index || hasDiverged)
+        throw new LogBehind(`the log has lost entries that this replica applied, up to index ${tail.index}`);
+      this.#isIdle = head.index === tail.index;
       feed.learn(head);
       this.#receiveRows(
         rows
-          .filter((row) => row.length > headColumns && row[headColumns] !== null)
-          .map((row) => row.slice(headColumns)),
+          .filter((row) => row.length > headColumnCount && row[headColumnCount] !== null)
+          .map((row) => row.slice(headColumnCount)),
       );
       while (feed.tail.index < head.index) await this.fetch(session, head.index);
       return head.index;
@@ -146,13 +147,13 @@ export class ReadConfirmer {
 
   /** Fetches one response's worth of committed entries, up to this index. */
   async fetch(session: Session, upTo: number): Promise<void> {
-    const { feed, waitForRoom } = this.parts;
-    await waitForRoom();
+    const { feed, waitForRoom: waitForCapacity } = this.options;
+    await waitForCapacity();
     const from = feed.tail.index;
-    // Another round or proposal may have fetched them in the meantime. The empty response would then look like a
-    // trimmed log.
+    // Another round or the proposer may have fetched the entries in the meantime. An empty response would then be
+    // mistaken for a trimmed log.
     if (from >= upTo) return;
-    const rows = await session.ask(fetchEntries, [from, upTo, this.#rows]);
+    const rows = await session.ask(fetchEntries, [from, upTo, this.#fetchRowLimit]);
     if (rows.length === 0 && feed.tail.index === from)
       throw new LogBehind(`the log no longer contains the entries after index ${from}`);
     this.#receiveRows(rows);
@@ -161,14 +162,15 @@ export class ReadConfirmer {
   #receiveRows(rows: readonly Row[]): void {
     const batches: readonly Batch[] = rows.map(parseBatch);
     const bytes = rows.reduce((sum, row) => sum + (row[6]?.length ?? 0) / 2, 0);
-    const fitting = Math.floor((targetResponseBytes * rows.length) / Math.max(1, bytes));
-    if (rows.length > 0) this.#rows = Math.max(1, Math.min(fitting, 2 * this.#rows, maxFetchRows));
-    this.parts.feed.addFetched(batches);
+    const rowsPerResponse = Math.floor((targetResponseBytes * rows.length) / Math.max(1, bytes));
+    if (rows.length > 0)
+      this.#fetchRowLimit = Math.max(1, Math.min(rowsPerResponse, 2 * this.#fetchRowLimit, maxFetchRows));
+    this.options.feed.addFetched(batches);
   }
 
-  #headOf(row: Row | undefined, session: Session) {
+  #parseHead(row: Row | undefined, session: Session) {
     const [index, batch, server, clusterId, pid] = row ?? [];
-    if (clusterId !== this.parts.clusterId)
+    if (clusterId !== this.options.clusterId)
       throw new LogBehind(
         row === undefined ? 'the log is missing from the database' : 'the database now belongs to another cluster',
       );

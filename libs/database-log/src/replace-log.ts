@@ -7,13 +7,13 @@ import { Session } from './session';
 /** The log of a new cluster that continues from a restored state. */
 export interface NewLog {
   readonly clusterId: string;
-  /** The first entries, in order. The tables hold the state as of the index before them. */
+  /** The first entries, in order. The state tables hold the state as of the index just before the first entry. */
   readonly entries: readonly CommittedEntry[];
 }
 
 /** The log has grown since the caller checked it. Nothing was changed. */
 export class LogMoved extends Error {
-  override readonly name = 'LogMoved';
+  override readonly name = 'LogHeadMoved';
 }
 
 const lockHead = {
@@ -21,7 +21,7 @@ const lockHead = {
   text: 'SELECT last_index FROM log_head WHERE id = 1 FOR UPDATE',
 };
 
-const prepareNext = {
+const stageNextLog = {
   name: 'prepare',
   text: `INSERT INTO log_next (id, cluster_id, first_index, last_index, batch, term, at, data)
     VALUES (1, $1, $2::bigint, $3::bigint, $4::bigint, $5::bigint, $6::bigint, $7::bytea)
@@ -29,10 +29,10 @@ const prepareNext = {
       last_index = excluded.last_index, batch = excluded.batch, term = excluded.term, at = excluded.at, data = excluded.data`,
 };
 
-const findNext = { name: 'next', text: 'SELECT cluster_id FROM log_next WHERE id = 1' };
+const findNextLog = { name: 'next', text: 'SELECT cluster_id FROM log_next WHERE id = 1' };
 
 /** Runs in the transaction that holds the lock on the head row. */
-const activateNext = `DELETE FROM log_entries;
+const activateNextLog = `DELETE FROM log_entries;
   INSERT INTO log_entries (last_index, first_index, batch, previous_batch, term, at, data)
     SELECT last_index, first_index, batch, 0, term, at, data FROM log_next;
   UPDATE log_head SET cluster_id = n.cluster_id, last_index = n.last_index, last_batch = n.batch,
@@ -42,10 +42,10 @@ const activateNext = `DELETE FROM log_entries;
   COMMIT`;
 
 /**
- * Replaces the log and the tables together, blocking all proposals meanwhile. The new log is first staged in
- * `log_next`. Then `changeTables` replaces the tables in its own transaction and makes the new cluster their owner.
- * After an interruption, the tables' owner tells the next startup which log is valid. Rejects with LogMoved if the log
- * does not end at `lastIndex`.
+ * Replaces the log and the state tables together, blocking all proposals meanwhile. The new log is first staged in
+ * `log_next`. Then `changeTables` replaces the state tables in its own transaction and stores the new cluster ID in
+ * them. After an interruption, that cluster ID tells the next startup which log is valid. Rejects with LogHeadMoved if
+ * the log does not end at `lastIndex`.
  */
 export async function replaceDatabaseLog<Result>(
   connection: ClientConfig,
@@ -66,9 +66,9 @@ export async function replaceDatabaseLog<Result>(
     const [[headIndex] = []] = await session.ask(lockHead, []);
     if (Number(headIndex) !== lastIndex) throw new LogMoved(`the log is at index ${headIndex}, not ${lastIndex}`);
     const values = [clusterId, first.index, last.index, randomId(), last.term, last.at, packCommands(commands)];
-    await stagingSession.ask(prepareNext, values);
+    await stagingSession.ask(stageNextLog, values);
     const result = await changeTables();
-    await session.run(activateNext);
+    await session.run(activateNextLog);
     return result;
   } finally {
     session.close();
@@ -76,10 +76,15 @@ export async function replaceDatabaseLog<Result>(
   }
 }
 
-/** Completes a replacement that was interrupted after the tables changed. Waits for one that is still in progress. */
-export async function recoverReplacement(session: Session, clusterOfTables: string | null): Promise<void> {
+/**
+ * Completes a replacement that was interrupted after the state tables changed. If a replacement is still in progress,
+ * waits for it.
+ */
+export async function recoverReplacement(session: Session, storedStateClusterId: string | null): Promise<void> {
   await session.run('BEGIN');
   await session.ask(lockHead, []);
-  const [[next] = []] = await session.ask(findNext, []);
-  await session.run(next !== undefined && next === clusterOfTables ? activateNext : 'ROLLBACK');
+  const [[stagedClusterId] = []] = await session.ask(findNextLog, []);
+  await session.run(
+    stagedClusterId !== undefined && stagedClusterId === storedStateClusterId ? activateNextLog : 'ROLLBACK',
+  );
 }

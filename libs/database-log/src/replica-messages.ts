@@ -41,12 +41,12 @@ export class ReplicaMessages {
   #hasMore = false;
   #session: Session | undefined;
 
-  constructor(private readonly parts: ReplicaMessagesOptions) {}
+  constructor(private readonly options: ReplicaMessagesOptions) {}
 
   async use(session: Session): Promise<void> {
     this.#session = session;
     session.onNotification((receiver) => {
-      if (receiver === this.parts.member) void this.#receive();
+      if (receiver === this.options.member) void this.#receive();
     });
     await session.run(`LISTEN ${messageChannel}`).catch(() => undefined);
     void this.#receive();
@@ -88,7 +88,7 @@ export class ReplicaMessages {
       await session.ask(send, [
         textArray(messages.map(({ id }) => id)),
         textArray(messages.map(({ receiver }) => receiver)),
-        textArray(messages.map(() => this.parts.member)),
+        textArray(messages.map(() => this.options.member)),
         textArray(messages.map(({ kind }) => kind)),
         bytesArray(messages.map(({ body }) => body)),
       ]);
@@ -107,7 +107,7 @@ export class ReplicaMessages {
     try {
       while (this.#hasMore && this.#session && !this.#session.lost) {
         this.#hasMore = false;
-        for (const row of await this.#session.ask(receive, [this.parts.member])) void this.#handle(row);
+        for (const row of await this.#session.ask(receive, [this.options.member])) void this.#handle(row);
       }
     } catch {
       // The messages are fetched on the next connection.
@@ -129,10 +129,10 @@ export class ReplicaMessages {
   }
 
   async #respond(id: string, sender: string, method: string, request: Buffer): Promise<void> {
-    const from = this.parts.peerOf(sender);
+    const from = this.options.peerOf(sender);
     if (from === undefined) return;
     try {
-      const body = Buffer.from(await this.parts.answer(method, request, from));
+      const body = Buffer.from(await this.options.answer(method, request, from));
       this.#enqueue({ id, receiver: sender, kind: responseKind, body });
     } catch (error) {
       const { code, message } = error instanceof PeerError ? error : { code: 'failed', message: String(error) };

@@ -11,11 +11,12 @@ export interface Replica {
   readonly member: string;
   readonly identity: ReplicaIdentity;
   readonly appliedIndex: number;
-  /** When this replica last saw a new heartbeat from it, from `performance.now()`. */
+  /** When a new heartbeat from the other replica was last seen here, from `performance.now()`. */
   readonly seenAt: number;
 }
 
 interface TrackedReplica extends Replica {
+  /** The replica's heartbeat counter. */
   readonly beats: number;
   /** The number of consecutive checks that found neither a connection nor a new heartbeat. */
   readonly misses: number;
@@ -35,48 +36,50 @@ export interface ReplicasOptions {
 }
 
 /** The delay between checks for the first connection. */
-const pauseMs = 5;
+const connectionPollMs = 5;
 /** A live replica may briefly lose its connection, so it counts as dead only after two consecutive misses. */
 const maxMisses = 2;
 
 /**
  * Tracks which replicas are alive and which one holds the lease. The lease holder is the leader: it runs the leader
- * tasks and writes the tables. No synchronized clocks are needed. A replica counts as dead when the others have seen no
- * new heartbeat for a lease period, or when it no longer has a connection. The holder considers its own lease expired
- * before that.
+ * tasks and writes the state tables. No synchronized clocks are needed. A replica counts as dead when the others have
+ * seen no new heartbeat for a lease period, or when it no longer has a connection. The holder considers its own lease
+ * expired before the others do.
  */
 export class Replicas {
   readonly #others = new Map<string, TrackedReplica>();
   #session: Session | undefined;
   #timer: NodeJS.Timeout | undefined;
   #pendingHeartbeat: Promise<void> | undefined;
-  #holder: string | null = null;
+  #leaseHolder: string | null = null;
   #term = 0;
   /** When the last acknowledged heartbeat was sent. */
   #heartbeatAt = -Infinity;
-  #announced: Leadership = { leads: false, leaderId: null, term: 0 };
-  readonly #listeners: ((now: Leadership) => void)[] = [];
+  #announcedLeadership: Leadership = { leads: false, leaderId: null, term: 0 };
+  readonly #listeners: ((leadership: Leadership) => void)[] = [];
   #isStopped = false;
   /** How many times this replica has taken over the lease from a dead holder. */
   takeovers = 0;
 
-  constructor(private readonly parts: ReplicasOptions) {}
+  constructor(private readonly options: ReplicasOptions) {}
 
   get others(): readonly Replica[] {
     return [...this.#others.values()].filter((replica) => this.#isAlive(replica));
   }
 
   get leads(): boolean {
-    return this.#holder === this.parts.member && performance.now() - this.#heartbeatAt < this.parts.timing.leaseMs;
+    return (
+      this.#leaseHolder === this.options.member && performance.now() - this.#heartbeatAt < this.options.timing.leaseMs
+    );
   }
 
   get leadership(): Leadership {
-    const holder = this.others.find(({ member }) => member === this.#holder);
-    const leaderId = this.leads ? this.parts.replica.nodeId : (holder?.identity.nodeId ?? null);
+    const holder = this.others.find(({ member }) => member === this.#leaseHolder);
+    const leaderId = this.leads ? this.options.replica.nodeId : (holder?.identity.nodeId ?? null);
     return { leads: this.leads, leaderId, term: this.#term };
   }
 
-  onLeadership(listener: (now: Leadership) => void): void {
+  onLeadership(listener: (leadership: Leadership) => void): void {
     this.#listeners.push(listener);
   }
 
@@ -94,7 +97,7 @@ export class Replicas {
       this.#pendingHeartbeat = undefined;
       clearTimeout(this.#timer);
       if (this.#isStopped) return;
-      this.#timer = setTimeout(() => void this.heartbeat(), this.parts.timing.heartbeatMs);
+      this.#timer = setTimeout(() => void this.heartbeat(), this.options.timing.heartbeatMs);
       this.#timer.unref();
     }));
   }
@@ -104,17 +107,17 @@ export class Replicas {
    * dead.
    */
   async requireUniqueNodeId(): Promise<void> {
-    const { replica, timing } = this.parts;
+    const { replica, timing } = this.options;
     const findDuplicate = (): TrackedReplica | undefined =>
       [...this.#others.values()].find((other) => other.identity.nodeId === replica.nodeId && this.#isAlive(other));
     // The first heartbeat response lists the other replicas.
     while (this.#heartbeatAt === -Infinity && !this.#isStopped) {
       await this.heartbeat();
-      await new Promise((resolve) => setTimeout(resolve, pauseMs));
+      await new Promise((resolve) => setTimeout(resolve, connectionPollMs));
     }
-    const first = findDuplicate();
-    for (let now = first; now !== undefined; now = findDuplicate()) {
-      if (first && now.member === first.member && now.beats > first.beats + 1)
+    const firstDuplicate = findDuplicate();
+    for (let duplicate = firstDuplicate; duplicate !== undefined; duplicate = findDuplicate()) {
+      if (firstDuplicate && duplicate.member === firstDuplicate.member && duplicate.beats > firstDuplicate.beats + 1)
         throw new Error(
           `NODE_ID: another replica named ${replica.nodeId} is using this database. Give each replica its own ` +
             'NODE_ID; the default is the host name.',
@@ -133,7 +136,7 @@ export class Replicas {
       const error = await this.#tryTransfer(to);
       if (error === undefined) return;
       if (this.#isStopped || performance.now() >= deadlineMs) throw error;
-      await new Promise((resolve) => setTimeout(resolve, this.parts.timing.heartbeatMs / 5));
+      await new Promise((resolve) => setTimeout(resolve, this.options.timing.heartbeatMs / 5));
       await this.heartbeat();
     }
   }
@@ -143,7 +146,7 @@ export class Replicas {
     this.#isStopped = true;
     clearTimeout(this.#timer);
     if (this.leads && this.others.length > 0) await this.#tryTransfer(null);
-    await this.#session?.ask(removeReplicas, [textArray([this.parts.member])]).catch(() => undefined);
+    await this.#session?.ask(removeReplicas, [textArray([this.options.member])]).catch(() => undefined);
   }
 
   end(): void {
@@ -153,21 +156,21 @@ export class Replicas {
   }
 
   #isAlive({ seenAt, misses }: TrackedReplica): boolean {
-    return misses < maxMisses && performance.now() - seenAt < this.parts.timing.leaseMs;
+    return misses < maxMisses && performance.now() - seenAt < this.options.timing.leaseMs;
   }
 
   async #sendHeartbeat(): Promise<void> {
     const session = this.#session;
     if (session === undefined || session.lost) return this.#announceLeadership();
-    const { member, replica, appliedIndex } = this.parts;
+    const { member, replica, appliedIndex } = this.options;
     const { nodeId, apiAddress, version, clusterVersion } = replica;
     const sentAt = performance.now();
     try {
-      const own = [member, nodeId, apiAddress, version, clusterVersion, appliedIndex(), session.pid];
-      const rows = await session.ask(heartbeat, own);
+      const parameters = [member, nodeId, apiAddress, version, clusterVersion, appliedIndex(), session.pid];
+      const rows = await session.ask(heartbeat, parameters);
       if (rows[0] === undefined) return;
       this.#heartbeatAt = sentAt;
-      this.#holder = rows[0][0] ?? null;
+      this.#leaseHolder = rows[0][0] ?? null;
       this.#term = Number(rows[0][1]);
       this.#updateOthers(rows);
       await this.#takeOver();
@@ -179,13 +182,24 @@ export class Replicas {
   }
 
   #updateOthers(rows: readonly Row[]): void {
-    const present = new Set<string>();
-    for (const [, , member, nodeId, apiAddress, version, clusterVersion, appliedIndex, beats, isConnected] of rows) {
+    const listedMembers = new Set<string>();
+    for (const [
+      ,
+      ,
+      member,
+      nodeId,
+      apiAddress,
+      version,
+      clusterVersion,
+      appliedIndex,
+      heartbeatCount,
+      isConnected,
+    ] of rows) {
       if (typeof member !== 'string') continue;
-      present.add(member);
-      const known = this.#others.get(member);
-      const isNew = known?.beats !== Number(beats);
-      const seen: TrackedReplica = {
+      listedMembers.add(member);
+      const previous = this.#others.get(member);
+      const hasNewHeartbeat = previous?.beats !== Number(heartbeatCount);
+      const updated: TrackedReplica = {
         member,
         identity: {
           nodeId: String(nodeId),
@@ -194,38 +208,38 @@ export class Replicas {
           clusterVersion: Number(clusterVersion),
         },
         appliedIndex: Number(appliedIndex),
-        beats: Number(beats),
-        seenAt: isNew || known === undefined ? performance.now() : known.seenAt,
-        misses: isConnected === 't' || (isNew && known !== undefined) ? 0 : (known?.misses ?? 0) + 1,
+        beats: Number(heartbeatCount),
+        seenAt: hasNewHeartbeat || previous === undefined ? performance.now() : previous.seenAt,
+        misses: isConnected === 't' || (hasNewHeartbeat && previous !== undefined) ? 0 : (previous?.misses ?? 0) + 1,
       };
-      this.#others.set(member, seen);
-      if (known === undefined) this.parts.onPeer(this.peerOf(seen));
+      this.#others.set(member, updated);
+      if (previous === undefined) this.options.onPeer(this.peerOf(updated));
     }
-    for (const member of this.#others.keys()) if (!present.has(member)) this.#others.delete(member);
+    for (const member of this.#others.keys()) if (!listedMembers.has(member)) this.#others.delete(member);
   }
 
   peerOf({ member, identity }: Replica): PeerIdentity {
-    const { clusterId } = this.parts;
+    const { clusterId } = this.options;
     const incarnation = member.slice(memberId(identity.nodeId, '').length);
     return { ...identity, incarnation, clusterId, raftAddress: '' };
   }
 
   /** Takes the lease if its holder is dead. The first replica to notice gets it. */
   async #takeOver(): Promise<void> {
-    const { member, canLead } = this.parts;
-    const isHeld = this.#holder === member || this.others.some((other) => other.member === this.#holder);
+    const { member, canLead } = this.options;
+    const isHeld = this.#leaseHolder === member || this.others.some((other) => other.member === this.#leaseHolder);
     if (!isHeld && canLead() && !this.#isStopped && (await this.#assignLease(member))) this.takeovers += 1;
   }
 
   /** Returns an error if the lease could not be transferred. */
   async #tryTransfer(to: string | null): Promise<LogError | undefined> {
-    const { member: own, replica, appliedIndex } = this.parts;
-    const all = [{ member: own, identity: replica, appliedIndex: appliedIndex() }, ...this.others];
-    const candidates = all
+    const { member: ownMember, replica, appliedIndex } = this.options;
+    const replicas = [{ member: ownMember, identity: replica, appliedIndex: appliedIndex() }, ...this.others];
+    const candidates = replicas
       .filter(({ identity }) => to === null || identity.nodeId === to)
       .sort((one, other) => other.appliedIndex - one.appliedIndex);
-    if (to !== null && candidates.some(({ member }) => member === this.#holder)) return undefined;
-    const target = candidates.find(({ member }) => member !== this.#holder);
+    if (to !== null && candidates.some(({ member }) => member === this.#leaseHolder)) return undefined;
+    const target = candidates.find(({ member }) => member !== this.#leaseHolder);
     if (target === undefined) {
       const reason = to === null ? 'No other replica is running.' : `${to} is not a running replica.`;
       return new LogError('refused', reason, 'not-a-voter');
@@ -236,11 +250,11 @@ export class Replicas {
 
   /** Returns false if another replica got the lease first. */
   async #assignLease(member: string): Promise<boolean> {
-    const session = this.parts.durable();
+    const session = this.options.durable();
     if (session === undefined) throw new LogError('no-leader', 'The database is unavailable.');
     const [row] = await session.ask(assignLease, [member, this.#term]);
     if (row === undefined) return false;
-    this.#holder = member;
+    this.#leaseHolder = member;
     this.#term = Number(row[0]);
     this.#announceLeadership();
     return true;
@@ -252,10 +266,10 @@ export class Replicas {
   }
 
   #announceLeadership(): void {
-    const now = this.leadership;
-    const { leads, leaderId, term } = this.#announced;
-    if (now.leads === leads && now.leaderId === leaderId && now.term === term) return;
-    this.#announced = now;
-    for (const listener of this.#listeners) listener(now);
+    const leadership = this.leadership;
+    const { leads, leaderId, term } = this.#announcedLeadership;
+    if (leadership.leads === leads && leadership.leaderId === leaderId && leadership.term === term) return;
+    this.#announcedLeadership = leadership;
+    for (const listener of this.#listeners) listener(leadership);
   }
 }

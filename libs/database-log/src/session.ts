@@ -24,7 +24,7 @@ const settings: Readonly<Record<string, string>> = {
   default_transaction_read_only: 'off',
   // A warning is the only sign that the wait for a standby was cancelled.
   client_min_messages: 'warning',
-  // The format in which entries are parsed.
+  // `parseBatch` expects binary columns in this format.
   bytea_output: 'hex',
   plan_cache_mode: 'force_generic_plan',
   jit: 'off',
@@ -36,7 +36,7 @@ const settings: Readonly<Record<string, string>> = {
 
 const setupSql = `SELECT set_config(name, value, false) FROM (VALUES ${Object.entries(settings)
   .map(([name, value]) => `('${name}', '${value}')`)
-  .join(', ')}) AS wanted (name, value) WHERE current_setting(name, true) IS NOT NULL;
+  .join(', ')}) AS required (name, value) WHERE current_setting(name, true) IS NOT NULL;
   SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') <> 'remote_apply';
   SELECT pg_is_in_recovery(), pg_backend_pid(), (SELECT system_identifier FROM pg_control_system()),
     CASE WHEN pg_is_in_recovery() THEN '0' ELSE substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END`;
@@ -66,7 +66,7 @@ function rethrowWithHint(error: Error): never {
 
 /** A database connection for one purpose. It is closed after any error. */
 export class Session {
-  #lost: Error | undefined;
+  #closeReason: Error | undefined;
   /** The send time of each statement that is still awaiting a response. */
   readonly #sentAt: number[] = [];
   #server: Server = { systemId: '', timeline: 0 };
@@ -75,7 +75,7 @@ export class Session {
   /** Warnings during connection setup, such as those about outdated collations, are ignored. */
   #isConfigured = false;
   readonly #prepared = new Set<string>();
-  #onLost: (error: Error) => void = () => undefined;
+  #onClose: (error: Error) => void = () => undefined;
   #onNotification: (payload: string) => void = () => undefined;
 
   private constructor(private readonly client: Client) {
@@ -88,7 +88,7 @@ export class Session {
     });
   }
 
-  /** Has no timeout of its own. Use `signal` to abort. */
+  /** Connects to the database. There is no timeout, so use `signal` to abort. */
   static async open(connection: ClientConfig, signal?: AbortSignal): Promise<Session> {
     const session = new Session(
       new Client({
@@ -105,7 +105,7 @@ export class Session {
     try {
       await session.client.connect();
       await session.#configure();
-      if (session.#lost) throw session.#lost;
+      if (session.#closeReason) throw session.#closeReason;
       return session;
     } catch (error) {
       session.close(error instanceof Error ? error : new Error(String(error)));
@@ -128,8 +128,9 @@ export class Session {
     return this.#isStandby;
   }
 
+  /** The error that closed this connection, or undefined while it is open. */
   get lost(): Error | undefined {
-    return this.#lost;
+    return this.#closeReason;
   }
 
   /** How long the oldest pending statement has been waiting for a response. */
@@ -138,7 +139,7 @@ export class Session {
   }
 
   onLost(listener: (error: Error) => void): void {
-    this.#onLost = listener;
+    this.#onClose = listener;
   }
 
   onNotification(listener: (payload: string) => void): void {
@@ -150,16 +151,16 @@ export class Session {
    * on a synchronous standby.
    */
   async ask(statement: Statement, values: readonly (string | number | Buffer | null)[]): Promise<readonly Row[]> {
-    if (this.#lost) throw this.#lost;
+    if (this.#closeReason) throw this.#closeReason;
     this.#sentAt.push(performance.now());
-    const isNew = !this.#prepared.has(statement.name);
+    const needsParse = !this.#prepared.has(statement.name);
     this.#prepared.add(statement.name);
     try {
       const rows = await new Promise<readonly Row[]>((resolve, reject) => {
-        this.client.query(new PreparedQuery(statement, values, isNew, { resolve, reject }));
+        this.client.query(new PreparedQuery(statement, values, needsParse, { resolve, reject }));
       });
       // A response that came with a warning cannot be trusted.
-      if (this.#lost) throw this.#lost;
+      if (this.#closeReason) throw this.#closeReason;
       return rows;
     } catch (error) {
       this.close(error instanceof Error ? error : new Error(String(error)));
@@ -171,17 +172,17 @@ export class Session {
 
   /** Runs several statements, in one transaction unless the SQL says otherwise. */
   async run(text: string): Promise<void> {
-    if (this.#lost) throw this.#lost;
+    if (this.#closeReason) throw this.#closeReason;
     await this.client.query(text);
-    if (this.#lost) throw this.#lost;
+    if (this.#closeReason) throw this.#closeReason;
   }
 
   /** Closes the connection. The server may still execute statements that were already sent. */
   close(reason: Error = new Error('the connection was abandoned')): void {
-    if (this.#lost) return;
-    this.#lost = reason;
+    if (this.#closeReason) return;
+    this.#closeReason = reason;
     this.client.connection.stream.destroy();
-    this.#onLost(reason);
+    this.#onClose(reason);
   }
 
   async #configure(): Promise<void> {

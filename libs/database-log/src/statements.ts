@@ -31,8 +31,9 @@ export const append: Statement = {
 };
 
 /**
- * Skips indexes after a failover, because entries whose indexes clients have seen may have been lost. Also skips up to
- * an index that was exposed to clients. Such indexes must never be reused for different entries.
+ * Skips $1 indexes after a failover, because the failover may have lost entries whose indexes clients have already
+ * seen. Also skips ahead to $4, the highest index that this replica has exposed to clients. An index that a client has
+ * seen must never be reused for a different entry.
  */
 export const skip: Statement = {
   name: 'skip',
@@ -46,14 +47,15 @@ export const skip: Statement = {
       RETURNING last_index, first_index, previous_batch, term, at`,
 };
 
-const columns = 'e.last_index, e.first_index, e.batch, e.previous_batch, e.term, e.at, e.data';
+const entryColumns = 'e.last_index, e.first_index, e.batch, e.previous_batch, e.term, e.at, e.data';
 
-const head = 'h.last_index, h.last_batch, h.server, h.cluster_id, pg_backend_pid()';
+const headColumns = 'h.last_index, h.last_batch, h.server, h.cluster_id, pg_backend_pid()';
 const headWithWalMessage = `log_head h CROSS JOIN pg_logical_emit_message(true, 'config-guardian'::text, ''::text) AS message`;
 
 /**
- * If the log still ends at this replica's position, an earlier commit covers all of it, and this commit only has to
- * prove that there is no other primary. The standby's acknowledgement proves that, so it need not wait for its disk.
+ * If the log still ends at this replica's position, an earlier commit has already made all entries durable, and this
+ * commit only has to prove that there is no other primary. The standby's acknowledgement of receipt proves that, so
+ * the commit need not wait for the standby's disk.
  */
 const relaxedCommit = `CASE WHEN h.last_index = $1::bigint AND h.last_batch = $2::bigint
     THEN set_config('synchronous_commit', 'remote_write', true) END`;
@@ -65,7 +67,7 @@ const relaxedCommit = `CASE WHEN h.last_index = $1::bigint AND h.last_batch = $2
  */
 export const confirm: Statement = {
   name: 'confirm',
-  text: `SELECT ${head}, ${relaxedCommit}, ${columns}
+  text: `SELECT ${headColumns}, ${relaxedCommit}, ${entryColumns}
     FROM ${headWithWalMessage}
     LEFT JOIN LATERAL (SELECT * FROM log_entries WHERE last_index > $1::bigint ORDER BY last_index LIMIT $3::bigint) e ON true
     WHERE h.id = 1`,
@@ -74,23 +76,23 @@ export const confirm: Statement = {
 /** Like `confirm` but without entries, for an idle log. It takes about a quarter less server time. */
 export const confirmHead: Statement = {
   name: 'confirm-head',
-  text: `SELECT ${head}, ${relaxedCommit} FROM ${headWithWalMessage} WHERE h.id = 1`,
+  text: `SELECT ${headColumns}, ${relaxedCommit} FROM ${headWithWalMessage} WHERE h.id = 1`,
 };
 
 /** Fetches entries up to an index that is known to be committed. */
 export const fetchEntries: Statement = {
   name: 'fetch',
-  text: `SELECT ${columns} FROM log_entries e WHERE last_index > $1::bigint AND last_index <= $2::bigint
+  text: `SELECT ${entryColumns} FROM log_entries e WHERE last_index > $1::bigint AND last_index <= $2::bigint
     ORDER BY last_index LIMIT $3::bigint`,
 };
 
-/** Deletes entries that are in the tables and that every live replica has applied. */
+/** Deletes entries up to an index that the state tables include and that every live replica has applied. */
 export const trim: Statement = { name: 'trim', text: 'DELETE FROM log_entries WHERE last_index <= $1::bigint' };
 
 /** Records a heartbeat. Returns the lease holder and the other replicas, and whether each is still connected. */
 export const heartbeat: Statement = {
   name: 'beat',
-  text: `WITH own AS (
+  text: `WITH upserted AS (
       INSERT INTO log_replicas
         (member, node_id, api_address, version, cluster_version, applied_index, backend, beats)
         VALUES ($1, $2, $3, $4, $5::integer, $6::bigint, $7::integer, 1)
@@ -114,9 +116,10 @@ export const assignLease: Statement = {
     RETURNING term`,
 };
 
+/** Deletes the specified replicas, and any undelivered messages that are more than a minute old. */
 export const removeReplicas: Statement = {
   name: 'forget',
-  text: `WITH old AS (DELETE FROM log_post WHERE sent_at < clock_timestamp() - interval '1 minute')
+  text: `WITH expired_messages AS (DELETE FROM log_post WHERE sent_at < clock_timestamp() - interval '1 minute')
     DELETE FROM log_replicas WHERE member = ANY ($1::text[])`,
 };
 
@@ -131,6 +134,7 @@ export const send: Statement = {
     SELECT pg_notify('${messageChannel}', receiver) FROM (SELECT DISTINCT receiver FROM messages) AS receivers`,
 };
 
+/** Deletes and returns the messages for one replica. */
 export const receive: Statement = {
   name: 'receive',
   text: 'DELETE FROM log_post WHERE receiver = $1 RETURNING id, sender, kind, body',

@@ -13,9 +13,9 @@ export interface OwnProgress {
 /**
  * Reports status in the same form as the Raft log: the lease holder is the leader, and all live replicas are voters.
  */
-export function statusOf(identity: LogIdentity, replicas: Replicas, own: OwnProgress): LogStatus {
+export function statusOf(identity: LogIdentity, replicas: Replicas, progress: OwnProgress): LogStatus {
   const { leads, leaderId, term } = replicas.leadership;
-  const { appliedIndex, lastIndex, pendingProposals } = own;
+  const { appliedIndex, lastIndex, pendingProposals } = progress;
   const members = membersOf(identity, replicas, appliedIndex, lastIndex);
   return {
     nodeId: identity.nodeId,
@@ -52,7 +52,7 @@ function membersOf(
   const now = performance.now();
   const voter = { role: 'voter', state: null } as const;
   const progressAt = (matchIndex: number) => ({ matchIndex, missingEntries: Math.max(0, lastIndex - matchIndex) });
-  const own = {
+  const localMember = {
     ...voter,
     nodeId,
     member: memberId(nodeId, incarnation),
@@ -66,5 +66,5 @@ function membersOf(
     ...progressAt(appliedIndex),
     lastContactMs: now - seenAt,
   }));
-  return [own, ...others].sort((one, other) => (one.member < other.member ? -1 : 1));
+  return [localMember, ...others].sort((one, other) => (one.member < other.member ? -1 : 1));
 }

@@ -2,20 +2,20 @@
 export const tablesFormat = 1;
 
 /** An advisory lock key. Nothing else in this database may use it. */
-const lock = 7_205_759_404;
+const advisoryLockKey = 7_205_759_404;
 
 /**
- * Creates the log's tables if they do not exist. They are not part of the replicated state. `log_replicas` and
- * `log_post` may lose their rows in a crash.
+ * Creates the log's tables if they do not exist. They are separate from the state tables, which hold the replicated
+ * state. `log_replicas` and `log_post` may lose their rows in a crash.
  *
- * - `log_head`: a single row, whose lock orders the entries.
+ * - `log_head`: a single row, whose lock orders the entries. `holder` is the replica that holds the lease.
  * - `log_entries`: one row per batch. A row without data represents skipped indexes.
- * - `log_replicas`: the live replicas.
- * - `log_post`: requests and responses between replicas.
+ * - `log_replicas`: the live replicas. `beats` counts a replica's heartbeats, and `backend` is its connection's PID.
+ * - `log_post`: a mailbox for requests and responses between replicas.
  * - `log_next`: the first batch of the new log while a backup is being restored.
  */
 export const createTables = `BEGIN;
-SELECT pg_advisory_xact_lock(${lock});
+SELECT pg_advisory_xact_lock(${advisoryLockKey});
 CREATE TABLE IF NOT EXISTS log_head (
   id integer PRIMARY KEY CHECK (id = 1),
   format integer NOT NULL,

@@ -1,6 +1,6 @@
 /** Formats strings as a PostgreSQL array literal. */
-export const textArray = (texts: readonly string[]): string =>
-  `{${texts.map((text) => `"${text.replace(/[\\"]/g, '\\$&')}"`).join(',')}}`;
+export const textArray = (values: readonly string[]): string =>
+  `{${values.map((value) => `"${value.replace(/[\\"]/g, '\\$&')}"`).join(',')}}`;
 
-export const bytesArray = (all: readonly Buffer[]): string =>
-  textArray(all.map((bytes) => `\\x${bytes.toString('hex')}`));
+export const bytesArray = (buffers: readonly Buffer[]): string =>
+  textArray(buffers.map((bytes) => `\\x${bytes.toString('hex')}`));

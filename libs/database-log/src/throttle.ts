@@ -3,7 +3,7 @@
  * compete with requests for CPU time, both here and in the database, so a pause lets more requests share one statement.
  */
 export class Throttle {
-  #last = performance.eventLoopUtilization();
+  #lastUtilization = performance.eventLoopUtilization();
   #isBusy = false;
 
   /** Statements pause for `busyMs` while event loop utilization is above `busyThreshold`. */
@@ -15,8 +15,8 @@ export class Throttle {
   /** Call this periodically, at intervals much longer than a statement. */
   tick(): void {
     const now = performance.eventLoopUtilization();
-    this.#isBusy = performance.eventLoopUtilization(now, this.#last).utilization > this.busyThreshold;
-    this.#last = now;
+    this.#isBusy = performance.eventLoopUtilization(now, this.#lastUtilization).utilization > this.busyThreshold;
+    this.#lastUtilization = now;
   }
 
   get ms(): number {

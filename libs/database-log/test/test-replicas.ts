@@ -51,12 +51,12 @@ export class ReplicaCluster {
   private constructor(readonly database: TestDatabase) {}
 
   static async with(count: number, options: Partial<DatabaseLogOptions> = {}): Promise<ReplicaCluster> {
-    const world = new ReplicaCluster(await createTestDatabase());
+    const cluster = new ReplicaCluster(await createTestDatabase());
     // Unusual defaults that an administrator might set. The log must work regardless.
     for (const setting of ['client_min_messages = error', 'bytea_output = escape'])
-      await world.query(`ALTER DATABASE ${world.database.name} SET ${setting}`);
-    for (let n = 1; n <= count; n += 1) await world.add(`replica-${n}`, options);
-    return world;
+      await cluster.query(`ALTER DATABASE ${cluster.database.name} SET ${setting}`);
+    for (let n = 1; n <= count; n += 1) await cluster.add(`replica-${n}`, options);
+    return cluster;
   }
 
   async add(nodeId: string, options: Partial<DatabaseLogOptions> = {}): Promise<TestReplica> {
