@@ -26,8 +26,8 @@ export function onAppendResponse(raft: RaftState, message: AppendResponse): void
 function onAccepted(raft: RaftState, from: MemberId, progress: Progress, index: number): void {
   const isNew = progress.acknowledge(index);
   // A member answers a late message from an earlier term with (current term, 0), which is not a response to the probe.
-  const probed = progress.state === 'probe' && progress.match === index && progress.next - 1 === index;
-  if (!isNew && !probed) return;
+  const confirmsProbe = progress.state === 'probe' && progress.match === index && progress.next - 1 === index;
+  if (!isNew && !confirmsProbe) return;
   switch (progress.state) {
     case 'probe':
       progress.becomeReplicate();
@@ -36,7 +36,8 @@ function onAccepted(raft: RaftState, from: MemberId, progress: Progress, index: 
       progress.inflights.freeUpTo(index);
       break;
     case 'snapshot':
-      // However the member got here, the log can catch it up from this point, regardless of the snapshot's index.
+      // If the log reaches back to the member's match index, appends can catch the member up, regardless of the
+      // snapshot's index.
       if (progress.match + 1 >= raft.log.firstIndex()) progress.becomeReplicate();
       break;
   }

@@ -83,10 +83,10 @@ function notifyDeparting(raft: RaftState): void {
 function stepDownRemoved(raft: RaftState): void {
   replicate(raft);
   let successor: MemberId | null = null;
-  let furthest = -1;
+  let highestMatch = -1;
   for (const voter of raft.configuration.voters) {
     const match = raft.progress.get(voter)?.match ?? 0;
-    if (match > furthest) [successor, furthest] = [voter, match];
+    if (match > highestMatch) [successor, highestMatch] = [voter, match];
   }
   if (successor !== null) raft.send({ type: 'timeout-now', from: raft.id, to: successor, term: raft.term });
   raft.becomeFollower(raft.term, null);

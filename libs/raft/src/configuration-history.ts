@@ -37,13 +37,13 @@ export class ConfigurationHistory {
    * in effect may have changed.
    */
   append(entries: readonly Entry[]): boolean {
-    let changed = entries.length > 0 && this.fallBackBefore(entries[0]!.index);
+    let hasChanged = entries.length > 0 && this.truncateFrom(entries[0]!.index);
     for (const entry of entries) {
       if (entry.type !== 'configuration') continue;
       this.configurations.push({ index: entry.index, configuration: entry.configuration });
-      changed = true;
+      hasChanged = true;
     }
-    return changed;
+    return hasChanged;
   }
 
   reset(index: number, configuration: Configuration): void {
@@ -67,9 +67,9 @@ export class ConfigurationHistory {
       .some((candidate) => isVoter(candidate.configuration, member));
   }
 
-  private fallBackBefore(index: number): boolean {
-    const before = this.configurations.length;
+  private truncateFrom(index: number): boolean {
+    const previousLength = this.configurations.length;
     while (this.configurations.length > 1 && this.latestIndex >= index) this.configurations.pop();
-    return this.configurations.length < before;
+    return this.configurations.length < previousLength;
   }
 }

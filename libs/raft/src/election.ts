@@ -26,14 +26,14 @@ export function campaign(raft: RaftState, kind: CampaignKind): void {
 }
 
 function requestVotes(raft: RaftState, kind: CampaignKind): void {
-  const pre = kind === 'pre-vote';
-  const term = pre ? raft.term + 1 : raft.term;
+  const isPreVote = kind === 'pre-vote';
+  const term = isPreVote ? raft.term + 1 : raft.term;
   const lastIndex = raft.log.lastIndex();
   const lastTerm = raft.log.lastTerm();
   // A member's own vote is handled like any other response: it counts once it is durable, and only if the member is a
   // voter.
   raft.sendWhenDurable({
-    type: pre ? 'pre-vote-response' : 'vote-response',
+    type: isPreVote ? 'pre-vote-response' : 'vote-response',
     from: raft.id,
     to: raft.id,
     term,
@@ -41,30 +41,30 @@ function requestVotes(raft: RaftState, kind: CampaignKind): void {
   });
   for (const to of votersOf(raft.configuration)) {
     if (to === raft.id) continue;
-    const type = pre ? 'pre-vote' : 'vote';
+    const type = isPreVote ? 'pre-vote' : 'vote';
     const request = { type, from: raft.id, to, term, lastIndex, lastTerm, transfer: kind === 'transfer' } as const;
     // A vote request states the candidate's term and last log position. If it were sent before those are durable, a
     // crash could bring this member back in the same term with a shorter log, and votes for the first request would
     // elect it.
-    if (pre) raft.send(request);
+    if (isPreVote) raft.send(request);
     else raft.sendWhenDurable(request);
   }
 }
 
 /** Handles a vote or pre-vote request for the current term, or a pre-vote request for a later one. */
 export function onVoteRequest(raft: RaftState, message: VoteMessage): void {
-  const pre = message.type === 'pre-vote';
+  const isPreVote = message.type === 'pre-vote';
   const canVote = raft.vote === message.from || (raft.vote === null && raft.leader === null);
   const granted =
-    (canVote || (pre && message.term > raft.term)) && raft.log.isUpToDate(message.lastIndex, message.lastTerm);
-  if (granted && !pre) {
+    (canVote || (isPreVote && message.term > raft.term)) && raft.log.isUpToDate(message.lastIndex, message.lastTerm);
+  if (granted && !isPreVote) {
     raft.vote = message.from;
     raft.resetElectionTimer(raft.settings.electionTicks);
   }
   // Members vote regardless of their own configuration, because a learner may have been promoted without knowing it
   // yet.
   raft.sendWhenDurable({
-    type: pre ? 'pre-vote-response' : 'vote-response',
+    type: isPreVote ? 'pre-vote-response' : 'vote-response',
     from: raft.id,
     to: message.from,
     // A granted pre-vote carries the requested term. A rejection carries this member's term, so the candidate can catch

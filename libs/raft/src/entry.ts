@@ -55,9 +55,9 @@ export function entrySize(entry: Entry): number {
  */
 export function countFitting(entries: readonly Entry[], from: number, to: number, maxSize: number): number {
   let size = 0;
-  for (let at = from; at < to; at++) {
-    size += entrySize(entries[at]!);
-    if (size > maxSize && at > from) return at;
+  for (let position = from; position < to; position++) {
+    size += entrySize(entries[position]!);
+    if (size > maxSize && position > from) return position;
   }
   return to;
 }

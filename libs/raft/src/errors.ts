@@ -15,6 +15,6 @@ export class EntriesLost extends RaftInvariantError {}
 /** The leader's log lacks entries that are committed here, so another member's disk is an old copy or was wiped. */
 export class CommitLost extends RaftInvariantError {}
 
-export function invariant(holds: boolean, message: string): asserts holds {
-  if (!holds) throw new RaftInvariantError(message);
+export function invariant(condition: boolean, message: string): asserts condition {
+  if (!condition) throw new RaftInvariantError(message);
 }

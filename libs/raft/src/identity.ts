@@ -11,6 +11,6 @@ export function memberId(node: string, incarnation: string): MemberId {
 
 /** Returns a member's node ID. An ID without an incarnation is returned unchanged. */
 export function nodeOf(member: MemberId): string {
-  const at = member.indexOf('#');
-  return at < 0 ? member : member.slice(0, at);
+  const separator = member.indexOf('#');
+  return separator < 0 ? member : member.slice(0, separator);
 }

@@ -26,9 +26,9 @@ export class Inflights {
   /** `index` is the last index in the message. Messages must be added in order. */
   add(index: number, size: number): void {
     if (this.length === this.indexes.length) this.grow();
-    const at = (this.start + this.length) % this.indexes.length;
-    this.indexes[at] = index;
-    this.sizes[at] = size;
+    const slot = (this.start + this.length) % this.indexes.length;
+    this.indexes[slot] = index;
+    this.sizes[slot] = size;
     this.length++;
     this.totalBytes += size;
   }
@@ -54,9 +54,9 @@ export class Inflights {
     const indexes = new Array<number>(size).fill(0);
     const sizes = new Array<number>(size).fill(0);
     for (let i = 0; i < this.length; i++) {
-      const at = (this.start + i) % this.indexes.length;
-      indexes[i] = this.indexes[at]!;
-      sizes[i] = this.sizes[at]!;
+      const slot = (this.start + i) % this.indexes.length;
+      indexes[i] = this.indexes[slot]!;
+      sizes[i] = this.sizes[slot]!;
     }
     this.indexes = indexes;
     this.sizes = sizes;

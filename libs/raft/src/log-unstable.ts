@@ -2,7 +2,7 @@ import type { Entry } from './entry';
 import type { Snapshot } from './storage';
 
 /** Entries are dropped from the front in groups of at least this many, so that each entry is moved only a few times. */
-const trimAt = 32;
+const minTrimCount = 32;
 
 /** A write that was handed to the driver. After it, the durable log ends at `index`. */
 interface Write {
@@ -19,16 +19,16 @@ interface Write {
 export class UnstableLog {
   /** A snapshot that was received and is not yet installed. It replaces everything before `offset`. */
   snapshot: Snapshot | null = null;
-  private snapshotTaken = false;
+  private isSnapshotInProgress = false;
   private entries: Entry[] = [];
   /** The position of index `offset` in `entries`. Dropping from the front advances this instead of moving entries. */
   private head = 0;
   /** The first index not yet handed out to be written. */
-  private untaken: number;
+  private offsetInProgress: number;
   private writes: Write[] = [];
 
   constructor(public offset: number) {
-    this.untaken = offset;
+    this.offsetInProgress = offset;
   }
 
   get next(): number {
@@ -53,31 +53,32 @@ export class UnstableLog {
 
   restore(snapshot: Snapshot): void {
     this.snapshot = snapshot;
-    this.snapshotTaken = false;
+    this.isSnapshotInProgress = false;
     this.entries = [];
     this.head = 0;
     this.offset = snapshot.index + 1;
-    this.untaken = this.offset;
+    this.offsetInProgress = this.offset;
     for (const write of this.writes) write.index = Math.min(write.index, snapshot.index);
   }
 
   hasUntaken(): boolean {
-    return this.untaken < this.next || (this.snapshot !== null && !this.snapshotTaken);
+    return this.offsetInProgress < this.next || (this.snapshot !== null && !this.isSnapshotInProgress);
   }
 
+  /** Returns the entries that have not been handed to the driver yet. */
   untakenEntries(): Entry[] {
-    return this.slice(this.untaken, this.next);
+    return this.slice(this.offsetInProgress, this.next);
   }
 
   untakenSnapshot(): Snapshot | null {
-    return this.snapshotTaken ? null : this.snapshot;
+    return this.isSnapshotInProgress ? null : this.snapshot;
   }
 
-  /** Records that all remaining entries were handed out as write `sequence`. */
+  /** Records that all remaining entries were handed to the driver as write `sequence`. */
   markHandedOut(sequence: number): void {
     this.writes.push({ sequence, index: this.next - 1, snapshot: this.untakenSnapshot() });
-    this.untaken = this.next;
-    this.snapshotTaken = this.snapshot !== null;
+    this.offsetInProgress = this.next;
+    this.isSnapshotInProgress = this.snapshot !== null;
   }
 
   /**
@@ -99,14 +100,14 @@ export class UnstableLog {
   }
 
   private dropUpTo(index: number): void {
-    const count = Math.min(index, this.untaken - 1) - this.offset + 1;
+    const count = Math.min(index, this.offsetInProgress - 1) - this.offset + 1;
     if (count <= 0) return;
     this.head += count;
     this.offset += count;
     if (this.head === this.entries.length) {
       this.entries.length = 0;
       this.head = 0;
-    } else if (this.head >= trimAt && this.head * 2 > this.entries.length) {
+    } else if (this.head >= minTrimCount && this.head * 2 > this.entries.length) {
       this.entries.splice(0, this.head);
       this.head = 0;
     }
@@ -120,7 +121,7 @@ export class UnstableLog {
     } else {
       this.entries.length = this.head + index - this.offset;
     }
-    this.untaken = Math.min(this.untaken, index);
+    this.offsetInProgress = Math.min(this.offsetInProgress, index);
     for (const write of this.writes) write.index = Math.min(write.index, index - 1);
   }
 }

@@ -11,7 +11,7 @@ export class RaftLog {
   /** The highest index handed out to be applied. */
   applying: number;
   applied: number;
-  private handedOut: { readonly index: number; readonly size: number }[] = [];
+  private applyingBatches: { readonly index: number; readonly size: number }[] = [];
   private applyingSize = 0;
 
   constructor(
@@ -86,14 +86,15 @@ export class RaftLog {
    * entries.
    */
   extend(entries: readonly Entry[]): readonly Entry[] {
-    let same = 0;
-    while (same < entries.length && this.matches(entries[same]!.index, entries[same]!.term)) same++;
-    if (same === entries.length) return [];
-    const fresh = same === 0 ? entries : entries.slice(same);
-    const first = fresh[0]!.index;
+    let matchingCount = 0;
+    while (matchingCount < entries.length && this.matches(entries[matchingCount]!.index, entries[matchingCount]!.term))
+      matchingCount++;
+    if (matchingCount === entries.length) return [];
+    const newEntries = matchingCount === 0 ? entries : entries.slice(matchingCount);
+    const first = newEntries[0]!.index;
     invariant(first > this.committed, `entry ${first} is committed and must not be overwritten (at ${this.committed})`);
-    this.unstable.append(fresh);
-    return fresh;
+    this.unstable.append(newEntries);
+    return newEntries;
   }
 
   /**
@@ -116,10 +117,10 @@ export class RaftLog {
    * match a log whose term there is at most `term`, so probing skips a whole term at a time (end of Raft 5.3).
    */
   conflictAt(index: number, term: number): Position {
-    for (let at = index; at > 0; at--) {
-      const localTerm = this.term(at);
-      if (localTerm === undefined) return { index: at, term: 0 };
-      if (localTerm <= term) return { index: at, term: localTerm };
+    for (let candidate = index; candidate > 0; candidate--) {
+      const localTerm = this.term(candidate);
+      if (localTerm === undefined) return { index: candidate, term: 0 };
+      if (localTerm <= term) return { index: candidate, term: localTerm };
     }
     return { index: 0, term: 0 };
   }
@@ -136,7 +137,7 @@ export class RaftLog {
     this.unstable.restore(snapshot);
     this.committed = snapshot.index;
     this.applying = snapshot.index;
-    this.handedOut = [];
+    this.applyingBatches = [];
     this.applyingSize = 0;
   }
 
@@ -152,7 +153,7 @@ export class RaftLog {
     const size = entries.reduce((sum, entry) => sum + entrySize(entry), 0);
     this.applying += entries.length;
     this.applyingSize += size;
-    this.handedOut.push({ index: this.applying, size });
+    this.applyingBatches.push({ index: this.applying, size });
     return entries;
   }
 
@@ -160,8 +161,8 @@ export class RaftLog {
     invariant(index <= this.committed, `${index} cannot be applied: only ${this.committed} is committed`);
     this.applied = Math.max(this.applied, index);
     this.applying = Math.max(this.applying, this.applied);
-    while (this.handedOut.length > 0 && this.handedOut[0]!.index <= this.applied) {
-      this.applyingSize -= this.handedOut.shift()!.size;
+    while (this.applyingBatches.length > 0 && this.applyingBatches[0]!.index <= this.applied) {
+      this.applyingSize -= this.applyingBatches.shift()!.size;
     }
   }
 

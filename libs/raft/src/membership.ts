@@ -12,8 +12,8 @@ export function applyChange(current: Configuration, change: MembershipChange): C
   const target = change.changes.reduce(withChange, current);
   const refusal = validateTarget(current, target);
   if (refusal !== null) return refusal;
-  const simple = change.transition === 'auto' && countChangedVoters(current, target) <= 1;
-  return simple ? target : enterJoint(current, target);
+  const isSimpleChange = change.transition === 'auto' && countChangedVoters(current, target) <= 1;
+  return isSimpleChange ? target : enterJoint(current, target);
 }
 
 /** The second step of a joint change: only the incoming half remains, and demoted voters become learners. */
@@ -54,8 +54,8 @@ function validateTarget(current: Configuration, target: Configuration): Refused 
   if (target.voters.length === 0) return refuse('no-voters');
   const members = [...target.voters, ...target.learners];
   if (new Set(members.map(nodeOf)).size < members.length) return refuse('two-incarnations');
-  const same = sameMembers(current.voters, target.voters) && sameMembers(current.learners, target.learners);
-  return same ? refuse('no-change') : null;
+  const isUnchanged = sameMembers(current.voters, target.voters) && sameMembers(current.learners, target.learners);
+  return isUnchanged ? refuse('no-change') : null;
 }
 
 /** Majorities of two sets that differ by one member always overlap. If the sets differ by more, they may not. */

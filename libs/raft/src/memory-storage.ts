@@ -14,15 +14,15 @@ export class MemoryStorage implements LogStorage {
   private entryList: Entry[] = [];
   /** The position just before the first entry. */
   private base: Position = { index: 0, term: 0 };
-  private latest: Snapshot;
+  private latestSnapshot: Snapshot;
 
   /** `initialConfiguration` is the configuration at index 0. It must be the same on all founding members. */
   constructor(initialConfiguration: Configuration = configuration([])) {
-    this.latest = { index: 0, term: 0, configuration: initialConfiguration, data: noData };
+    this.latestSnapshot = { index: 0, term: 0, configuration: initialConfiguration, data: noData };
   }
 
   initialState(): InitialState {
-    const { configuration, index } = this.latest;
+    const { configuration, index } = this.latestSnapshot;
     return { hardState: this.hardState, configuration, configurationIndex: index };
   }
 
@@ -47,7 +47,7 @@ export class MemoryStorage implements LogStorage {
   }
 
   snapshot(): Snapshot {
-    return this.latest;
+    return this.latestSnapshot;
   }
 
   /**
@@ -78,18 +78,18 @@ export class MemoryStorage implements LogStorage {
     const suffix = this.term(snapshot.index) === snapshot.term ? this.suffixAfter(snapshot.index) : [];
     this.entryList = suffix;
     this.base = { index: snapshot.index, term: snapshot.term };
-    this.latest = snapshot;
+    this.latestSnapshot = snapshot;
   }
 
   /** Stores a snapshot of the state machine without changing the log. Call `compact` afterwards to discard entries. */
   keepSnapshot(snapshot: Snapshot): void {
-    this.latest = snapshot;
+    this.latestSnapshot = snapshot;
   }
 
   /** Discards all entries up to `index`, which the latest stored snapshot must cover. */
   compact(index: number): void {
     const term = this.term(index);
-    invariant(term !== undefined && index <= this.latest.index, `no snapshot covers ${index}`);
+    invariant(term !== undefined && index <= this.latestSnapshot.index, `no snapshot covers ${index}`);
     this.entryList = this.suffixAfter(index);
     this.base = { index, term };
   }

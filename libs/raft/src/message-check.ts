@@ -22,7 +22,7 @@ export function checkMessage(value: unknown): Message {
   const fields = requireObject(value, 'message');
   requireString(fields, 'from');
   requireString(fields, 'to');
-  const term = requireCount(fields, 'term');
+  const term = requireInteger(fields, 'term');
   checkBody(fields, term);
   return value as Message;
 }
@@ -32,18 +32,18 @@ function checkBody(fields: Fields, term: number): void {
     case 'append':
       return checkAppend(fields, term);
     case 'append-response':
-      if (requireBoolean(fields, 'reject')) requireCounts(fields, 'index', 'rejectHint', 'logTerm');
-      else requireCounts(fields, 'index');
+      if (requireBoolean(fields, 'reject')) requireIntegers(fields, 'index', 'rejectHint', 'logTerm');
+      else requireIntegers(fields, 'index');
       return;
     case 'heartbeat':
-      return requireCounts(fields, 'commit', 'context');
+      return requireIntegers(fields, 'commit', 'context');
     case 'heartbeat-response':
     case 'read-index':
-      return requireCounts(fields, 'context');
+      return requireIntegers(fields, 'context');
     case 'vote':
     case 'pre-vote':
       requireBoolean(fields, 'transfer');
-      return requireCounts(fields, 'lastIndex', 'lastTerm');
+      return requireIntegers(fields, 'lastIndex', 'lastTerm');
     case 'vote-response':
     case 'pre-vote-response':
       requireBoolean(fields, 'reject');
@@ -51,7 +51,7 @@ function checkBody(fields: Fields, term: number): void {
     case 'snapshot':
       return checkSnapshot(fields.snapshot, term);
     case 'read-index-response':
-      return requireCounts(fields, 'context', 'index');
+      return requireIntegers(fields, 'context', 'index');
     case 'timeout-now':
       return;
     default:
@@ -60,21 +60,22 @@ function checkBody(fields: Fields, term: number): void {
 }
 
 function checkAppend(fields: Fields, term: number): void {
-  requireCounts(fields, 'prevIndex', 'prevTerm', 'commit');
+  requireIntegers(fields, 'prevIndex', 'prevTerm', 'commit');
   let index = fields.prevIndex as number;
   let previousTerm = fields.prevTerm as number;
   for (const entry of requireList(fields, 'entries')) {
-    const { index: at, term: entryTerm } = checkEntry(entry);
-    if (at !== index + 1) throw new MalformedMessage(`entry ${at} after entry ${index}`);
-    if (entryTerm < previousTerm || entryTerm > term) throw new MalformedMessage(`entry ${at} has term ${entryTerm}`);
-    [index, previousTerm] = [at, entryTerm];
+    const { index: entryIndex, term: entryTerm } = checkEntry(entry);
+    if (entryIndex !== index + 1) throw new MalformedMessage(`entry ${entryIndex} after entry ${index}`);
+    if (entryTerm < previousTerm || entryTerm > term)
+      throw new MalformedMessage(`entry ${entryIndex} has term ${entryTerm}`);
+    [index, previousTerm] = [entryIndex, entryTerm];
   }
 }
 
 /** Validates an entry. Also used for entries read back from disk. */
 export function checkEntry(value: unknown): Entry {
   const fields = requireObject(value, 'entry');
-  requireCounts(fields, 'index', 'term');
+  requireIntegers(fields, 'index', 'term');
   switch (fields.type as Entry['type']) {
     case 'command':
       requireBytes(fields, 'data');
@@ -92,7 +93,7 @@ export function checkEntry(value: unknown): Entry {
 
 function checkSnapshot(value: unknown, term: number): void {
   const fields = requireObject(value, 'snapshot');
-  requireCounts(fields, 'index', 'term');
+  requireIntegers(fields, 'index', 'term');
   requireBytes(fields, 'data');
   checkConfiguration(fields.configuration);
   const { index, term: entryTerm } = value as Snapshot;
@@ -136,11 +137,11 @@ function requireBytes(fields: Fields, name: string): void {
   if (!(fields[name] instanceof Uint8Array)) throw new MalformedMessage(`${name} must be bytes`);
 }
 
-function requireCounts(fields: Fields, ...names: readonly string[]): void {
-  for (const name of names) requireCount(fields, name);
+function requireIntegers(fields: Fields, ...names: readonly string[]): void {
+  for (const name of names) requireInteger(fields, name);
 }
 
-function requireCount(fields: Fields, name: string): number {
+function requireInteger(fields: Fields, name: string): number {
   const value = fields[name];
   if (!Number.isSafeInteger(value) || (value as number) < 0 || (value as number) > highestPosition) {
     throw new MalformedMessage(`${name} must be a safe integer, not ${String(value)}`);

@@ -57,7 +57,7 @@ export function withDefaults(options: RaftOptions): Settings {
   return settings;
 }
 
-const positive = [
+const positiveSettings = [
   'electionTicks',
   'heartbeatTicks',
   'candidacyTicks',
@@ -69,7 +69,7 @@ const positive = [
 ] as const;
 
 function validateSettings(settings: Settings): void {
-  for (const name of positive) {
+  for (const name of positiveSettings) {
     if (!(settings[name] > 0)) throw new RangeError(`${name} must be greater than 0, not ${settings[name]}`);
   }
   if (settings.id === '') throw new RangeError('id must not be empty');

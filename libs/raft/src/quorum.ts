@@ -4,7 +4,8 @@ import type { Configuration } from './configuration';
 export type VoteResult = 'won' | 'lost' | 'pending';
 
 /**
- * The index for an empty voter set. It never limits the result, as a configuration without an outgoing half requires.
+ * The result for an empty voter set. An empty set must never limit the commit index, because the outgoing half is
+ * empty outside a joint configuration.
  */
 const unlimitedIndex = Number.MAX_SAFE_INTEGER;
 
@@ -34,14 +35,14 @@ export function majorityVote(voters: readonly MemberId[], votes: ReadonlyMap<Mem
   return granted + missing >= needed ? 'pending' : 'lost';
 }
 
-type Halves = Pick<Configuration, 'voters' | 'outgoing'>;
+type JointVoters = Pick<Configuration, 'voters' | 'outgoing'>;
 
 /** In a joint configuration, agreement requires a separate majority of each half (Raft 6). */
-export function jointIndex(config: Halves, acked: (member: MemberId) => number): number {
+export function jointIndex(config: JointVoters, acked: (member: MemberId) => number): number {
   return Math.min(majorityIndex(config.voters, acked), majorityIndex(config.outgoing, acked));
 }
 
-export function jointVote(config: Halves, votes: ReadonlyMap<MemberId, boolean>): VoteResult {
+export function jointVote(config: JointVoters, votes: ReadonlyMap<MemberId, boolean>): VoteResult {
   const incoming = majorityVote(config.voters, votes);
   const outgoing = majorityVote(config.outgoing, votes);
   if (incoming === outgoing) return incoming;

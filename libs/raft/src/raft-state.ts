@@ -11,7 +11,7 @@ import { Progress } from './progress';
 import { ReadIndex } from './read-index';
 import type { Role } from './ready';
 
-const scanSize = 1024 * 1024;
+const scanChunkBytes = 1024 * 1024;
 
 /** All state of one member. The protocol is a set of functions over this state, and only they change it. */
 export class RaftState {
@@ -134,13 +134,13 @@ export class RaftState {
 
   /** Tracks progress for every member of the current configuration, and moves removed members to `departing`. */
   trackConfiguration(): void {
-    const before = this.progress;
+    const previousProgress = this.progress;
     this.progress = new Map();
     for (const member of membersOf(this.configuration)) {
-      this.progress.set(member, before.get(member) ?? this.departing.get(member) ?? this.newProgress(member));
+      this.progress.set(member, previousProgress.get(member) ?? this.departing.get(member) ?? this.newProgress(member));
       this.departing.delete(member);
     }
-    for (const [member, progress] of before) {
+    for (const [member, progress] of previousProgress) {
       if (!this.progress.has(member) && member !== this.id) this.departing.set(member, progress);
     }
   }
@@ -186,7 +186,7 @@ export class RaftState {
   private readConfigurations(after: number): void {
     let next = Math.max(after + 1, this.log.firstIndex());
     while (next <= this.log.lastIndex()) {
-      const entries = this.log.slice(next, this.log.lastIndex() + 1, scanSize);
+      const entries = this.log.slice(next, this.log.lastIndex() + 1, scanChunkBytes);
       this.history.append(entries.filter((entry) => entry.type === 'configuration'));
       next += entries.length;
     }

@@ -31,7 +31,7 @@ export function step(raft: RaftState, message: Message): void {
   if (message.to !== raft.id) return;
   if (message.term > raft.term && !followLaterTerm(raft, message)) return;
   if (message.term < raft.term) {
-    answerEarlierTerm(raft, message);
+    respondToEarlierTerm(raft, message);
     return;
   }
   dispatch(raft, message);
@@ -63,7 +63,7 @@ function followLaterTerm(raft: RaftState, message: Message): boolean {
  * Tells a leader or candidate from an earlier term about the current term (Raft 5.1). Otherwise a leader might never
  * step down, and a candidate might trail forever behind another member whose configuration does not include it.
  */
-function answerEarlierTerm(raft: RaftState, message: Message): void {
+function respondToEarlierTerm(raft: RaftState, message: Message): void {
   const { id: from, term } = raft;
   const to = message.from;
   if (isFromLeader(message)) {

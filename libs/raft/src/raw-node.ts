@@ -24,17 +24,17 @@ interface AfterWrite {
 /** One member of a Raft group, with no thread, clock or disk of its own. See `RaftContract` for the API. */
 export class RawNode implements RaftContract {
   private readonly raft: RaftState;
-  private handedOut: HardState;
+  private reportedHardState: HardState;
   private reportedSoftState: SoftState;
   /** The sequence number of the last write handed out. */
   private sequence = 0;
   /** The sequence number of the last durable write. */
-  private durable = 0;
+  private durableSequence = 0;
   private afterWrites: AfterWrite[] = [];
 
   constructor(options: RaftOptions) {
     this.raft = new RaftState(withDefaults(options));
-    this.handedOut = this.hardState();
+    this.reportedHardState = this.hardState();
     this.reportedSoftState = this.softState();
   }
 
@@ -93,7 +93,7 @@ export class RawNode implements RaftContract {
     const entries = raft.log.unstable.untakenEntries();
     const mustSync = termOrVoteChanged || snapshot !== null || entries.length > 0;
     const receipt = mustSync ? this.takeWrite() : null;
-    this.awaitWrite();
+    this.deferUntilWritten();
     const committed = raft.log.nextCommitted(raft.settings.maxApplyingSize);
     releaseUncommitted(raft, committed);
     const messages = raft.outbox;
@@ -113,12 +113,12 @@ export class RawNode implements RaftContract {
 
   markPersisted(receipt: StorageReceipt): void {
     const { raft } = this;
-    if (receipt.sequence <= this.durable || receipt.sequence > this.sequence) return;
-    this.durable = receipt.sequence;
+    if (receipt.sequence <= this.durableSequence || receipt.sequence > this.sequence) return;
+    this.durableSequence = receipt.sequence;
     const installed = raft.log.unstable.markPersisted(receipt.sequence);
     if (installed !== null) raft.log.appliedTo(installed.index);
     onLogPersisted(raft);
-    while (this.afterWrites.length > 0 && this.afterWrites[0]!.sequence <= this.durable) {
+    while (this.afterWrites.length > 0 && this.afterWrites[0]!.sequence <= this.durableSequence) {
       this.deliver(this.afterWrites.shift()!.messages);
     }
   }
@@ -155,7 +155,7 @@ export class RawNode implements RaftContract {
    */
   private sendIfDurable(): void {
     const { raft } = this;
-    while (raft.untilDurable.length > 0 && this.durable === this.sequence && !this.mustWrite()) {
+    while (raft.untilDurable.length > 0 && this.durableSequence === this.sequence && !this.mustWrite()) {
       const messages = raft.untilDurable;
       raft.untilDurable = [];
       this.deliver(messages);
@@ -166,7 +166,7 @@ export class RawNode implements RaftContract {
    * Defers the remaining messages until the latest write is durable, because everything they refer to is in that write
    * or an earlier one.
    */
-  private awaitWrite(): void {
+  private deferUntilWritten(): void {
     const { raft } = this;
     if (raft.untilDurable.length === 0) return;
     this.afterWrites.push({ sequence: this.sequence, messages: raft.untilDurable });
@@ -192,17 +192,17 @@ export class RawNode implements RaftContract {
   }
 
   private mustPersistTerm(): boolean {
-    return this.raft.term !== this.handedOut.term || this.raft.vote !== this.handedOut.vote;
+    return this.raft.term !== this.reportedHardState.term || this.raft.vote !== this.reportedHardState.vote;
   }
 
   private hasNewHardState(): boolean {
-    return this.mustPersistTerm() || this.raft.log.committed !== this.handedOut.commit;
+    return this.mustPersistTerm() || this.raft.log.committed !== this.reportedHardState.commit;
   }
 
   private takeHardState(): HardState | null {
     if (!this.hasNewHardState()) return null;
-    this.handedOut = this.hardState();
-    return this.handedOut;
+    this.reportedHardState = this.hardState();
+    return this.reportedHardState;
   }
 
   private hardState(): HardState {

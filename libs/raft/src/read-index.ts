@@ -7,7 +7,7 @@ import { jointIndex } from './quorum';
 import type { ReadState, Role } from './ready';
 
 /** The member state that `ReadIndex` needs. */
-interface Member {
+interface MemberState {
   readonly id: MemberId;
   readonly term: number;
   readonly role: Role;
@@ -35,7 +35,7 @@ interface Batch {
   readonly sentAt: number;
 }
 
-const counterSpan = 2 ** 26;
+const batchCounterRange = 2 ** 26;
 
 /**
  * Linearizable reads that write nothing to the log (thesis 6.4). A leader answers a read with its commit index once a
@@ -50,23 +50,23 @@ export class ReadIndex {
   private abortedReads: number[] = [];
 
   /** Reads that arrived at the leader before its no-op was committed. */
-  private early: Origin[] = [];
-  private waiting: WaitingRead[] = [];
-  private acked = new Map<MemberId, number>();
+  private readsBeforeNoOp: Origin[] = [];
+  private readsAwaitingRound: WaitingRead[] = [];
+  private ackedRounds = new Map<MemberId, number>();
   /** The round that the next broadcast starts. A read that arrives now waits for it. */
   private nextRound = 1;
-  private confirmed = 0;
+  private confirmedRound = 0;
 
   /** A follower's reads that will go out with the next batch, and its unanswered batches. */
-  private unsent: number[] = [];
+  private unsentReadIds: number[] = [];
   private batches: Batch[] = [];
   private context: number;
 
   constructor(
-    private readonly member: Member,
+    private readonly member: MemberState,
     random: () => number,
   ) {
-    this.context = Math.floor(random() * counterSpan) * counterSpan;
+    this.context = Math.floor(random() * batchCounterRange) * batchCounterRange;
   }
 
   /** Starts a read on this member. */
@@ -74,7 +74,7 @@ export class ReadIndex {
     if (this.member.leader === null) return refuse('no-leader');
     const id = ++this.lastId;
     if (this.member.role === 'leader') this.accept({ id });
-    else this.unsent.push(id);
+    else this.unsentReadIds.push(id);
     return { ok: true, id };
   }
 
@@ -84,19 +84,19 @@ export class ReadIndex {
   }
 
   onResponse({ context, index }: ReadIndexResponse): void {
-    const at = this.batches.findIndex((batch) => batch.context === context);
-    if (at < 0) return;
-    for (const id of this.batches.splice(at, 1)[0]!.ids) this.readStates.push({ id, index });
+    const position = this.batches.findIndex((batch) => batch.context === context);
+    if (position < 0) return;
+    for (const id of this.batches.splice(position, 1)[0]!.ids) this.readStates.push({ id, index });
   }
 
   /** Called when the leader's no-op is committed. Reads that were waiting for that now wait for a round. */
   releaseEarly(): void {
-    for (const origin of this.early.splice(0)) this.accept(origin);
+    for (const origin of this.readsBeforeNoOp.splice(0)) this.accept(origin);
   }
 
   /** Returns true if a read is waiting for a round that no heartbeat has carried yet. */
   needsRound(): boolean {
-    return this.waiting.length > 0 && this.waiting.at(-1)!.round === this.nextRound;
+    return this.readsAwaitingRound.length > 0 && this.readsAwaitingRound.at(-1)!.round === this.nextRound;
   }
 
   /**
@@ -105,7 +105,7 @@ export class ReadIndex {
    */
   roundToSend(): number {
     if (!this.needsRound())
-      return this.waiting.length > 0 && this.nextRound - 1 > this.confirmed ? this.nextRound - 1 : 0;
+      return this.readsAwaitingRound.length > 0 && this.nextRound - 1 > this.confirmedRound ? this.nextRound - 1 : 0;
     const round = this.nextRound++;
     this.acknowledge(this.member.id, round);
     return round;
@@ -119,24 +119,24 @@ export class ReadIndex {
 
   /** Answers the reads whose round has been acknowledged by a quorum of the current configuration. */
   confirm(): void {
-    const round = jointIndex(this.member.configuration, (member) => this.acked.get(member) ?? 0);
-    if (round <= this.confirmed) return;
-    this.confirmed = Math.min(round, this.nextRound - 1);
-    const end = this.waiting.findIndex((read) => read.round > this.confirmed);
-    for (const { origin, index } of this.waiting.splice(0, end < 0 ? this.waiting.length : end))
-      this.answer(origin, index);
+    const round = jointIndex(this.member.configuration, (member) => this.ackedRounds.get(member) ?? 0);
+    if (round <= this.confirmedRound) return;
+    this.confirmedRound = Math.min(round, this.nextRound - 1);
+    const end = this.readsAwaitingRound.findIndex((read) => read.round > this.confirmedRound);
+    for (const { origin, index } of this.readsAwaitingRound.splice(0, end < 0 ? this.readsAwaitingRound.length : end))
+      this.respond(origin, index);
   }
 
   hasUnsent(): boolean {
-    return this.unsent.length > 0;
+    return this.unsentReadIds.length > 0;
   }
 
   /** Sends all unsent reads to the leader as one batch. */
   sendBatch(to: MemberId, now: number): void {
     const { id: from, term } = this.member;
     this.context++;
-    this.batches.push({ context: this.context, ids: this.unsent, sentAt: now });
-    this.unsent = [];
+    this.batches.push({ context: this.context, ids: this.unsentReadIds, sentAt: now });
+    this.unsentReadIds = [];
     this.member.send({ type: 'read-index', from, to, term, context: this.context });
   }
 
@@ -149,7 +149,7 @@ export class ReadIndex {
   /** Aborts all pending reads, because the previous leader will no longer answer them. */
   onLeaderChange(): void {
     this.expire(Infinity);
-    this.abortedReads.push(...this.unsent.splice(0));
+    this.abortedReads.push(...this.unsentReadIds.splice(0));
   }
 
   /**
@@ -157,10 +157,13 @@ export class ReadIndex {
    * a later term.
    */
   onTermEnd(): void {
-    for (const origin of [...this.waiting.splice(0).map((read) => read.origin), ...this.early.splice(0)])
+    for (const origin of [
+      ...this.readsAwaitingRound.splice(0).map((read) => read.origin),
+      ...this.readsBeforeNoOp.splice(0),
+    ])
       if ('id' in origin) this.abortedReads.push(origin.id);
-    this.acked.clear();
-    this.confirmed = this.nextRound - 1;
+    this.ackedRounds.clear();
+    this.confirmedRound = this.nextRound - 1;
   }
 
   hasResults(): boolean {
@@ -175,13 +178,13 @@ export class ReadIndex {
   }
 
   private accept(origin: Origin): void {
-    const { log, leadsFrom } = this.member;
+    const { log, leadsFrom: noOpIndex } = this.member;
     // Until its no-op is committed, a leader does not know the latest commit index (thesis 6.4, step 1).
-    if (log.committed < leadsFrom) this.early.push(origin);
-    else this.waiting.push({ origin, index: log.committed, round: this.nextRound });
+    if (log.committed < noOpIndex) this.readsBeforeNoOp.push(origin);
+    else this.readsAwaitingRound.push({ origin, index: log.committed, round: this.nextRound });
   }
 
-  private answer(origin: Origin, index: number): void {
+  private respond(origin: Origin, index: number): void {
     if ('id' in origin) this.readStates.push({ id: origin.id, index });
     else {
       const { id: from, term } = this.member;
@@ -191,6 +194,6 @@ export class ReadIndex {
 
   /** Responses may arrive out of order, so only the highest round counts. */
   private acknowledge(member: MemberId, round: number): void {
-    if (round > (this.acked.get(member) ?? 0)) this.acked.set(member, round);
+    if (round > (this.ackedRounds.get(member) ?? 0)) this.ackedRounds.set(member, round);
   }
 }

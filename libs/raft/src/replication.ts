@@ -23,8 +23,8 @@ function replicateTo(raft: RaftState, member: MemberId, progress: Progress): voi
   }
   // An empty append updates a lagging commit index and detects lost messages: the member rejects it if there is a gap,
   // and otherwise acknowledges everything. Either response clears a stuck window.
-  const owesCommit = progress.owesCommit(raft.log.committed) && !progress.inflights.full();
-  if (progress.nudged || owesCommit) sendAppend(raft, member, progress, false);
+  const canBumpCommit = progress.owesCommit(raft.log.committed) && !progress.inflights.full();
+  if (progress.nudged || canBumpCommit) sendAppend(raft, member, progress, false);
 }
 
 function sendAppend(raft: RaftState, to: MemberId, progress: Progress, withEntries: boolean): boolean {
@@ -32,14 +32,14 @@ function sendAppend(raft: RaftState, to: MemberId, progress: Progress, withEntri
   const prevIndex = progress.next - 1;
   const prevTerm = log.term(prevIndex);
   if (prevTerm === undefined || progress.next < log.firstIndex()) return sendSnapshot(raft, to, progress);
-  const entries = withEntries ? log.slice(progress.next, log.lastIndex() + 1, raft.settings.maxSizePerMsg) : none;
+  const entries = withEntries ? log.slice(progress.next, log.lastIndex() + 1, raft.settings.maxSizePerMsg) : noEntries;
   const commit = log.committed;
   raft.send({ type: 'append', from: raft.id, to, term: raft.term, prevIndex, prevTerm, entries, commit });
   progress.recordSent(entries.length, sizeOf(entries), commit);
   return true;
 }
 
-const none: readonly Entry[] = [];
+const noEntries: readonly Entry[] = [];
 
 function sizeOf(entries: readonly Entry[]): number {
   let size = 0;

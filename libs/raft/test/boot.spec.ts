@@ -98,13 +98,13 @@ describe('a member at startup', () => {
     };
     const { storage, node } = nodeAtTerm(highestPosition - 1);
     node.campaign();
-    const pre = node.ready();
-    storage.write(pre);
+    const preVoteReady = node.ready();
+    storage.write(preVoteReady);
     node.step({ type: 'pre-vote-response', from: '2', to: '1', term: highestPosition, reject: false });
-    const work = node.ready();
-    storage.write(work);
-    node.advance(work);
-    const sent = [...pre.messages, ...node.ready().messages];
+    const voteReady = node.ready();
+    storage.write(voteReady);
+    node.advance(voteReady);
+    const sent = [...preVoteReady.messages, ...node.ready().messages];
     expect(sent.map(({ type, term }) => [type, term])).toEqual([
       ['pre-vote', highestPosition],
       ['pre-vote', highestPosition],

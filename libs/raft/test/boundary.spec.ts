@@ -6,9 +6,9 @@ const library = resolve(__dirname, '..');
 const virtualFile = join(library, 'src', 'planted.ts');
 
 /** Compiles an in-memory source file as part of the library, with the library's own tsconfig. */
-function errorsIn(source: string, others: ts.CompilerOptions = {}): readonly string[] {
+function errorsIn(source: string, extraOptions: ts.CompilerOptions = {}): readonly string[] {
   const read = ts.readConfigFile(join(library, 'tsconfig.json'), (path) => ts.sys.readFile(path));
-  const options = { ...ts.parseJsonConfigFileContent(read.config, ts.sys, library).options, ...others };
+  const options = { ...ts.parseJsonConfigFileContent(read.config, ts.sys, library).options, ...extraOptions };
   const host = ts.createCompilerHost(options);
   const { getSourceFile, fileExists } = host;
   host.fileExists = (path) => path === virtualFile || fileExists(path);
@@ -79,17 +79,17 @@ describe('lint rules ban non-deterministic language built-ins', () => {
     ['await', 'export const one = await (1 as unknown);\n', 'no-restricted-syntax'],
   ];
   const pureSource = 'export const half = (size: number) => Math.floor(size / 2);\n';
-  let broken: readonly string[][];
+  let brokenRules: readonly string[][];
 
   beforeAll(() => {
-    broken = rulesBrokenBy([pureSource, ...violations.map(([, source]) => source)]);
+    brokenRules = rulesBrokenBy([pureSource, ...violations.map(([, source]) => source)]);
   });
 
   it('accepts a file that is pure computation', () => {
-    expect(broken[0]).toEqual([]);
+    expect(brokenRules[0]).toEqual([]);
   });
 
   it.each(violations.map(([what, , rule], at) => [what, rule, at + 1] as const))('bans %s (%s)', (_, rule, at) => {
-    expect(broken[at]).toContain(rule);
+    expect(brokenRules[at]).toContain(rule);
   });
 });

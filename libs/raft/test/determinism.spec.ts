@@ -6,19 +6,19 @@ function history(seed: number): string {
   const random = seeded(seed + 1);
   cluster.unreliable = true;
   cluster.snapshotEvery = 7;
-  const seen: unknown[] = [];
+  const observations: unknown[] = [];
   for (let round = 0; round < 60; round++) {
     const id = cluster.ids[Math.floor(random() * 5)]!;
     if (!cluster.server(id).up) cluster.restart(id);
     else if (random() < 0.15) cluster.crash(id);
     for (const leader of cluster.leaders()) cluster.start(leader, `r${round}`);
     cluster.run(5);
-    seen.push(
+    observations.push(
       cluster.ids.map((one) => cluster.server(one).node.status()),
       cluster.messages,
     );
   }
-  return JSON.stringify(seen);
+  return JSON.stringify(observations);
 }
 
 it('runs identically with the same random seed, and differently with another', () => {

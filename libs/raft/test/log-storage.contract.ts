@@ -15,20 +15,23 @@ const command = (index: number, term: number): CommandEntry => ({
   term,
   data: Uint8Array.of(index, term),
 });
-const written = (entries: Write['entries']): Write => ({ snapshot: null, hardState: null, entries });
+const writeOf = (entries: Write['entries']): Write => ({ snapshot: null, hardState: null, entries });
 
 /** The contract that every LogStorage implementation must meet. */
-export function logStorageContract(name: string, make: (initialConfiguration: Configuration) => WritableStorage): void {
+export function logStorageContract(
+  name: string,
+  createStorage: (initialConfiguration: Configuration) => WritableStorage,
+): void {
   const initialConfiguration = { voters: ['1', '2'], outgoing: [], learners: [], learnersNext: [], autoLeave: false };
   const aStorage = (...terms: number[]) => {
-    const storage = make(initialConfiguration);
-    storage.write(written(terms.map((term, at) => command(at + 1, term))));
+    const storage = createStorage(initialConfiguration);
+    storage.write(writeOf(terms.map((term, at) => command(at + 1, term))));
     return storage;
   };
 
   describe(`LogStorage contract: ${name}`, () => {
     it('starts empty at index 1 with its initial configuration', () => {
-      const storage = make(initialConfiguration);
+      const storage = createStorage(initialConfiguration);
       expect([storage.firstIndex(), storage.lastIndex(), storage.term(0), storage.term(1)]).toEqual([
         1,
         0,
@@ -52,7 +55,7 @@ export function logStorageContract(name: string, make: (initialConfiguration: Co
 
     it('discards everything from the first written index onward', () => {
       const storage = aStorage(1, 1, 1, 1);
-      storage.write(written([command(2, 3)]));
+      storage.write(writeOf([command(2, 3)]));
       expect(storage.lastIndex()).toBe(2);
       expect(storage.entries(1, 3, Infinity)).toEqual([command(1, 1), command(2, 3)]);
     });

@@ -4,7 +4,7 @@ import type { Configuration, MemberChange, MembershipChange } from '@config-guar
 import { applyChange, leaveJoint } from '../src/membership';
 
 const names = ['a', 'b', 'c', 'd', 'e', 'f'];
-const start = fc.tuple(fc.subarray(names, { minLength: 1 }), fc.subarray(names)).map(([voters, others]) =>
+const startConfiguration = fc.tuple(fc.subarray(names, { minLength: 1 }), fc.subarray(names)).map(([voters, others]) =>
   configuration(
     voters,
     others.filter((member) => !voters.includes(member)),
@@ -32,12 +32,12 @@ function quorumsOf(config: Configuration): string[][] {
 }
 
 const overlap = (one: Configuration, other: Configuration) =>
-  quorumsOf(one).every((set) => quorumsOf(other).every((rival) => set.some((member) => rival.includes(member))));
+  quorumsOf(one).every((set) => quorumsOf(other).every((otherSet) => set.some((member) => otherSet.includes(member))));
 
 describe('membership changes', () => {
   it("produces only configurations whose quorums all overlap with the previous one's", () => {
     fc.assert(
-      fc.property(start, change, (from, requested) => {
+      fc.property(startConfiguration, change, (from, requested) => {
         const next = applyChange(from, requested);
         if ('ok' in next) return;
         expect(overlap(from, next)).toBe(true);
@@ -49,7 +49,7 @@ describe('membership changes', () => {
 
   it('reaches the same members through a joint configuration as directly', () => {
     fc.assert(
-      fc.property(start, change, (from, requested) => {
+      fc.property(startConfiguration, change, (from, requested) => {
         const direct = applyChange(from, { ...requested, transition: 'auto' });
         const joint = applyChange(from, { ...requested, transition: 'joint' });
         if ('ok' in direct || 'ok' in joint) return void expect(joint).toEqual(direct);
@@ -61,7 +61,7 @@ describe('membership changes', () => {
 
   it('never makes a member both a voter and a learner', () => {
     fc.assert(
-      fc.property(start, change, (from, requested) => {
+      fc.property(startConfiguration, change, (from, requested) => {
         const next = applyChange(from, requested);
         if ('ok' in next) return;
         const voting = [...next.voters, ...next.outgoing];

@@ -9,9 +9,9 @@ const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));
 describe('scenarios', () => {
   test.each(names)('%s', (name) => {
     const file = join(folder, name);
-    const written = readFileSync(file, 'utf8');
-    const transcript = transcribe(written);
+    const storedTranscript = readFileSync(file, 'utf8');
+    const transcript = transcribe(storedTranscript);
     if (process.env.UPDATE_TRANSCRIPTS === '1') writeFileSync(file, transcript);
-    else expect(transcript).toBe(written);
+    else expect(transcript).toBe(storedTranscript);
   });
 });

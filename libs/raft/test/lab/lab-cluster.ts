@@ -42,7 +42,7 @@ export class LabCluster {
   private now = 0;
   private readonly random: () => number;
   private background: BackgroundProposal[] = [];
-  private readonly agreed = new Map<number, string>();
+  private readonly committedValues = new Map<number, string>();
   /** Drops one message in ten, and delays (and so reorders) the rest. */
   unreliable = false;
   /** The number of applied entries between snapshots. 0 disables snapshots. */
@@ -98,7 +98,7 @@ export class LabCluster {
     }
   }
 
-  /** Like `one`, but runs in the background. */
+  /** Like `commitCommand`, but runs in the background. */
   proposeInBackground(command: string, expected: number): BackgroundProposal {
     const proposal: BackgroundProposal = { command, expected, agreed: false, index: undefined, retryAt: this.now };
     this.background.push(proposal);
@@ -126,6 +126,7 @@ export class LabCluster {
     return this.server(id).node.status().term;
   }
 
+  /** Proposes a command on one server, like `Start` in the labs. Returns its index if the server accepted it. */
   start(id: string, command: string): number | undefined {
     const proposal = this.server(id).node.propose([Buffer.from(command)]);
     return proposal.ok ? proposal.index : undefined;
@@ -135,7 +136,7 @@ export class LabCluster {
     return [...this.servers.values()].filter((server) => server.applied.has(index)).length;
   }
 
-  /** Commits one command on at least `expected` servers, retrying with a new leader if needed. */
+  /** Commits one command on at least `expected` servers, retrying with a new leader if needed. The labs call it `one`. */
   one(command: string, expected: number): number {
     for (let attempt = 0; attempt < 40; attempt++) {
       const index = this.start(this.leader(), command);
@@ -152,18 +153,18 @@ export class LabCluster {
   exchange(): void {
     for (let busy = true; busy;) {
       busy = false;
-      for (const id of this.ids) if (this.server(id).up && this.work(id)) busy = true;
+      for (const id of this.ids) if (this.server(id).up && this.processReadys(id)) busy = true;
       const arriving = this.inFlight.filter((one) => one.due <= this.now);
       this.inFlight = this.inFlight.filter((one) => one.due > this.now);
-      for (const { message } of arriving) this.arrive(message);
+      for (const { message } of arriving) this.deliver(message);
       busy ||= arriving.length > 0;
     }
   }
 
   private advance(proposal: BackgroundProposal): boolean {
     const { command, expected, index } = proposal;
-    const holds = (id: string) => index !== undefined && this.server(id).applied.get(index) === command;
-    proposal.agreed = this.ids.filter(holds).length >= expected;
+    const hasApplied = (id: string) => index !== undefined && this.server(id).applied.get(index) === command;
+    proposal.agreed = this.ids.filter(hasApplied).length >= expected;
     const leader = this.leaders()[0];
     if (proposal.agreed || this.now < proposal.retryAt || leader === undefined) return proposal.agreed;
     proposal.index = this.start(leader, command);
@@ -179,7 +180,7 @@ export class LabCluster {
     return new RawNode({ id, storage, random: this.random, applied });
   }
 
-  private work(id: string): boolean {
+  private processReadys(id: string): boolean {
     const server = this.server(id);
     const { node, storage } = server;
     let worked = false;
@@ -187,7 +188,7 @@ export class LabCluster {
       const ready = node.ready();
       storage.write(ready);
       if (ready.snapshot !== null) server.appliedIndex = ready.snapshot.index;
-      for (const message of ready.messages) this.post(message);
+      for (const message of ready.messages) this.send(message);
       for (const entry of ready.committed) this.apply(server, entry);
       node.advance(ready);
       this.snapshot(server);
@@ -198,8 +199,8 @@ export class LabCluster {
   private apply(server: Server, entry: Entry): void {
     expect(entry.index).toBe(server.appliedIndex + 1);
     const value = entry.type === 'command' ? Buffer.from(entry.data).toString() : entry.type;
-    expect(this.agreed.get(entry.index) ?? value).toBe(value);
-    this.agreed.set(entry.index, value);
+    expect(this.committedValues.get(entry.index) ?? value).toBe(value);
+    this.committedValues.set(entry.index, value);
     server.applied.set(entry.index, value);
     server.appliedIndex = entry.index;
   }
@@ -211,25 +212,25 @@ export class LabCluster {
     storage.compact(index);
   }
 
-  private post(message: Message): void {
+  private send(message: Message): void {
     this.messages++;
     if (message.type === 'append') {
       for (const entry of message.entries) if (entry.type === 'command') this.bytes += entry.data.length;
     }
     const lost = this.unreliable && this.random() < 0.1;
-    if (lost || !this.reachable(message.from)) return this.lose(message);
+    if (lost || !this.reachable(message.from)) return this.drop(message);
     const delay = this.unreliable ? Math.floor(this.random() * 4) : 0;
     this.inFlight.push({ message, due: this.now + delay });
   }
 
-  private arrive(message: Message): void {
-    if (!this.reachable(message.to)) return this.lose(message);
+  private deliver(message: Message): void {
+    if (!this.reachable(message.to)) return this.drop(message);
     this.server(message.to).node.step(message);
     if (message.type === 'snapshot')
       this.server(message.from).node.reportSnapshot(message.to, 'sent', message.snapshot.index);
   }
 
-  private lose(message: Message): void {
+  private drop(message: Message): void {
     if (message.type === 'snapshot')
       this.server(message.from).node.reportSnapshot(message.to, 'failed', message.snapshot.index);
   }

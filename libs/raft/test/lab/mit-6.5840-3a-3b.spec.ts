@@ -31,10 +31,10 @@ describe('MIT 6.5840 3A: election', () => {
     const random = seeded(5);
     cluster.leader();
     for (let round = 0; round < 20; round++) {
-      const out = [0, 1, 2].map(() => cluster.ids[Math.floor(random() * 7)]!);
-      cluster.disconnect(...out);
+      const disconnected = [0, 1, 2].map(() => cluster.ids[Math.floor(random() * 7)]!);
+      cluster.disconnect(...disconnected);
       cluster.leader();
-      cluster.connect(...out);
+      cluster.connect(...disconnected);
     }
     cluster.leader();
   });

@@ -84,11 +84,11 @@ describe('MIT 6.5840 3C: persistence', () => {
       const cluster = new LabCluster(5, 4);
       const random = seeded(9);
       cluster.unreliable = unreliable;
-      const any = () => cluster.ids[Math.floor(random() * 5)]!;
+      const randomServer = () => cluster.ids[Math.floor(random() * 5)]!;
       for (let round = 0; round < 60; round++) {
-        if (random() < 0.2) cluster.disconnect(any());
-        if (random() < 0.5) cluster.connect(any());
-        const id = any();
+        if (random() < 0.2) cluster.disconnect(randomServer());
+        if (random() < 0.5) cluster.connect(randomServer());
+        const id = randomServer();
         if (cluster.server(id).up && random() < 0.2) cluster.crash(id);
         else if (!cluster.server(id).up) cluster.restart(id);
         for (const leading of cluster.leaders()) cluster.start(leading, `r${round}`);

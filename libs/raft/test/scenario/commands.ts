@@ -14,7 +14,7 @@ interface Call {
 
 type Command = (call: Call) => void;
 
-/** Runs one line of a script. Its output goes to `world.say`. */
+/** Runs one line of a script. Its output goes to `world.print`. */
 export function runCommand(world: ScenarioWorld, line: string): void {
   const [name, ...rest] = line.split(/\s+/);
   const named = new Map(rest.filter((word) => word.includes('=')).map((word) => word.split('=') as [string, string]));
@@ -26,13 +26,13 @@ export function runCommand(world: ScenarioWorld, line: string): void {
 }
 
 function quietly(world: ScenarioWorld, line: string): void {
-  const { say } = world;
+  const print = world.say;
   world.say = () => {};
   runCommand(world, line);
-  world.say = say;
+  world.say = print;
 }
 
-const text = (data: string) => Buffer.from(data);
+const toBytes = (data: string) => Buffer.from(data);
 
 function options(named: ReadonlyMap<string, string>): MemberOptions {
   const entries = [...named].filter(([name]) => name !== 'learners');
@@ -44,7 +44,7 @@ function parse(value: string): unknown {
   return /^\d+$/.test(value) ? Number(value) : value;
 }
 
-function outcome(
+function printOutcome(
   world: ScenarioWorld,
   result: { ok: true; index?: number; id?: number } | { ok: false; reason: string },
 ) {
@@ -60,7 +60,7 @@ function changes(words: readonly string[]): MemberChange[] {
   });
 }
 
-const everyone = ({ world, words }: Call) => (words.length > 0 ? words : [...world.members.keys()]);
+const selectedMembers = ({ world, words }: Call) => (words.length > 0 ? words : [...world.members.keys()]);
 
 const commands: Record<string, Command> = {
   /** `nodes 1 2 3 learners=4 name=value` forms a group with these voters. Options apply to every member. */
@@ -80,26 +80,29 @@ const commands: Record<string, Command> = {
     const running = [...world.members.values()].filter((member) => member.running);
     for (let n = Number(words[0] ?? 1); n > 0; n--) for (const member of running) member.node.tick();
   },
-  propose: ({ world, words: [id, ...data] }) => outcome(world, world.member(id).node.propose(data.map(text))),
+  propose: ({ world, words: [id, ...data] }) => printOutcome(world, world.member(id).node.propose(data.map(toBytes))),
   /** `change 1 add-voter:4 remove:3 transition=joint` proposes a membership change on member 1. */
   change: ({ world, words: [id, ...rest], named }) => {
     const transition = (named.get('transition') ?? 'auto') as 'auto';
-    outcome(world, world.member(id).node.proposeConfChange({ type: 'change', changes: changes(rest), transition }));
+    printOutcome(
+      world,
+      world.member(id).node.proposeConfChange({ type: 'change', changes: changes(rest), transition }),
+    );
   },
-  transfer: ({ world, words }) => outcome(world, world.member(words[0]).node.transferLeadership(words[1]!)),
-  read: ({ world, words }) => outcome(world, world.member(words[0]).node.readIndex()),
+  transfer: ({ world, words }) => printOutcome(world, world.member(words[0]).node.transferLeadership(words[1]!)),
+  read: ({ world, words }) => printOutcome(world, world.member(words[0]).node.readIndex()),
   'report-unreachable': ({ world, words }) => world.member(words[0]).node.reportUnreachable(words[1]!),
   /**
    * `report-snapshot 1 3 failed 7` reports the outcome of the snapshot at index 7, or of the pending one if no index is
    * given.
    */
-  'report-snapshot': ({ world, words: [id, to, outcome, index] }) =>
-    world.member(id).node.reportSnapshot(to!, outcome as 'sent', index === undefined ? undefined : Number(index)),
+  'report-snapshot': ({ world, words: [id, to, printOutcome, index] }) =>
+    world.member(id).node.reportSnapshot(to!, printOutcome as 'sent', index === undefined ? undefined : Number(index)),
   /** `snapshot 1` snapshots what member 1 has applied, without compacting its log. */
   snapshot: ({ world, words }) => world.say(`snapshot at ${world.member(words[0]).takeSnapshot()}`),
   compact: ({ world, words }) => world.member(words[0]).storage.compact(Number(words[1])),
   ready: (call) => {
-    for (const id of everyone(call))
+    for (const id of selectedMembers(call))
       while (call.world.member(id).node.hasReady()) call.world.ready(call.world.member(id));
   },
   deliver: ({ world, words, named }) => {
@@ -107,12 +110,12 @@ const commands: Record<string, Command> = {
   },
   /** `round 1 2` makes each member receive its messages and then process its Readys, once. */
   round: (call) => {
-    for (const id of everyone(call)) {
+    for (const id of selectedMembers(call)) {
       call.world.deliver(id);
       while (call.world.member(id).node.hasReady()) call.world.ready(call.world.member(id));
     }
   },
-  settle: (call) => call.world.settle(everyone(call)),
+  settle: (call) => call.world.settle(selectedMembers(call)),
   /** `async 2` makes member 2's writes durable only one at a time, through `sync`. */
   async: ({ world, words }) => void words.forEach((id) => (world.member(id).async = true)),
   sync: ({ world, words }) => {
@@ -141,19 +144,19 @@ const commands: Record<string, Command> = {
    */
   inject: ({ world, words, named }) => world.deliverMessage(JSON.parse(words.join(' ')) as Message, named.get('at')),
   state: (call) => {
-    for (const id of everyone(call)) {
+    for (const id of selectedMembers(call)) {
       const { node, running } = call.world.member(id);
       call.world.say(running ? stateText(node.status()) : `${id}: down`);
     }
   },
   progress: ({ world, words }) => progressText(world.member(words[0]).node.status()).forEach((line) => world.say(line)),
   log: (call) => {
-    for (const id of everyone(call)) {
+    for (const id of selectedMembers(call)) {
       const { storage } = call.world.member(id);
       call.world.say(`${id}: ${entriesText(storage.entries(storage.firstIndex(), storage.lastIndex() + 1, Infinity))}`);
     }
   },
-  applied: (call) => everyone(call).forEach((id) => call.world.say(call.world.member(id).appliedText())),
+  applied: (call) => selectedMembers(call).forEach((id) => call.world.say(call.world.member(id).appliedText())),
 };
 
 function links(world: ScenarioWorld, words: readonly string[]): string[] {

@@ -43,10 +43,10 @@ function parse(script: string): Step[] {
     }
   }
   if (commands.length > 0) throw new Error(`no ---- after: ${commands.join(' / ')}`);
-  return steps.map((step) => ({ ...step, prose: trimEnd(step.prose) }));
+  return steps.map((step) => ({ ...step, prose: dropLeadingBlankLines(step.prose) }));
 }
 
-function trimEnd(lines: readonly string[]): readonly string[] {
+function dropLeadingBlankLines(lines: readonly string[]): readonly string[] {
   const first = lines.findIndex((line) => line !== '');
   return first < 0 ? [] : lines.slice(first);
 }

@@ -4,7 +4,7 @@ import { entriesText, messageText, writeText } from './describe';
 import { ScenarioMember } from './member';
 import type { MemberOptions } from './member';
 
-/** All members and the network between them. Every event is reported to `say`. */
+/** All members and the network between them. Every event is reported to `print`. */
 export class ScenarioWorld {
   readonly members = new Map<string, ScenarioMember>();
   private inFlight: Message[] = [];
@@ -46,7 +46,7 @@ export class ScenarioWorld {
   ready(member: ScenarioMember): void {
     const ready = member.takeReady();
     for (const line of readyLines(member, ready)) this.say(`${member.id} ${line}`);
-    for (const message of ready.messages) this.post(message);
+    for (const message of ready.messages) this.send(message);
   }
 
   deliver(to: string, from?: string, limit = Infinity): number {
@@ -90,10 +90,10 @@ export class ScenarioWorld {
     member.node.step(message);
   }
 
-  private post(message: Message): void {
+  private send(message: Message): void {
     const lost = this.cut.has(linkOf(message)) || !this.members.get(message.to)?.running;
-    const fate = lost ? '  (lost)' : this.slow.has(linkOf(message)) ? '  (delayed)' : '';
-    this.say(`${message.from} -> ${message.to} ${messageText(message)}${fate}`);
+    const suffix = lost ? '  (lost)' : this.slow.has(linkOf(message)) ? '  (delayed)' : '';
+    this.say(`${message.from} -> ${message.to} ${messageText(message)}${suffix}`);
     if (!lost) this.inFlight.push(message);
   }
 }
