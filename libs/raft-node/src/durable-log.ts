@@ -41,9 +41,10 @@ export interface DurableLog {
   close(): Promise<void>;
 }
 
+/** Describes the log to open, or to create if it does not exist. */
 export interface LogOrigin {
   readonly directory: string;
-  /** This and the next two fields are used only to create a log that does not exist yet. */
+  /** `identity`, `configuration` and `startIndex` are used only to create a log that does not exist yet. */
   readonly identity: LogIdentity;
   readonly configuration: Configuration;
   /** The index before the log's first entry. */
@@ -51,8 +52,8 @@ export interface LogOrigin {
   readonly options: LogOptions;
 }
 
-export function openOrCreate(fileSystem: FileSystem, origin: LogOrigin): WriteAheadLog {
-  const { directory, identity, configuration, startIndex, options } = origin;
+export function openOrCreate(fileSystem: FileSystem, openOptions: LogOrigin): WriteAheadLog {
+  const { directory, identity, configuration, startIndex, options } = openOptions;
   if (WriteAheadLog.exists(fileSystem, directory)) return WriteAheadLog.open(fileSystem, directory, options);
   const log = WriteAheadLog.create(fileSystem, directory, identity, options, startIndex);
   log.recordConfiguration(configuration);
@@ -74,9 +75,9 @@ export class InlineLog implements DurableLog {
 
   constructor(
     private readonly fileSystem: FileSystem,
-    origin: LogOrigin,
+    openOptions: LogOrigin,
   ) {
-    this.log = openOrCreate(fileSystem, origin);
+    this.log = openOrCreate(fileSystem, openOptions);
     this.opened = describeLog(this.log);
   }
 
@@ -114,11 +115,11 @@ export class InlineLog implements DurableLog {
   }
 
   private enqueue<T>(work: () => T): Promise<T> {
-    const done = this.queue.then(async () => {
+    const result = this.queue.then(async () => {
       await this.fileSystem.waitWhileStalled?.();
       return work();
     });
-    this.queue = done.catch(() => undefined);
-    return done;
+    this.queue = result.catch(() => undefined);
+    return result;
   }
 }

@@ -14,13 +14,13 @@ interface PendingReply {
 
 /** Runs the log in a worker thread, so that its blocking calls do not block the event loop. */
 export class LogThread implements DurableLog {
-  private readonly waiting: PendingReply[] = [];
-  private ended: Error | undefined;
+  private readonly pendingReplies: PendingReply[] = [];
+  private endError: Error | undefined;
   opened!: OpenedLog;
 
   private constructor(private readonly worker: Worker) {
     worker.on('message', (reply: LogReply) => {
-      const next = this.waiting.shift();
+      const next = this.pendingReplies.shift();
       if ('failure' in reply) next?.reject(reviveError(reply.failure));
       else next?.resolve(reply.value as never);
     });
@@ -33,8 +33,8 @@ export class LogThread implements DurableLog {
     return existsSync(join(__dirname, 'log-worker.js'));
   }
 
-  static async open(origin: LogOrigin): Promise<LogThread> {
-    const thread = new LogThread(new Worker(join(__dirname, 'log-worker.js'), { workerData: origin }));
+  static async open(openOptions: LogOrigin): Promise<LogThread> {
+    const thread = new LogThread(new Worker(join(__dirname, 'log-worker.js'), { workerData: openOptions }));
     thread.opened = await thread.nextReply<OpenedLog>();
     return thread;
   }
@@ -64,29 +64,29 @@ export class LogThread implements DurableLog {
   }
 
   cutPrefix(index: number): Promise<number> {
-    return this.request({ op: 'cut', index });
+    return this.request({ op: 'compact', index });
   }
 
   async close(): Promise<void> {
-    if (this.ended !== undefined) return;
+    if (this.endError !== undefined) return;
     const exited = new Promise<void>((resolve) => this.worker.once('exit', () => resolve()));
     await this.request<null>({ op: 'close' });
     await exited;
   }
 
   private request<T>(request: LogRequest, transfer: ArrayBuffer[] = []): Promise<T> {
-    if (this.ended !== undefined) return Promise.reject(this.ended);
+    if (this.endError !== undefined) return Promise.reject(this.endError);
     this.worker.postMessage(request, transfer);
     return this.nextReply<T>();
   }
 
   private nextReply<T>(): Promise<T> {
-    return new Promise<T>((resolve, reject) => this.waiting.push({ resolve, reject }));
+    return new Promise<T>((resolve, reject) => this.pendingReplies.push({ resolve, reject }));
   }
 
   private end(error: Error): void {
-    this.ended ??= error;
-    for (const { reject } of this.waiting.splice(0)) reject(this.ended);
+    this.endError ??= error;
+    for (const { reject } of this.pendingReplies.splice(0)) reject(this.endError);
   }
 }
 

@@ -24,7 +24,7 @@ export type LogRequest =
   | { readonly op: 'begin-install'; readonly mark: SnapshotMark }
   | { readonly op: 'end-install'; readonly index: number; readonly term: number }
   | { readonly op: 'read'; readonly from: number; readonly maxBytes: number }
-  | { readonly op: 'cut'; readonly index: number }
+  | { readonly op: 'compact'; readonly index: number }
   | { readonly op: 'close' };
 
 export interface LogFailure {
@@ -36,7 +36,7 @@ export interface LogFailure {
 /** Replies are sent in request order. The first reply describes the opened log. */
 export type LogReply = { readonly value: OpenedLog | Uint8Array | number | null } | { readonly failure: LogFailure };
 
-/** Serves requests from the main thread. This thread is allowed to block on the disk. */
+/** Serves requests from the main thread. This file is the worker thread of `LogThread`, so it may block on the disk. */
 function serve(port: MessagePort, log: WriteAheadLog, lock: LockWatch | undefined): void {
   port.on('message', (request: LogRequest) => {
     reply(port, () => {
@@ -65,7 +65,7 @@ function handle(log: WriteAheadLog, request: LogRequest): Uint8Array | number | 
       return null;
     case 'read':
       return encodeEntries(log.read(request.from, request.maxBytes));
-    case 'cut':
+    case 'compact':
       log.cutPrefix(request.index);
       return log.firstIndex;
     case 'close':
@@ -97,11 +97,11 @@ function failureOf(error: unknown): LogFailure {
 if (parentPort !== null) {
   const port = parentPort;
   let log: WriteAheadLog | undefined;
-  const origin = workerData as LogOrigin;
-  const lock = watchLock(origin.directory);
-  const opened = reply(port, () => {
-    log = openOrCreate(new RealFileSystem(lock), origin);
+  const openOptions = workerData as LogOrigin;
+  const lock = watchLock(openOptions.directory);
+  const isOpened = reply(port, () => {
+    log = openOrCreate(new RealFileSystem(lock), openOptions);
     return describeLog(log);
   });
-  if (opened && log !== undefined) serve(port, log, lock);
+  if (isOpened && log !== undefined) serve(port, log, lock);
 }

@@ -61,14 +61,7 @@ export function logExists(directory: string, fileSystem: FileSystem = new RealFi
  * do. Call `start` next.
  */
 export async function openRaftLog<Result>(options: RaftLogOptions): Promise<RaftLog<Result>> {
-  const {
-    directory,
-    onFatal,
-    onWarning = () => undefined,
-    transport: link,
-    snapshotsDirectory,
-    observeWrite,
-  } = options;
+  const { directory, onFatal, onWarning = () => undefined, transport, snapshotsDirectory, observeWrite } = options;
   const fileSystem = options.fileSystem ?? new RealFileSystem();
   fileSystem.makeDirectory(directory);
   const unlock = await fileSystem.lock(directory);
@@ -77,8 +70,19 @@ export async function openRaftLog<Result>(options: RaftLogOptions): Promise<Raft
     const { clock = systemClock, random = secureRandom } = options;
     const limits = { ...DEFAULT_LIMITS, ...options.limits };
     const timing = { ...DEFAULT_TIMING, ...options.timing };
-    const dependencies = { clock, random, link, snapshotsDirectory, observeWrite, onFatal, onWarning };
-    return new RaftLog<Result>({ log, unlock, limits, timing, ...dependencies });
+    return new RaftLog<Result>({
+      log,
+      unlock,
+      limits,
+      timing,
+      clock,
+      random,
+      link: transport,
+      snapshotsDirectory,
+      observeWrite,
+      onFatal,
+      onWarning,
+    });
   } catch (error) {
     unlock();
     throw error;
@@ -86,20 +90,20 @@ export async function openRaftLog<Result>(options: RaftLogOptions): Promise<Raft
 }
 
 async function openLog(options: RaftLogOptions, fileSystem: FileSystem): Promise<DurableLog> {
-  const { directory, nodeId, begin, limits } = options;
-  if (begin === undefined && !WriteAheadLog.exists(fileSystem, directory)) {
+  const { directory, nodeId, begin: initialLog, limits } = options;
+  if (initialLog === undefined && !WriteAheadLog.exists(fileSystem, directory)) {
     throw new LogMismatch(`There is no log in ${directory}, and no initial configuration to create one from.`);
   }
-  const startIndex = begin?.startIndex ?? 0;
-  const origin: LogOrigin = {
+  const startIndex = initialLog?.startIndex ?? 0;
+  const openOptions: LogOrigin = {
     directory,
-    identity: begin?.identity ?? { clusterId: '', nodeId, incarnation: '' },
+    identity: initialLog?.identity ?? { clusterId: '', nodeId, incarnation: '' },
     startIndex,
-    configuration: { index: startIndex, data: encodeConfiguration(begin?.configuration ?? noMembers([])) },
+    configuration: { index: startIndex, data: encodeConfiguration(initialLog?.configuration ?? noMembers([])) },
     options: { ...DEFAULT_LOG_OPTIONS, ...limits },
   };
-  const threaded = options.fileSystem === undefined && LogThread.isAvailable();
-  const log = threaded ? await LogThread.open(origin) : new InlineLog(fileSystem, origin);
+  const useWorkerThread = options.fileSystem === undefined && LogThread.isAvailable();
+  const log = useWorkerThread ? await LogThread.open(openOptions) : new InlineLog(fileSystem, openOptions);
   const { identity } = log.opened;
   if (identity.nodeId === nodeId) return log;
   await log.close();

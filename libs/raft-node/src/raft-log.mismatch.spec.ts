@@ -46,21 +46,21 @@ describe('RaftLog startup on a single node', () => {
 
 describe('a node that has committed entries the others have lost', () => {
   it('halts instead of serving a divergent history when a wiped node and a lagging node elect a leader without it', async () => {
-    const world = await aCluster(3);
-    const initialConfiguration = configuration(world.nodes.map(({ member }) => member));
-    const newest = world.leader!;
-    const [lagging, wiped] = world.followers();
+    const cluster = await aCluster(3);
+    const initialConfiguration = configuration(cluster.nodes.map(({ member }) => member));
+    const newest = cluster.leader!;
+    const [lagging, wiped] = cluster.followers();
     await lagging!.stop();
-    for (let i = 0; i < 5; i += 1) await world.clock.settled(newest.log.propose(bytes(`acknowledged ${i}`)));
+    for (let i = 0; i < 5; i += 1) await cluster.clock.settled(newest.log.propose(bytes(`acknowledged ${i}`)));
     await newest.stop();
     await wiped!.stop();
     for (const name of wiped!.disk.list('/log')) wiped!.disk.remove(`/log/${name}`);
     wiped!.consumer = new RecordingConsumer(0);
     await wiped!.start(initialConfiguration);
     await lagging!.restart();
-    await world.clock.until('they have elected a leader', () => wiped!.leads || lagging!.leads);
+    await cluster.clock.until('they have elected a leader', () => wiped!.leads || lagging!.leads);
     await newest.restart();
-    await world.clock.until('the node has halted', () => newest.fatal.length > 0);
+    await cluster.clock.until('the node has halted', () => newest.fatal.length > 0);
     expect(newest.fatal[0]).toBeInstanceOf(LogMismatch);
     expect(newest.fatal[0]!.message).toMatch(
       /have lost entries that (n\d) knows to be committed.*keep its disk.*recover.* on \1/,

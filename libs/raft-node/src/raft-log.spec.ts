@@ -5,7 +5,7 @@ import { DirectoryInUse } from './disk/file-system';
 import { proposalMemory } from './driver/command-header';
 import { LogPoisoned } from './wal/log-damage';
 
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
+const waitTwoTurns = (): Promise<void> => new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
 
 describe('RaftLog with a single node', () => {
   it('resolves a proposal with its index, term and result once it is durable and applied', async () => {
@@ -56,15 +56,15 @@ describe('RaftLog with a single node', () => {
     const { log, disk, fileSystem } = await aNode();
     fileSystem.beginStall();
     const first = log.propose(bytes('first'));
-    await turn();
-    const waiting: Promise<unknown>[] = [];
+    await waitTwoTurns();
+    const pendingProposals: Promise<unknown>[] = [];
     for (let round = 0; round < 5; round += 1) {
-      waiting.push(log.propose(bytes(`${round}`)));
-      await turn();
+      pendingProposals.push(log.propose(bytes(`${round}`)));
+      await waitTwoTurns();
     }
     const before = disk.syncs;
     fileSystem.endStall();
-    await Promise.all([first, ...waiting]);
+    await Promise.all([first, ...pendingProposals]);
     expect(disk.syncs - before).toBe(2);
   });
 
@@ -148,11 +148,11 @@ describe('RaftLog with a single node', () => {
     const { log, fileSystem } = await aNode({ limits: { maxEntryBytes: 1000, maxPending: 8, maxPendingBytes: 4000 } });
     expect(await codeOf(log.propose(Buffer.alloc(1001)))).toBe('too-large');
     fileSystem.beginStall();
-    const waiting = Array.from({ length: 8 }, () => log.propose(bytes('x')));
+    const pendingProposals = Array.from({ length: 8 }, () => log.propose(bytes('x')));
     expect(await codeOf(log.propose(bytes('x')))).toBe('overloaded');
     expect(log.status().pendingProposals).toBe(8);
     fileSystem.endStall();
-    await Promise.all(waiting);
+    await Promise.all(pendingProposals);
     fileSystem.beginStall();
     const large = Array.from({ length: 4 }, () => log.propose(Buffer.alloc(1000)));
     expect(await codeOf(log.propose(Buffer.alloc(1000)))).toBe('overloaded');
@@ -164,24 +164,24 @@ describe('RaftLog with a single node', () => {
   it('counts durable but unapplied proposals against the queue limit while the consumer is stalled', async () => {
     const { log, consumer } = await aNode({ limits: { maxPending: 5 } });
     consumer.close();
-    const waiting = Array.from({ length: 5 }, () => log.propose(bytes('x')));
-    await turn();
-    await turn();
+    const pendingProposals = Array.from({ length: 5 }, () => log.propose(bytes('x')));
+    await waitTwoTurns();
+    await waitTwoTurns();
     expect(log.status()).toMatchObject({ commitIndex: 6, appliedIndex: 1 });
     expect(await codeOf(log.propose(bytes('x')))).toBe('overloaded');
     consumer.reopen();
-    await Promise.all(waiting);
+    await Promise.all(pendingProposals);
     expect(await log.readIndex()).toBe(6);
   });
 
   it('rejects proposals while too much data is waiting for the consumer', async () => {
     const { log, consumer, world } = await aNode({ limits: { maxUnappliedBytes: 10_000 } });
     consumer.close();
-    const waiting = Array.from({ length: 12 }, () => log.propose(Buffer.alloc(1000)));
+    const pendingProposals = Array.from({ length: 12 }, () => log.propose(Buffer.alloc(1000)));
     await world.clock.advance(20);
     expect(await codeOf(log.propose(bytes('x')))).toBe('overloaded');
     consumer.reopen();
-    await Promise.all(waiting);
+    await Promise.all(pendingProposals);
     expect(await codeOf(log.propose(bytes('x')))).toBe('resolved');
   });
 
@@ -189,7 +189,7 @@ describe('RaftLog with a single node', () => {
     const { log, consumer, fileSystem } = await aNode();
     fileSystem.beginStall();
     const proposal = log.propose(bytes('x'));
-    await turn();
+    await waitTwoTurns();
     expect(consumer.commands).toEqual([]);
     expect(await log.readIndex()).toBe(1);
     fileSystem.endStall();
@@ -199,15 +199,15 @@ describe('RaftLog with a single node', () => {
 
   it('calls onFatal once when a sync fails, and reports in-flight proposals as outcome-unknown', async () => {
     const node = await aNode();
-    const { log, disk, fatal } = node;
+    const { log, disk, fatal: fatalErrors } = node;
     const { syncs } = disk;
     disk.failNext('sync');
     const inFlight = Array.from({ length: 4 }, () => codeOf(log.propose(bytes('x'))));
     expect(await Promise.all(inFlight)).toEqual(Array.from({ length: 4 }, () => 'outcome-unknown'));
     expect(await codeOf(log.propose(bytes('x')))).toBe('stopped');
     expect(await codeOf(log.readIndex())).toBe('stopped');
-    expect(fatal).toHaveLength(1);
-    expect(fatal[0]).toBeInstanceOf(LogPoisoned);
+    expect(fatalErrors).toHaveLength(1);
+    expect(fatalErrors[0]).toBeInstanceOf(LogPoisoned);
     expect(disk.syncs).toBe(syncs + 1);
     await expect(node.open(configuration([]))).rejects.toThrow(DirectoryInUse);
     await Promise.all([log.stop(), log.stop()]);
@@ -216,11 +216,11 @@ describe('RaftLog with a single node', () => {
   });
 
   it('calls onFatal when the consumer throws, and applies nothing more', async () => {
-    const { log, consumer, fatal } = await aNode();
+    const { log, consumer, fatal: fatalErrors } = await aNode();
     consumer.throwAt = 3;
     const outcomes = await Promise.all(['a', 'b', 'c'].map((text) => codeOf(log.propose(bytes(text)))));
     expect(outcomes).toEqual(['outcome-unknown', 'outcome-unknown', 'outcome-unknown']);
-    expect(fatal.map(({ message }) => message)).toEqual(['cannot apply 3']);
+    expect(fatalErrors.map(({ message }) => message)).toEqual(['cannot apply 3']);
     expect(consumer.commands).toEqual(['a']);
     expect(log.status()).toMatchObject({ role: 'follower', leaderId: null });
   });

@@ -15,9 +15,9 @@ describe('a cluster whose log starts far from index 0', () => {
   afterEach(() => rmSync(root, { recursive: true, force: true }));
 
   it('elects a leader, commits writes, survives a leader crash, and adds an empty member', async () => {
-    const world = new Cluster({ snapshotsIn: root });
+    const cluster = new Cluster({ snapshotsIn: root });
     const aNode = (appliedIndex: number): ClusterNode => {
-      const node = world.addNode();
+      const node = cluster.addNode();
       node.consumer.appliedIndex = appliedIndex;
       node.consumer.snapshots = new FileSnapshots(() => node.consumer);
       return node;
@@ -25,28 +25,31 @@ describe('a cluster whose log starts far from index 0', () => {
     const nodes = [aNode(startIndex), aNode(startIndex), aNode(startIndex)];
     const initialConfiguration = configuration(nodes.map(({ member }) => member));
     for (const node of nodes) await node.start(initialConfiguration, { startIndex });
-    const first = await world.waitForLeader();
-    const { index } = await world.clock.settled(world.followers()[0]!.log.propose(bytes('on a follower')));
+    const first = await cluster.waitForLeader();
+    const { index } = await cluster.clock.settled(cluster.followers()[0]!.log.propose(bytes('on a follower')));
     // The leader's no-op entry comes first.
     expect(index).toBe(startIndex + 2);
 
     await first.crash('power');
-    await world.clock.until('another node is the leader', () => world.leader !== undefined && world.leader !== first);
-    await world.clock.settled(world.leader!.log.propose(bytes('without the first')));
+    await cluster.clock.until(
+      'another node is the leader',
+      () => cluster.leader !== undefined && cluster.leader !== first,
+    );
+    await cluster.clock.settled(cluster.leader!.log.propose(bytes('without the first')));
     await first.restart();
-    await world.waitUntilInSync();
+    await cluster.waitUntilInSync();
 
     const joining = aNode(0);
     await joining.start(configuration([]));
     const changes = [{ type: 'add-learner', member: joining.member }] as const;
-    await world.clock.settled(world.leader!.log.changeMembership({ type: 'change', changes, transition: 'auto' }));
-    await world.clock.until(
+    await cluster.clock.settled(cluster.leader!.log.changeMembership({ type: 'change', changes, transition: 'auto' }));
+    await cluster.clock.until(
       'the new member has caught up',
-      () => joining.consumer.appliedIndex === world.leader!.consumer.appliedIndex,
+      () => joining.consumer.appliedIndex === cluster.leader!.consumer.appliedIndex,
     );
-    for (const { consumer, fatal } of world.nodes) {
+    for (const { consumer, fatal: fatalErrors } of cluster.nodes) {
       expect(consumer.commands).toEqual(['on a follower', 'without the first']);
-      expect(fatal).toEqual([]);
+      expect(fatalErrors).toEqual([]);
     }
   });
 });

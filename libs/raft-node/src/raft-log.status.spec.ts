@@ -3,31 +3,34 @@ import { bytes } from '../test/recording-consumer';
 
 describe('RaftLog with three nodes: status', () => {
   it('counts an election as a takeover, but not a leadership transfer', async () => {
-    const world = await aCluster(3);
-    const takeovers = () => world.nodes.reduce((sum, { log }) => sum + log.status().takeovers, 0);
+    const cluster = await aCluster(3);
+    const takeovers = () => cluster.nodes.reduce((sum, { log }) => sum + log.status().takeovers, 0);
     expect(takeovers()).toBe(1);
-    await world.clock.settled(world.leader!.log.transferLeadership(world.followers()[0]!.nodeId));
-    await world.waitForLeader();
+    await cluster.clock.settled(cluster.leader!.log.transferLeadership(cluster.followers()[0]!.nodeId));
+    await cluster.waitForLeader();
     expect(takeovers()).toBe(1);
-    const lost = world.leader!;
-    world.network.isolate(lost.nodeId);
-    await world.clock.until('another node is the leader', () => world.leader !== undefined && world.leader !== lost);
+    const lost = cluster.leader!;
+    cluster.network.isolate(lost.nodeId);
+    await cluster.clock.until(
+      'another node is the leader',
+      () => cluster.leader !== undefined && cluster.leader !== lost,
+    );
     expect(takeovers()).toBe(2);
   });
 
   it('reports a down member as missing only the entries since the leadership transfer', async () => {
-    const world = await aCluster(3);
-    const [down, next] = world.followers();
-    for (let n = 0; n < 20; n += 1) await world.clock.settled(world.leader!.log.propose(bytes(`before ${n}`)));
-    await world.waitUntilInSync();
-    world.network.isolate(down!.nodeId);
-    await world.clock.settled(world.leader!.log.transferLeadership(next!.nodeId));
-    for (let n = 0; n < 5; n += 1) await world.clock.settled(next!.log.propose(bytes(`after ${n}`)));
+    const cluster = await aCluster(3);
+    const [down, next] = cluster.followers();
+    for (let n = 0; n < 20; n += 1) await cluster.clock.settled(cluster.leader!.log.propose(bytes(`before ${n}`)));
+    await cluster.waitUntilInSync();
+    cluster.network.isolate(down!.nodeId);
+    await cluster.clock.settled(cluster.leader!.log.transferLeadership(next!.nodeId));
+    for (let n = 0; n < 5; n += 1) await cluster.clock.settled(next!.log.propose(bytes(`after ${n}`)));
     const missing = () =>
       Object.fromEntries(next!.log.status().members.map(({ nodeId, missingEntries }) => [nodeId, missingEntries]));
     // The new leader's no-op entry counts too.
     expect(missing()[down!.nodeId]).toBe(6);
-    world.network.heal();
-    await world.clock.until('the member has caught up', () => missing()[down!.nodeId] === 0);
+    cluster.network.heal();
+    await cluster.clock.until('the member has caught up', () => missing()[down!.nodeId] === 0);
   });
 });

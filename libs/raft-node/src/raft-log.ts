@@ -43,23 +43,33 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   private readonly view = new LeaderView();
   private phase: 'opened' | 'serving' | 'stopping' | 'ended' = 'opened';
   private running: RunningMember<Result> | undefined;
-  private stopped: Promise<void> | undefined;
-  private closed: Promise<void> | undefined;
-  private fatal: Error | undefined;
+  private stopPromise: Promise<void> | undefined;
+  private closePromise: Promise<void> | undefined;
+  private fatalError: Error | undefined;
 
-  constructor(private readonly parts: RaftLogDependencies) {
-    this.identity = parts.log.opened.identity;
+  constructor(private readonly dependencies: RaftLogDependencies) {
+    this.identity = dependencies.log.opened.identity;
     this.member = memberId(this.identity.nodeId, this.identity.incarnation);
     this.handlers = new PeerHandlers(this.identity.clusterId, () => this.running);
   }
 
   async start(consumer: LogConsumer<Result>): Promise<void> {
     if (this.phase !== 'opened' || this.running !== undefined) throw stoppedError('The log has already been started.');
-    const { view, member, parts } = this;
-    const { log, limits, timing, clock, random, link, snapshotsDirectory, observeWrite, onWarning: warn } = parts;
+    const { view, member, dependencies } = this;
+    const {
+      log,
+      limits,
+      timing,
+      clock,
+      random,
+      link: transport,
+      snapshotsDirectory,
+      observeWrite,
+      onWarning: warn,
+    } = dependencies;
     const fail = (error: unknown): void => this.fail(error);
     const cache = await readLog(log, consumer);
-    const shared = {
+    const running = new RunningMember<Result>({
       log,
       cache,
       consumer,
@@ -68,14 +78,17 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
       timing,
       clock,
       random,
-      link,
+      link: transport,
       snapshotsDirectory,
       observeWrite,
-    };
-    const running = new RunningMember<Result>({ ...shared, member, warn, fail, assertHeld: parts.unlock.assertHeld });
+      member,
+      warn,
+      fail,
+      assertHeld: dependencies.unlock.assertHeld,
+    });
     this.running = running;
     await running.start();
-    if (running.isAlone) await this.untilReplayed(running);
+    if (running.isAlone) await this.waitForReplay(running);
     if (this.phase === 'opened') this.phase = 'serving';
   }
 
@@ -95,7 +108,7 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
     return this.requestFromLeader({ method: 'transfer-leadership', to }, options);
   }
 
-  onLeadership(listener: (now: Leadership) => void): void {
+  onLeadership(listener: (leadership: Leadership) => void): void {
     this.view.onChange(listener);
   }
 
@@ -104,24 +117,24 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   }
 
   status(): LogStatus {
-    const { running, view, parts } = this;
-    if (running === undefined) return openedStatus(parts.log.opened);
-    return runningStatus(running, view, parts.log.opened, this.phase === 'ended');
+    const { running, view, dependencies } = this;
+    if (running === undefined) return openedStatus(dependencies.log.opened);
+    return runningStatus(running, view, dependencies.log.opened, this.phase === 'ended');
   }
 
   stop(): Promise<void> {
-    return (this.stopped ??= this.finish());
+    return (this.stopPromise ??= this.stopGracefully());
   }
 
   /**
    * Waits until all existing entries are applied. The read index covers them, because the new leader's no-op follows
    * them.
    */
-  private async untilReplayed(running: RunningMember<Result>): Promise<void> {
+  private async waitForReplay(running: RunningMember<Result>): Promise<void> {
     try {
       await running.appliedIndex.untilReached(await running.reads.readIndex(Infinity));
     } catch (error) {
-      throw this.fatal ?? error;
+      throw this.fatalError ?? error;
     }
   }
 
@@ -132,15 +145,19 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   }
 
   private requestFromLeader(request: LeaderRequest, { deadlineMs }: WaitOptions): Promise<void> {
-    const { view, parts } = this;
-    const { clock, link } = parts;
+    const { view, dependencies } = this;
+    const { clock, link: transport } = dependencies;
     return this.whenServing((running) => {
       const serve = running.serve.bind(running);
-      return sendToLeader({ view, clock, link, serve }, request, deadlineMs ?? clock.monotonic() + DEFAULT_TIMEOUT_MS);
+      return sendToLeader(
+        { view, clock, link: transport, serve },
+        request,
+        deadlineMs ?? clock.monotonic() + DEFAULT_TIMEOUT_MS,
+      );
     });
   }
 
-  private async finish(): Promise<void> {
+  private async stopGracefully(): Promise<void> {
     const { running } = this;
     if (this.phase !== 'ended') {
       this.phase = 'stopping';
@@ -148,8 +165,8 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
     }
     this.end(stoppedError('The log is stopped.'));
     await running?.idle();
-    this.closed ??= this.parts.log.close();
-    await this.closed.finally(this.parts.unlock);
+    this.closePromise ??= this.dependencies.log.close();
+    await this.closePromise.finally(this.dependencies.unlock);
   }
 
   /**
@@ -157,12 +174,12 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
    * pending proposals.
    */
   private async drain(running: RunningMember<Result>): Promise<void> {
-    const { clock, limits } = this.parts;
-    const endsAt = clock.monotonic() + limits.stopMs;
+    const { clock, limits } = this.dependencies;
+    const deadlineMs = clock.monotonic() + limits.stopMs;
     if (this.view.leads && !running.isAlone) {
-      await running.transfers.transfer(null, endsAt).catch(() => undefined);
+      await running.transfers.transfer(null, deadlineMs).catch(() => undefined);
     }
-    while (!this.hasEnded() && !running.isIdle && clock.monotonic() < endsAt) {
+    while (!this.hasEnded() && !running.isIdle && clock.monotonic() < deadlineMs) {
       await new Promise<void>((resolve) => clock.after(DRAIN_POLL_MS, resolve));
     }
   }
@@ -178,15 +195,15 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
 
   private fail(error: unknown): void {
     if (this.phase === 'ended') return;
-    this.fatal = this.explain(error);
+    this.fatalError = this.toActionableError(error);
     this.end(stoppedError('The log has failed and the process is exiting.'));
     // Keep the lock until `stop` or process exit, because the failed component may still be writing.
-    this.closed ??= this.parts.log.close().catch(() => undefined);
-    this.parts.onFatal(this.fatal);
+    this.closePromise ??= this.dependencies.log.close().catch(() => undefined);
+    this.dependencies.onFatal(this.fatalError);
   }
 
-  private explain(error: unknown): Error {
-    const { nodeId } = this.parts.log.opened.identity;
+  private toActionableError(error: unknown): Error {
+    const { nodeId } = this.dependencies.log.opened.identity;
     if (error instanceof CommitLost) {
       return new LogMismatch(
         `The other nodes have lost entries that ${nodeId} knows to be committed (${error.message}): at least one ` +

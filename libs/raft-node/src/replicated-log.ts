@@ -52,6 +52,7 @@ export interface LogConsumer<Result> {
   ready(): Promise<void>;
 }
 
+/** The outcome of a proposal that was committed and applied. */
 export interface Proposed<Result> {
   readonly index: number;
   readonly term: number;
@@ -106,6 +107,7 @@ export interface LogStatus {
 }
 
 export interface Leadership {
+  /** Whether this node is the leader. */
   readonly leads: boolean;
   readonly leaderId: string | null;
   readonly term: number;
@@ -153,7 +155,7 @@ export interface ReplicatedLog<Result> {
   /** Resolves when another node is the leader: the specified one, or the most up-to-date voter. */
   transferLeadership(to: string | null, options?: WaitOptions): Promise<void>;
   /** Calls the listener for every later change of leader or term. The listener must not throw. */
-  onLeadership(listener: (now: Leadership) => void): void;
+  onLeadership(listener: (leadership: Leadership) => void): void;
   /** Reports that a synchronous database commit covers everything up to this index, so the log may be compacted. */
   release(index: number): void;
   status(): LogStatus;

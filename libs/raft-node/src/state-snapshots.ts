@@ -3,6 +3,10 @@ export interface SnapshotPosition {
   readonly term: number;
 }
 
+/**
+ * One part of the history, which is the content of the append-only tables. `next` is the cursor for the following
+ * part.
+ */
 export interface HistoryPart {
   readonly chunk: Uint8Array;
   readonly next: string | null;

@@ -60,6 +60,7 @@ export const DISKS: readonly (readonly [
   ],
 ];
 
+/** Converts entries to plain objects with string data, for comparisons. */
 export function plain(entries: Iterable<LogEntry>): { index: number; term: number; kind: string; data: string }[] {
   return [...entries].map(({ index, term, kind, data }) => ({
     index,

@@ -6,7 +6,7 @@ import { parseAddress } from '../src/transport/address';
 export class TappedConnection {
   readonly fromDialler: Buffer[] = [];
   readonly fromAcceptor: Buffer[] = [];
-  private held: (() => void)[] | null = null;
+  private pausedSteps: (() => void)[] | null = null;
   /** Transforms what the dialler sends. Returning null drops the chunk. */
   change: (chunk: Buffer) => Buffer | null = (chunk) => chunk;
 
@@ -34,22 +34,22 @@ export class TappedConnection {
 
   /** Silently stops forwarding data until `release`. */
   hold(): void {
-    this.held = [];
+    this.pausedSteps = [];
     this.dialler.pause();
     this.acceptor.pause();
   }
 
   release(): void {
-    const held = this.held ?? [];
-    this.held = null;
-    for (const step of held) step();
+    const pausedSteps = this.pausedSteps ?? [];
+    this.pausedSteps = null;
+    for (const step of pausedSteps) step();
     this.dialler.resume();
     this.acceptor.resume();
   }
 
   private forward(step: () => void): void {
-    if (this.held === null) step();
-    else this.held.push(step);
+    if (this.pausedSteps === null) step();
+    else this.pausedSteps.push(step);
   }
 }
 

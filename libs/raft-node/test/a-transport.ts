@@ -4,6 +4,7 @@ import { eventually } from '../../../test/support/eventually';
 import type { TcpTransportOptions } from '../src/transport/tcp-transport';
 import { TcpTransport } from '../src/transport/tcp-transport';
 import type { PeerIdentity, TransportHandlers } from '../src/transport/transport';
+import type { TransportLimits } from '../src/transport/transport-limits';
 
 export type OnRequest = TransportHandlers['onRequest'];
 
@@ -100,7 +101,7 @@ export class TransportUnderTest {
   }
 }
 
-const started: { close(): Promise<void> }[] = [];
+const openResources: { close(): Promise<void> }[] = [];
 
 /** Starts a transport that is closed at the end of the test. */
 export async function aTransport(
@@ -113,7 +114,7 @@ export async function aTransport(
 }
 
 /** Starts two transports that are connected to each other. */
-export async function twoTransports(limits = {}) {
+export async function twoTransports(limits: Partial<TransportLimits> = {}) {
   const [one, two] = [await aTransport('node-1', { limits }), await aTransport('node-2', { limits })];
   one.connectTo(two);
   two.connectTo(one);
@@ -122,10 +123,10 @@ export async function twoTransports(limits = {}) {
 }
 
 export function closeAfterTest<T extends { close(): Promise<void> }>(resource: T): T {
-  started.push(resource);
+  openResources.push(resource);
   return resource;
 }
 
 export async function closeAll(): Promise<void> {
-  await Promise.all(started.splice(0).map((resource) => resource.close()));
+  await Promise.all(openResources.splice(0).map((resource) => resource.close()));
 }

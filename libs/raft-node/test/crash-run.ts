@@ -29,9 +29,9 @@ class Model {
   }
 
   /** Describes how the log differs from the model, ignoring compacted entries. Returns undefined if they match. */
-  difference(log: WriteAheadLog, cut: number): string | undefined {
-    if (log.firstIndex > Math.max(cut, this.floor) + 1)
-      return `entries up to ${log.firstIndex - 1} are gone, only those to ${cut} were released`;
+  difference(log: WriteAheadLog, compactedIndex: number): string | undefined {
+    if (log.firstIndex > Math.max(compactedIndex, this.floor) + 1)
+      return `entries up to ${log.firstIndex - 1} are gone, only those to ${compactedIndex} were released`;
     if (log.hardState.term !== this.hardState.term || log.hardState.vote !== this.hardState.vote)
       return 'term or vote differ';
     if (log.lastIndex !== this.entries.length) return `the last entry is ${log.lastIndex}, not ${this.entries.length}`;
@@ -70,11 +70,11 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
   disk.ignoreSyncs = ignoreSyncs;
   const model = new Model();
   let unsynced: Step[] = [];
-  let [cut, crashes, tornTails, writes] = [0, 0, 0, 0];
+  let [compactedIndex, crashes, tornTails, writes] = [0, 0, 0, 0];
 
   const append = (): void => {
     const tail = unsynced.reduce((last, record) => ('index' in record ? record.index : last), model.entries.length);
-    const first = random() < 0.2 ? Math.max(cut + 1, tail - randomBelow(6)) : tail + 1;
+    const first = random() < 0.2 ? Math.max(compactedIndex + 1, tail - randomBelow(6)) : tail + 1;
     const entries = Array.from({ length: 1 + randomBelow(8) }, (_, i) =>
       anEntry(first + i, 1 + randomBelow(3), `${(writes += 1)} ${'x'.repeat(randomBelow(300))}`),
     );
@@ -94,17 +94,20 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
       (lowest, record) => ('index' in record ? Math.min(lowest, record.index) : lowest),
       Infinity,
     );
-    cut = Math.max(cut, Math.min(model.entries.length, firstUnsynced - 1, cut + randomBelow(60)));
-    log.cutPrefix(cut);
+    compactedIndex = Math.max(
+      compactedIndex,
+      Math.min(model.entries.length, firstUnsynced - 1, compactedIndex + randomBelow(60)),
+    );
+    log.cutPrefix(compactedIndex);
   };
   const install = (): void => {
     sync();
-    const installed = cut + 1 + randomBelow(model.entries.length - cut + 20);
+    const installed = compactedIndex + 1 + randomBelow(model.entries.length - compactedIndex + 20);
     const term = model.entries[installed - 1]?.term ?? 1 + randomBelow(3);
     unsynced.push({ installed, term: random() < 0.5 ? term : term + 1 });
     log.endInstall(installed, (unsynced[0] as { term: number }).term);
     sync();
-    cut = Math.max(cut, installed);
+    compactedIndex = Math.max(compactedIndex, installed);
   };
   const restart = (): string | undefined => {
     crashes += 1;
@@ -127,13 +130,13 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
       return `the log does not open: ${String(error)}`;
     }
     tornTails += log.tornBytes > 0 ? 1 : 0;
-    let difference = model.difference(log, cut);
+    let difference = model.difference(log, compactedIndex);
     for (let next = unsynced.shift(); difference !== undefined && next !== undefined; next = unsynced.shift()) {
       model.apply(next);
-      difference = model.difference(log, cut) === undefined ? undefined : difference;
+      difference = model.difference(log, compactedIndex) === undefined ? undefined : difference;
     }
     unsynced = [];
-    cut = Math.max(cut, model.floor);
+    compactedIndex = Math.max(compactedIndex, model.floor);
     return difference;
   };
 

@@ -7,8 +7,8 @@ export class RecordingConsumer implements LogConsumer<string> {
   readonly batches: number[] = [];
   readonly prepared: CommittedEntry[] = [];
   snapshots?: StateSnapshots;
-  private gate: Promise<void> | undefined;
-  private open: () => void = () => undefined;
+  private backpressure: Promise<void> | undefined;
+  private releaseBackpressure: () => void = () => undefined;
   throwAt = Infinity;
 
   constructor(
@@ -33,16 +33,17 @@ export class RecordingConsumer implements LogConsumer<string> {
   }
 
   ready(): Promise<void> {
-    return this.gate ?? Promise.resolve();
+    return this.backpressure ?? Promise.resolve();
   }
 
+  /** Applies backpressure until `resume` is called. */
   close(): void {
-    this.gate = new Promise((resolve) => (this.open = resolve));
+    this.backpressure = new Promise((resolve) => (this.releaseBackpressure = resolve));
   }
 
   reopen(): void {
-    this.open();
-    this.gate = undefined;
+    this.releaseBackpressure();
+    this.backpressure = undefined;
   }
 
   get commands(): string[] {

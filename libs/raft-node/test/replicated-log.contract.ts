@@ -29,8 +29,8 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
     beforeAll(async () => (world = await aWorld(memberIndexes.length)));
     afterAll(() => world.close());
 
-    const member = (at: number): LogMember => world.members[at % world.members.length] as LogMember;
-    const propose = (at: number, text: string) => world.settled(member(at).log.propose(bytes(text)));
+    const member = (position: number): LogMember => world.members[position % world.members.length] as LogMember;
+    const propose = (position: number, text: string) => world.settled(member(position).log.propose(bytes(text)));
     const waitUntilInSync = (): Promise<unknown> =>
       world.until('all members have applied the same index', () => {
         const indexes = world.members.map(({ consumer }) => consumer.appliedIndex);
@@ -38,10 +38,10 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
       });
 
     it("resolves a proposal on any member with its index and that member's result", async () => {
-      for (const at of memberIndexes) {
-        const { index, term, result } = await propose(at, `from ${at}`);
-        const entry = member(at).consumer.entries.find((one) => one.index === index);
-        expect(entry).toMatchObject({ index, term, data: bytes(`from ${at}`) });
+      for (const position of memberIndexes) {
+        const { index, term, result } = await propose(position, `from ${position}`);
+        const entry = member(position).consumer.entries.find((one) => one.index === index);
+        expect(entry).toMatchObject({ index, term, data: bytes(`from ${position}`) });
         expect(result).toBe(`result ${index}`);
       }
     });
@@ -52,8 +52,8 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
       await waitUntilInSync();
       const [one, ...others] = world.members.map(({ consumer }) => consumer);
       const first = Math.max(...world.members.map(({ consumer }) => consumer.entries[0]?.index ?? 0));
-      const seen = (consumer?: RecordingConsumer) => consumer?.entries.filter(({ index }) => index >= first);
-      for (const other of others) expect(seen(other)).toEqual(seen(one));
+      const commonEntries = (consumer?: RecordingConsumer) => consumer?.entries.filter(({ index }) => index >= first);
+      for (const other of others) expect(commonEntries(other)).toEqual(commonEntries(one));
       expect(one?.commands.filter((text) => text.startsWith('together')).sort()).toEqual(texts.sort());
       expect(one?.times).toEqual([...(one?.times ?? [])].sort((a, b) => a - b));
     });
@@ -75,8 +75,8 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
     });
 
     it('returns a read index that covers every previously acknowledged write', async () => {
-      for (const at of memberIndexes) {
-        const { index } = await propose(at, 'before a read');
+      for (const position of memberIndexes) {
+        const { index } = await propose(position, 'before a read');
         for (const reader of world.members)
           expect(await world.settled(reader.log.readIndex())).toBeGreaterThanOrEqual(index);
       }
@@ -105,7 +105,7 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
       const [leader] = leaders();
       const next = world.members.find((one) => one !== leader);
       const changes: Leadership[] = [];
-      next?.log.onLeadership((now) => changes.push(now));
+      next?.log.onLeadership((leadership) => changes.push(leadership));
       await world.settled(leader?.log.transferLeadership(next?.nodeId ?? '') ?? Promise.resolve());
       await world.until('the target is the leader', () => leaders()[0] === next && leaders().length === 1);
       expect(changes.at(-1)).toMatchObject({ leads: true, leaderId: next?.nodeId });
@@ -116,11 +116,11 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
     });
 
     it('halts permanently when its consumer throws, without affecting other members', async () => {
-      const { consumer, log, fatal } = member(2);
+      const { consumer, log, fatal: fatalErrors } = member(2);
       consumer.throwAt = consumer.appliedIndex + 1;
       await propose(0, 'cannot be applied');
-      await world.until('the member has halted', () => fatal.length > 0);
-      expect(fatal).toHaveLength(1);
+      await world.until('the member has halted', () => fatalErrors.length > 0);
+      expect(fatalErrors).toHaveLength(1);
       await expect(world.settled(log.propose(bytes('x')))).rejects.toMatchObject({ code: 'stopped' });
       await expect(propose(0, 'the others continue')).resolves.toMatchObject({ result: expect.any(String) });
     });

@@ -35,18 +35,18 @@ export class VirtualClock {
   }
 
   async advance(ms: number): Promise<void> {
-    const until = this.now + ms;
+    const endTime = this.now + ms;
     await drainEventLoop();
     for (;;) {
       const next = this.timers.reduce<Timer | undefined>((earliest, timer) => earlier(timer, earliest), undefined);
-      if (next === undefined || next.at > until) break;
+      if (next === undefined || next.at > endTime) break;
       this.now = Math.max(this.now, next.at);
       const due = this.timers.filter(({ at }) => at <= this.now).sort((a, b) => a.at - b.at || a.order - b.order);
       this.timers = this.timers.filter(({ at }) => at > this.now);
       for (const { work } of due) work();
       await drainEventLoop();
     }
-    this.now = until;
+    this.now = endTime;
   }
 
   /** Advances time until the condition holds. */

@@ -108,15 +108,15 @@ describe('lockDirectory', () => {
   });
 
   it('notifies a paused process that another container took its lock, and leaves the new lock alone', async () => {
-    const lost: string[] = [];
-    const unlock = await lockDirectory(temp.directory, (message) => lost.push(message));
-    const taken = JSON.stringify({ ...owner(), pid: 7, world: 'another container', token: 'taker' });
-    writeFileSync(path(), taken);
+    const lostLockMessages: string[] = [];
+    const unlock = await lockDirectory(temp.directory, (message) => lostLockMessages.push(message));
+    const otherLockContent = JSON.stringify({ ...owner(), pid: 7, world: 'another container', token: 'taker' });
+    writeFileSync(path(), otherLockContent);
     utimesSync(path(), new Date(0), new Date(0));
     await new Promise((resolve) => setTimeout(resolve, 2_500));
-    expect(lost).toEqual([expect.stringContaining('was taken by process 7')]);
+    expect(lostLockMessages).toEqual([expect.stringContaining('was taken by process 7')]);
     unlock();
-    expect(readFileSync(path(), 'utf8')).toBe(taken);
+    expect(readFileSync(path(), 'utf8')).toBe(otherLockContent);
     expect(statSync(path()).mtimeMs).toBe(0);
   });
 
@@ -128,9 +128,9 @@ describe('lockDirectory', () => {
     afterEach(() => jest.restoreAllMocks());
 
     it('checks the lock before any write, without waiting for the next heartbeat', async () => {
-      const lost: string[] = [];
+      const lostLockMessages: string[] = [];
       const unlock = await lockDirectory(temp.directory);
-      const watch = watchLock(temp.directory, (message) => lost.push(message))!;
+      const watch = watchLock(temp.directory, (message) => lostLockMessages.push(message))!;
       const file = new RealFileSystem(watch).create(join(temp.directory, 'file'), 8);
       writeFileSync(path(), JSON.stringify({ ...owner(), token: 'taker' }));
       pause(3_000);
@@ -139,18 +139,18 @@ describe('lockDirectory', () => {
         expect(() => watch.assertHeld()).toThrow(DirectoryInUse);
       }
       expect(readFileSync(join(temp.directory, 'file'))).toEqual(Buffer.alloc(8));
-      expect(lost).toHaveLength(1);
+      expect(lostLockMessages).toHaveLength(1);
       file.close();
       unlock();
     });
 
     it('treats the lock as lost even if the other process has already released it', async () => {
-      const lost: string[] = [];
-      const unlock = await lockDirectory(temp.directory, (message) => lost.push(message));
+      const lostLockMessages: string[] = [];
+      const unlock = await lockDirectory(temp.directory, (message) => lostLockMessages.push(message));
       unlinkSync(path());
       pause(6_000);
       expect(() => unlock.assertHeld()).toThrow(DirectoryInUse);
-      expect(lost).toEqual([expect.stringContaining('is missing')]);
+      expect(lostLockMessages).toEqual([expect.stringContaining('is missing')]);
       unlock();
     });
 

@@ -5,23 +5,25 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DirectoryInUse } from './file-system';
 
+/** The lock's owner touches the lock file at this interval. */
 const HEARTBEAT_MS = 1_000;
 const STALE_AFTER_MS = 5_000;
 /** A lock from another host is watched for longer, because its heartbeat may be delayed and its clock may differ. */
 const REMOTE_STALE_AFTER_MS = 10_000;
-/** Two hosts' clocks never differ by this much, so a lock with an older heartbeat is abandoned. */
+/** Two hosts' clocks never differ by this much, so a lock whose heartbeat is older than this has been abandoned. */
 const ABANDONED_MS = 600_000;
 /** No other process can have taken over the lock within this time of a heartbeat. */
-const RECENT_MS = 2_500;
+const CHECK_VALID_MS = 2_500;
 /** A killed process lingers briefly while the OS reclaims its memory. */
 const EXIT_GRACE_MS = 2_000;
 
-interface Owner {
+/** The contents of the lock file. The field names are stored on disk. */
+interface LockOwner {
   readonly token: string;
   readonly pid: number;
   /** The process start time according to the kernel. It distinguishes processes that reuse a PID. */
   readonly started: string;
-  /** The boot ID and PID namespace. A PID is meaningful only within the same pair. */
+  /** The boot ID and PID namespace of the process. A PID is meaningful only to processes with the same value. */
   readonly world: string;
 }
 
@@ -42,7 +44,7 @@ export async function lockDirectory(
   onLost: (message: string) => void = exitImmediately,
 ): Promise<HeldLock> {
   const path = join(directory, 'lock');
-  const self: Owner = {
+  const self: LockOwner = {
     token: randomUUID(),
     pid: process.pid,
     started: processStartTime(process.pid) ?? '',
@@ -50,8 +52,8 @@ export async function lockDirectory(
   };
   const startedAt = performance.now();
   for (let attempt = 0; attempt < 5;) {
-    if (createExclusively(path, self)) return hold(path, self, onLost);
-    const owner = read(path);
+    if (createExclusively(path, self)) return startHeartbeat(path, self, onLost);
+    const owner = readOwner(path);
     if (owner !== 'missing' && owner !== 'unreadable' && (await isAlive(path, owner))) {
       if (owner.pid !== process.pid && performance.now() - startedAt < EXIT_GRACE_MS) {
         await sleep(20);
@@ -75,7 +77,7 @@ export const diskFullMessage = (directory: string): string =>
   `The disk that holds ${directory} is full: free up space in DATA_DIR and restart this node.`;
 
 /** Creates the file and its content atomically, so that no process can read a partial owner record. */
-function createExclusively(path: string, owner: Owner): boolean {
+function createExclusively(path: string, owner: LockOwner): boolean {
   const tempPath = `${path}.${owner.token}`;
   try {
     fs.writeFileSync(tempPath, JSON.stringify(owner), { mode: 0o600 });
@@ -91,7 +93,7 @@ function createExclusively(path: string, owner: Owner): boolean {
   }
 }
 
-function hold(path: string, self: Owner, onLost: (message: string) => void): HeldLock {
+function startHeartbeat(path: string, self: LockOwner, onLost: (message: string) => void): HeldLock {
   const watch = new LockWatch(path, self.token, onLost);
   const heartbeat = setInterval(() => {
     if (watch.check()) fs.utimes(path, new Date(), new Date(), () => undefined);
@@ -100,7 +102,7 @@ function hold(path: string, self: Owner, onLost: (message: string) => void): Hel
   heartbeat.unref();
   const unlock = (): void => {
     clearInterval(heartbeat);
-    const owner = read(path);
+    const owner = readOwner(path);
     if (typeof owner === 'object' && owner.token === self.token) fs.unlinkSync(path);
   };
   return Object.assign(unlock, { assertHeld: () => watch.assertHeld() });
@@ -112,7 +114,7 @@ export function watchLock(
   onLost: (message: string) => void = exitImmediately,
 ): LockWatch | undefined {
   const path = join(directory, 'lock');
-  const owner = read(path);
+  const owner = readOwner(path);
   if (owner === 'missing') return undefined;
   const isOurs =
     owner !== 'unreadable' &&
@@ -130,7 +132,7 @@ export function watchLock(
  */
 export class LockWatch {
   private checkedAt = performance.now();
-  private lost = false;
+  private isLost = false;
 
   constructor(
     private readonly path: string,
@@ -142,22 +144,22 @@ export class LockWatch {
    * Calls `onLost` and throws if another process has the lock. Costs only a comparison if the last check was recent.
    */
   assertHeld(): void {
-    if (!this.lost && performance.now() - this.checkedAt < RECENT_MS) return;
+    if (!this.isLost && performance.now() - this.checkedAt < CHECK_VALID_MS) return;
     if (!this.check()) throw new DirectoryInUse(`This process no longer holds the lock ${this.path}.`);
   }
 
   check(): boolean {
-    if (this.lost) return false;
+    if (this.isLost) return false;
     const now = performance.now();
-    const owner = read(this.path);
+    const owner = readOwner(this.path);
     const wasPaused = now - this.checkedAt >= STALE_AFTER_MS;
-    // After a gap, another owner may have come and gone, so only our own token proves ownership. If the directory has
-    // been deleted, there is no lock to lose.
+    // During a pause, another process may have taken and released the lock, so a missing or unreadable lock file then
+    // counts as a lost lock. The exception is a deleted directory, which leaves no lock to lose.
     if (typeof owner === 'object' ? owner.token === this.token : !wasPaused || !fs.existsSync(dirname(this.path))) {
       this.checkedAt = now;
       return true;
     }
-    this.lost = true;
+    this.isLost = true;
     const status = typeof owner === 'object' ? `was taken by process ${owner.pid}` : `is ${owner}`;
     this.onLost(`${this.path} ${status} after this process was paused. Exiting without writing anything more.`);
     return false;
@@ -170,19 +172,19 @@ function exitImmediately(message: string): void {
   process.kill(process.pid, 'SIGKILL');
 }
 
-function read(path: string): Owner | 'missing' | 'unreadable' {
+function readOwner(path: string): LockOwner | 'missing' | 'unreadable' {
   try {
-    return JSON.parse(fs.readFileSync(path, 'utf8')) as Owner;
+    return JSON.parse(fs.readFileSync(path, 'utf8')) as LockOwner;
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'missing' : 'unreadable';
   }
 }
 
 /**
- * Removes a stale lock. Two processes may find the same dead owner, so if this one accidentally moves a live lock, it
- * puts it back and retries.
+ * Removes a stale lock. Two processes may find the same dead owner, and the faster one may already have created a new
+ * lock. If this process moves that live lock by accident, it puts the lock back and the caller retries.
  */
-function removeStaleLock(path: string, staleOwner: Owner | 'unreadable'): void {
+function removeStaleLock(path: string, staleOwner: LockOwner | 'unreadable'): void {
   const stalePath = `${path}.${randomUUID()}.stale`;
   try {
     fs.renameSync(path, stalePath);
@@ -190,11 +192,11 @@ function removeStaleLock(path: string, staleOwner: Owner | 'unreadable'): void {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return;
     throw error;
   }
-  const moved = read(stalePath);
+  const movedOwner = readOwner(stalePath);
   const isSameLock =
     typeof staleOwner === 'object'
-      ? typeof moved === 'object' && moved.token === staleOwner.token
-      : moved === 'unreadable';
+      ? typeof movedOwner === 'object' && movedOwner.token === staleOwner.token
+      : movedOwner === 'unreadable';
   if (!isSameLock) {
     try {
       fs.linkSync(stalePath, path);
@@ -205,23 +207,23 @@ function removeStaleLock(path: string, staleOwner: Owner | 'unreadable'): void {
   fs.unlinkSync(stalePath);
 }
 
-async function isAlive(path: string, owner: Owner): Promise<boolean> {
+async function isAlive(path: string, owner: LockOwner): Promise<boolean> {
   if (owner.world !== currentNamespace())
     return hasHeartbeat(path, bootIdOf(owner.world) === bootIdOf(currentNamespace()));
   const started = processStartTime(owner.pid);
   return started !== undefined && started === owner.started;
 }
 
-async function hasHeartbeat(path: string, sameClock = true): Promise<boolean> {
-  const timeoutMs = sameClock ? STALE_AFTER_MS : REMOTE_STALE_AFTER_MS;
-  const maxAgeMs = sameClock ? STALE_AFTER_MS : ABANDONED_MS;
-  const before = touchedAt(path);
+async function hasHeartbeat(path: string, isSameClock = true): Promise<boolean> {
+  const timeoutMs = isSameClock ? STALE_AFTER_MS : REMOTE_STALE_AFTER_MS;
+  const maxAgeMs = isSameClock ? STALE_AFTER_MS : ABANDONED_MS;
+  const initialMtime = mtimeOf(path);
   const startedAt = performance.now();
   while (performance.now() - startedAt < timeoutMs) {
-    const now = touchedAt(path);
-    if (now === undefined) return false;
-    if (now !== before) return true;
-    if (Date.now() - now > maxAgeMs) return false;
+    const currentMtime = mtimeOf(path);
+    if (currentMtime === undefined) return false;
+    if (currentMtime !== initialMtime) return true;
+    if (Date.now() - currentMtime > maxAgeMs) return false;
     await sleep(250);
   }
   return false;
@@ -231,7 +233,7 @@ function bootIdOf(namespace: string): string {
   return namespace.split(' ')[0]!;
 }
 
-function touchedAt(path: string): number | undefined {
+function mtimeOf(path: string): number | undefined {
   return fs.statSync(path, { throwIfNoEntry: false })?.mtimeMs;
 }
 

@@ -18,13 +18,13 @@ class RealFile implements OpenFile {
   readAt(position: number, length: number): Buffer {
     const toRead = Math.max(0, Math.min(length, this.size - position));
     const bytes = Buffer.allocUnsafe(toRead);
-    let filled = 0;
-    while (filled < toRead) {
-      const count = fs.readSync(this.descriptor, bytes, filled, toRead - filled, position + filled);
+    let bytesRead = 0;
+    while (bytesRead < toRead) {
+      const count = fs.readSync(this.descriptor, bytes, bytesRead, toRead - bytesRead, position + bytesRead);
       if (count === 0) break;
-      filled += count;
+      bytesRead += count;
     }
-    return bytes.subarray(0, filled);
+    return bytes.subarray(0, bytesRead);
   }
 
   writeAt(position: number, bytes: Uint8Array): void {
@@ -45,7 +45,8 @@ class RealFile implements OpenFile {
 }
 
 /**
- * The operating system's file system, accessed with blocking calls. DESIGN.md explains why it avoids the thread pool.
+ * The operating system's file system, accessed with blocking calls. DESIGN.md explains why it avoids libuv's thread
+ * pool.
  */
 export class RealFileSystem implements FileSystem {
   /** `directoryLock` is checked before each write, so nothing is written after the lock is lost. */
@@ -64,8 +65,8 @@ export class RealFileSystem implements FileSystem {
 
   create(path: string, size: number): OpenFile {
     const file = new RealFile(fs.openSync(path, 'w+', 0o600), size, this.directoryLock);
-    for (let at = 0; at < size; at += ZEROES.length)
-      file.writeAt(at, ZEROES.subarray(0, Math.min(ZEROES.length, size - at)));
+    for (let offset = 0; offset < size; offset += ZEROES.length)
+      file.writeAt(offset, ZEROES.subarray(0, Math.min(ZEROES.length, size - offset)));
     return file;
   }
 

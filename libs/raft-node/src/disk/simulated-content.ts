@@ -1,4 +1,4 @@
-const SECTOR = 512;
+const SECTOR_BYTES = 512;
 
 /** The contents of one simulated file: the page cache that reads see, the durable bytes, and the unsynced writes. */
 export class SimulatedContent {
@@ -37,10 +37,13 @@ export class SimulatedContent {
     for (const { position, bytes } of this.unsynced) {
       const roll = random();
       if (roll < 0.3) continue;
-      for (let at = 0; at < bytes.length;) {
-        const next = Math.min(bytes.length, (Math.floor((position + at) / SECTOR) + 1) * SECTOR - position);
-        if (roll > 0.7 || random() < 0.5) this.durable.set(bytes.subarray(at, next), position + at);
-        at = next;
+      for (let offset = 0; offset < bytes.length;) {
+        const next = Math.min(
+          bytes.length,
+          (Math.floor((position + offset) / SECTOR_BYTES) + 1) * SECTOR_BYTES - position,
+        );
+        if (roll > 0.7 || random() < 0.5) this.durable.set(bytes.subarray(offset, next), position + offset);
+        offset = next;
       }
     }
     this.unsynced = [];
@@ -48,8 +51,8 @@ export class SimulatedContent {
   }
 
   flip(bit: number): void {
-    const [at, mask] = [Math.floor(bit / 8), 1 << (bit % 8)];
-    this.cached[at]! ^= mask;
-    this.durable[at]! ^= mask;
+    const [offset, mask] = [Math.floor(bit / 8), 1 << (bit % 8)];
+    this.cached[offset]! ^= mask;
+    this.durable[offset]! ^= mask;
   }
 }

@@ -10,8 +10,8 @@ export interface SimulatedDiskOptions {
   readonly capacity?: number;
 }
 
-type Names = Map<string, SimulatedContent>;
-type DirectoryChange = (names: Names) => void;
+type DirectoryEntries = Map<string, SimulatedContent>;
+type DirectoryChange = (entries: DirectoryEntries) => void;
 
 /**
  * A deterministic in-memory disk, driven by a seed. Unsynced contents and directory entries survive a power loss only
@@ -19,9 +19,9 @@ type DirectoryChange = (names: Names) => void;
  */
 export class SimulatedDisk implements FileSystem {
   private readonly random: () => number;
-  private cached: Names = new Map();
-  private durable: Names = new Map();
-  private unsyncedNames: { readonly directory: string; readonly change: DirectoryChange }[] = [];
+  private cached: DirectoryEntries = new Map();
+  private durable: DirectoryEntries = new Map();
+  private unsyncedChanges: { readonly directory: string; readonly change: DirectoryChange }[] = [];
   private generation = 0;
   private locks = new Set<string>();
   private operationsLeft = Infinity;
@@ -46,31 +46,31 @@ export class SimulatedDisk implements FileSystem {
     const used = [...this.cached.values()].reduce((sum, content) => sum + content.size, 0);
     if (used + size > (this.options.capacity ?? Infinity)) throw diskError('ENOSPC', 'write');
     const content = new SimulatedContent(size);
-    this.changeNames(path, (names) => names.set(path, content));
-    return this.handle(content);
+    this.changeDirectory(path, (entries) => entries.set(path, content));
+    return this.openHandle(content);
   }
 
   open(path: string): OpenFile {
-    return this.handle(this.existing(path));
+    return this.openHandle(this.requireFile(path));
   }
 
   rename(from: string, to: string): void {
-    const content = this.existing(from);
-    this.changeNames(to, (names) => {
-      names.delete(from);
-      names.set(to, content);
+    const content = this.requireFile(from);
+    this.changeDirectory(to, (entries) => {
+      entries.delete(from);
+      entries.set(to, content);
     });
   }
 
   remove(path: string): void {
-    this.existing(path);
-    this.changeNames(path, (names) => names.delete(path));
+    this.requireFile(path);
+    this.changeDirectory(path, (entries) => entries.delete(path));
   }
 
   syncDirectory(directory: string): void {
     this.countSync();
-    for (const { change } of this.unsyncedNames.filter((op) => op.directory === directory)) change(this.durable);
-    this.unsyncedNames = this.unsyncedNames.filter((op) => op.directory !== directory);
+    for (const { change } of this.unsyncedChanges.filter((op) => op.directory === directory)) change(this.durable);
+    this.unsyncedChanges = this.unsyncedChanges.filter((op) => op.directory !== directory);
   }
 
   lock(directory: string): Promise<() => void> {
@@ -101,17 +101,17 @@ export class SimulatedDisk implements FileSystem {
   losePower(): void {
     this.kill();
     for (const content of new Set([...this.cached.values(), ...this.durable.values()])) content.losePower(this.random);
-    for (const { change } of this.unsyncedNames) if (this.random() < 0.5) change(this.durable);
-    this.unsyncedNames = [];
+    for (const { change } of this.unsyncedChanges) if (this.random() < 0.5) change(this.durable);
+    this.unsyncedChanges = [];
     this.cached = new Map(this.durable);
   }
 
   /** Flips one bit of a file, both in the cache and on disk. */
   flipBit(path: string, bit: number): void {
-    this.existing(path).flip(bit);
+    this.requireFile(path).flip(bit);
   }
 
-  private handle(content: SimulatedContent): OpenFile {
+  private openHandle(content: SimulatedContent): OpenFile {
     const generation = this.generation;
     const assertOpen = (): void => {
       if (generation !== this.generation) throw diskError('EBADF', 'access');
@@ -135,16 +135,16 @@ export class SimulatedDisk implements FileSystem {
     };
   }
 
-  private existing(path: string): SimulatedContent {
+  private requireFile(path: string): SimulatedContent {
     const content = this.cached.get(path);
     if (content === undefined) throw diskError('ENOENT', 'open');
     return content;
   }
 
-  private changeNames(path: string, change: DirectoryChange): void {
+  private changeDirectory(path: string, change: DirectoryChange): void {
     this.countOperation();
     change(this.cached);
-    this.unsyncedNames.push({ directory: dirname(path), change });
+    this.unsyncedChanges.push({ directory: dirname(path), change });
   }
 
   private countOperation(): void {
@@ -159,9 +159,9 @@ export class SimulatedDisk implements FileSystem {
   }
 
   private injectFault(on: 'sync' | 'write', onFault?: () => void): void {
-    const at = this.faults.findIndex((fault) => fault.on === on);
-    if (at < 0) return;
-    const [fault] = this.faults.splice(at, 1);
+    const faultIndex = this.faults.findIndex((fault) => fault.on === on);
+    if (faultIndex < 0) return;
+    const [fault] = this.faults.splice(faultIndex, 1);
     onFault?.();
     throw diskError(fault!.code, on);
   }

@@ -2,18 +2,18 @@ import type { FileSystem, OpenFile } from './file-system';
 
 /** Wraps a file system so that tests can make it hang on demand. */
 export class StallableFileSystem implements FileSystem {
-  private stall: { readonly over: Promise<void>; readonly end: () => void } | undefined;
+  private stall: { readonly ended: Promise<void>; readonly end: () => void } | undefined;
 
   constructor(private readonly inner: FileSystem) {}
 
   waitWhileStalled(): Promise<void> | undefined {
-    return this.stall?.over;
+    return this.stall?.ended;
   }
 
   beginStall(): void {
     let end = (): void => undefined;
-    const over = new Promise<void>((resolve) => (end = resolve));
-    this.stall ??= { over, end };
+    const ended = new Promise<void>((resolve) => (end = resolve));
+    this.stall ??= { ended, end };
   }
 
   endStall(): void {

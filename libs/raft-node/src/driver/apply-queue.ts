@@ -3,7 +3,7 @@ import type { CommittedEntry, LogConsumer } from '../replicated-log';
 import { HEADER_BYTES, timeOf } from './command-header';
 
 /** Small enough that a batch does not block the event loop noticeably. */
-const BATCH_ENTRIES = 256;
+const MAX_BATCH_ENTRIES = 256;
 /** A command of at least this size is prepared in a separate event loop turn and applied on its own. */
 const LARGE_COMMAND_BYTES = 512 << 10;
 
@@ -18,15 +18,15 @@ export interface ApplyQueueOptions<Result> {
  * turn, so the state does not change between a read barrier and the response.
  */
 export class ApplyQueue<Result> {
-  private waiting: Entry[] = [];
+  private queue: Entry[] = [];
   private running: Promise<void> | undefined;
-  private stopped = false;
+  private isSuspended = false;
 
-  constructor(private readonly parts: ApplyQueueOptions<Result>) {}
+  constructor(private readonly options: ApplyQueueOptions<Result>) {}
 
   add(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
-    for (const entry of entries) this.waiting.push(entry);
+    for (const entry of entries) this.queue.push(entry);
     this.start();
   }
 
@@ -40,17 +40,17 @@ export class ApplyQueue<Result> {
 
   /** Drops the queued entries and applies nothing until `resume`, because a snapshot is replacing them. */
   suspend(): void {
-    this.stopped = true;
-    this.waiting = [];
+    this.isSuspended = true;
+    this.queue = [];
   }
 
   resume(): void {
-    this.stopped = false;
+    this.isSuspended = false;
     this.start();
   }
 
   private start(): void {
-    if (this.waiting.length === 0 || this.stopped) return;
+    if (this.queue.length === 0 || this.isSuspended) return;
     this.running ??= this.run().finally(() => {
       this.running = undefined;
       this.start();
@@ -59,34 +59,34 @@ export class ApplyQueue<Result> {
 
   private async run(): Promise<void> {
     try {
-      while (this.waiting.length > 0 && !this.stopped) {
+      while (this.queue.length > 0 && !this.isSuspended) {
         await nextTurn();
-        const [next] = this.waiting;
+        const [next] = this.queue;
         const prepared = next !== undefined && isLarge(next) ? await this.prepare(next) : undefined;
-        await this.parts.consumer.ready();
-        if (!this.stopped) this.apply(this.nextBatch(), prepared);
+        await this.options.consumer.ready();
+        if (!this.isSuspended) this.apply(this.nextBatch(), prepared);
       }
     } catch (error) {
       this.suspend();
-      this.parts.fail(error);
+      this.options.fail(error);
     }
   }
 
   /** Lets the consumer prepare a large entry one event loop turn before it is applied. */
   private async prepare(entry: Entry): Promise<CommittedEntry> {
     const committed = toCommittedEntry(entry);
-    this.parts.consumer.prepare?.(committed);
+    this.options.consumer.prepare?.(committed);
     await nextTurn();
     return committed;
   }
 
   private nextBatch(): readonly Entry[] {
-    const firstLarge = this.waiting.slice(0, BATCH_ENTRIES).findIndex(isLarge);
-    return this.waiting.splice(0, firstLarge < 0 ? BATCH_ENTRIES : Math.max(1, firstLarge));
+    const firstLarge = this.queue.slice(0, MAX_BATCH_ENTRIES).findIndex(isLarge);
+    return this.queue.splice(0, firstLarge < 0 ? MAX_BATCH_ENTRIES : Math.max(1, firstLarge));
   }
 
   private apply(entries: readonly Entry[], prepared: CommittedEntry | undefined): void {
-    const { consumer, onApplied } = this.parts;
+    const { consumer, onApplied } = this.options;
     const last = entries.at(-1);
     if (last === undefined) return;
     // A snapshot may have replaced the prepared entry in the meantime.

@@ -17,8 +17,8 @@ export const PAUSE_TURNS = 2;
  */
 export class BatchGate {
   private batchEndIndex = 0;
-  private committed = 0;
-  private since = -Infinity;
+  private commitIndex = 0;
+  private batchStartedAt = -Infinity;
   private pauseTurns = 0;
 
   constructor(private readonly clock: Pick<Clock, 'monotonic'>) {}
@@ -28,17 +28,17 @@ export class BatchGate {
   }
 
   private get isInFlight(): boolean {
-    return this.committed < this.batchEndIndex && this.clock.monotonic() - this.since <= MAX_BATCH_WAIT_MS;
+    return this.commitIndex < this.batchEndIndex && this.clock.monotonic() - this.batchStartedAt <= MAX_BATCH_WAIT_MS;
   }
 
   begin(lastIndex: number): void {
     this.batchEndIndex = lastIndex;
-    this.since = this.clock.monotonic();
+    this.batchStartedAt = this.clock.monotonic();
   }
 
   commit(index: number): void {
-    if (this.committed < this.batchEndIndex && index >= this.batchEndIndex) this.pauseTurns = PAUSE_TURNS;
-    this.committed = index;
+    if (this.commitIndex < this.batchEndIndex && index >= this.batchEndIndex) this.pauseTurns = PAUSE_TURNS;
+    this.commitIndex = index;
   }
 
   /** Counts one turn of the pause after a batch. Returns false if the pause is over. */

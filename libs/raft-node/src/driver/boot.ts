@@ -6,9 +6,9 @@ import { LogMismatch } from '../log-mismatch';
 import type { LogConsumer } from '../replicated-log';
 import { LogCache } from './log-cache';
 
-const READ_BYTES = 1 << 20;
+const READ_CHUNK_BYTES = 1 << 20;
 
-interface Range {
+interface LogRange {
   readonly firstIndex: number;
   readonly previousTerm: number;
   readonly lastIndex: number;
@@ -21,20 +21,20 @@ interface Range {
 export async function readLog(log: DurableLog, consumer: Pick<LogConsumer<unknown>, 'appliedIndex' | 'membership'>) {
   const { appliedIndex } = consumer;
   const range = await finishInstall(log, appliedIndex);
-  requireMatch(range, log.opened, appliedIndex);
-  const known = knownConfiguration(log.opened, consumer);
-  const cache = new LogCache(known.configuration);
-  cache.beginAfter({ index: range.firstIndex - 1, term: range.previousTerm }, known.configuration);
+  assertLogMatchesDatabase(range, log.opened, appliedIndex);
+  const appliedConfiguration = lastAppliedConfiguration(log.opened, consumer);
+  const cache = new LogCache(appliedConfiguration.configuration);
+  cache.beginAfter({ index: range.firstIndex - 1, term: range.previousTerm }, appliedConfiguration.configuration);
   while (cache.lastIndex() < range.lastIndex) {
-    const entries = (await log.read(cache.lastIndex() + 1, READ_BYTES)).map(fromLogEntry);
+    const entries = (await log.read(cache.lastIndex() + 1, READ_CHUNK_BYTES)).map(fromLogEntry);
     if (entries.length === 0) throw new Error(`The log ends before entry ${range.lastIndex}.`);
     cache.onWritten({ hardState: null, entries });
   }
-  cache.boot({ ...log.opened.hardState, commit: appliedIndex }, known);
+  cache.boot({ ...log.opened.hardState, commit: appliedIndex }, appliedConfiguration);
   return cache;
 }
 
-async function finishInstall(log: DurableLog, appliedIndex: number): Promise<Range> {
+async function finishInstall(log: DurableLog, appliedIndex: number): Promise<LogRange> {
   const { installing, firstIndex, previousTerm, lastIndex } = log.opened;
   if (installing === null || installing.index !== appliedIndex) return { firstIndex, previousTerm, lastIndex };
   const { index, term } = installing;
@@ -44,7 +44,11 @@ async function finishInstall(log: DurableLog, appliedIndex: number): Promise<Ran
   return { firstIndex: index + 1, previousTerm: term, lastIndex: keepsSuffix ? lastIndex : index };
 }
 
-function requireMatch({ firstIndex, lastIndex }: Range, { identity }: OpenedLog, appliedIndex: number): void {
+function assertLogMatchesDatabase(
+  { firstIndex, lastIndex }: LogRange,
+  { identity }: OpenedLog,
+  appliedIndex: number,
+): void {
   const positions =
     `The log has entries ${firstIndex} to ${lastIndex} (cluster ${identity.clusterId}) and the database has ` +
     `applied ${appliedIndex}`;
@@ -66,7 +70,7 @@ function requireMatch({ firstIndex, lastIndex }: Range, { identity }: OpenedLog,
 /**
  * Returns the last configuration that the consumer applied, or the log's initial configuration if it has applied none.
  */
-function knownConfiguration(
+function lastAppliedConfiguration(
   { configuration }: OpenedLog,
   { membership, appliedIndex }: Pick<LogConsumer<unknown>, 'appliedIndex' | 'membership'>,
 ): Position & { readonly configuration: Configuration } {

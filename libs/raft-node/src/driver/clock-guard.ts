@@ -2,22 +2,22 @@ import type { Clock } from '../clock';
 import type { LeaderView } from './leader-view';
 
 /** Gradual clock corrections stay below this. A larger jump means a manual change or a faulty clock. */
-const JUMP_MS = 2_000;
+const JUMP_THRESHOLD_MS = 2_000;
 
 /** Detects jumps of the wall clock relative to the monotonic clock. */
 export class ClockJumpDetector {
-  private offset: number;
+  private offsetMs: number;
 
   constructor(private readonly clock: Clock) {
-    this.offset = clock.wall() - clock.monotonic();
+    this.offsetMs = clock.wall() - clock.monotonic();
   }
 
   /** Returns how many milliseconds the wall clock has jumped since the last call, or 0 if it is running normally. */
   measureJump(): number {
-    const offset = this.clock.wall() - this.clock.monotonic();
-    const jump = offset - this.offset;
-    this.offset = offset;
-    return Math.abs(jump) > JUMP_MS ? jump : 0;
+    const offsetMs = this.clock.wall() - this.clock.monotonic();
+    const jumpMs = offsetMs - this.offsetMs;
+    this.offsetMs = offsetMs;
+    return Math.abs(jumpMs) > JUMP_THRESHOLD_MS ? jumpMs : 0;
   }
 }
 
@@ -37,13 +37,14 @@ export interface ClockGuardOptions {
  * clock did not, and timestamps no entries in the meantime. A single node can only log a warning.
  */
 export class ClockGuard {
-  private readonly watch: ClockJumpDetector;
+  private readonly jumpDetector: ClockJumpDetector;
   private distrustedUntil: number | undefined;
 
-  constructor(private readonly parts: ClockGuardOptions) {
-    this.watch = new ClockJumpDetector(parts.clock);
+  constructor(private readonly options: ClockGuardOptions) {
+    this.jumpDetector = new ClockJumpDetector(options.clock);
   }
 
+  /** Returns false while this leader is trying to transfer leadership because its clock jumped. */
   mayStamp(): boolean {
     this.check();
     return this.distrustedUntil === undefined;
@@ -52,7 +53,7 @@ export class ClockGuard {
   tick(): void {
     this.check();
     if (this.distrustedUntil === undefined) return;
-    const { clock, view, transferLeadership, warn } = this.parts;
+    const { clock, view, transferLeadership, warn } = this.options;
     if (!view.leads) this.distrustedUntil = undefined;
     else if (clock.monotonic() < this.distrustedUntil) transferLeadership();
     else {
@@ -62,11 +63,11 @@ export class ClockGuard {
   }
 
   private check(): void {
-    const jump = this.watch.measureJump();
-    if (jump === 0) return;
-    const { clock, view, hasOtherVoters, transferTimeoutMs, transferLeadership, warn } = this.parts;
+    const jumpMs = this.jumpDetector.measureJump();
+    if (jumpMs === 0) return;
+    const { clock, view, hasOtherVoters, transferTimeoutMs, transferLeadership, warn } = this.options;
     const shouldTransfer = view.leads && hasOtherVoters();
-    warn(`The wall clock jumped by ${Math.round(jump)} ms.${shouldTransfer ? ' Transferring leadership.' : ''}`);
+    warn(`The wall clock jumped by ${Math.round(jumpMs)} ms.${shouldTransfer ? ' Transferring leadership.' : ''}`);
     if (!shouldTransfer) return;
     this.distrustedUntil = clock.monotonic() + transferTimeoutMs;
     transferLeadership();

@@ -1,6 +1,6 @@
 import { HEADER_BYTES, proposalMemory, withHeader } from './command-header';
 
-describe('proposalMemory', () => {
+describe('allocateProposal', () => {
   it('becomes the command without a copy, and has the same bytes as a copy would', () => {
     const data = proposalMemory(1000).fill('x');
     const command = withHeader(7, 1, data);

@@ -9,31 +9,31 @@ export const HEADER_BYTES = 20;
 
 const UINT32_RANGE = 2 ** 32;
 
-/** Maps each not yet proposed buffer from `proposalMemory` to its backing buffer, which has room for the header. */
-const prepared = new WeakMap<Uint8Array, Buffer>();
+/** Maps each buffer that `allocateProposal` returned to its backing buffer, which has room for the header. */
+const backingBuffers = new WeakMap<Uint8Array, Buffer>();
 
 /**
  * Allocates a buffer for a large proposal. The log uses it without copying, so it must not be modified after `propose`.
  * Copying a large command would take longer than all other processing of it.
  */
 export function proposalMemory(length: number): Buffer {
-  const whole = Buffer.from(new SharedArrayBuffer(HEADER_BYTES + length));
-  const data = whole.subarray(HEADER_BYTES);
-  prepared.set(data, whole);
+  const backingBuffer = Buffer.from(new SharedArrayBuffer(HEADER_BYTES + length));
+  const data = backingBuffer.subarray(HEADER_BYTES);
+  backingBuffers.set(data, backingBuffer);
   return data;
 }
 
 /** Prepends the header to a proposal. The leader fills in the timestamp later. */
 export function withHeader(origin: number, sequence: number, data: Uint8Array): Buffer {
-  const preallocated = prepared.get(data);
+  const preallocated = backingBuffers.get(data);
   // If the same buffer is proposed again it must be copied, because each proposal needs its own header.
-  prepared.delete(data);
-  const out = preallocated ?? logMemory(HEADER_BYTES + data.byteLength);
-  out.fill(0, 0, 8);
-  out.writeUIntLE(origin, 8, 6);
-  out.writeUIntLE(sequence, 14, 6);
-  if (preallocated === undefined) out.set(data, HEADER_BYTES);
-  return out;
+  backingBuffers.delete(data);
+  const command = preallocated ?? logMemory(HEADER_BYTES + data.byteLength);
+  command.fill(0, 0, 8);
+  command.writeUIntLE(origin, 8, 6);
+  command.writeUIntLE(sequence, 14, 6);
+  if (preallocated === undefined) command.set(data, HEADER_BYTES);
+  return command;
 }
 
 export function stamp(command: Buffer, at: number): void {
@@ -54,10 +54,10 @@ export function sequenceOf(command: Uint8Array): number {
   return readUint32(command, 14) + readUint16(command, 18) * UINT32_RANGE;
 }
 
-function readUint32(bytes: Uint8Array, at: number): number {
-  return readUint16(bytes, at) + readUint16(bytes, at + 2) * 2 ** 16;
+function readUint32(bytes: Uint8Array, offset: number): number {
+  return readUint16(bytes, offset) + readUint16(bytes, offset + 2) * 2 ** 16;
 }
 
-function readUint16(bytes: Uint8Array, at: number): number {
-  return bytes[at]! + bytes[at + 1]! * 2 ** 8;
+function readUint16(bytes: Uint8Array, offset: number): number {
+  return bytes[offset]! + bytes[offset + 1]! * 2 ** 8;
 }

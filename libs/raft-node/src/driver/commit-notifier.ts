@@ -13,42 +13,42 @@ export interface CommitNotifierOptions {
 const DELAY_TURNS = 3 + PAUSE_TURNS;
 
 /**
- * Delays appends that carry only the commit index. The next append with entries carries it too, and under load follows
- * almost immediately. Waiting for that one saves a message, an acknowledgement and two wake-ups per member in each
- * round. The delay is a few event loop turns (microseconds when idle), and never extends past the next tick. To Raft,
- * an omitted message is the same as a lost one.
+ * Delays append messages that carry only the commit index. The next append with entries carries the commit index too,
+ * and under load follows almost immediately. Waiting for it saves a message, an acknowledgement and two wake-ups per
+ * member in each round. The delay is a few event loop turns (microseconds when idle), and never extends past the next
+ * tick. Omitting a message is safe, because Raft tolerates lost messages.
  */
 export class CommitNotifier {
-  private readonly delayed = new Map<MemberId, AppendMessage>();
-  private turns = 0;
+  private readonly delayedMessages = new Map<MemberId, AppendMessage>();
+  private turnsLeft = 0;
 
-  constructor(private readonly parts: CommitNotifierOptions) {}
+  constructor(private readonly options: CommitNotifierOptions) {}
 
   send(message: Message): void {
-    if (message.type !== 'append') return this.parts.send(message);
+    if (message.type !== 'append') return this.options.send(message);
     if (message.entries.length > 0) {
-      this.delayed.delete(message.to);
-      return this.parts.send(message);
+      this.delayedMessages.delete(message.to);
+      return this.options.send(message);
     }
-    this.delayed.set(message.to, message);
-    if (this.turns === 0) setImmediate(() => this.waitOrFlush());
-    this.turns = DELAY_TURNS;
+    this.delayedMessages.set(message.to, message);
+    if (this.turnsLeft === 0) setImmediate(() => this.waitOrFlush());
+    this.turnsLeft = DELAY_TURNS;
   }
 
   /** Sends the delayed messages now. */
   flush(): void {
-    for (const message of this.delayed.values()) this.parts.send(message);
-    this.delayed.clear();
+    for (const message of this.delayedMessages.values()) this.options.send(message);
+    this.delayedMessages.clear();
   }
 
   drop(): void {
-    this.delayed.clear();
+    this.delayedMessages.clear();
   }
 
   private waitOrFlush(): void {
-    this.turns -= 1;
-    if (this.turns > 0 && this.delayed.size > 0) return void setImmediate(() => this.waitOrFlush());
-    this.turns = 0;
-    if (!this.parts.isAppendComing()) this.flush();
+    this.turnsLeft -= 1;
+    if (this.turnsLeft > 0 && this.delayedMessages.size > 0) return void setImmediate(() => this.waitOrFlush());
+    this.turnsLeft = 0;
+    if (!this.options.isAppendComing()) this.flush();
   }
 }

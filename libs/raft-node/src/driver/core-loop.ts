@@ -14,43 +14,43 @@ export interface LoopWork {
  */
 export class CoreLoop {
   private isScheduled = false;
-  private ended = false;
+  private isEnded = false;
 
   constructor(
     private readonly node: RawNode,
-    private readonly work: LoopWork,
+    private readonly handlers: LoopWork,
   ) {}
 
   /** Schedules a turn to run after all events that are already pending in the event loop. */
   wake(): void {
-    if (this.isScheduled || this.ended) return;
+    if (this.isScheduled || this.isEnded) return;
     this.isScheduled = true;
     setImmediate(() => this.turn());
   }
 
   /** Runs a change to the core and schedules a turn. An error in `work` is fatal for this member. */
   change(work: () => void): void {
-    if (this.ended) return;
+    if (this.isEnded) return;
     try {
       work();
     } catch (error) {
-      return this.work.fail(error);
+      return this.handlers.fail(error);
     }
     this.wake();
   }
 
   turn(): void {
     this.isScheduled = false;
-    if (this.ended) return;
+    if (this.isEnded) return;
     try {
-      this.work.gather();
-      while (!this.ended && this.node.hasReady()) this.work.process(this.node.ready());
+      this.handlers.gather();
+      while (!this.isEnded && this.node.hasReady()) this.handlers.process(this.node.ready());
     } catch (error) {
-      this.work.fail(error);
+      this.handlers.fail(error);
     }
   }
 
   end(): void {
-    this.ended = true;
+    this.isEnded = true;
   }
 }

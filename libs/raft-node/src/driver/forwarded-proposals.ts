@@ -6,11 +6,11 @@ import { logMemory } from './log-memory';
  */
 export function encodeForwarded(commands: readonly Uint8Array[]): Buffer {
   const out = Buffer.allocUnsafe(commands.reduce((sum, command) => sum + 4 + command.byteLength, 0));
-  let at = 0;
+  let offset = 0;
   for (const command of commands) {
-    at = out.writeUInt32LE(command.byteLength, at);
-    out.set(command, at);
-    at += command.byteLength;
+    offset = out.writeUInt32LE(command.byteLength, offset);
+    out.set(command, offset);
+    offset += command.byteLength;
   }
   return out;
 }
@@ -20,18 +20,19 @@ export function decodeForwarded(body: Uint8Array, minBytes: number, maxBytes: nu
   const bytes = logMemory(body.byteLength);
   bytes.set(body);
   const commands: Buffer[] = [];
-  for (let at = 0; at < bytes.length;) {
-    const length = at + 4 <= bytes.length ? bytes.readUInt32LE(at) : 0;
-    const end = at + 4 + length;
+  for (let offset = 0; offset < bytes.length;) {
+    const length = offset + 4 <= bytes.length ? bytes.readUInt32LE(offset) : 0;
+    const end = offset + 4 + length;
     if (length < minBytes || length > maxBytes || end > bytes.length)
       throw new RangeError('a forwarded proposal is malformed');
-    commands.push(bytes.subarray(at + 4, end));
-    at = end;
+    commands.push(bytes.subarray(offset + 4, end));
+    offset = end;
   }
   if (commands.length === 0) throw new RangeError('the request contains no proposals');
   return commands;
 }
 
+/** Encodes the leader's response to forwarded proposals: the log position at which it appended them. */
 export function encodePosition(index: number, term: number): Buffer {
   const out = Buffer.alloc(16);
   out.writeBigUInt64LE(BigInt(index), 0);

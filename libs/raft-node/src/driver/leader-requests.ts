@@ -23,16 +23,16 @@ const RETRY_DELAY_MS = 50;
 
 /** Sends a request to the leader, which may be this node. Waits for a leader if there is none. */
 export async function sendToLeader(
-  parts: LeaderRequestContext,
+  context: LeaderRequestContext,
   request: LeaderRequest,
   deadlineMs: number,
 ): Promise<void> {
-  const { view, clock, link, serve } = parts;
+  const { view, clock, link: transport, serve } = context;
   for (;;) {
     try {
       if (view.leads) return await serve(request, deadlineMs);
-      if (view.leader !== null && link !== undefined)
-        return await send(parts, nodeOf(view.leader), request, deadlineMs);
+      if (view.leader !== null && transport !== undefined)
+        return await send(context, nodeOf(view.leader), request, deadlineMs);
     } catch (error) {
       if (!(error instanceof LogError) || error.code !== 'no-leader') throw error;
     }
@@ -43,7 +43,7 @@ export async function sendToLeader(
 }
 
 async function send(
-  { clock, link }: LeaderRequestContext,
+  { clock, link: transport }: LeaderRequestContext,
   to: string,
   request: LeaderRequest,
   deadlineMs: number,
@@ -51,7 +51,7 @@ async function send(
   const timeoutMs = Math.max(1, deadlineMs - clock.monotonic());
   const body = Buffer.from(JSON.stringify({ ...request, timeoutMs }));
   try {
-    await link!.request(to, request.method, body, { timeoutMs });
+    await transport!.request(to, request.method, body, { timeoutMs });
   } catch (error) {
     throw error instanceof PeerError ? toLogError(error) : error;
   }
@@ -59,17 +59,21 @@ async function send(
 
 function toLogError({ code, message }: PeerError): LogError {
   if (code === 'no-leader' || code === 'unreachable') return new LogError('no-leader', message);
-  if (code.startsWith(REFUSED))
-    return new LogError('refused', message, code.slice(REFUSED.length) as LogError['reason']);
+  if (code.startsWith(REFUSED_CODE_PREFIX))
+    return new LogError('refused', message, code.slice(REFUSED_CODE_PREFIX.length) as LogError['reason']);
   return new LogError('outcome-unknown', message);
 }
 
-const REFUSED = 'refused:';
+/** The prefix of the peer error code for a rejected request. The reason for the rejection follows it. */
+const REFUSED_CODE_PREFIX = 'refused:';
 
 /** Converts an error on the leader to the error returned to the requesting node. */
 export function asPeerError(error: unknown): PeerError {
   if (!(error instanceof LogError)) return new PeerError('failed', String(error));
-  return new PeerError(error.code === 'refused' ? `${REFUSED}${error.reason ?? ''}` : error.code, error.message);
+  return new PeerError(
+    error.code === 'refused' ? `${REFUSED_CODE_PREFIX}${error.reason ?? ''}` : error.code,
+    error.message,
+  );
 }
 
 export function decodeRequest(
@@ -85,16 +89,17 @@ export function decodeRequest(
       throw new PeerError('malformed', 'The request has no valid target node.');
     return { request: { method, to }, timeoutMs };
   }
-  if (!isChange(fields.change)) throw new PeerError('malformed', 'The request is not a valid membership change.');
+  if (!isMembershipChange(fields.change))
+    throw new PeerError('malformed', 'The request is not a valid membership change.');
   return { request: { method, change: fields.change }, timeoutMs };
 }
 
-function isChange(value: unknown): value is MembershipChange {
+function isMembershipChange(value: unknown): value is MembershipChange {
   const change = value as { type?: unknown; changes?: unknown; transition?: unknown } | null;
   if (change?.type !== 'change' || !Array.isArray(change.changes)) return false;
   if (!['auto', 'joint'].includes(String(change.transition))) return false;
   return change.changes.every((item: { type?: unknown; member?: unknown } | null) => {
-    const known = ['add-voter', 'add-learner', 'remove'].includes(String(item?.type));
-    return known && typeof item?.member === 'string' && item.member !== '';
+    const isKnownType = ['add-voter', 'add-learner', 'remove'].includes(String(item?.type));
+    return isKnownType && typeof item?.member === 'string' && item.member !== '';
   });
 }

@@ -11,20 +11,20 @@ interface PendingTransfer {
 
 /** Transfers leadership from this node to another. */
 export class LeadershipTransfers {
-  private waiting: PendingTransfer[] = [];
+  private pendingTransfers: PendingTransfer[] = [];
 
   constructor(
     private readonly node: RawNode,
     private readonly view: LeaderView,
-    private readonly wake: () => void,
+    private readonly scheduleTurn: () => void,
   ) {}
 
   /** Asks the specified node, or the most up-to-date voter, to take over. */
   begin(to: string | null): { readonly ok: true } | Refused {
-    const member = this.target(to);
+    const member = this.findTarget(to);
     if (member === undefined) return { ok: false, reason: 'not-a-voter' };
     const result = this.node.transferLeadership(member);
-    this.wake();
+    this.scheduleTurn();
     return result;
   }
 
@@ -33,19 +33,22 @@ export class LeadershipTransfers {
     if (!result.ok) {
       return Promise.reject(new LogError('refused', `Cannot transfer leadership: ${result.reason}.`, result.reason));
     }
-    return new Promise((resolve, reject) => this.waiting.push({ deadlineMs, resolve, reject }));
+    return new Promise((resolve, reject) => this.pendingTransfers.push({ deadlineMs, resolve, reject }));
   }
 
   onLeaderChange(): void {
     if (this.view.leads || this.view.leader === null) return;
-    for (const { resolve } of this.waiting.splice(0)) resolve();
+    for (const { resolve } of this.pendingTransfers.splice(0)) resolve();
   }
 
-  /** The core aborts a transfer by itself after an election timeout. */
+  /**
+   * Rejects transfers that are past their deadline or that the core has aborted, which it does after an election
+   * timeout.
+   */
   expire(now: number): void {
-    if (this.waiting.length === 0) return;
+    if (this.pendingTransfers.length === 0) return;
     const isAborted = this.view.leads && this.node.status().transferee === null;
-    this.waiting = this.waiting.filter(({ deadlineMs, reject }) => {
+    this.pendingTransfers = this.pendingTransfers.filter(({ deadlineMs, reject }) => {
       if (!isAborted && now < deadlineMs) return true;
       reject(new LogError('refused', 'No node took over leadership in time.', 'not-a-voter'));
       return false;
@@ -53,10 +56,10 @@ export class LeadershipTransfers {
   }
 
   end(error: LogError): void {
-    for (const { reject } of this.waiting.splice(0)) reject(error);
+    for (const { reject } of this.pendingTransfers.splice(0)) reject(error);
   }
 
-  private target(to: string | null): MemberId | undefined {
+  private findTarget(to: string | null): MemberId | undefined {
     const { id, configuration, progress } = this.node.status();
     if (to !== null) return configuration.voters.find((member) => nodeOf(member) === to);
     const candidates = progress.filter(

@@ -2,8 +2,9 @@ import { entrySize, MemoryStorage } from '@config-guardian/raft';
 import type { Configuration, Entry, InitialState, LogStorage, Position, Ready, Snapshot } from '@config-guardian/raft';
 
 const noData = new Uint8Array(0);
-const SLACK = 17 / 16;
-const CHUNK = 1024;
+/** The factor by which the log may exceed its limits before it is compacted. */
+const COMPACTION_SLACK = 17 / 16;
+const SCAN_CHUNK_ENTRIES = 1024;
 
 export interface CacheLimits {
   readonly keptEntries: number;
@@ -35,8 +36,11 @@ export class LogCache implements LogStorage {
    * Sets the initial state: the term, the vote, the consumer's applied index as `commit`, and the consumer's
    * configuration.
    */
-  boot(hardState: InitialState['hardState'], known: Position & { readonly configuration: Configuration }): void {
-    this.memory.keepSnapshot({ ...known, data: noData });
+  boot(
+    hardState: InitialState['hardState'],
+    appliedConfiguration: Position & { readonly configuration: Configuration },
+  ): void {
+    this.memory.keepSnapshot({ ...appliedConfiguration, data: noData });
     this.memory.setHardState(hardState);
     const { commit: applied } = hardState;
     if (applied >= this.firstIndex()) this.onApplied(this.entries(this.firstIndex(), applied + 1, Infinity));
@@ -72,9 +76,9 @@ export class LogCache implements LogStorage {
     const first = entries[0]?.index;
     if (first === undefined) return;
     const end = this.lastIndex() + 1;
-    if (first < end) this.countSize(this.memory.entries(first, end, Infinity), -1);
+    if (first < end) this.adjustByteCounts(this.memory.entries(first, end, Infinity), -1);
     this.memory.append(entries);
-    this.countSize(entries, 1);
+    this.adjustByteCounts(entries, 1);
   }
 
   onInstalled(snapshot: Snapshot): void {
@@ -88,16 +92,17 @@ export class LogCache implements LogStorage {
   }
 
   /**
-   * Returns the index up to which the log should be compacted, at most `upTo`, or undefined if it should not be. The
-   * limits may be exceeded by 1/16, because the cost of a compaction is proportional to what remains.
+   * Returns the index up to which the log should be compacted, at most `upTo`, or undefined if no compaction is due.
+   * The log may exceed its limits by 1/16 first, because each compaction copies all remaining entries.
    */
   compactionIndex({ keptEntries, keptBytes }: CacheLimits, upTo: number): number | undefined {
     const [first, last] = [this.firstIndex(), Math.min(upTo, this.lastIndex())];
-    const isOverLimit = this.lastIndex() - first + 1 > keptEntries * SLACK || this.bytes > keptBytes * SLACK;
+    const isOverLimit =
+      this.lastIndex() - first + 1 > keptEntries * COMPACTION_SLACK || this.bytes > keptBytes * COMPACTION_SLACK;
     if (!isOverLimit || last < first) return undefined;
     let [index, bytes] = [first - 1, this.bytes];
     while (index < last) {
-      for (const entry of this.memory.entries(index + 1, Math.min(index + CHUNK, last) + 1, Infinity)) {
+      for (const entry of this.memory.entries(index + 1, Math.min(index + SCAN_CHUNK_ENTRIES, last) + 1, Infinity)) {
         if (this.lastIndex() - index <= keptEntries && bytes <= keptBytes) return index < first ? undefined : index;
         index = entry.index;
         bytes -= entrySize(entry);
@@ -107,17 +112,17 @@ export class LogCache implements LogStorage {
   }
 
   /**
-   * Discards all entries up to `index`. `consumer` is the consumer's applied position, which is at least `index`, and
-   * its configuration.
+   * Discards all entries up to `index`. `applied` holds the consumer's applied position, which is at least `index`,
+   * and the configuration at that position.
    */
-  compact(index: number, consumer: Position & { readonly configuration: Configuration }): void {
+  compact(index: number, applied: Position & { readonly configuration: Configuration }): void {
     this.bytes -= totalSize(this.memory.entries(this.firstIndex(), index + 1, Infinity));
-    this.memory.keepSnapshot({ ...consumer, data: noData });
+    this.memory.keepSnapshot({ ...applied, data: noData });
     this.memory.compact(index);
   }
 
   /** Updates both totals, because entries that are being written or overwritten have never been applied. */
-  private countSize(entries: readonly Entry[], sign: 1 | -1): void {
+  private adjustByteCounts(entries: readonly Entry[], sign: 1 | -1): void {
     const delta = sign * totalSize(entries);
     this.bytes += delta;
     this.unappliedBytes += delta;

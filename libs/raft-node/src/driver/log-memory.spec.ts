@@ -12,7 +12,7 @@ const append = (data: Uint8Array): Message => ({
   entries: [{ type: 'command', index: 1, term: 1, data }],
 });
 
-describe('inLogMemory', () => {
+describe('copyToLogMemory', () => {
   const received = Buffer.alloc(65_536, 'other data ');
 
   it('copies a small command, so that the receive buffer is not retained', () => {

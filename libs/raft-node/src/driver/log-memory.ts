@@ -6,17 +6,17 @@ import type { Entry, Message } from '@config-guardian/raft';
  */
 export function logMemory(length: number): Buffer {
   if (length > LARGE_COMMAND_BYTES) return Buffer.allocUnsafeSlow(length);
-  if (used + length > slab.length) {
+  if (slabBytesUsed + length > slab.length) {
     slab = Buffer.allocUnsafeSlow(SLAB_BYTES);
-    used = 0;
+    slabBytesUsed = 0;
   }
-  used += length;
-  return slab.subarray(used - length, used);
+  slabBytesUsed += length;
+  return slab.subarray(slabBytesUsed - length, slabBytesUsed);
 }
 
 /**
- * Returns the message with its small commands copied to log memory. They are views into the connection's receive
- * buffer, and would otherwise retain all of it for as long as they stay in the log.
+ * Returns the message with its small commands copied to log memory. Received commands are views into the connection's
+ * receive buffer, and would otherwise retain that whole buffer for as long as they stay in the log.
  */
 export function inLogMemory(message: Message): Message {
   if (message.type !== 'append' || message.entries.length === 0) return message;
@@ -34,4 +34,4 @@ const SLAB_BYTES = 256 << 10;
 /** Larger commands get their own allocation. Received ones are not copied, because they fill most of their buffer. */
 const LARGE_COMMAND_BYTES = SLAB_BYTES / 8;
 let slab = Buffer.alloc(0);
-let used = 0;
+let slabBytesUsed = 0;

@@ -26,17 +26,17 @@ export interface LogWriterOptions {
  * Persists the core's output in order, one sync at a time. Everything that arrives during a sync shares the next one.
  */
 export class LogWriter {
-  private waiting: Ready[] = [];
+  private queue: Ready[] = [];
   private running: Promise<void> | undefined;
-  private ended = false;
+  private isEnded = false;
 
   constructor(
-    private readonly parts: LogWriterOptions,
+    private readonly options: LogWriterOptions,
     private persistedState: HardState,
   ) {}
 
   add(ready: Ready): void {
-    this.waiting.push(ready);
+    this.queue.push(ready);
     this.running ??= this.run().finally(() => (this.running = undefined));
   }
 
@@ -46,60 +46,60 @@ export class LogWriter {
   }
 
   end(): void {
-    this.ended = true;
+    this.isEnded = true;
   }
 
   private async run(): Promise<void> {
     try {
-      while (this.waiting.length > 0 && !this.ended) await this.next();
+      while (this.queue.length > 0 && !this.isEnded) await this.writeNextBatch();
     } catch (error) {
-      this.ended = true;
-      this.parts.fail(error);
+      this.isEnded = true;
+      this.options.fail(error);
     }
   }
 
-  private async next(): Promise<void> {
-    const { cache, onPersisted } = this.parts;
-    const work = this.nextWrites();
-    const [first] = work;
+  private async writeNextBatch(): Promise<void> {
+    const { cache, onPersisted } = this.options;
+    const readies = this.takeNextWrites();
+    const [first] = readies;
     if (first!.snapshot !== null) await this.install(first!, first!.snapshot);
-    else await this.write(this.stepsOf(work));
-    if (this.ended) return;
-    for (const ready of work) cache.onWritten(ready);
-    onPersisted(work.at(-1)!.receipt!);
+    else await this.write(this.toLogWrites(readies));
+    if (this.isEnded) return;
+    for (const ready of readies) cache.onWritten(ready);
+    onPersisted(readies.at(-1)!.receipt!);
   }
 
   private async write(steps: readonly LogWrite[]): Promise<void> {
-    const { log, observe } = this.parts;
-    const written = observe?.(steps.length === 1 ? steps[0]!.entries : steps.flatMap(({ entries }) => entries));
+    const { log, observe } = this.options;
+    const onDurable = observe?.(steps.length === 1 ? steps[0]!.entries : steps.flatMap(({ entries }) => entries));
     await log.write(steps);
-    written?.();
+    onDurable?.();
   }
 
   /**
    * Takes as many writes as one sync should cover. A snapshot is processed on its own, because installing it takes
    * several steps.
    */
-  private nextWrites(): Ready[] {
+  private takeNextWrites(): Ready[] {
     let [count, bytes] = [0, 0];
-    for (const { snapshot, entries } of this.waiting) {
+    for (const { snapshot, entries } of this.queue) {
       bytes += totalSize(entries);
-      if (count > 0 && (snapshot !== null || bytes > this.parts.maxWriteBytes)) break;
+      if (count > 0 && (snapshot !== null || bytes > this.options.maxWriteBytes)) break;
       count += 1;
       if (snapshot !== null) break;
     }
-    return this.waiting.splice(0, count);
+    return this.queue.splice(0, count);
   }
 
   /**
-   * Records the installation in the log first. Otherwise, after a crash, a state that is ahead of its log would look
-   * like a lost log.
+   * Installs a snapshot. The log records the installation before the database is changed. Otherwise, after a crash,
+   * the database would be ahead of the log, which would look as if the log had been lost.
    */
   private async install({ hardState, entries }: Ready, snapshot: Snapshot): Promise<void> {
-    const { log, cache, install } = this.parts;
+    const { log, cache, install } = this.options;
     const { index, term, configuration } = snapshot;
-    const changed = hardState === null ? null : this.changedHardState(hardState);
-    if (changed !== null) await log.write([{ hardState: changed, entries: [] }]);
+    const newHardState = hardState === null ? null : this.changedHardState(hardState);
+    if (newHardState !== null) await log.write([{ hardState: newHardState, entries: [] }]);
     await log.beginInstall({ index, term, configuration: encodeConfiguration(configuration) });
     await install(snapshot);
     await log.endInstall(index, term);
@@ -108,14 +108,14 @@ export class LogWriter {
   }
 
   /** Merges consecutive entries into one write, unless a term or vote must be written between them. */
-  private stepsOf(work: readonly Ready[]): LogWrite[] {
+  private toLogWrites(readies: readonly Ready[]): LogWrite[] {
     const steps: { readonly hardState: LogWrite['hardState']; readonly entries: LogEntry[] }[] = [];
-    for (const { hardState, entries } of work) {
-      const changed = hardState === null ? null : this.changedHardState(hardState);
+    for (const { hardState, entries } of readies) {
+      const newHardState = hardState === null ? null : this.changedHardState(hardState);
       const last = steps.at(-1);
-      const follows = entries.length === 0 || last?.entries.at(-1)?.index === entries[0]!.index - 1;
-      if (last === undefined || changed !== null || !follows) {
-        steps.push({ hardState: changed, entries: entries.map(toLogEntry) });
+      const isContiguous = entries.length === 0 || last?.entries.at(-1)?.index === entries[0]!.index - 1;
+      if (last === undefined || newHardState !== null || !isContiguous) {
+        steps.push({ hardState: newHardState, entries: entries.map(toLogEntry) });
       } else for (const entry of entries) last.entries.push(toLogEntry(entry));
     }
     return steps;

@@ -15,22 +15,23 @@ const transientReasons = new Set<RefusalReason>(['term-not-committed', 'transfer
 
 /** Handles membership change requests on the leader. */
 export class MembershipChanges {
-  private waiting: PendingChange[] = [];
+  private pendingChanges: PendingChange[] = [];
 
   constructor(
     private readonly node: RawNode,
-    private readonly wake: () => void,
+    private readonly scheduleTurn: () => void,
   ) {}
 
   change(change: MembershipChange, deadlineMs: number): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.waiting.push({ change, deadlineMs, position: null, resolve, reject });
-      this.wake();
+      this.pendingChanges.push({ change, deadlineMs, position: null, resolve, reject });
+      this.scheduleTurn();
     });
   }
 
+  /** Proposes the changes that the core has not accepted yet. */
   gather(): void {
-    for (const pending of [...this.waiting]) {
+    for (const pending of [...this.pendingChanges]) {
       if (pending.position !== null) continue;
       const proposal = this.node.proposeConfChange(pending.change);
       if (proposal.ok) pending.position = proposal;
@@ -39,9 +40,9 @@ export class MembershipChanges {
   }
 
   onApplied(entries: readonly Entry[]): void {
-    if (this.waiting.length === 0) return;
+    if (this.pendingChanges.length === 0) return;
     for (const entry of entries) {
-      for (const pending of [...this.waiting]) {
+      for (const pending of [...this.pendingChanges]) {
         const { position } = pending;
         if (position === null) continue;
         if (entry.term > position.term) this.settle(pending, leadershipLostError);
@@ -51,7 +52,7 @@ export class MembershipChanges {
   }
 
   expire(now: number): void {
-    for (const pending of [...this.waiting]) {
+    for (const pending of [...this.pendingChanges]) {
       if (now < pending.deadlineMs) continue;
       if (pending.position === null)
         this.settle(pending, new LogError('no-leader', 'The leader could not start the change in time.'));
@@ -61,20 +62,20 @@ export class MembershipChanges {
           new LogError('outcome-unknown', 'The change was not confirmed as committed before the deadline.'),
         );
     }
-    if (this.waiting.some(({ position }) => position === null)) this.wake();
+    if (this.pendingChanges.some(({ position }) => position === null)) this.scheduleTurn();
   }
 
   end(error: LogError): void {
-    for (const pending of [...this.waiting]) this.settle(pending, error);
+    for (const pending of [...this.pendingChanges]) this.settle(pending, error);
   }
 
-  /** A joint configuration is only the first half of a change. */
+  /** A joint configuration is only the first half of a change, so the change stays pending until the final one commits. */
   private onCommitted(pending: PendingChange, { configuration }: Entry & { readonly type: 'configuration' }): void {
     if (!isJoint(configuration)) this.settle(pending, undefined);
   }
 
   private settle(pending: PendingChange, error: LogError | undefined): void {
-    this.waiting = this.waiting.filter((other) => other !== pending);
+    this.pendingChanges = this.pendingChanges.filter((other) => other !== pending);
     if (error === undefined) pending.resolve();
     else pending.reject(error);
   }

@@ -14,7 +14,7 @@ const emptyResponse = new Uint8Array(0);
 export class PeerHandlers<Result> implements TransportHandlers {
   constructor(
     private readonly clusterId: string,
-    private readonly running: () => RunningMember<Result> | undefined,
+    private readonly getRunningMember: () => RunningMember<Result> | undefined,
   ) {}
 
   /**
@@ -23,11 +23,11 @@ export class PeerHandlers<Result> implements TransportHandlers {
    */
   readonly onMessage = (message: Message, from: PeerIdentity): void => {
     if (from.clusterId !== this.clusterId || message.from !== memberId(from.nodeId, from.incarnation)) return;
-    this.running()?.receive(message);
+    this.getRunningMember()?.receive(message);
   };
 
   readonly onRequest = async (method: string, body: Uint8Array, from: PeerIdentity): Promise<Uint8Array> => {
-    const running = this.running();
+    const running = this.getRunningMember();
     if (running === undefined) throw new PeerError('not-leader', 'This node is starting.');
     const member = memberId(from.nodeId, from.incarnation);
     if (from.clusterId !== this.clusterId || !running.isMember(member)) {
@@ -50,7 +50,7 @@ export class PeerHandlers<Result> implements TransportHandlers {
     }
   };
 
-  readonly onUnreachable = (nodeId: string): void => this.running()?.unreachable(nodeId);
+  readonly onUnreachable = (nodeId: string): void => this.getRunningMember()?.unreachable(nodeId);
 
   readonly onPeer = (): void => undefined;
 }

@@ -4,7 +4,10 @@ import type { Entry } from '@config-guardian/raft';
 import { sequenceOf, HEADER_BYTES, originOf, withHeader } from './command-header';
 import type { LogLimits } from './limits';
 
-/** The state of the current attempt. A sent proposal may be in the leader's log, and an appended one is in a log. */
+/**
+ * The state of a proposal's current attempt: `waiting` to be sent, `sent` to the leader (which may or may not have
+ * appended it), or `appended` to the leader's log.
+ */
 export type Attempt =
   | { readonly state: 'waiting'; readonly notBefore: number }
   | { readonly state: 'sent'; readonly to: string }
@@ -24,10 +27,11 @@ export interface Pending<Result> {
 
 /** This node's proposals that have no result yet, identified by their command header. */
 export class PendingProposals<Result> {
+  // `origin` is a random ID of this process, which tells its proposals apart from those of other processes.
   private readonly bySequence = new Map<number, Pending<Result>>();
   private readonly origin: number;
-  private sequence = 0;
-  private bytes = 0;
+  private lastSequence = 0;
+  private pendingBytes = 0;
   private nextDeadline = Infinity;
 
   constructor(
@@ -54,14 +58,14 @@ export class PendingProposals<Result> {
     const { maxEntryBytes, maxPending, maxPendingBytes } = this.limits;
     if (bytes > maxEntryBytes)
       return new LogError('too-large', `A proposal of ${bytes} bytes exceeds the limit of ${maxEntryBytes}.`);
-    if (this.size >= maxPending || (this.size > 0 && this.bytes + bytes > maxPendingBytes)) {
+    if (this.size >= maxPending || (this.size > 0 && this.pendingBytes + bytes > maxPendingBytes)) {
       return new LogError('overloaded', `${this.size} proposals are already pending. Try again later.`);
     }
     return undefined;
   }
 
   add(data: Uint8Array, deadlineMs: number, settle: Pick<Pending<Result>, 'resolve' | 'reject'>): Pending<Result> {
-    const sequence = (this.sequence += 1);
+    const sequence = (this.lastSequence += 1);
     const command = withHeader(this.origin, sequence, data);
     const attempt: Attempt = { state: 'waiting', notBefore: 0 };
     const pending: Pending<Result> = {
@@ -75,7 +79,7 @@ export class PendingProposals<Result> {
       mayBeLogged: false,
     };
     this.bySequence.set(sequence, pending);
-    this.bytes += data.byteLength;
+    this.pendingBytes += data.byteLength;
     this.nextDeadline = Math.min(this.nextDeadline, deadlineMs);
     return pending;
   }
@@ -96,23 +100,23 @@ export class PendingProposals<Result> {
     pending.reject(error);
   }
 
-  /** Rejects each proposal whose deadline has passed, using `error` to build its error. */
-  expire(now: number, error: (pending: Pending<Result>) => LogError): void {
+  /** Rejects each proposal whose deadline has passed, with the error that `errorFor` returns. */
+  expire(now: number, errorFor: (pending: Pending<Result>) => LogError): void {
     if (now < this.nextDeadline) return;
     this.nextDeadline = Infinity;
     for (const pending of this.values()) {
-      if (pending.deadlineMs <= now) this.reject(pending, error(pending));
+      if (pending.deadlineMs <= now) this.reject(pending, errorFor(pending));
       else this.nextDeadline = Math.min(this.nextDeadline, pending.deadlineMs);
     }
   }
 
-  rejectAll(error: (pending: Pending<Result>) => LogError): void {
-    for (const pending of this.values()) this.reject(pending, error(pending));
+  rejectAll(errorFor: (pending: Pending<Result>) => LogError): void {
+    for (const pending of this.values()) this.reject(pending, errorFor(pending));
   }
 
   private remove(pending: Pending<Result>): void {
     this.bySequence.delete(pending.count);
-    this.bytes -= pending.command.byteLength - HEADER_BYTES;
+    this.pendingBytes -= pending.command.byteLength - HEADER_BYTES;
   }
 }
 

@@ -29,13 +29,17 @@ export interface ProposerOptions {
   readonly wake: () => void;
 }
 
-interface Forwarded {
+/** A follower's request to append its proposals. */
+interface ForwardedRequest {
   readonly commands: readonly Buffer[];
   readonly resolve: (position: Uint8Array) => void;
   readonly reject: (error: PeerError) => void;
 }
 
-/** A leader responds as soon as it has appended, so this much silence means that it or the connection is down. */
+/**
+ * A leader responds as soon as it has appended, so no response within this time means that the leader or the
+ * connection is down.
+ */
 const FORWARD_TIMEOUT_MS = 2_000;
 const MAX_FORWARD_BYTES = 1 << 20;
 const INITIAL_BACKOFF_MS = 10;
@@ -57,22 +61,25 @@ const definiteRejections = new Set<string>([
  */
 export class Proposer<Result> {
   readonly pending: PendingProposals<Result>;
-  private waiting: Pending<Result>[] = [];
-  private forwarded: Forwarded[] = [];
-  private lastStamp = 0;
-  private requests = { inFlight: 0, since: 0 };
+  private queue: Pending<Result>[] = [];
+  private forwardedRequests: ForwardedRequest[] = [];
+  private lastTimestamp = 0;
+  private requests = { inFlight: 0, lastSentAt: 0 };
   private appliedTerm = 0;
 
-  constructor(private readonly parts: ProposerOptions) {
-    this.pending = new PendingProposals(parts.limits, parts.random);
+  constructor(private readonly options: ProposerOptions) {
+    this.pending = new PendingProposals(options.limits, options.random);
   }
 
-  propose(data: Uint8Array, deadlineMs = this.parts.clock.monotonic() + DEFAULT_TIMEOUT_MS): Promise<Proposed<Result>> {
+  propose(
+    data: Uint8Array,
+    deadlineMs = this.options.clock.monotonic() + DEFAULT_TIMEOUT_MS,
+  ): Promise<Proposed<Result>> {
     const error = this.pending.checkLimits(data.byteLength);
     if (error !== undefined) return Promise.reject(error);
     return new Promise((resolve, reject) => {
-      this.waiting.push(this.pending.add(data, deadlineMs, { resolve, reject }));
-      this.parts.wake();
+      this.queue.push(this.pending.add(data, deadlineMs, { resolve, reject }));
+      this.options.wake();
     });
   }
 
@@ -80,28 +87,28 @@ export class Proposer<Result> {
    * Accepts another node's proposals. Resolves with the position of the first one once all are in this leader's log.
    */
   acceptForwarded(body: Uint8Array): Promise<Uint8Array> {
-    const commands = decodeForwarded(body, HEADER_BYTES, HEADER_BYTES + this.parts.limits.maxEntryBytes);
+    const commands = decodeForwarded(body, HEADER_BYTES, HEADER_BYTES + this.options.limits.maxEntryBytes);
     return new Promise((resolve, reject) => {
-      this.forwarded.push({ commands, resolve, reject });
-      this.parts.wake();
+      this.forwardedRequests.push({ commands, resolve, reject });
+      this.options.wake();
     });
   }
 
   get isWaiting(): boolean {
-    return this.waiting.length > 0 || this.forwarded.length > 0;
+    return this.queue.length > 0 || this.forwardedRequests.length > 0;
   }
 
   /** Passes waiting proposals to the core, or forwards them to the leader. */
   gather(): void {
     if (!this.isWaiting) return;
-    const { view, mayStamp, link } = this.parts;
-    if (view.leads && mayStamp()) {
-      this.appendOwn(this.takeDue());
-      for (const forwarded of this.forwarded.splice(0)) this.appendForwarded(forwarded);
+    const { view, mayStamp: canTimestampEntries, link: transport } = this.options;
+    if (view.leads && canTimestampEntries()) {
+      this.appendLocal(this.takeDue());
+      for (const forwarded of this.forwardedRequests.splice(0)) this.appendForwarded(forwarded);
       return;
     }
-    for (const { reject } of this.forwarded.splice(0)) reject(toPeerError('not-leader'));
-    if (view.leads || view.leader === null || link === undefined || this.isWaitingForRequest()) return;
+    for (const { reject } of this.forwardedRequests.splice(0)) reject(toPeerError('not-leader'));
+    if (view.leads || view.leader === null || transport === undefined || this.isForwardInFlight()) return;
     for (const batch of splitBySize(this.takeDue())) this.forward(batch, view.leader);
   }
 
@@ -121,35 +128,35 @@ export class Proposer<Result> {
 
   /** Resends to the new leader any proposals that the old leader has not acknowledged. */
   onLeaderChange(): void {
-    const { view } = this.parts;
+    const { view } = this.options;
     for (const pending of this.pending.values()) {
       if (pending.attempt.state === 'sent' && pending.attempt.to !== view.leader) this.retry(pending, true);
     }
-    this.parts.wake();
+    this.options.wake();
   }
 
   expire(now: number): void {
     this.pending.expire(now, (pending) => this.timeoutError(pending));
-    if (this.waiting.length > 0) this.parts.wake();
+    if (this.queue.length > 0) this.options.wake();
   }
 
   end(error: LogError): void {
     this.pending.rejectAll((pending) =>
       mayBeWritten(pending) ? new LogError('outcome-unknown', error.message) : error,
     );
-    this.waiting = [];
-    for (const { reject } of this.forwarded.splice(0)) reject(new PeerError('disconnected', error.message));
+    this.queue = [];
+    for (const { reject } of this.forwardedRequests.splice(0)) reject(new PeerError('disconnected', error.message));
   }
 
   /** Proposals that arrive while a request is in flight are sent with the next one. */
-  private isWaitingForRequest(): boolean {
-    const { inFlight, since } = this.requests;
-    return inFlight > 0 && this.parts.clock.monotonic() - since <= MAX_BATCH_WAIT_MS;
+  private isForwardInFlight(): boolean {
+    const { inFlight, lastSentAt } = this.requests;
+    return inFlight > 0 && this.options.clock.monotonic() - lastSentAt <= MAX_BATCH_WAIT_MS;
   }
 
   private onRequestEnd(): void {
     this.requests.inFlight -= 1;
-    if (this.waiting.length > 0) this.parts.wake();
+    if (this.queue.length > 0) this.options.wake();
   }
 
   private timeoutError(pending: Pending<Result>): LogError {
@@ -168,47 +175,47 @@ export class Proposer<Result> {
   }
 
   private retry(pending: Pending<Result>, mayBeLogged: boolean): void {
-    const pause = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** Math.min(pending.attempts, 10));
-    pending.attempt = { state: 'waiting', notBefore: this.parts.clock.monotonic() + pause };
+    const backoffMs = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** Math.min(pending.attempts, 10));
+    pending.attempt = { state: 'waiting', notBefore: this.options.clock.monotonic() + backoffMs };
     pending.mayBeLogged = mayBeLogged;
-    this.waiting.push(pending);
+    this.queue.push(pending);
   }
 
   private takeDue(): Pending<Result>[] {
-    const now = this.parts.clock.monotonic();
+    const now = this.options.clock.monotonic();
     const due: Pending<Result>[] = [];
     const later: Pending<Result>[] = [];
-    for (const pending of this.waiting) {
+    for (const pending of this.queue) {
       if (!this.pending.has(pending) || pending.attempt.state !== 'waiting') continue;
       (pending.attempt.notBefore <= now ? due : later).push(pending);
     }
-    this.waiting = later;
+    this.queue = later;
     return due;
   }
 
-  private appendOwn(batch: readonly Pending<Result>[]): void {
+  private appendLocal(batch: readonly Pending<Result>[]): void {
     if (batch.length === 0) return;
-    const proposal = this.append(batch.map(commandOf));
+    const proposal = this.append(batch.map(commandForNextAttempt));
     if (proposal.ok) {
       for (const [position, pending] of batch.entries()) {
         pending.attempt = { state: 'appended', index: proposal.index + position, term: proposal.term };
       }
     } else if (proposal.reason === 'overloaded' && batch.length > 1)
-      for (const single of batch) this.appendOwn([single]);
+      for (const single of batch) this.appendLocal([single]);
     else for (const pending of batch) this.onRejection(pending, proposal.reason);
   }
 
-  private appendForwarded({ commands, resolve, reject }: Forwarded): void {
+  private appendForwarded({ commands, resolve, reject }: ForwardedRequest): void {
     const proposal = this.append(commands);
     if (proposal.ok) resolve(encodePosition(proposal.index, proposal.term));
     else reject(toPeerError(proposal.reason));
   }
 
   private append(commands: readonly Buffer[]): Proposal {
-    const { node, cache, clock, limits } = this.parts;
+    const { node, cache, clock, limits } = this.options;
     if (cache.unappliedBytes > limits.maxUnappliedBytes) return { ok: false, reason: 'overloaded' };
-    this.lastStamp = Math.max(this.lastStamp, Math.floor(clock.stamp?.() ?? clock.wall()));
-    for (const command of commands) stamp(command, this.lastStamp);
+    this.lastTimestamp = Math.max(this.lastTimestamp, Math.floor(clock.stamp?.() ?? clock.wall()));
+    for (const command of commands) stamp(command, this.lastTimestamp);
     return node.propose(commands);
   }
 
@@ -219,16 +226,16 @@ export class Proposer<Result> {
   }
 
   private forward(batch: readonly Pending<Result>[], to: string): void {
-    const { link, clock } = this.parts;
+    const { link: transport, clock } = this.options;
     const now = clock.monotonic();
     const attempt = { state: 'sent', to } as const;
-    const commands = batch.map(commandOf);
+    const commands = batch.map(commandForNextAttempt);
     for (const pending of batch) pending.attempt = attempt;
-    this.requests = { inFlight: this.requests.inFlight + 1, since: now };
+    this.requests = { inFlight: this.requests.inFlight + 1, lastSentAt: now };
     const maxRemainingMs = Math.max(...batch.map(({ deadlineMs }) => deadlineMs - now));
     const timeoutMs = Math.max(1, Math.min(FORWARD_TIMEOUT_MS, maxRemainingMs));
     const isCurrent = (pending: Pending<Result>): boolean => this.pending.has(pending) && pending.attempt === attempt;
-    link!.request(nodeOf(to), 'propose', encodeForwarded(commands), { timeoutMs }).then(
+    transport!.request(nodeOf(to), 'propose', encodeForwarded(commands), { timeoutMs }).then(
       (body) => {
         this.onRequestEnd();
         const { index, term } = decodePosition(body);
@@ -251,8 +258,11 @@ export class Proposer<Result> {
   }
 }
 
-/** Copies the command for a retry, because an earlier attempt's entry may still be in the log and must not change. */
-function commandOf<Result>(pending: Pending<Result>): Buffer {
+/**
+ * Counts an attempt and returns the command for it. A retry gets a copy, because the leader writes a timestamp into
+ * the command, and an earlier attempt's entry may still be in the log and must not change.
+ */
+function commandForNextAttempt<Result>(pending: Pending<Result>): Buffer {
   pending.attempts += 1;
   return pending.attempts === 1 ? pending.command : Buffer.from(pending.command);
 }

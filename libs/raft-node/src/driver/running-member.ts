@@ -25,7 +25,7 @@ import { LeadershipTransfers } from './leadership-transfers';
 import type { LogLimits } from './limits';
 import type { LogCache } from './log-cache';
 import { inLogMemory } from './log-memory';
-import { LogWriter, type ObserveWrite } from './log-writer';
+import { LogWriter, type LogWriterOptions, type ObserveWrite } from './log-writer';
 import { MembershipChanges } from './membership-changes';
 import { Proposer } from './proposer';
 import { Reads } from './reads';
@@ -33,19 +33,19 @@ import { SnapshotTransfers } from './snapshots/snapshot-transfers';
 import { Ticker, TICK_MS } from './ticker';
 
 /** Records when each member was last heard from. */
-class Contacts {
-  private readonly heardAt = new Map<MemberId, number>();
+class ContactTracker {
+  private readonly lastContactAt = new Map<MemberId, number>();
 
   constructor(private readonly clock: Clock) {}
 
   record(member: MemberId): void {
-    this.heardAt.set(member, this.clock.monotonic());
+    this.lastContactAt.set(member, this.clock.monotonic());
   }
 
   /** Returns the milliseconds since the last contact, or null if there has been none. */
   msSinceContact(member: MemberId): number | null {
-    const at = this.heardAt.get(member);
-    return at === undefined ? null : Math.max(0, this.clock.monotonic() - at);
+    const contactAt = this.lastContactAt.get(member);
+    return contactAt === undefined ? null : Math.max(0, this.clock.monotonic() - contactAt);
   }
 }
 
@@ -80,9 +80,9 @@ const CANDIDACY_TICKS = 15;
  * The limit on unacknowledged data per member. It is half of the connection's send queue, so that no append is dropped
  * there.
  */
-const INFLIGHT_BYTES = 8 << 20;
+const MAX_INFLIGHT_BYTES = 8 << 20;
 /** The maximum amount of data encoded and sent in one message to a member that is far behind. */
-const MESSAGE_BYTES = 256 << 10;
+const MAX_MESSAGE_BYTES = 256 << 10;
 
 /** A running Raft member: the core, plus the components that carry out its decisions. */
 export class RunningMember<Result> {
@@ -93,91 +93,106 @@ export class RunningMember<Result> {
   readonly changes: MembershipChanges;
   readonly transfers: LeadershipTransfers;
   readonly appliedIndex: Watermark;
-  readonly contacts: Contacts;
+  readonly contacts: ContactTracker;
   readonly snapshotTransfers: SnapshotTransfers;
   private readonly writer: LogWriter;
   private readonly commitNotifier: CommitNotifier;
-  private readonly gate: BatchGate;
-  private readonly queue: ApplyQueue<Result>;
+  private readonly batchGate: BatchGate;
+  private readonly applyQueue: ApplyQueue<Result>;
   private readonly ticker: Ticker;
-  private readonly guard: ClockGuard;
-  private released = 0;
+  private readonly clockGuard: ClockGuard;
+  /** The index up to which the database is durable. See `release`. */
+  private releasedIndex = 0;
   private readonly bootIndex: number;
 
-  constructor(private readonly parts: MemberOptions<Result>) {
-    const { member, log, cache, consumer, view, limits, clock, random, link, warn, fail } = parts;
-    const electionTicks = Math.max(2, Math.round(parts.timing.electionMs / TICK_MS));
+  constructor(private readonly options: MemberOptions<Result>) {
+    const { member, log, cache, consumer, view, limits, clock, random, link: transport, warn, fail } = options;
+    const electionTicks = Math.max(2, Math.round(options.timing.electionMs / TICK_MS));
     const node = new RawNode({
       id: member,
       storage: cache,
       random,
       applied: consumer.appliedIndex,
       electionTicks,
-      heartbeatTicks: Math.max(1, Math.round(parts.timing.heartbeatMs / TICK_MS)),
+      heartbeatTicks: Math.max(1, Math.round(options.timing.heartbeatMs / TICK_MS)),
       candidacyTicks: Math.min(CANDIDACY_TICKS, electionTicks),
-      maxInflightBytes: INFLIGHT_BYTES,
-      maxSizePerMsg: MESSAGE_BYTES,
+      maxInflightBytes: MAX_INFLIGHT_BYTES,
+      maxSizePerMsg: MAX_MESSAGE_BYTES,
     });
     this.node = node;
-    this.loop = new CoreLoop(node, { gather: () => this.gather(), process: (ready) => this.process(ready), fail });
-    const wake = (): void => this.loop.wake();
-    this.contacts = new Contacts(clock);
+    this.loop = new CoreLoop(node, { gather: () => this.flushInput(), process: (ready) => this.process(ready), fail });
+    const scheduleTurn = (): void => this.loop.wake();
+    this.contacts = new ContactTracker(clock);
     this.appliedIndex = new Watermark(consumer.appliedIndex);
-    this.guard = new ClockGuard({
+    this.clockGuard = new ClockGuard({
       clock,
       view,
       warn,
-      transferTimeoutMs: 3 * parts.timing.electionMs,
+      transferTimeoutMs: 3 * options.timing.electionMs,
       hasOtherVoters: () => votersOf(node.status().configuration).length > 1,
       transferLeadership: () => void this.transfers.begin(null),
     });
-    const mayStamp = (): boolean => this.guard.mayStamp();
-    this.proposer = new Proposer({ node, cache, view, limits, clock, random, link, mayStamp, wake });
-    this.reads = new Reads(node, clock, wake);
-    this.changes = new MembershipChanges(node, wake);
-    this.transfers = new LeadershipTransfers(node, view, wake);
-    const { snapshotsDirectory: directory } = parts;
-    const durableIndex = (): number => Math.max(this.released, this.bootIndex);
-    const shared = { node, cache, consumer, clock, link, warn };
+    const canTimestampEntries = (): boolean => this.clockGuard.mayStamp();
+    this.proposer = new Proposer({
+      node,
+      cache,
+      view,
+      limits,
+      clock,
+      random,
+      link: transport,
+      mayStamp: canTimestampEntries,
+      wake: scheduleTurn,
+    });
+    this.reads = new Reads(node, clock, scheduleTurn);
+    this.changes = new MembershipChanges(node, scheduleTurn);
+    this.transfers = new LeadershipTransfers(node, view, scheduleTurn);
+    const { snapshotsDirectory: directory } = options;
+    const durableIndex = (): number => Math.max(this.releasedIndex, this.bootIndex);
     this.bootIndex = consumer.appliedIndex;
     this.snapshotTransfers = new SnapshotTransfers({
-      ...shared,
+      node,
+      cache,
+      consumer,
+      clock,
+      link: transport,
+      warn,
       directory,
       durableIndex,
       nodeId: nodeOf(member),
       loop: this.loop,
     });
-    const onPersisted: LogWriter['parts']['onPersisted'] = (receipt) => {
+    const onPersisted: LogWriterOptions['onPersisted'] = (receipt) => {
       this.node.markPersisted(receipt);
       this.loop.turn();
       this.snapshotTransfers.onPersisted();
     };
     const { maxWriteBytes } = limits;
     const install = (snapshot: Snapshot): Promise<void> => this.install(snapshot);
-    const observed = parts.observeWrite && { observe: parts.observeWrite };
+    const observeOption = options.observeWrite && { observe: options.observeWrite };
     this.writer = new LogWriter(
-      { log, cache, maxWriteBytes, install, onPersisted, fail, ...observed },
+      { log, cache, maxWriteBytes, install, onPersisted, fail, ...observeOption },
       log.opened.hardState,
     );
-    this.gate = new BatchGate(clock);
+    this.batchGate = new BatchGate(clock);
     this.commitNotifier = new CommitNotifier({
-      send: (message) => link?.send(message),
+      send: (message) => transport?.send(message),
       isAppendComing: () => this.proposer.isWaiting && this.isWaitingForBatch,
     });
-    this.queue = new ApplyQueue({ consumer, fail, onApplied: (...done) => this.onApplied(...done) });
-    // After a process pause, received messages must be read before a timeout can fire, because the peers may not have
-    // been silent.
+    this.applyQueue = new ApplyQueue({ consumer, fail, onApplied: (...args) => this.onApplied(...args) });
+    // Limit the ticks that are caught up at once. After this process was paused, it must read the messages that
+    // arrived meanwhile before an election timeout can fire.
     this.ticker = new Ticker(clock, Math.ceil(electionTicks / 4), (count) => this.tick(count));
   }
 
   /** Whether this member is the only voter. */
   get isAlone(): boolean {
     const voters = votersOf(this.node.status().configuration);
-    return voters.length === 1 && voters[0] === this.parts.member;
+    return voters.length === 1 && voters[0] === this.options.member;
   }
 
   get isIdle(): boolean {
-    return this.proposer.pending.size === 0 && this.queue.isIdle;
+    return this.proposer.pending.size === 0 && this.applyQueue.isIdle;
   }
 
   async start(): Promise<void> {
@@ -190,24 +205,25 @@ export class RunningMember<Result> {
 
   receive(message: Message): void {
     this.contacts.record(message.from);
-    const { cache, limits } = this.parts;
-    // This member's consumer cannot keep up. The leader sees a slow follower and resends the entries later.
+    const { cache, limits } = this.options;
+    // Drop entries while this member's consumer cannot keep up. The leader sees a slow follower and resends them
+    // later.
     const hasEntries = message.type === 'append' && message.entries.length > 0;
     if (hasEntries && cache.unappliedBytes > 2 * limits.maxUnappliedBytes) return;
     if (message.type === 'snapshot') return this.snapshotTransfers.receive(message);
-    if (message.type === 'timeout-now') this.parts.view.transferTerm = message.term;
+    if (message.type === 'timeout-now') this.options.view.transferTerm = message.term;
     this.loop.change(() => this.node.step(inLogMemory(message)));
   }
 
-  /** Executes a request to the leader. */
+  /** Executes a request that only the leader can handle. */
   serve(request: LeaderRequest, deadlineMs: number): Promise<void> {
-    if (!this.parts.view.leads) return Promise.reject(new LogError('no-leader', 'This node is not the leader.'));
+    if (!this.options.view.leads) return Promise.reject(new LogError('no-leader', 'This node is not the leader.'));
     if (request.method === 'change-membership') return this.changes.change(request.change, deadlineMs);
     return this.transfers.transfer(request.to, deadlineMs);
   }
 
   now(): number {
-    return this.parts.clock.monotonic();
+    return this.options.clock.monotonic();
   }
 
   unreachable(nodeId: string): void {
@@ -223,15 +239,15 @@ export class RunningMember<Result> {
   }
 
   /**
-   * Called when a synchronous commit covers everything up to `index`, so the log may be compacted down to its retention
-   * limits.
+   * Called when the database has durably committed everything up to `index`, so the log may be compacted down to its
+   * retention limits.
    */
   release(index: number): void {
-    const { cache, log, limits, fail } = this.parts;
+    const { cache, log, limits, fail } = this.options;
     const applied = this.appliedIndex.value;
-    this.released = Math.max(this.released, Math.min(index, applied));
+    this.releasedIndex = Math.max(this.releasedIndex, Math.min(index, applied));
     const retainFrom = cache.bytes > limits.snapshotRetainedBytes ? Infinity : this.snapshotTransfers.retainedIndex;
-    const compactTo = cache.compactionIndex(limits, Math.min(this.released, retainFrom));
+    const compactTo = cache.compactionIndex(limits, Math.min(this.releasedIndex, retainFrom));
     const configuration = this.node.configurationAt(applied);
     const term = cache.term(applied);
     if (compactTo === undefined || configuration === undefined || term === undefined) return;
@@ -249,49 +265,49 @@ export class RunningMember<Result> {
     this.loop.end();
     this.writer.end();
     this.commitNotifier.drop();
-    this.queue.suspend();
+    this.applyQueue.suspend();
     this.snapshotTransfers.end();
     this.proposer.end(error);
-    for (const part of [this.reads, this.changes, this.transfers, this.appliedIndex]) part.end(error);
+    for (const component of [this.reads, this.changes, this.transfers, this.appliedIndex]) component.end(error);
   }
 
-  private gather(): void {
+  private flushInput(): void {
     if (!this.isWaitingForBatch) this.proposer.gather();
-    else if (this.gate.countPauseTurn()) this.loop.wake();
+    else if (this.batchGate.countPauseTurn()) this.loop.wake();
     this.reads.gather();
     this.changes.gather();
   }
 
   private get isWaitingForBatch(): boolean {
-    return this.parts.view.leads && this.gate.isClosed;
+    return this.options.view.leads && this.batchGate.isClosed;
   }
 
   private process(ready: Ready): void {
     // A process that lost its directory lock while paused must not send, vote, write or respond.
-    this.parts.assertHeld?.();
+    this.options.assertHeld?.();
     const { softState, receipt, messages, committed, readStates, abortedReads } = ready;
     if (softState !== null || ready.hardState !== null) this.updateView(ready);
     if (ready.snapshot !== null) this.snapshotTransfers.onAccepted();
     if (receipt !== null) this.writer.add(ready);
     this.updateGate(ready);
     for (const message of messages) this.send(message);
-    this.queue.add(committed);
+    this.applyQueue.add(committed);
     if (readStates.length > 0 || abortedReads.length > 0) this.reads.onResults(readStates, abortedReads);
   }
 
   private updateGate({ entries, hardState }: Ready): void {
     const last = entries.at(-1);
-    if (last !== undefined) this.gate.begin(last.index);
+    if (last !== undefined) this.batchGate.begin(last.index);
     if (hardState === null) return;
-    this.gate.commit(hardState.commit);
+    this.batchGate.commit(hardState.commit);
     if (this.proposer.isWaiting) this.loop.wake();
   }
 
   private updateView({ softState, hardState }: Ready): void {
-    const { view } = this.parts;
-    const now = softState ?? { role: view.role, leader: view.leader };
-    if (!view.update(now, hardState?.term ?? view.term)) return;
-    this.gate.open();
+    const { view } = this.options;
+    const currentState = softState ?? { role: view.role, leader: view.leader };
+    if (!view.update(currentState, hardState?.term ?? view.term)) return;
+    this.batchGate.open();
     this.proposer.onLeaderChange();
     this.transfers.onLeaderChange();
   }
@@ -303,7 +319,7 @@ export class RunningMember<Result> {
 
   private onApplied(entries: readonly Entry[], results: readonly Result[]): void {
     const { index } = entries.at(-1)!;
-    this.parts.cache.onApplied(entries);
+    this.options.cache.onApplied(entries);
     this.node.markApplied(index);
     this.proposer.onApplied(entries, results);
     this.changes.onApplied(entries);
@@ -311,24 +327,27 @@ export class RunningMember<Result> {
     this.loop.wake();
   }
 
-  /** Earlier entries are covered by the snapshot, and nothing else is applied until it is durable. */
+  /**
+   * Installs a snapshot. Queued entries are dropped because the snapshot covers them, and nothing is applied until it
+   * is durable.
+   */
   private async install(snapshot: Snapshot): Promise<void> {
-    this.queue.suspend();
+    this.applyQueue.suspend();
     await this.snapshotTransfers.install(snapshot);
-    this.released = snapshot.index;
+    this.releasedIndex = snapshot.index;
     this.appliedIndex.raise(snapshot.index);
     this.proposer.onInstalled(snapshot);
-    this.queue.resume();
+    this.applyQueue.resume();
   }
 
   private tick(count: number): void {
     this.commitNotifier.flush();
     this.loop.change(() => {
-      this.guard.tick();
+      this.clockGuard.tick();
       for (let ticks = 0; ticks < count; ticks += 1) this.node.tick();
-      const now = this.parts.clock.monotonic();
+      const now = this.options.clock.monotonic();
       this.snapshotTransfers.tick(now);
-      for (const part of [this.proposer, this.reads, this.changes, this.transfers]) part.expire(now);
+      for (const component of [this.proposer, this.reads, this.changes, this.transfers]) component.expire(now);
     });
   }
 }

@@ -5,6 +5,7 @@ import type { LogMember, LogRole, LogStatus } from '../replicated-log';
 import type { LeaderView } from './leader-view';
 import type { RunningMember } from './running-member';
 
+/** Returns the status of a log that has been opened but not started. */
 export function openedStatus({ identity, hardState, firstIndex, lastIndex, installing }: OpenedLog): LogStatus {
   const { nodeId, clusterId } = identity;
   return {
@@ -31,16 +32,16 @@ export function runningStatus<Result>(
   running: RunningMember<Result>,
   view: LeaderView,
   { identity }: OpenedLog,
-  ended: boolean,
+  isEnded: boolean,
 ): LogStatus {
   const status = running.node.status();
   const { configuration, term, firstIndex, lastIndex, commit } = status;
   return {
     nodeId: identity.nodeId,
     clusterId: identity.clusterId,
-    role: ended ? 'follower' : roleOf(status),
+    role: isEnded ? 'follower' : roleOf(status),
     term,
-    leaderId: ended ? null : view.leaderId,
+    leaderId: isEnded ? null : view.leaderId,
     firstIndex,
     lastIndex,
     commitIndex: commit,
@@ -50,12 +51,15 @@ export function runningStatus<Result>(
     takeovers: view.takeovers,
     voters: votersOf(configuration).map(nodeOf),
     learners: configuration.learners.map(nodeOf),
-    members: membersOf(configuration).map((member) => memberOf(member, status, running)),
+    members: membersOf(configuration).map((member) => toLogMember(member, status, running)),
     configuration,
   };
 }
 
-/** Until a member has responded, `next` reflects where the log ended at the time of the election. */
+/**
+ * Returns how many entries a member lacks. Until it has responded to this leader, `match` is 0, so this uses `next`,
+ * which is where the log ended at the election.
+ */
 function countMissing({ match, next }: MemberStatus, { firstIndex, lastIndex }: Status): number {
   const replicated = Math.max(match || next - 1, firstIndex - 1);
   return Math.max(0, lastIndex - replicated);
@@ -66,7 +70,7 @@ function roleOf({ role, id, configuration }: Status): LogRole {
   return role === 'follower' && isLearner(configuration, id) ? 'learner' : role;
 }
 
-function memberOf<Result>(member: string, status: Status, running: RunningMember<Result>): LogMember {
+function toLogMember<Result>(member: string, status: Status, running: RunningMember<Result>): LogMember {
   const progress = status.progress.find((peer) => peer.member === member);
   const isSelf = member === status.id;
   return {

@@ -9,18 +9,18 @@ export const TICK_MS = 10;
  */
 export class Ticker {
   private cancel: () => void = () => undefined;
-  private last: number;
+  private lastTickAt: number;
 
   constructor(
     private readonly clock: Clock,
     private readonly maxTicksAtOnce: number,
     private readonly tick: (count: number) => void,
   ) {
-    this.last = clock.monotonic();
+    this.lastTickAt = clock.monotonic();
   }
 
   start(): void {
-    this.last = this.clock.monotonic();
+    this.lastTickAt = this.clock.monotonic();
     this.schedule();
   }
 
@@ -30,8 +30,8 @@ export class Ticker {
 
   private schedule(): void {
     this.cancel = this.clock.after(TICK_MS, () => {
-      const elapsedTicks = Math.floor((this.clock.monotonic() - this.last) / TICK_MS);
-      this.last += elapsedTicks * TICK_MS;
+      const elapsedTicks = Math.floor((this.clock.monotonic() - this.lastTickAt) / TICK_MS);
+      this.lastTickAt += elapsedTicks * TICK_MS;
       this.schedule();
       if (elapsedTicks > 0) this.tick(Math.min(elapsedTicks, this.maxTicksAtOnce));
     });

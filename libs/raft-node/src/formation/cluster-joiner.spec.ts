@@ -47,13 +47,13 @@ describe('ClusterJoiner', () => {
   });
 
   it('retries with the same incarnation, even after a restart, until its log exists', async () => {
-    const seen: string[] = [];
+    const incarnations: string[] = [];
     let rejections = 1;
     const transport = {
       requestAt: (_address: string, _method: string, body: Uint8Array) => {
         const { incarnation, role } = decodeJson(body) as JoinRequest;
         expect(role).toBe('learner');
-        seen.push(incarnation);
+        incarnations.push(incarnation);
         if (rejections-- > 0) return Promise.reject(new PeerError('no-leader', 'no leader is known'));
         return Promise.resolve({ from, body: encodeJson({ clusterId: 'cluster-1' }) });
       },
@@ -61,8 +61,8 @@ describe('ClusterJoiner', () => {
     await aJoiner('a:1').run(transport, AbortSignal.timeout(120_000));
     const restarted = aJoiner('a:1');
     const { identity } = await restarted.run(transport, AbortSignal.timeout(120_000));
-    expect(seen).toHaveLength(3);
-    expect(new Set([...seen, identity.incarnation]).size).toBe(1);
+    expect(incarnations).toHaveLength(3);
+    expect(new Set([...incarnations, identity.incarnation]).size).toBe(1);
     restarted.finish();
     expect(readdirSync(directory)).toEqual([]);
   });
@@ -85,12 +85,12 @@ describe('ClusterJoiner', () => {
 
   it('joins when a member invites it, with the incarnation that it reported', async () => {
     const transport = { requestAt: () => Promise.reject(new PeerError('unreachable', 'connection refused')) };
-    const waiting = aJoiner('a:1');
-    const result = waiting.run(transport, AbortSignal.timeout(120_000));
-    const { incarnation, nodeId } = decodeJson(waiting.handleRequest('cluster/waiting', encodeJson({}))) as JoinRequest;
-    waiting.handleRequest('cluster/invited', encodeJson({ clusterId: 'cluster-1' }));
+    const joiner = aJoiner('a:1');
+    const result = joiner.run(transport, AbortSignal.timeout(120_000));
+    const { incarnation, nodeId } = decodeJson(joiner.handleRequest('cluster/waiting', encodeJson({}))) as JoinRequest;
+    joiner.handleRequest('cluster/invited', encodeJson({ clusterId: 'cluster-1' }));
     expect((await result).identity).toEqual({ clusterId: 'cluster-1', nodeId, incarnation });
-    expect(() => waiting.handleRequest('propose', encodeJson({}))).toThrow('node-4 does not belong to a cluster yet');
+    expect(() => joiner.handleRequest('propose', encodeJson({}))).toThrow('node-4 does not belong to a cluster yet');
   });
 
   it.each(['node-id-used', 'node-not-joinable'])('gives up after a permanent rejection: %s', async (code) => {

@@ -11,7 +11,10 @@ import type { InitialLog } from './formation-plan';
 import { resolveSrv } from 'node:dns/promises';
 
 export const joinMethod = 'cluster/join';
-/** `waitingMethod` asks a node whether it is waiting to join. `invitedMethod` tells it that it has been added. */
+/**
+ * A member sends `waitingMethod` to check whether a node is waiting to join, and `invitedMethod` once it has added the
+ * node.
+ */
 export const waitingMethod = 'cluster/waiting';
 export const invitedMethod = 'cluster/invited';
 
@@ -21,8 +24,8 @@ const retryMs = 1_000;
 const requestTimeoutMs = 15_000;
 
 /**
- * Permanent rejections: the node ID was used before, or the build is too old. All other errors are retried, but these
- * are not, because each such rejection writes an audit record.
+ * Permanent rejections: the node ID was used before, or the build is too old. All other errors are retried. These two
+ * are not, because the cluster writes an audit record for each such rejection.
  */
 const permanentRejections: ReadonlySet<string> = new Set(['node-id-used', 'node-not-joinable']);
 
@@ -53,7 +56,7 @@ export interface ClusterJoinerOptions extends Omit<JoinRequest, 'incarnation'> {
  */
 export class ClusterJoiner {
   private readonly file: DurableFile<{ readonly incarnation: string }>;
-  private invitedTo: string | undefined;
+  private invitedClusterId: string | undefined;
 
   constructor(private readonly options: ClusterJoinerOptions) {
     this.file = new DurableFile(join(options.directory, 'joining.json'));
@@ -70,7 +73,7 @@ export class ClusterJoiner {
     for (;;) {
       signal.throwIfAborted();
       const result = await this.requestJoin(transport, { nodeId, incarnation, raftAddress, apiAddress, role });
-      const { clusterId = this.invitedTo, reason } = result;
+      const { clusterId = this.invitedClusterId, reason } = result;
       if (clusterId !== undefined) {
         return { identity: { clusterId, nodeId, incarnation }, configuration: configuration([]) };
       }
@@ -92,7 +95,7 @@ export class ClusterJoiner {
       case waitingMethod:
         return encodeJson({ nodeId, incarnation, raftAddress, apiAddress, role } satisfies JoinRequest);
       case invitedMethod:
-        this.invitedTo = (decodeJson(body) as JoinResponse).clusterId;
+        this.invitedClusterId = (decodeJson(body) as JoinResponse).clusterId;
         return encodeJson({});
       default:
         throw new PeerError('not-formed', `${nodeId} does not belong to a cluster yet`);
@@ -112,7 +115,7 @@ export class ClusterJoiner {
     request: JoinRequest,
   ): Promise<{ clusterId?: string; reason: string }> {
     const reasons: string[] = [];
-    for (const address of await this.addresses(reasons)) {
+    for (const address of await this.resolveSeeds(reasons)) {
       try {
         const { body } = await transport.requestAt(address, joinMethod, encodeJson(request), {
           timeoutMs: requestTimeoutMs,
@@ -127,7 +130,7 @@ export class ClusterJoiner {
     return { reason: reasons.join('; ') };
   }
 
-  private async addresses(reasons: string[]): Promise<readonly string[]> {
+  private async resolveSeeds(reasons: string[]): Promise<readonly string[]> {
     try {
       return await seedAddresses(this.options.join, this.options.lookup);
     } catch (error) {

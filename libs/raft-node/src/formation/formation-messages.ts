@@ -4,9 +4,10 @@ import type { FormationPlan } from './formation-plan';
 /**
  * A node's response to a peer that wants to form a cluster.
  * - `empty`: the node has neither a log nor a plan.
- * - `forming`: it has promised to take part.
- * - `formed`: it has a log.\n`takesStartIndex` means that its log can start at the plan's index, which release 0.1 does
- * not support.
+ * - `forming`: it has stored a plan, which is its promise to take part.
+ * - `formed`: it has a log.
+ *
+ * `takesStartIndex` means that the node supports `FormationPlan.startIndex`. Release 0.1 does not.
  */
 export type FormationStatus =
   | { readonly state: 'empty'; readonly takesStartIndex?: true }

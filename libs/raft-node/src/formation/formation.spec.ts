@@ -41,16 +41,16 @@ class Nodes {
 
   /** Runs a node's formation and then marks the node as having a log. */
   async run(nodeId: string, formation: Formation, signal = AbortSignal.timeout(120_000)): Promise<InitialLog> {
-    const first = await formation.run(this, AbortSignal.any([this.shutdown.signal, signal]));
-    this.setLog(nodeId, first);
+    const initialLog = await formation.run(this, AbortSignal.any([this.shutdown.signal, signal]));
+    this.setLog(nodeId, initialLog);
     formation.finish();
-    return first;
+    return initialLog;
   }
 
-  setLog(nodeId: string, first: InitialLog): void {
-    this.logs.set(nodeId, first);
-    const { clusterId } = first.identity;
-    const members = first.configuration.voters;
+  setLog(nodeId: string, initialLog: InitialLog): void {
+    this.logs.set(nodeId, initialLog);
+    const { clusterId } = initialLog.identity;
+    const members = initialLog.configuration.voters;
     this.handlers.set(nodeId, () => encodeJson({ state: 'formed', clusterId, members }));
   }
 
@@ -96,10 +96,10 @@ describe('Formation', () => {
     const old = nodes.formation('node-3');
     const running = nodes.run('node-3', old);
     nodes.handlers.set('node-3', (method, body) => {
-      const { takesStartIndex: _, ...known } = decodeJson(old.handleRequest(method, body)) as {
+      const { takesStartIndex: _, ...oldStatus } = decodeJson(old.handleRequest(method, body)) as {
         takesStartIndex?: true;
       };
-      return encodeJson(known);
+      return encodeJson(oldStatus);
     });
     const logs = await Promise.all([running, ...['node-1', 'node-2'].map((id) => nodes.run(id, nodes.formation(id)))]);
     expect(logs.map(({ startIndex }) => startIndex)).toEqual([0, 0, 0]);
@@ -143,9 +143,9 @@ describe('Formation', () => {
 
   it('lets a founding member that was down during formation continue from its stored plan', async () => {
     const directory = mkdtempSync(join(nodes.root, 'node-3-'));
-    const promised = nodes.formationIn(directory, 'node-3');
+    const preparedNode = nodes.formationIn(directory, 'node-3');
     const plan = { clusterId: 'cluster-1', incarnations: { 'node-1': 'a', 'node-2': 'b', 'node-3': 'c' } };
-    promised.handleRequest('formation/prepare', encodeJson(plan));
+    preparedNode.handleRequest('formation/prepare', encodeJson(plan));
     const configuration = { voters: membersOf(plan), outgoing: [], learners: [], learnersNext: [], autoLeave: false };
     for (const [nodeId, incarnation] of [
       ['node-1', 'a'],

@@ -36,7 +36,7 @@ export interface FormationOptions {
  */
 export class Formation {
   private readonly file: DurableFile<FormationPlan>;
-  private committed: FormationPlan | undefined;
+  private committedPlan: FormationPlan | undefined;
 
   constructor(private readonly options: FormationOptions) {
     this.file = new DurableFile(join(options.directory, 'forming.json'));
@@ -49,12 +49,14 @@ export class Formation {
     let lastLogged = '';
     for (;;) {
       signal.throwIfAborted();
-      const plan = this.committed ?? (await this.attempt(transport));
+      const plan = this.committedPlan ?? (await this.tryToForm(transport));
       if (plan) return initialLogOf(plan, nodeId);
-      const waiting = this.missing.join(', ');
-      if (waiting !== lastLogged) {
-        this.options.log(waiting === '' ? 'all peers are reachable, forming the cluster' : `waiting for ${waiting}`);
-        lastLogged = waiting;
+      const unreachableList = this.unreachablePeers.join(', ');
+      if (unreachableList !== lastLogged) {
+        this.options.log(
+          unreachableList === '' ? 'all peers are reachable, forming the cluster' : `waiting for ${unreachableList}`,
+        );
+        lastLogged = unreachableList;
       }
       await delay(retryMs, undefined, { signal });
     }
@@ -78,7 +80,7 @@ export class Formation {
     }
   }
 
-  private missing: readonly string[] = [];
+  private unreachablePeers: readonly string[] = [];
 
   private status(): FormationStatus {
     const plan = this.file.read();
@@ -86,13 +88,13 @@ export class Formation {
   }
 
   private prepare(plan: FormationPlan): { readonly prepared: true } {
-    const [theirs, ours] = [Object.keys(plan.incarnations), [...this.options.peers.keys()]].map((ids) =>
-      [...ids].sort().join(', '),
+    const [plannedPeers, configuredPeers] = [Object.keys(plan.incarnations), [...this.options.peers.keys()]].map(
+      (ids) => [...ids].sort().join(', '),
     );
-    if (theirs !== ours) {
+    if (plannedPeers !== configuredPeers) {
       throw new PeerError(
         'peers-differ',
-        `CLUSTER_PEERS lists ${ours} here but ${theirs} on the node that is forming the cluster`,
+        `CLUSTER_PEERS lists ${configuredPeers} here but ${plannedPeers} on the node that is forming the cluster`,
       );
     }
     this.file.write(plan);
@@ -101,19 +103,19 @@ export class Formation {
 
   private commit({ clusterId }: Pick<FormationPlan, 'clusterId'>): { readonly committed: boolean } {
     const plan = this.file.read();
-    if (plan?.clusterId === clusterId) this.committed = plan;
-    return { committed: this.committed?.clusterId === clusterId };
+    if (plan?.clusterId === clusterId) this.committedPlan = plan;
+    return { committed: this.committedPlan?.clusterId === clusterId };
   }
 
-  private async attempt(transport: FormationTransport): Promise<FormationPlan | undefined> {
+  private async tryToForm(transport: FormationTransport): Promise<FormationPlan | undefined> {
     const others = [...this.options.peers.keys()].filter((id) => id !== this.options.nodeId).sort();
     const statuses = await Promise.all(others.map((id) => this.request<FormationStatus>(transport, id, 'status', {})));
-    this.missing = others.filter((_, at) => statuses[at] === undefined);
-    for (const [at, status] of statuses.entries()) {
-      if (status?.state === 'formed') return this.adopt(others[at] ?? '', status);
+    this.unreachablePeers = others.filter((_, position) => statuses[position] === undefined);
+    for (const [position, status] of statuses.entries()) {
+      if (status?.state === 'formed') return this.joinFormedCluster(others[position] ?? '', status);
     }
     const isCoordinator = others.every((id) => this.options.nodeId < id);
-    if (!isCoordinator || this.missing.length > 0) return undefined;
+    if (!isCoordinator || this.unreachablePeers.length > 0) return undefined;
     const useStartIndex = statuses.every((status) => status && 'takesStartIndex' in status);
     return this.coordinate(transport, others, useStartIndex);
   }
@@ -121,11 +123,11 @@ export class Formation {
   /**
    * Joins a cluster that already exists. A node that still has its plan is a founding member that has not voted yet.
    */
-  private adopt(peer: string, formed: Extract<FormationStatus, { state: 'formed' }>): FormationPlan {
+  private joinFormedCluster(peer: string, formed: Extract<FormationStatus, { state: 'formed' }>): FormationPlan {
     const { nodeId } = this.options;
     const plan = this.file.read();
-    const own = plan === null ? '' : memberId(nodeId, plan.incarnations[nodeId] ?? '');
-    if (plan?.clusterId === formed.clusterId && formed.members.includes(own)) return plan;
+    const ownMemberId = plan === null ? '' : memberId(nodeId, plan.incarnations[nodeId] ?? '');
+    if (plan?.clusterId === formed.clusterId && formed.members.includes(ownMemberId)) return plan;
     throw new FormationError(
       `${peer} already belongs to cluster ${formed.clusterId}, but this node has no log: its disk was wiped, or ` +
         `it was never a member. The earlier votes of ${nodeId} are unknown, so it must not vote again. Remove ` +

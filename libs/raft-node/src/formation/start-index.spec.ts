@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { startIndexOf } from './start-index';
 
-const changes = 1_000_000;
+const entriesPerCluster = 1_000_000;
 
 describe('startIndexOf', () => {
   it('is the same on every member and in every release', () => {
@@ -15,7 +15,7 @@ describe('startIndexOf', () => {
       const starts = Array.from({ length: 100 }, (_, n) => startIndexOf(`cluster-${n}`, from)).sort((a, b) => a - b);
       const closest = Math.min(...starts.slice(1).map((start, n) => start - starts[n]!));
       expect(starts[0]).toBeGreaterThan(from + 2_000_000_000_000);
-      expect(closest).toBeGreaterThan(changes);
+      expect(closest).toBeGreaterThan(entriesPerCluster);
     },
   );
 
@@ -24,7 +24,7 @@ describe('startIndexOf', () => {
     for (let restores = 0; restores < 5_000; restores++) {
       const start = startIndexOf(randomUUID(), index);
       expect(start - index).toBeGreaterThan(100_000_000_000);
-      index = start + changes;
+      index = start + entriesPerCluster;
     }
     expect(Number.isSafeInteger(index)).toBe(true);
   });

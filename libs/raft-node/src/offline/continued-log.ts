@@ -18,7 +18,10 @@ export interface LogContinuation {
 
 const entriesPerSync = 1_000;
 
-/** Durably writes such a log to an empty directory. Used by offline commands on a stopped node. */
+/**
+ * Durably writes a log that continues an existing state to an empty directory. Used by offline commands on a stopped
+ * node.
+ */
 export function writeContinuedLog(
   directory: string,
   { identity, configuration, after, entries = [] }: LogContinuation,

@@ -22,7 +22,7 @@ export class AcceptedSession {
   private readonly to: MemberId;
   private readonly acceptsMessages: boolean;
   private requestsInFlight = 0;
-  private retired = false;
+  private isRetired = false;
 
   constructor(
     socket: FrameSocket,
@@ -46,7 +46,7 @@ export class AcceptedSession {
 
   /** Closes the connection once the requests in flight have been answered. The peer then reconnects. */
   retire(): void {
-    this.retired = true;
+    this.isRetired = true;
     if (this.requestsInFlight === 0) this.connection.end('replaced');
   }
 
@@ -82,7 +82,7 @@ export class AcceptedSession {
     void this.buildResponse(id, method, body).then((frame) => {
       this.requestsInFlight -= 1;
       this.connection.push(frame);
-      if (this.retired) this.retire();
+      if (this.isRetired) this.retire();
     });
   }
 

@@ -28,10 +28,10 @@ export class AuthenticatedConnection {
   private readonly signer: RecordSigner;
   private readonly verifier: RecordVerifier;
   private readonly timer: NodeJS.Timeout;
-  private flushing = false;
-  private blocked = false;
-  private paused = false;
-  private closing = false;
+  private isFlushScheduled = false;
+  private isSocketFull = false;
+  private isReadingPaused = false;
+  private isClosing = false;
   private silentTicks = 0;
 
   constructor(
@@ -57,8 +57,8 @@ export class AuthenticatedConnection {
 
   /** Returns true if the frame fits within the queue's limits. `push` does not check them. */
   hasRoomFor(frame: OutgoingFrame): boolean {
-    const { queueBytes, queueFrames } = this.limits;
-    return !this.closing && this.queue.length < queueFrames && this.queue.bytes + frame.bound <= queueBytes;
+    const { queueBytes: maxQueueBytes, queueFrames: maxQueueFrames } = this.limits;
+    return !this.isClosing && this.queue.length < maxQueueFrames && this.queue.bytes + frame.bound <= maxQueueBytes;
   }
 
   /**
@@ -66,34 +66,34 @@ export class AuthenticatedConnection {
    * the socket is full.
    */
   push(frame: OutgoingFrame): void {
-    if (this.closing) return;
+    if (this.isClosing) return;
     this.queue.push(frame);
-    if (this.flushing || this.blocked) return;
-    this.flushing = true;
+    if (this.isFlushScheduled || this.isSocketFull) return;
+    this.isFlushScheduled = true;
     queueMicrotask(() => this.flush());
   }
 
   /** Sends the queued frames, then closes. */
   end(reason: string): void {
-    if (this.closing) return;
+    if (this.isClosing) return;
     while (this.sendRecord());
-    this.closing = true;
+    this.isClosing = true;
     this.socket.end(reason);
   }
 
   reject(rejection: ConnectionRejection): void {
-    this.closing = true;
+    this.isClosing = true;
     this.socket.reject(rejection);
   }
 
   destroy(reason: string): void {
-    this.closing = true;
+    this.isClosing = true;
     this.socket.destroy(reason);
   }
 
   private flush(): void {
-    this.flushing = false;
-    while (!this.blocked && !this.closing && this.sendRecord());
+    this.isFlushScheduled = false;
+    while (!this.isSocketFull && !this.isClosing && this.sendRecord());
     this.applyBackpressure();
   }
 
@@ -103,46 +103,46 @@ export class AuthenticatedConnection {
     if (next === null) return false;
     this.signer.sign(next.record);
     this.counters.framesSent += next.frames;
-    this.blocked = !this.socket.write(next.record);
+    this.isSocketFull = !this.socket.write(next.record);
     return true;
   }
 
   /** Applies backpressure: stops reading requests from a peer that is not reading its responses. */
   private applyBackpressure(): void {
-    const full = this.queue.bytes > this.limits.queueBytes;
-    if (full === this.paused) return;
-    this.paused = full;
-    if (full) this.socket.pause();
+    const isQueueFull = this.queue.bytes > this.limits.queueBytes;
+    if (isQueueFull === this.isReadingPaused) return;
+    this.isReadingPaused = isQueueFull;
+    if (isQueueFull) this.socket.pause();
     else this.socket.resume();
   }
 
   private onDrain(): void {
     this.silentTicks = 0;
-    this.blocked = false;
+    this.isSocketFull = false;
     this.flush();
   }
 
   private onFrame(type: number, payload: Buffer): void {
     if (type !== FRAME.record)
       throw new ConnectionRejection('protocol', `unexpected frame type ${type} outside a record`);
-    readFrames(this.verifier.verify(payload), (inner, body) => {
-      if (this.closing) return;
+    readFrames(this.verifier.verify(payload), (innerType, body) => {
+      if (this.isClosing) return;
       this.counters.framesReceived += 1;
-      this.events.onFrame(inner, body);
+      this.events.onFrame(innerType, body);
     });
   }
 
-  /** Counts ticks rather than time, so that a process that was paused does not blame its peers. */
+  /** Counts ticks rather than elapsed time, so that a pause of this process is not mistaken for a silent peer. */
   private tick(): void {
     this.silentTicks += 1;
-    const silence = this.silentTicks * this.limits.pingMs;
-    if (silence <= this.limits.silenceMs) return this.events.onTick();
-    if (this.closing) this.socket.destroy('the peer did not read the remaining data');
-    else this.reject(new ConnectionRejection('silent', `no traffic for ${silence} ms`));
+    const silenceMs = this.silentTicks * this.limits.pingMs;
+    if (silenceMs <= this.limits.silenceMs) return this.events.onTick();
+    if (this.isClosing) this.socket.destroy('the peer did not read the remaining data');
+    else this.reject(new ConnectionRejection('silent', `no traffic for ${silenceMs} ms`));
   }
 
   private onClose(): void {
-    this.closing = true;
+    this.isClosing = true;
     clearInterval(this.timer);
     this.events.onClose(this.socket.reason);
   }

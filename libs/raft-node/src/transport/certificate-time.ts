@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 
 /**
- * Returns the reason, with the date, why the first certificate in a PEM string is not currently valid. Returns
- * undefined if it is.
+ * Checks the validity period of the first certificate in a PEM string. Returns a description of the problem, such as
+ * "expired on <date>", or undefined if the certificate is currently valid.
  */
 export function checkCertificateDates(pem: string | Buffer): string | undefined {
   const { validFrom, validTo } = new X509Certificate(pem);

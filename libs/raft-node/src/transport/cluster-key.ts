@@ -14,8 +14,8 @@ export class ClusterKey {
 
   constructor(secret: string) {
     if (secret === '') throw new RangeError('A cluster secret must not be empty.');
-    this.proofKey = derive(createSecretKey(secret, 'utf8'), Buffer.alloc(0), 'proof');
-    this.derivationKey = derive(createSecretKey(secret, 'utf8'), Buffer.alloc(0), 'session');
+    this.proofKey = deriveKey(createSecretKey(secret, 'utf8'), Buffer.alloc(0), 'proof');
+    this.derivationKey = deriveKey(createSecretKey(secret, 'utf8'), Buffer.alloc(0), 'session');
   }
 
   proof(role: Role, transcript: Buffer): Buffer {
@@ -29,7 +29,7 @@ export class ClusterKey {
 
   /** Returns the key that authenticates the data that `role` sends in this session. */
   sessionKey(role: Role, transcript: Buffer): KeyObject {
-    return derive(this.derivationKey, transcript, role);
+    return deriveKey(this.derivationKey, transcript, role);
   }
 }
 
@@ -54,6 +54,6 @@ export function transcriptOf(dialler: Buffer, acceptor: Buffer): Buffer {
   return createHash('sha256').update(lengths).update(dialler).update(acceptor).digest();
 }
 
-function derive(from: KeyObject, salt: Buffer, purpose: string): KeyObject {
+function deriveKey(from: KeyObject, salt: Buffer, purpose: string): KeyObject {
   return createSecretKey(Buffer.from(hkdfSync('sha256', from, salt, `config-guardian raft ${purpose}`, 32)));
 }

@@ -1,6 +1,9 @@
 import type { PeerIdentity } from './transport';
 
-/** Why this side closed a connection. `stats().refused` is keyed by these names. */
+/**
+ * Why this side closed a connection. `stats().refused` is keyed by these names. `crowded` means too many connections,
+ * `silent` an idle timeout, `slow` a handshake timeout, and `tampered` a wrong authentication tag.
+ */
 export type RejectionReason =
   | 'cluster'
   | 'crowded'

@@ -39,10 +39,10 @@ export class DialAttempt {
   /** Rejects with a PeerError: `unreachable` if no connection was established, or `refused` if the handshake failed. */
   readonly session: Promise<DialledSession>;
   private readonly socket: Socket;
-  private readonly deadline: NodeJS.Timeout;
-  private frames: FrameSocket | null = null;
+  private readonly handshakeTimer: NodeJS.Timeout;
+  private frameSocket: FrameSocket | null = null;
   private isConnected = false;
-  private failure = 'the connection was closed';
+  private failureReason = 'the connection was closed';
   private resolve: (session: DialledSession) => void;
   private reject: (error: PeerError) => void;
 
@@ -56,29 +56,29 @@ export class DialAttempt {
       this.resolve = resolve;
       this.reject = reject;
     });
-    this.deadline = setTimeout(() => this.onHandshakeTimeout(), context.limits.handshakeMs);
+    this.handshakeTimer = setTimeout(() => this.onHandshakeTimeout(), context.limits.handshakeMs);
     const { tls, lookup } = context;
     this.socket = openSocket(address, tls(), lookup, () => this.onConnect());
     context.sockets.add(this.socket);
     this.socket.once('connect', () => (this.isConnected = true));
-    this.socket.on('error', (error) => (this.failure = error.message));
+    this.socket.on('error', (error) => (this.failureReason = error.message));
     this.socket.on('close', () => this.onClose());
   }
 
   /** Also destroys the session, if it has already been established. */
   abort(): void {
-    this.failure = 'closed by this node';
-    this.frames?.destroy(this.failure);
+    this.failureReason = 'closed by this node';
+    this.frameSocket?.destroy(this.failureReason);
     this.socket.destroy();
   }
 
   private onConnect(): void {
     const { context, target, socket } = this;
     const handshake = new DiallerHandshake(context.party(), target.lane, target.expected);
-    this.frames = runHandshake(socket, handshake, context.counters, target.address, {
-      onAgreement: (frames, agreement) => {
-        clearTimeout(this.deadline);
-        this.resolve(new DialledSession(frames, agreement, context.limits, context.counters));
+    this.frameSocket = runHandshake(socket, handshake, context.counters, target.address, {
+      onAgreement: (frameSocket, agreement) => {
+        clearTimeout(this.handshakeTimer);
+        this.resolve(new DialledSession(frameSocket, agreement, context.limits, context.counters));
       },
       onFailure: (reason, rejection) =>
         this.fail('refused', rejection?.message ?? describeHandshakeFailure(reason, context.tls())),
@@ -87,20 +87,20 @@ export class DialAttempt {
 
   private onHandshakeTimeout(): void {
     const rejection = new ConnectionRejection('slow', `no handshake within ${this.context.limits.handshakeMs} ms`);
-    if (this.frames !== null) return this.frames.reject(rejection);
-    this.failure = rejection.message;
+    if (this.frameSocket !== null) return this.frameSocket.reject(rejection);
+    this.failureReason = rejection.message;
     this.socket.destroy();
   }
 
   private onClose(): void {
-    if (this.frames !== null) return;
-    if (!this.isConnected) return this.fail('unreachable', this.failure);
-    this.context.counters.recordRejection(new ConnectionRejection('tls', this.failure), this.target.address);
-    this.fail('refused', this.failure);
+    if (this.frameSocket !== null) return;
+    if (!this.isConnected) return this.fail('unreachable', this.failureReason);
+    this.context.counters.recordRejection(new ConnectionRejection('tls', this.failureReason), this.target.address);
+    this.fail('refused', this.failureReason);
   }
 
   private fail(code: PeerErrorCode, reason: string): void {
-    clearTimeout(this.deadline);
+    clearTimeout(this.handshakeTimer);
     this.reject(new PeerError(code, `${this.target.address}: ${reason}`));
   }
 }

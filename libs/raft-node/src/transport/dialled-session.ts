@@ -23,8 +23,8 @@ export class DialledSession {
   private readonly pending = new PendingRequests();
   private readonly from: MemberId;
   private readonly to: MemberId;
-  private readonly sameCluster: boolean;
-  private retired = false;
+  private readonly isSameCluster: boolean;
+  private isRetired = false;
   private idleTicks = 0;
 
   constructor(
@@ -36,7 +36,7 @@ export class DialledSession {
     this.peer = agreement.peer;
     this.from = memberId(agreement.own.nodeId, agreement.own.incarnation);
     this.to = memberId(agreement.peer.nodeId, agreement.peer.incarnation);
-    this.sameCluster = agreement.sameCluster;
+    this.isSameCluster = agreement.sameCluster;
     this.connection = new AuthenticatedConnection(socket, agreement, limits, counters, {
       onFrame: (type, payload) => this.onFrame(type, payload),
       onTick: () => this.tick(),
@@ -49,7 +49,7 @@ export class DialledSession {
    * handshake.
    */
   send(message: Message): boolean {
-    if (!this.sameCluster || message.from !== this.from || message.to !== this.to) return false;
+    if (!this.isSameCluster || message.from !== this.from || message.to !== this.to) return false;
     const frame = messageFrame(message);
     if (frame.bound > this.limits.frameBytes || !this.connection.hasRoomFor(frame)) return false;
     this.connection.push(frame);
@@ -57,11 +57,11 @@ export class DialledSession {
   }
 
   request(method: string, body: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
-    const sample = requestFrame(0, method, body);
-    if (sample.bound > this.limits.frameBytes) {
+    const frameForSizeCheck = requestFrame(0, method, body);
+    if (frameForSizeCheck.bound > this.limits.frameBytes) {
       return rejectRequest('too-large', `the request of ${body.byteLength} bytes is too large`);
     }
-    if (this.pending.size >= this.limits.requestsInFlight || !this.connection.hasRoomFor(sample)) {
+    if (this.pending.size >= this.limits.requestsInFlight || !this.connection.hasRoomFor(frameForSizeCheck)) {
       return rejectRequest('unreachable', 'too many requests in flight');
     }
     this.idleTicks = 0;
@@ -76,7 +76,7 @@ export class DialledSession {
 
   /** Closes the connection once all requests have been answered. The caller must not send new ones. */
   retire(): void {
-    this.retired = true;
+    this.isRetired = true;
     this.endWhenRetired();
   }
 
@@ -107,7 +107,7 @@ export class DialledSession {
   }
 
   private endWhenRetired(): void {
-    if (this.retired && this.pending.size === 0) this.connection.end('replaced');
+    if (this.isRetired && this.pending.size === 0) this.connection.end('replaced');
   }
 
   private finish(reason: string): void {

@@ -21,7 +21,7 @@ export class FrameSocket {
   rejection: ConnectionRejection | null = null;
   private readonly reader = new FrameReader(HANDSHAKE_FRAME_BYTES);
   private events: FrameSocketEvents;
-  private open = true;
+  private isOpen = true;
 
   constructor(
     private readonly socket: Socket,
@@ -45,7 +45,7 @@ export class FrameSocket {
 
   /** Returns false if the caller should wait for `onDrain` before writing more. */
   write(bytes: Buffer): boolean {
-    if (!this.open) return false;
+    if (!this.isOpen) return false;
     this.counters.bytesSent += bytes.length;
     return this.socket.write(bytes);
   }
@@ -82,21 +82,21 @@ export class FrameSocket {
   }
 
   private recordRejection(rejection: ConnectionRejection): boolean {
-    if (this.rejection !== null || !this.open) return false;
+    if (this.rejection !== null || !this.isOpen) return false;
     this.counters.recordRejection(rejection, this.peerName);
     this.rejection = rejection;
     return true;
   }
 
   private stop(reason: string): void {
-    if (this.open) this.reason = reason;
-    this.open = false;
+    if (this.isOpen) this.reason = reason;
+    this.isOpen = false;
     this.reader.stop();
   }
 
   private onData(chunk: Buffer): void {
     this.counters.bytesReceived += chunk.length;
-    if (!this.open) return;
+    if (!this.isOpen) return;
     this.events.onBytes();
     try {
       this.reader.push(chunk, (type, payload) => this.events.onFrame(type, payload));
@@ -107,7 +107,7 @@ export class FrameSocket {
   }
 
   private onClose(): void {
-    this.open = false;
+    this.isOpen = false;
     this.reader.stop();
     this.events.onClose();
   }

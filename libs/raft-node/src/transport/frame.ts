@@ -3,7 +3,10 @@ import { ConnectionRejection } from './connection-rejection';
 /** Each frame starts with its payload length (u32, little-endian) and its type (u8). */
 export const FRAME_HEADER = 5;
 
-/** The first three types are sent directly. All others are sent inside a record. */
+/**
+ * The frame types. The first three are sent directly, and all others inside a record. `answer` is a successful
+ * response.
+ */
 export const FRAME = {
   hello: 1,
   proof: 2,
@@ -18,9 +21,9 @@ export const FRAME = {
 
 export type OnFrame = (type: number, payload: Buffer) => void;
 
-export function writeFrameHeader(out: Buffer, at: number, type: number, length: number): void {
-  out.writeUInt32LE(length, at);
-  out[at + 4] = type;
+export function writeFrameHeader(out: Buffer, offset: number, type: number, length: number): void {
+  out.writeUInt32LE(length, offset);
+  out[offset + 4] = type;
 }
 
 export function frame(type: number, payload: Uint8Array): Buffer {
@@ -35,7 +38,7 @@ export class FrameReader {
   private chunks: Buffer[] = [];
   private bufferedBytes = 0;
   private neededBytes = FRAME_HEADER;
-  private stopped = false;
+  private isStopped = false;
 
   /** A payload longer than `limit` is rejected as soon as its header arrives. */
   constructor(public limit: number) {}
@@ -50,45 +53,45 @@ export class FrameReader {
 
   /** Stops delivering frames, including those that have already arrived. */
   stop(): void {
-    this.stopped = true;
+    this.isStopped = true;
   }
 
   private readFrames(data: Buffer, onFrame: OnFrame): number {
-    let at = 0;
+    let offset = 0;
     this.neededBytes = FRAME_HEADER;
-    while (!this.stopped && data.length - at >= FRAME_HEADER) {
-      const length = data.readUInt32LE(at);
+    while (!this.isStopped && data.length - offset >= FRAME_HEADER) {
+      const length = data.readUInt32LE(offset);
       if (length > this.limit) {
         throw new ConnectionRejection(
           'frame-too-large',
           `a frame of ${length} bytes exceeds the limit of ${this.limit}`,
         );
       }
-      const start = at + FRAME_HEADER;
+      const start = offset + FRAME_HEADER;
       if (start + length > data.length) {
         this.neededBytes = FRAME_HEADER + length;
         break;
       }
-      at = start + length;
-      onFrame(data[start - 1]!, data.subarray(start, at));
+      offset = start + length;
+      onFrame(data[start - 1]!, data.subarray(start, offset));
     }
-    return at;
+    return offset;
   }
 
   private retain(rest: Buffer): void {
-    this.chunks = rest.length > 0 && !this.stopped ? [rest] : [];
+    this.chunks = rest.length > 0 && !this.isStopped ? [rest] : [];
     this.bufferedBytes = this.chunks.length > 0 ? rest.length : 0;
   }
 }
 
 /** Reads all frames of a complete record. No bytes may be left over. */
 export function readFrames(record: Buffer, onFrame: OnFrame): void {
-  let at = 0;
-  while (at < record.length) {
-    const start = at + FRAME_HEADER;
-    const end = start <= record.length ? start + record.readUInt32LE(at) : Infinity;
+  let offset = 0;
+  while (offset < record.length) {
+    const start = offset + FRAME_HEADER;
+    const end = start <= record.length ? start + record.readUInt32LE(offset) : Infinity;
     if (end > record.length) throw new ConnectionRejection('malformed', 'a frame is longer than its record');
     onFrame(record[start - 1]!, record.subarray(start, end));
-    at = end;
+    offset = end;
   }
 }

@@ -6,13 +6,13 @@ import { AcceptorHandshake, DiallerHandshake } from './handshake';
 import type { ProtocolRange } from './hello';
 import { RecordVerifier, RECORD_HEADER, RecordSigner } from './record-tag';
 
-interface Traits {
+interface PartyOptions {
   readonly secrets?: readonly string[];
   readonly clusterId?: string | null;
   readonly versions?: ProtocolRange;
 }
 
-function party(nodeId: string, { secrets = ['s'], clusterId = 'c', versions = [1, 1] }: Traits = {}): Party {
+function party(nodeId: string, { secrets = ['s'], clusterId = 'c', versions = [1, 1] }: PartyOptions = {}): Party {
   return { identity: anIdentity(nodeId, clusterId), keys: secrets.map((secret) => new ClusterKey(secret)), versions };
 }
 
@@ -46,8 +46,8 @@ describe('handshake', () => {
       peer: anIdentity('node-1', 'c'),
       lane: 'messages',
       version: 1,
-      sameCluster: true,
     });
+    expect(first.accepted.sameCluster).toBe(true);
   });
 
   it.each([

@@ -33,8 +33,9 @@ export interface Agreement {
 }
 
 /**
- * The reaction to a received frame. `agreement` completes the handshake. With `rejection`, the connection is closed
- * after `send` has been sent. If `receive` throws instead, nothing is sent.
+ * The reaction to a received frame. `send` is a frame for the peer, and `agreement` is set once the handshake is
+ * complete. With `rejection`, the connection is closed after `send` has been sent. If `receive` throws instead,
+ * nothing is sent.
  */
 export interface Step {
   readonly send?: Buffer;
@@ -62,11 +63,11 @@ export class DiallerHandshake implements Handshake {
   private readonly hello: Buffer;
   private received: ReceivedHello | null = null;
 
-  /** `expected` is the ID of the node that must be at the other end, or null if it is not known yet. */
+  /** `expectedNodeId` is the ID of the node that must be at the other end, or null if it is not known yet. */
   constructor(
     private readonly party: Party,
     private readonly lane: ConnectionLane,
-    private readonly expected: string | null,
+    private readonly expectedNodeId: string | null,
   ) {
     this.hello = newHello(party, lane);
   }
@@ -87,8 +88,8 @@ export class DiallerHandshake implements Handshake {
     expectFrame(type, FRAME.proof);
     const { hello, transcript } = this.received;
     findMatchingKey([key], 'acceptor', transcript, payload);
-    if (this.expected !== null && hello.identity.nodeId !== this.expected) {
-      throw new ConnectionRejection('identity', `the peer is ${hello.identity.nodeId}, not ${this.expected}`);
+    if (this.expectedNodeId !== null && hello.identity.nodeId !== this.expectedNodeId) {
+      throw new ConnectionRejection('identity', `the peer is ${hello.identity.nodeId}, not ${this.expectedNodeId}`);
     }
     return {
       agreement: {
@@ -101,6 +102,7 @@ export class DiallerHandshake implements Handshake {
   }
 }
 
+/** The accepting side of the handshake. See `DiallerHandshake` for the protocol. */
 export class AcceptorHandshake implements Handshake {
   private received: ReceivedHello | null = null;
 
@@ -154,7 +156,7 @@ function newHello({ versions, identity }: Party, lane: ConnectionLane): Buffer {
 function negotiate(
   { identity, versions, removedPeers }: Party,
   hello: Hello,
-): Pick<Agreement, 'own' | 'peer' | 'version' | 'sameCluster'> {
+): Omit<Agreement, 'lane' | 'sendKey' | 'receiveKey'> {
   if (hello.lane !== 'once' && hello.identity.nodeId === identity.nodeId) {
     throw new ConnectionRejection('identity', `the peer claims this node's own ID, ${identity.nodeId}`);
   }

@@ -5,7 +5,10 @@ import type { PeerIdentity } from './transport';
 export type ProtocolRange = readonly [lowest: number, highest: number];
 export const PROTOCOL: ProtocolRange = [1, 1];
 
-/** A connection's purpose. `once` carries a single request to an address whose node is not known yet. */
+/**
+ * A connection's purpose. `messages` carries Raft messages and ordinary requests, `bulk` carries snapshots, and `once`
+ * carries a single request to an address whose node is not known yet.
+ */
 export type ConnectionLane = 'messages' | 'bulk' | 'once';
 
 /** The first frame in each direction. The proofs cover both hellos, so neither can be altered undetected. */
@@ -30,7 +33,10 @@ export function decodeHello(payload: Buffer): Hello {
   const hello = requireObject(parse(payload), 'hello');
   if (hello.protocol !== MAGIC) throw new ConnectionRejection('protocol', 'the peer does not speak this protocol');
   const [lowest, highest] = Array.isArray(hello.versions) ? (hello.versions as unknown[]) : [];
-  const versions = [requireCount(lowest, 'version'), requireCount(highest, 'version')] as const;
+  const versions = [
+    requireNonNegativeInteger(lowest, 'version'),
+    requireNonNegativeInteger(highest, 'version'),
+  ] as const;
   const nonce = Buffer.from(requireString(hello.nonce, 'nonce'), 'base64');
   if (nonce.length !== NONCE_BYTES) throw malformed('nonce');
   if (!LANES.includes(hello.lane)) throw malformed('lane');
@@ -43,24 +49,24 @@ export function decodeHello(payload: Buffer): Hello {
 }
 
 /** Returns the highest version that both sides support. */
-export function agreeOnVersion(own: ProtocolRange, peer: ProtocolRange): number {
-  const version = Math.min(own[1], peer[1]);
-  if (version >= own[0] && version >= peer[0]) return version;
+export function agreeOnVersion(local: ProtocolRange, peer: ProtocolRange): number {
+  const version = Math.min(local[1], peer[1]);
+  if (version >= local[0] && version >= peer[0]) return version;
   throw new ConnectionRejection(
     'protocol',
-    `this node supports peer protocol versions ${own[0]} to ${own[1]}, but the peer supports ${peer[0]} to ` +
+    `this node supports peer protocol versions ${local[0]} to ${local[1]}, but the peer supports ${peer[0]} to ` +
       `${peer[1]}: upgrade the older node`,
   );
 }
 
 /** Returns true if both sides belong to the same cluster. Throws if the peer belongs to a different one. */
-export function inSameCluster(own: string | null, peer: PeerIdentity): boolean {
+export function inSameCluster(localClusterId: string | null, peer: PeerIdentity): boolean {
   const { clusterId } = peer;
-  if (own === null || clusterId === null) return false;
-  if (own !== clusterId)
+  if (localClusterId === null || clusterId === null) return false;
+  if (localClusterId !== clusterId)
     throw new ConnectionRejection(
       'cluster',
-      `the peer belongs to cluster ${clusterId}, but this node belongs to ${own}`,
+      `the peer belongs to cluster ${clusterId}, but this node belongs to ${localClusterId}`,
       peer,
     );
   return true;
@@ -74,7 +80,7 @@ function parseIdentity(fields: Readonly<Record<string, unknown>>): PeerIdentity 
     raftAddress: requireString(fields.raftAddress, 'raftAddress'),
     apiAddress: requireString(fields.apiAddress, 'apiAddress'),
     version: requireString(fields.version, 'version'),
-    clusterVersion: requireCount(fields.clusterVersion, 'clusterVersion'),
+    clusterVersion: requireNonNegativeInteger(fields.clusterVersion, 'clusterVersion'),
   };
 }
 
@@ -104,7 +110,7 @@ function requireString(value: unknown, name: string): string {
   return value;
 }
 
-function requireCount(value: unknown, name: string): number {
+function requireNonNegativeInteger(value: unknown, name: string): number {
   if (!Number.isSafeInteger(value) || (value as number) < 0) throw malformed(name);
   return value as number;
 }

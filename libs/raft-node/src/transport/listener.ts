@@ -44,7 +44,7 @@ export class Listener {
     const { tls, limits, counters } = context;
     this.server = createServer(SOCKET_OPTIONS, (socket) => this.accept(socket));
     this.tlsServer = tls === undefined ? null : createTlsServer(tlsServerOptions(tls, limits.handshakeMs));
-    this.tlsServer?.on('secureConnection', (socket) => this.begin(socket));
+    this.tlsServer?.on('secureConnection', (socket) => this.startHandshake(socket));
     this.tlsServer?.on('tlsClientError', ({ message }, socket) => {
       counters.recordRejection(new ConnectionRejection('tls', message), remoteNameOf(socket));
     });
@@ -74,66 +74,69 @@ export class Listener {
   }
 
   async close(): Promise<void> {
-    for (const { socket, deadline } of this.pending.values()) {
-      clearTimeout(deadline);
+    for (const { socket, deadline: handshakeTimer } of this.pending.values()) {
+      clearTimeout(handshakeTimer);
       socket.destroy();
     }
     if (this.server.listening) await new Promise((resolve) => this.server.close(resolve));
   }
 
   private accept(socket: Socket): void {
-    const name = remoteNameOf(socket);
-    const { handshakeMs, unauthenticated } = this.context.limits;
-    if (this.pending.size >= unauthenticated) this.evictOldest();
-    const deadline = setTimeout(() => {
-      this.reject(name, new ConnectionRejection('slow', `no handshake within ${handshakeMs} ms`));
+    const remoteName = remoteNameOf(socket);
+    const { handshakeMs, unauthenticated: maxPendingHandshakes } = this.context.limits;
+    if (this.pending.size >= maxPendingHandshakes) this.evictOldest();
+    const handshakeTimer = setTimeout(() => {
+      this.reject(remoteName, new ConnectionRejection('slow', `no handshake within ${handshakeMs} ms`));
     }, handshakeMs);
-    this.pending.set(name, { socket, deadline });
+    this.pending.set(remoteName, { socket, deadline: handshakeTimer });
     this.context.sockets.add(socket);
     socket.on('error', () => undefined);
-    socket.on('close', () => this.removePending(name));
-    if (this.tlsServer === null) this.begin(socket);
+    socket.on('close', () => this.removePending(remoteName));
+    if (this.tlsServer === null) this.startHandshake(socket);
     else this.tlsServer.emit('connection', socket);
   }
 
-  private begin(socket: Socket): void {
-    const name = remoteNameOf(socket);
-    const connection = this.pending.get(name);
+  private startHandshake(socket: Socket): void {
+    const remoteName = remoteNameOf(socket);
+    const connection = this.pending.get(remoteName);
     if (connection === undefined) return void socket.destroy();
-    const { counters, party, onAgreed, onForeignPeer } = this.context;
-    connection.frames = runHandshake(socket, new AcceptorHandshake(party()), counters, name, {
-      onAgreement: (frames, agreement) => {
-        this.removePending(name);
-        onAgreed(frames, agreement);
+    const { counters, party, onAgreed: onHandshakeComplete, onForeignPeer } = this.context;
+    connection.frames = runHandshake(socket, new AcceptorHandshake(party()), counters, remoteName, {
+      onAgreement: (frameSocket, agreement) => {
+        this.removePending(remoteName);
+        onHandshakeComplete(frameSocket, agreement);
       },
       onFailure: (_reason, rejection) => {
-        this.removePending(name);
+        this.removePending(remoteName);
         if (rejection?.foreignPeer) onForeignPeer(rejection.foreignPeer);
       },
     });
   }
 
   /**
-   * Closes the oldest pending connection. A real peer needs only milliseconds, so the oldest is the least likely to be
-   * one.
+   * Closes the oldest pending connection. A real peer completes its handshake within milliseconds, so the oldest
+   * connection is the least likely to be a real peer.
    */
   private evictOldest(): void {
-    for (const name of this.pending.keys()) {
-      return this.reject(name, new ConnectionRejection('crowded', 'too many connections are waiting for a handshake'));
+    for (const remoteName of this.pending.keys()) {
+      return this.reject(
+        remoteName,
+        new ConnectionRejection('crowded', 'too many connections are waiting for a handshake'),
+      );
     }
   }
 
-  private reject(name: string, rejection: ConnectionRejection): void {
-    const connection = this.pending.get(name);
-    this.removePending(name);
+  private reject(remoteName: string, rejection: ConnectionRejection): void {
+    const connection = this.pending.get(remoteName);
+    this.removePending(remoteName);
     if (connection?.frames !== undefined) connection.frames.reject(rejection);
-    else this.context.counters.recordRejection(rejection, name);
+    else this.context.counters.recordRejection(rejection, remoteName);
     connection?.socket.destroy();
   }
 
-  private removePending(name: string): void {
-    clearTimeout(this.pending.get(name)?.deadline);
-    this.pending.delete(name);
+  private removePending(remoteName: string): void {
+    clearTimeout(this.pending.get(remoteName)?.deadline);
+    this.pending.delete(remoteName);
   }
 }
 

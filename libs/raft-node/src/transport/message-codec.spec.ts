@@ -5,7 +5,7 @@ import { decodeMessage, messageFrame } from './message-codec';
 import { ConnectionRejection } from './connection-rejection';
 
 const envelope = { from: 'a#1', to: 'b#2' };
-const count = fc.oneof(
+const safeInteger = fc.oneof(
   fc.nat(300),
   fc.maxSafeNat().map((n) => Math.min(n, Number.MAX_SAFE_INTEGER - 1)),
 );
@@ -23,20 +23,24 @@ const someConfiguration = fc.record({
 const data = fc.uint8Array({ maxLength: 400 }).map((bytes) => Buffer.from(bytes));
 
 function encode(message: Message): Buffer {
-  const { bound, write } = messageFrame(message);
+  const { bound: maxBytes, write } = messageFrame(message);
   // A guard byte at each end detects writes outside the bounds.
-  const out = Buffer.alloc(bound + 2, 0xee);
+  const out = Buffer.alloc(maxBytes + 2, 0xee);
   const end = write(out, 1);
-  expect(end).toBeLessThanOrEqual(1 + bound);
+  expect(end).toBeLessThanOrEqual(1 + maxBytes);
   expect([out[0], out[end]]).toEqual([0xee, 0xee]);
   return out.subarray(1, end);
 }
 
-const counts = (type: Message['type'], ...names: string[]) =>
-  fc.record({ type: fc.constant(type), term: count, ...Object.fromEntries(names.map((name) => [name, count])) });
-const withFlag = (of: fc.Arbitrary<object>, name: string, value?: boolean) =>
+const messageWithNumbers = (type: Message['type'], ...names: string[]) =>
+  fc.record({
+    type: fc.constant(type),
+    term: safeInteger,
+    ...Object.fromEntries(names.map((name) => [name, safeInteger])),
+  });
+const withFlag = (arbitrary: fc.Arbitrary<object>, name: string, value?: boolean) =>
   fc
-    .tuple(of, value === undefined ? fc.boolean() : fc.constant(value))
+    .tuple(arbitrary, value === undefined ? fc.boolean() : fc.constant(value))
     .map(([fields, flag]) => ({ ...fields, [name]: flag }));
 
 const someEntries = fc
@@ -56,26 +60,28 @@ const someEntries = fc
     }),
   }));
 const someSnapshot = fc
-  .tuple(fc.integer({ min: 1, max: 2 ** 52 }), count, someConfiguration, data)
-  .map(([index, term, of, state]) => ({
+  .tuple(fc.integer({ min: 1, max: 2 ** 52 }), safeInteger, someConfiguration, data)
+  .map(([index, term, snapshotConfiguration, state]) => ({
     type: 'snapshot',
     term: Number.MAX_SAFE_INTEGER - 1,
-    snapshot: { index, term, configuration: of, data: state },
+    snapshot: { index, term, configuration: snapshotConfiguration, data: state },
   }));
 
 const anyMessage = fc
   .oneof(
     someEntries,
     someSnapshot,
-    counts('timeout-now'),
-    counts('read-index', 'context'),
-    withFlag(counts('append-response', 'index'), 'reject', false),
-    withFlag(counts('append-response', 'index', 'rejectHint', 'logTerm'), 'reject', true),
-    counts('heartbeat', 'commit', 'context'),
-    counts('heartbeat-response', 'context'),
-    ...(['vote', 'pre-vote'] as const).map((type) => withFlag(counts(type, 'lastIndex', 'lastTerm'), 'transfer')),
-    ...(['vote-response', 'pre-vote-response'] as const).map((type) => withFlag(counts(type), 'reject')),
-    counts('read-index-response', 'context', 'index'),
+    messageWithNumbers('timeout-now'),
+    messageWithNumbers('read-index', 'context'),
+    withFlag(messageWithNumbers('append-response', 'index'), 'reject', false),
+    withFlag(messageWithNumbers('append-response', 'index', 'rejectHint', 'logTerm'), 'reject', true),
+    messageWithNumbers('heartbeat', 'commit', 'context'),
+    messageWithNumbers('heartbeat-response', 'context'),
+    ...(['vote', 'pre-vote'] as const).map((type) =>
+      withFlag(messageWithNumbers(type, 'lastIndex', 'lastTerm'), 'transfer'),
+    ),
+    ...(['vote-response', 'pre-vote-response'] as const).map((type) => withFlag(messageWithNumbers(type), 'reject')),
+    messageWithNumbers('read-index-response', 'context', 'index'),
   )
   .map((fields) => ({ ...envelope, ...fields }) as Message);
 
@@ -108,9 +114,9 @@ describe('message codec', () => {
     fc.assert(
       fc.property(anyMessage, fc.double({ min: 0, max: 0.999, noNaN: true }), (message, part) => {
         const bytes = encode(message);
-        const carriesRest = message.type === 'snapshot';
+        const endsWithUnsizedData = message.type === 'snapshot';
         const cut = bytes.subarray(0, Math.floor(bytes.length * part));
-        if (!carriesRest) {
+        if (!endsWithUnsizedData) {
           expect(() => decodeMessage(cut, 'a#1', 'b#2')).toThrow(ConnectionRejection);
           expect(() => decodeMessage(Buffer.concat([bytes, Buffer.alloc(1)]), 'a#1', 'b#2')).toThrow(
             ConnectionRejection,

@@ -25,14 +25,14 @@ export function tlsServerOptions(tls: TransportTls, handshakeMs: number): TlsOpt
   };
 }
 
-/** Opens a connection, resolving the host name on every call. `connected` is called when data may be sent. */
+/** Opens a connection, resolving the host name on every call. `onConnected` is called when data may be sent. */
 export function openSocket(
   { host, port }: Address,
   tls: TransportTls | undefined,
   lookup: LookupFunction | undefined,
-  connected: () => void,
+  onConnected: () => void,
 ): Socket {
-  if (tls === undefined) return connectPlain({ ...SOCKET_OPTIONS, host, port, lookup }, connected);
+  if (tls === undefined) return connectPlain({ ...SOCKET_OPTIONS, host, port, lookup }, onConnected);
   // The SNI server name must not be an IP address (RFC 6066). The certificate is verified against `host` either way.
   const servername = isIP(host) === 0 ? { servername: host } : {};
   const options = {
@@ -44,6 +44,6 @@ export function openSocket(
     minVersion: 'TLSv1.3',
     rejectUnauthorized: true,
   } as const;
-  const socket = connectTls(options, connected);
+  const socket = connectTls(options, onConnected);
   return socket.setNoDelay(true).setKeepAlive(true, KEEP_ALIVE_MS);
 }

@@ -22,9 +22,9 @@ export class PeerLink {
   private attempt: DialAttempt | null = null;
   private retryTimer: NodeJS.Timeout | null = null;
   private stableTimer: NodeJS.Timeout | null = null;
-  private failures = 0;
+  private consecutiveFailures = 0;
   private lastReason = '';
-  private closed = false;
+  private isClosed = false;
 
   constructor(
     private readonly context: DialContext,
@@ -70,13 +70,13 @@ export class PeerLink {
 
   end(reason: string): void {
     const previous = this.session;
-    this.closed = true;
+    this.isClosed = true;
     this.reset();
     previous?.end(reason);
   }
 
   private connect(): void {
-    if (this.closed || this.session !== null || this.attempt !== null) return;
+    if (this.isClosed || this.session !== null || this.attempt !== null) return;
     const attempt = this.dial();
     this.attempt = attempt;
     attempt?.session.then(
@@ -86,9 +86,9 @@ export class PeerLink {
   }
 
   private dial(): DialAttempt | null {
-    const { address, lane, nodeId: expected } = this;
+    const { address, lane, nodeId } = this;
     try {
-      return new DialAttempt(this.context, { address, lane, expected });
+      return new DialAttempt(this.context, { address, lane, expected: nodeId });
     } catch (error) {
       if (!(error instanceof PeerError)) throw error;
       this.onDisconnected(error.message);
@@ -100,9 +100,9 @@ export class PeerLink {
     this.attempt = null;
     this.session = session;
     this.lastReason = '';
-    // Reset the backoff only once the connection has lasted, because a peer may accept each one and close it
-    // immediately.
-    this.stableTimer = setTimeout(() => (this.failures = 0), this.context.limits.backOffMaxMs);
+    // Reset the backoff only once the connection has stayed open for a while, because a peer may accept every
+    // connection and close it immediately.
+    this.stableTimer = setTimeout(() => (this.consecutiveFailures = 0), this.context.limits.backOffMaxMs);
     session.onClose = (reason) => this.session === session && this.onDisconnected(reason);
     if (this.lane === 'bulk') session.onIdle = () => this.closeIdle(session);
     this.context.counters.log('info', `Connected to ${this.nodeId} at ${this.address} (${this.lane}).`);
@@ -132,8 +132,8 @@ export class PeerLink {
 
   private nextBackoffMs(): number {
     const { backOffMinMs, backOffMaxMs } = this.context.limits;
-    const maxMs = Math.min(backOffMaxMs, backOffMinMs * 2 ** this.failures);
-    this.failures += 1;
+    const maxMs = Math.min(backOffMaxMs, backOffMinMs * 2 ** this.consecutiveFailures);
+    this.consecutiveFailures += 1;
     return maxMs * (0.5 + this.events.random() / 2);
   }
 

@@ -33,7 +33,7 @@ export class PeerTable {
       if (links.messages.address !== this.addresses.get(nodeId)) this.drop(nodeId, links, 'no longer a peer');
     }
     for (const [nodeId, address] of this.addresses) {
-      if (!this.links.has(nodeId)) this.links.set(nodeId, this.link(nodeId, address, this.handlers));
+      if (!this.links.has(nodeId)) this.links.set(nodeId, this.createLinks(nodeId, address, this.handlers));
     }
   }
 
@@ -68,13 +68,13 @@ export class PeerTable {
     for (const [nodeId, links] of this.links) this.drop(nodeId, links, 'this node is shutting down');
   }
 
-  private link(nodeId: string, address: string, { onPeer }: TransportHandlers): Links {
+  private createLinks(nodeId: string, address: string, { onPeer }: TransportHandlers): Links {
     const { random } = this;
-    const lane = (name: Lane, onDown: () => void): PeerLink =>
+    const createLink = (name: Lane, onDown: () => void): PeerLink =>
       new PeerLink(this.context, nodeId, address, name, { onPeer, onDown, random });
     return {
-      messages: lane('messages', () => this.reportUnreachable(nodeId)),
-      bulk: lane('bulk', () => undefined),
+      messages: createLink('messages', () => this.reportUnreachable(nodeId)),
+      bulk: createLink('bulk', () => undefined),
     };
   }
 

@@ -4,7 +4,7 @@ import { PeerError } from './transport';
 /** Node's timers fire immediately if given a longer delay. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
-interface Pending {
+interface PendingRequest {
   readonly frame: OutgoingFrame;
   readonly timer: NodeJS.Timeout;
   readonly resolve: (body: Uint8Array) => void;
@@ -13,7 +13,7 @@ interface Pending {
 
 /** The requests on one connection that are still waiting for a response. */
 export class PendingRequests {
-  private readonly pending = new Map<number, Pending>();
+  private readonly pending = new Map<number, PendingRequest>();
   private lastId = 0;
 
   get size(): number {
@@ -24,7 +24,7 @@ export class PendingRequests {
     const id = (this.lastId += 1);
     const frame = frameOf(id);
     const response = new Promise<Uint8Array>((resolve, reject) => {
-      const timer = setTimeout(() => this.timedOut(id, timeoutMs), Math.min(timeoutMs, MAX_TIMEOUT_MS));
+      const timer = setTimeout(() => this.onTimeout(id, timeoutMs), Math.min(timeoutMs, MAX_TIMEOUT_MS));
       this.pending.set(id, { frame, timer, resolve, reject });
     });
     return { frame, response: response.finally(onSettled) };
@@ -44,14 +44,14 @@ export class PendingRequests {
     }
   }
 
-  private timedOut(id: number, timeoutMs: number): void {
+  private onTimeout(id: number, timeoutMs: number): void {
     const frame = this.pending.get(id)!.frame;
     frame.cancelled = true;
     const code = frame.sent === true ? 'timeout' : 'unreachable';
     this.onFailure(id, new PeerError(code, `no response within ${Math.round(timeoutMs)} ms`));
   }
 
-  private remove(id: number): Pending | undefined {
+  private remove(id: number): PendingRequest | undefined {
     const pending = this.pending.get(id);
     if (pending !== undefined) {
       clearTimeout(pending.timer);

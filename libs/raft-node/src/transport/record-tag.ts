@@ -9,13 +9,16 @@ const TAG_BYTES = 16;
 export const RECORD_HEADER = FRAME_HEADER + TAG_BYTES;
 
 /**
- * A record carries one turn's frames under one authentication tag: a GMAC over the frames, with the record's sequence
- * number as the nonce. Each key is used for one direction of one session, so no nonce is reused. Even over plain TCP,
- * frames cannot be modified, dropped, inserted, replayed or reordered undetected. Only TLS makes them confidential.
- * Measured CPU time: 4.1 us for 340 bytes, 4.8 us for 16 KiB and 35 us for 256 KiB. HMAC-SHA256 takes 2.8, 12 and 151
- * us.
+ * Generates the nonce for each record from the record's sequence number.
+ *
+ * A record carries the frames of one event loop turn under one authentication tag, which is a GMAC over the frames.
+ * Each key is used for one direction of one session, so no nonce is reused. Even over plain TCP, frames cannot be
+ * modified, dropped, inserted, replayed or reordered undetected. Only TLS makes them confidential.
+ *
+ * GMAC takes 4.1 µs of CPU time for 340 bytes, 4.8 µs for 16 KiB and 35 µs for 256 KiB. HMAC-SHA256 takes 2.8, 12 and
+ * 151 µs.
  */
-class RecordNumber {
+class NonceSequence {
   private readonly nonce = Buffer.alloc(12);
   private count = 0;
 
@@ -28,21 +31,21 @@ class RecordNumber {
 }
 
 export class RecordSigner {
-  private readonly number = new RecordNumber();
+  private readonly nonces = new NonceSequence();
 
   constructor(private readonly key: KeyObject) {}
 
   /** Writes the header and the tag into the space reserved before the record's frames. */
   sign(record: Buffer): void {
     writeFrameHeader(record, 0, FRAME.record, record.length - FRAME_HEADER);
-    const cipher = createCipheriv(ALGORITHM, this.key, this.number.next()).setAAD(record.subarray(RECORD_HEADER));
+    const cipher = createCipheriv(ALGORITHM, this.key, this.nonces.next()).setAAD(record.subarray(RECORD_HEADER));
     cipher.final();
     record.set(cipher.getAuthTag(), FRAME_HEADER);
   }
 }
 
 export class RecordVerifier {
-  private readonly number = new RecordNumber();
+  private readonly nonces = new NonceSequence();
 
   constructor(private readonly key: KeyObject) {}
 
@@ -57,7 +60,7 @@ export class RecordVerifier {
   }
 
   private matches(frames: Buffer, tag: Buffer): boolean {
-    const decipher = createDecipheriv(ALGORITHM, this.key, this.number.next(), { authTagLength: TAG_BYTES });
+    const decipher = createDecipheriv(ALGORITHM, this.key, this.nonces.next(), { authTagLength: TAG_BYTES });
     decipher.setAAD(frames).setAuthTag(tag);
     try {
       decipher.final();

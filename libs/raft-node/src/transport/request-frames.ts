@@ -7,7 +7,7 @@ export function requestFrame(id: number, method: string, body: Uint8Array): Outg
   return {
     type: FRAME.request,
     bound: MAX_VARINT_BYTES + textBound(method) + body.byteLength,
-    write: (out, at) => append(out, writeText(out, writeVarint(out, at, id), method), body),
+    write: (out, offset) => writeBytes(out, writeText(out, writeVarint(out, offset, id), method), body),
   };
 }
 
@@ -15,7 +15,7 @@ export function responseFrame(id: number, body: Uint8Array): OutgoingFrame {
   return {
     type: FRAME.answer,
     bound: MAX_VARINT_BYTES + body.byteLength,
-    write: (out, at) => append(out, writeVarint(out, at, id), body),
+    write: (out, offset) => writeBytes(out, writeVarint(out, offset, id), body),
   };
 }
 
@@ -23,12 +23,12 @@ export function failureFrame(id: number, code: string, message: string): Outgoin
   return {
     type: FRAME.failure,
     bound: MAX_VARINT_BYTES + textBound(code) + textBound(message),
-    write: (out, at) => writeText(out, writeText(out, writeVarint(out, at, id), code), message),
+    write: (out, offset) => writeText(out, writeText(out, writeVarint(out, offset, id), code), message),
   };
 }
 
 export function controlFrame(type: typeof FRAME.ping | typeof FRAME.pong): OutgoingFrame {
-  return { type, bound: 0, write: (_out, at) => at };
+  return { type, bound: 0, write: (_out, offset) => offset };
 }
 
 export function readRequest(payload: Buffer): { id: number; method: string; body: Buffer } {
@@ -48,7 +48,7 @@ export function readFailure(payload: Buffer): { id: number; code: string; messag
   return failure;
 }
 
-function append(out: Buffer, at: number, body: Uint8Array): number {
-  out.set(body, at);
-  return at + body.byteLength;
+function writeBytes(out: Buffer, offset: number, body: Uint8Array): number {
+  out.set(body, offset);
+  return offset + body.byteLength;
 }

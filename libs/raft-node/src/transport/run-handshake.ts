@@ -19,21 +19,21 @@ export function runHandshake(
   peerName: string,
   events: HandshakeEvents,
 ): FrameSocket {
-  const frames = new FrameSocket(socket, counters, peerName, {
+  const frameSocket = new FrameSocket(socket, counters, peerName, {
     onFrame: (type, payload) => {
       const { send, agreement, rejection } = handshake.receive(type, payload);
-      if (send !== undefined) frames.write(send);
-      if (rejection !== undefined) frames.rejectAfterFlush(rejection);
+      if (send !== undefined) frameSocket.write(send);
+      if (rejection !== undefined) frameSocket.rejectAfterFlush(rejection);
       if (agreement === undefined) return;
       counters.connections += 1;
-      frames.peerName = `${agreement.peer.nodeId} at ${peerName}`;
-      events.onAgreement(frames, agreement);
+      frameSocket.peerName = `${agreement.peer.nodeId} at ${peerName}`;
+      events.onAgreement(frameSocket, agreement);
     },
     onBytes: () => undefined,
     onDrain: () => undefined,
-    onClose: () => events.onFailure(frames.reason, frames.rejection),
+    onClose: () => events.onFailure(frameSocket.reason, frameSocket.rejection),
   });
-  const first = handshake.begin();
-  if (first !== null) frames.write(first);
-  return frames;
+  const firstFrame = handshake.begin();
+  if (firstFrame !== null) frameSocket.write(firstFrame);
+  return frameSocket;
 }

@@ -3,12 +3,12 @@ import type { OutgoingFrame } from './outgoing-frame';
 import { RECORD_HEADER } from './record-tag';
 
 /** A record contains as many frames as fit in this size, and always at least one. */
-const RECORD_BYTES = 256 << 10;
+const MAX_RECORD_BYTES = 256 << 10;
 
 /** The ordered queue of frames waiting for the socket. They are encoded only when sent, directly into the record. */
 export class SendQueue {
   private frames: OutgoingFrame[] = [];
-  private next = 0;
+  private nextPosition = 0;
   private queuedBytes = 0;
 
   get bytes(): number {
@@ -16,7 +16,7 @@ export class SendQueue {
   }
 
   get length(): number {
-    return this.frames.length - this.next;
+    return this.frames.length - this.nextPosition;
   }
 
   push(frame: OutgoingFrame): void {
@@ -28,25 +28,25 @@ export class SendQueue {
   nextRecord(): { readonly record: Buffer; readonly frames: number } | null {
     const batch = this.nextFrames();
     if (batch.length === 0) return null;
-    const bound = batch.reduce((sum, frame) => sum + FRAME_HEADER + frame.bound, RECORD_HEADER);
-    const record = Buffer.allocUnsafe(bound);
-    let at = RECORD_HEADER;
+    const maxRecordBytes = batch.reduce((sum, frame) => sum + FRAME_HEADER + frame.bound, RECORD_HEADER);
+    const record = Buffer.allocUnsafe(maxRecordBytes);
+    let offset = RECORD_HEADER;
     for (const frame of batch) {
-      const start = at + FRAME_HEADER;
+      const start = offset + FRAME_HEADER;
       const end = frame.write(record, start);
-      writeFrameHeader(record, at, frame.type, end - start);
+      writeFrameHeader(record, offset, frame.type, end - start);
       frame.sent = true;
-      at = end;
+      offset = end;
     }
-    return { record: record.subarray(0, at), frames: batch.length };
+    return { record: record.subarray(0, offset), frames: batch.length };
   }
 
   private nextFrames(): OutgoingFrame[] {
     const batch: OutgoingFrame[] = [];
-    for (let size = 0; this.next < this.frames.length; this.next++) {
-      const frame = this.frames[this.next]!;
+    for (let size = 0; this.nextPosition < this.frames.length; this.nextPosition++) {
+      const frame = this.frames[this.nextPosition]!;
       if (frame.cancelled !== true) {
-        if (batch.length > 0 && size + frame.bound > RECORD_BYTES) break;
+        if (batch.length > 0 && size + frame.bound > MAX_RECORD_BYTES) break;
         size += frame.bound;
         batch.push(frame);
       }
@@ -57,9 +57,9 @@ export class SendQueue {
   }
 
   private dropSent(): void {
-    if (this.next === this.frames.length) this.frames = [];
-    else if (this.next < 1024) return;
-    else this.frames = this.frames.slice(this.next);
-    this.next = 0;
+    if (this.nextPosition === this.frames.length) this.frames = [];
+    else if (this.nextPosition < 1024) return;
+    else this.frames = this.frames.slice(this.nextPosition);
+    this.nextPosition = 0;
   }
 }

@@ -6,12 +6,13 @@ import { anIdentity, aTransport, closeAll, closeAfterTest } from '../../test/a-t
 import type { TransportUnderTest } from '../../test/a-transport';
 import { parseAddress } from './address';
 import { FRAME, frame } from './frame';
+import type { TransportLimits } from './transport-limits';
 
 const fastBackoff = { backOffMinMs: 5, backOffMaxMs: 20 };
 
 /** A client that has a socket but no secret. */
-function anUntrustedClient(at: { readonly address: string }): Socket & { isClosed: boolean } {
-  const socket = Object.assign(connect(parseAddress(at.address)), { isClosed: false });
+function anUntrustedClient(server: { readonly address: string }): Socket & { isClosed: boolean } {
+  const socket = Object.assign(connect(parseAddress(server.address)), { isClosed: false });
   socket.on('error', () => undefined).on('close', () => (socket.isClosed = true));
   closeAfterTest({ close: async () => void socket.destroy() });
   return socket.resume() as typeof socket;
@@ -30,7 +31,9 @@ function randomBytes(seed: number, length: number): Buffer {
   );
 }
 
-async function aTappedPair(limits = {}): Promise<{ one: TransportUnderTest; two: TransportUnderTest; tap: Tap }> {
+async function aTappedPair(
+  limits: Partial<TransportLimits> = {},
+): Promise<{ one: TransportUnderTest; two: TransportUnderTest; tap: Tap }> {
   const one = await aTransport('node-1', { limits: { ...fastBackoff, ...limits } });
   const two = await aTransport('node-2', { limits: { ...fastBackoff, ...limits } });
   const tap = closeAfterTest(await new Tap(two.address).open());

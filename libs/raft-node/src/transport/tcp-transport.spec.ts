@@ -5,6 +5,7 @@ import { Tap } from '../../test/a-tap';
 import { anIdentity, aTransport, closeAll, closeAfterTest, twoTransports } from '../../test/a-transport';
 import { countOpenTimers } from '../../test/open-timers';
 import type { PeerError } from './transport';
+import type { TransportLimits } from './transport-limits';
 
 const fastBackoff = { backOffMinMs: 5, backOffMaxMs: 20 };
 
@@ -102,11 +103,12 @@ describe('TcpTransport', () => {
   ])('backs off exponentially up to a limit, with jitter (%p)', async (jitter, pauses) => {
     const limits = { backOffMinMs: 3, backOffMaxMs: 24 };
     const timers = jest.spyOn(globalThis, 'setTimeout');
-    const paused = (): unknown[] => timers.mock.calls.flatMap(([, ms]) => (pauses.includes(ms ?? 0) ? [ms] : []));
+    const observedPauses = (): unknown[] =>
+      timers.mock.calls.flatMap(([, ms]) => (pauses.includes(ms ?? 0) ? [ms] : []));
     const one = await aTransport('node-1', { limits, random: () => jitter });
     one.connectTo({ nodeId: 'node-2', address: '127.0.0.1:1' });
-    await eventually(() => paused().length >= pauses.length);
-    expect(paused().slice(0, pauses.length)).toEqual(pauses);
+    await eventually(() => observedPauses().length >= pauses.length);
+    expect(observedPauses().slice(0, pauses.length)).toEqual(pauses);
     timers.mockRestore();
   });
 
@@ -200,7 +202,7 @@ describe('TcpTransport', () => {
   });
 
   it('drops and reports messages when the queue is full, and delivers the rest in order', async () => {
-    const limits = { queueBytes: 64 << 10, queueFrames: 100, ...fastBackoff };
+    const limits: Partial<TransportLimits> = { queueBytes: 64 << 10, queueFrames: 100, ...fastBackoff };
     const one = await aTransport('node-1', { limits });
     const two = await aTransport('node-2', { limits });
     const tap = closeAfterTest(await new Tap(two.address).open());

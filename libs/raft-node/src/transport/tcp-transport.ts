@@ -47,13 +47,13 @@ export class TcpTransport implements Transport {
   private readonly listener: Listener;
   private readonly peers: PeerTable;
   private readonly sockets = new OpenSockets();
-  private readonly accepted = new Set<AcceptedSession>();
+  private readonly inboundSessions = new Set<AcceptedSession>();
   private readonly oneOffAttempts = new Set<DialAttempt>();
   private tls: TransportTls | undefined;
   private identity: PeerIdentity;
   private removedPeers: ReadonlySet<MemberId> = new Set();
   private handlers: TransportHandlers | null = null;
-  private closing: Promise<void> | null = null;
+  private closePromise: Promise<void> | null = null;
 
   constructor(private readonly options: TcpTransportOptions) {
     const { secrets, tls, lookup, versions = PROTOCOL, log = () => undefined, random = Math.random } = options;
@@ -62,11 +62,11 @@ export class TcpTransport implements Transport {
     const limits = { ...DEFAULT_TRANSPORT_LIMITS, ...options.limits };
     this.identity = options.identity;
     const party = () => ({ identity: this.identity, keys, versions, removedPeers: this.removedPeers });
-    const shared = { party, limits, counters: new TransportCounters(log), sockets: this.sockets };
+    const sharedContext = { party, limits, counters: new TransportCounters(log), sockets: this.sockets };
     this.tls = tls;
-    this.dialContext = { ...shared, tls: () => this.tls, lookup };
+    this.dialContext = { ...sharedContext, tls: () => this.tls, lookup };
     this.listener = new Listener({
-      ...shared,
+      ...sharedContext,
       tls,
       onAgreed: (socket, agreement) => this.accept(socket, agreement),
       onForeignPeer: (peer) => this.handlers?.onForeignPeer?.(peer),
@@ -82,26 +82,26 @@ export class TcpTransport implements Transport {
   async start(handlers: TransportHandlers): Promise<void> {
     this.handlers = handlers;
     await this.listener.listen(parseAddress(this.options.listen));
-    if (this.closing === null) this.peers.open(handlers);
+    if (this.closePromise === null) this.peers.open(handlers);
   }
 
   setPeers(addresses: ReadonlyMap<string, string>): void {
-    if (this.closing === null) this.peers.set(addresses);
+    if (this.closePromise === null) this.peers.set(addresses);
   }
 
   /** Sets the removed members. Their connections are closed, and they may open only single-request connections. */
   setRemovedPeers(members: ReadonlySet<MemberId>): void {
     this.removedPeers = members;
-    for (const session of [...this.accepted]) {
+    for (const session of [...this.inboundSessions]) {
       if (session.lane !== 'once' && members.has(session.from)) session.end('the peer was removed from the cluster');
     }
   }
 
   setIdentity(identity: PeerIdentity): void {
-    if (this.closing !== null || isDeepStrictEqual(identity, this.identity)) return;
+    if (this.closePromise !== null || isDeepStrictEqual(identity, this.identity)) return;
     this.identity = identity;
     this.peers.reconnect();
-    for (const session of [...this.accepted]) session.retire();
+    for (const session of [...this.inboundSessions]) session.retire();
   }
 
   /**
@@ -128,7 +128,7 @@ export class TcpTransport implements Transport {
     body: Uint8Array,
     { timeoutMs }: RequestOptions,
   ): Promise<{ readonly from: PeerIdentity; readonly body: Uint8Array }> {
-    if (this.closing !== null) throw new PeerError('unreachable', 'this node is shutting down');
+    if (this.closePromise !== null) throw new PeerError('unreachable', 'this node is shutting down');
     const startedAt = performance.now();
     const attempt = new DialAttempt(this.dialContext, { address, lane: 'once', expected: null });
     this.oneOffAttempts.add(attempt);
@@ -149,24 +149,24 @@ export class TcpTransport implements Transport {
 
   /** Flushes queued data, but closes within a short grace period even if a peer does not read it. */
   close(): Promise<void> {
-    return (this.closing ??= this.closeAll());
+    return (this.closePromise ??= this.closeAll());
   }
 
   private async closeAll(): Promise<void> {
     this.peers.close();
-    for (const session of [...this.accepted]) session.end('this node is shutting down');
+    for (const session of [...this.inboundSessions]) session.end('this node is shutting down');
     for (const attempt of this.oneOffAttempts) attempt.abort();
     await Promise.all([this.listener.close(), this.sockets.waitUntilClosed(CLOSE_GRACE_MS)]);
   }
 
   private accept(socket: FrameSocket, agreement: Agreement): void {
-    const { handlers, closing } = this;
-    if (handlers === null || closing !== null) return socket.destroy('this node is shutting down');
+    const { handlers, closePromise } = this;
+    if (handlers === null || closePromise !== null) return socket.destroy('this node is shutting down');
     const { limits, counters } = this.dialContext;
     const session: AcceptedSession = new AcceptedSession(socket, agreement, limits, counters, handlers, () =>
-      this.accepted.delete(session),
+      this.inboundSessions.delete(session),
     );
-    this.accepted.add(session);
+    this.inboundSessions.add(session);
     handlers.onPeer(agreement.peer);
     this.peers.wake(agreement.peer.nodeId);
     // This node's identity changed during the handshake, so the peer has the old one.

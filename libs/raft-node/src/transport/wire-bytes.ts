@@ -3,14 +3,14 @@ import { ConnectionRejection } from './connection-rejection';
 /** The maximum size of a safe integer encoded as a little-endian base-128 varint. */
 export const MAX_VARINT_BYTES = 8;
 
-export function writeVarint(out: Uint8Array, at: number, value: number): number {
+export function writeVarint(out: Uint8Array, offset: number, value: number): number {
   let rest = value;
   while (rest >= 0x80) {
-    out[at++] = (rest % 0x80) | 0x80;
+    out[offset++] = (rest % 0x80) | 0x80;
     rest = Math.floor(rest / 0x80);
   }
-  out[at++] = rest;
-  return at;
+  out[offset++] = rest;
+  return offset;
 }
 
 /** An upper bound on the bytes that `writeText` needs. UTF-8 uses up to three bytes per UTF-16 code unit. */
@@ -18,8 +18,8 @@ export function textBound(text: string): number {
   return MAX_VARINT_BYTES + text.length * 3;
 }
 
-export function writeText(out: Buffer, at: number, text: string): number {
-  const start = writeVarint(out, at, Buffer.byteLength(text));
+export function writeText(out: Buffer, offset: number, text: string): number {
+  const start = writeVarint(out, offset, Buffer.byteLength(text));
   return start + out.write(text, start);
 }
 

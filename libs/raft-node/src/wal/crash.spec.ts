@@ -31,7 +31,7 @@ describe('WriteAheadLog under random crashes', () => {
   });
 
   it('never opens with altered entries after a bit flip', () => {
-    const outcomes = { refused: 0, cutAtEnd: 0, unused: 0 };
+    const outcomeCounts = { refused: 0, cutAtEnd: 0, unused: 0 };
     for (let seed = 0; seed < 300; seed += 1) {
       const random = seededRandom(seed);
       const disk = new SimulatedDisk({ seed });
@@ -51,14 +51,14 @@ describe('WriteAheadLog under random crashes', () => {
       try {
         const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL);
         expect(plain(reopened.entries(1, reopened.lastIndex))).toEqual(plain(entries.slice(0, reopened.lastIndex)));
-        outcomes[reopened.lastIndex === entries.length ? 'unused' : 'cutAtEnd'] += 1;
+        outcomeCounts[reopened.lastIndex === entries.length ? 'unused' : 'cutAtEnd'] += 1;
       } catch (error) {
         expect(error).toBeInstanceOf(LogDamaged);
-        outcomes.refused += 1;
+        outcomeCounts.refused += 1;
       }
     }
-    expect(outcomes.refused).toBeGreaterThan(200);
-    expect(outcomes.cutAtEnd).toBeLessThanOrEqual(3);
+    expect(outcomeCounts.refused).toBeGreaterThan(200);
+    expect(outcomeCounts.cutAtEnd).toBeLessThanOrEqual(3);
   });
 
   it('opens after a crash during compaction, when an overwrite had truncated the log below older segments', () => {

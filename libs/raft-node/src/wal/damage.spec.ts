@@ -6,14 +6,14 @@ import { LogDamaged, LogPoisoned } from './log-damage';
 import { segmentPath } from './segment';
 import { WriteAheadLog } from './write-ahead-log';
 
-const FIRST = segmentPath(DIRECTORY, 1);
+const FIRST_SEGMENT = segmentPath(DIRECTORY, 1);
 
-function bytesOf({ disk }: SimulatedWorld, path = FIRST): Buffer {
+function bytesOf({ disk }: SimulatedWorld, path = FIRST_SEGMENT): Buffer {
   const file = disk.open(path);
   return file.readAt(0, file.size);
 }
 
-function overwrite({ disk }: SimulatedWorld, offset: number, bytes: Uint8Array, path = FIRST): void {
+function overwrite({ disk }: SimulatedWorld, offset: number, bytes: Uint8Array, path = FIRST_SEGMENT): void {
   const file = disk.open(path);
   file.writeAt(offset, bytes);
   file.sync();
@@ -79,18 +79,18 @@ describe('a corrupt log', () => {
     ['an index', FRAME_HEADER + 8],
     ['a term', FRAME_HEADER + 16],
     ['the data', FRAME_HEADER + 300],
-  ])('refuses to open if one bit of %s is wrong in any frame', (_name, at) => {
+  ])('refuses to open if one bit of %s is wrong in any frame', (_name, offset) => {
     for (const frame of [0, 1, 2, 3]) {
       const world = aLogOfThree();
-      world.disk.flipBit(FIRST, (world.offsets[frame]! + at) * 8 + 3);
+      world.disk.flipBit(FIRST_SEGMENT, (world.offsets[frame]! + offset) * 8 + 3);
       expect(() => world.reopen()).toThrow(LogDamaged);
     }
   });
 
   it('reports the file and offset, and says what to do', () => {
     const world = aLogOfThree();
-    world.disk.flipBit(FIRST, (world.offsets[2]! + 100) * 8);
-    const text = `${FIRST} at byte ${world.offsets[2]}: the frame is invalid but a valid one follows at byte ${world.offsets[3]}`;
+    world.disk.flipBit(FIRST_SEGMENT, (world.offsets[2]! + 100) * 8);
+    const text = `${FIRST_SEGMENT} at byte ${world.offsets[2]}: the frame is invalid but a valid one follows at byte ${world.offsets[3]}`;
     expect(() => world.reopen()).toThrow(text);
     expect(() => world.reopen()).toThrow(/rejoin with a new node ID.*restore DATA_DIR and the database together/);
   });
@@ -114,8 +114,8 @@ describe('a corrupt log', () => {
   it('rejects a file that is truncated inside a frame', () => {
     const world = aLogOfThree();
     const cut = bytesOf(world).subarray(0, world.end - 64);
-    world.disk.remove(FIRST);
-    const file = world.disk.create(FIRST, cut.length);
+    world.disk.remove(FIRST_SEGMENT);
+    const file = world.disk.create(FIRST_SEGMENT, cut.length);
     file.writeAt(0, cut);
     file.sync();
     world.disk.syncDirectory(DIRECTORY);
@@ -157,10 +157,10 @@ describe('a corrupt log', () => {
     }
 
     it("refuses to open if an earlier segment's tail is missing or torn", () => {
-      for (const wipe of [1, 40]) {
+      for (const framesToErase of [1, 40]) {
         const world = aLongLog();
         const offsets = frameOffsets(bytesOf(world));
-        overwrite(world, offsets.at(-wipe)!, Buffer.alloc(SMALL.segmentBytes - offsets.at(-wipe)!));
+        overwrite(world, offsets.at(-framesToErase)!, Buffer.alloc(SMALL.segmentBytes - offsets.at(-framesToErase)!));
         expect(() => world.reopen()).toThrow(LogDamaged);
       }
       const world = aLongLog();
@@ -174,7 +174,7 @@ describe('a corrupt log', () => {
       expect(() => missing.reopen()).toThrow(/0002\.wal at byte 0: the file is missing/);
 
       const renamed = aLongLog();
-      renamed.disk.rename(FIRST, segmentPath(DIRECTORY, 999));
+      renamed.disk.rename(FIRST_SEGMENT, segmentPath(DIRECTORY, 999));
       expect(() => renamed.reopen()).toThrow(LogDamaged);
 
       const headless = aLongLog();
@@ -184,7 +184,7 @@ describe('a corrupt log', () => {
 
     it('does not return an entry that was corrupted after opening', () => {
       const world = aLongLog();
-      world.disk.flipBit(FIRST, (frameOffsets(bytesOf(world))[5]! + FRAME_HEADER + 30) * 8);
+      world.disk.flipBit(FIRST_SEGMENT, (frameOffsets(bytesOf(world))[5]! + FRAME_HEADER + 30) * 8);
       expect(() => [...world.log.entries(1, 200)]).toThrow(LogDamaged);
     });
   });

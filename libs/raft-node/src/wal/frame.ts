@@ -14,6 +14,7 @@ export type FrameKind = 'batch' | 'segment';
 export interface Frame {
   readonly kind: FrameKind;
   readonly batch: number;
+  /** The header checksum of the previous frame. */
   readonly previous: number;
   /** The checksum of this frame's header, which the next frame stores as `previous`. */
   readonly checksum: number;
@@ -26,7 +27,7 @@ export const FRAME_HEADER = 32;
 export const MAX_PAYLOAD_BYTES = 64 << 20;
 /** 0xFF and 0xFE never occur in UTF-8, so JSON in a payload cannot be mistaken for a frame. */
 const MAGIC = 0xfe4743ff;
-const SECTOR = 512;
+const SECTOR_BYTES = 512;
 
 export function frameSize(payloadBytes: number): number {
   return FRAME_HEADER + Math.ceil(payloadBytes / 8) * 8;
@@ -37,12 +38,12 @@ export function encodeFrame(kind: FrameKind, batch: number, previous: number, pa
   if (length > MAX_PAYLOAD_BYTES)
     throw new RangeError(`A batch of ${length} bytes exceeds the maximum frame size (${MAX_PAYLOAD_BYTES}).`);
   const out = Buffer.allocUnsafe(frameSize(length));
-  let at = FRAME_HEADER;
+  let position = FRAME_HEADER;
   for (const part of parts) {
-    out.set(part, at);
-    at += part.byteLength;
+    out.set(part, position);
+    position += part.byteLength;
   }
-  out.fill(0, at);
+  out.fill(0, position);
   out.writeUInt32LE(MAGIC, 0);
   out.writeUInt32LE(length, 4);
   out.writeUInt32LE(batch % 2 ** 32, 8);
@@ -63,7 +64,7 @@ export function checksumOf(frame: Buffer): number {
  * is not.
  */
 export function readFrame(bytes: Buffer, offset: number): Frame | 'no-header' | 'bad-payload' {
-  const end = headerEnd(bytes, offset);
+  const end = frameEndFromHeader(bytes, offset);
   if (end === undefined) return 'no-header';
   const length = bytes.readUInt32LE(offset + 4);
   const from = offset + FRAME_HEADER;
@@ -79,7 +80,8 @@ export function readFrame(bytes: Buffer, offset: number): Frame | 'no-header' | 
   };
 }
 
-function headerEnd(bytes: Buffer, offset: number): number | undefined {
+/** Returns the offset at which the frame at `offset` ends, or undefined if its header is invalid. */
+function frameEndFromHeader(bytes: Buffer, offset: number): number | undefined {
   if (offset + FRAME_HEADER > bytes.length || bytes.readUInt32LE(offset) !== MAGIC) return undefined;
   const length = bytes.readUInt32LE(offset + 4);
   if (length > MAX_PAYLOAD_BYTES || bytes.readUInt32LE(offset + 28) !== crc32c(bytes, offset, offset + 28))
@@ -98,13 +100,13 @@ export type Tail =
  * else was synced at some point, so it must have been corrupted since.
  */
 export function classifyTail(bytes: Buffer, offset: number): Tail {
-  const end = lastNonZero(bytes, offset);
+  const end = endOfData(bytes, offset);
   if (end === offset) return { kind: 'clean' };
   for (let at = offset; at + FRAME_HEADER <= end; at += 8) {
     if (typeof readFrame(bytes, at) === 'object')
       return { kind: 'damaged', reason: `the frame is invalid but a valid one follows at byte ${at}` };
   }
-  const frameEnd = headerEnd(bytes, offset);
+  const frameEnd = frameEndFromHeader(bytes, offset);
   if (frameEnd !== undefined && end > frameEnd)
     return { kind: 'damaged', reason: 'the frame is invalid but more data was written after it' };
   const limit = Math.min(frameEnd ?? offset + FRAME_HEADER, bytes.length);
@@ -115,15 +117,15 @@ export function classifyTail(bytes: Buffer, offset: number): Tail {
 }
 
 function hasEmptySector(bytes: Buffer, from: number, to: number): boolean {
-  for (let at = from; at < to; at = (Math.floor(at / SECTOR) + 1) * SECTOR) {
-    const pieceEnd = Math.min((Math.floor(at / SECTOR) + 1) * SECTOR, to);
-    if (lastNonZero(bytes.subarray(0, pieceEnd), at) === at) return true;
+  for (let at = from; at < to; at = (Math.floor(at / SECTOR_BYTES) + 1) * SECTOR_BYTES) {
+    const pieceEnd = Math.min((Math.floor(at / SECTOR_BYTES) + 1) * SECTOR_BYTES, to);
+    if (endOfData(bytes.subarray(0, pieceEnd), at) === at) return true;
   }
   return false;
 }
 
 /** Returns the offset after the last non-zero byte at or after `from`, or `from` if there is none. */
-function lastNonZero(bytes: Buffer, from: number): number {
+function endOfData(bytes: Buffer, from: number): number {
   let end = bytes.length;
   while (end - 4096 >= from && ZEROES.equals(bytes.subarray(end - 4096, end))) end -= 4096;
   while (end > from && bytes[end - 1] === 0) end -= 1;

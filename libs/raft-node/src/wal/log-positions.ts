@@ -15,13 +15,13 @@ export interface Extent {
   firstIndex: number;
   lastIndex: number;
   /**
-   * True once later entries have been overwritten. The extent must not grow then, because those entries still follow it
-   * on disk.
+   * True once the entries after `lastIndex` have been overwritten. The extent must not grow then, because the
+   * overwritten entries still follow it on disk.
    */
   closed: boolean;
 }
 
-const EXTENT_BYTES = 64 << 10;
+const MAX_EXTENT_BYTES = 64 << 10;
 
 /**
  * An in-memory index of the log's entries, their locations and their terms, using a few bytes per 64 KiB of log.
@@ -62,8 +62,8 @@ export class LogPositions {
     if (index > this.lastIndex + 1) throw new RangeError(`entry ${index} follows entry ${this.lastIndex}`);
     if (index <= this.lastIndex) this.truncateFrom(index);
     if (index < this.firstIndex) {
-      // Happens only during recovery, when an old overwrite starts among entries that have since been compacted. Only
-      // the term of the last of those is still needed.
+      // This happens only during recovery, when an old overwrite starts among entries that have since been compacted.
+      // Of the compacted entries, only the last one's term is still needed.
       if (index === this.firstIndex - 1) this.previousTerm = term;
       return;
     }
@@ -74,10 +74,10 @@ export class LogPositions {
 
   private addToExtent(index: number, location: FrameLocation): void {
     const last = this.extents.at(-1);
-    const follows =
+    const isContiguous =
       last !== undefined && !last.closed && last.segment === location.segment && last.lastIndex === index - 1;
-    if (follows && last.end === location.end) last.lastIndex = index;
-    else if (follows && last.end === location.start && location.end - last.start <= EXTENT_BYTES) {
+    if (isContiguous && last.end === location.end) last.lastIndex = index;
+    else if (isContiguous && last.end === location.start && location.end - last.start <= MAX_EXTENT_BYTES) {
       last.lastIndex = index;
       last.end = location.end;
     } else this.extents.push({ ...location, firstIndex: index, lastIndex: index, closed: false });
@@ -121,6 +121,6 @@ export class LogPositions {
       if (this.extents[middle]!.lastIndex < index) low = middle + 1;
       else high = middle;
     }
-    for (let at = low; at < this.extents.length; at += 1) yield this.extents[at]!;
+    for (let position = low; position < this.extents.length; position += 1) yield this.extents[position]!;
   }
 }

@@ -34,8 +34,8 @@ export class PendingBatches {
 
   addEntries(parts: readonly Uint8Array[], firstIndex: number, lastIndex: number): void {
     // Each index occurs at most once per frame, so readers need not check a frame for overwritten entries.
-    const written = this.batches.at(-1)?.lastIndex;
-    if (written !== undefined && firstIndex <= written) this.batches.push({ parts: [], bytes: 0 });
+    const lastBufferedIndex = this.batches.at(-1)?.lastIndex;
+    if (lastBufferedIndex !== undefined && firstIndex <= lastBufferedIndex) this.batches.push({ parts: [], bytes: 0 });
     this.add(parts);
     this.batches.at(-1)!.lastIndex = lastIndex;
   }

@@ -9,10 +9,10 @@ export const FORMAT_VERSION = 1;
 /** The largest entry that can be written. */
 export const MAX_ENTRY_BYTES = 32 << 20;
 
-const RECORD_HEADER = 8;
-const ENTRY_HEADER = RECORD_HEADER + 16;
-const TYPES = { entry: 1, 'hard-state': 2, configuration: 3, installing: 4, installed: 5, segment: 6 } as const;
-const KINDS: readonly (EntryKind | undefined)[] = [undefined, 'command', 'no-op', 'configuration'];
+const RECORD_HEADER_BYTES = 8;
+const ENTRY_HEADER_BYTES = RECORD_HEADER_BYTES + 16;
+const RECORD_TYPES = { entry: 1, 'hard-state': 2, configuration: 3, installing: 4, installed: 5, segment: 6 } as const;
+const ENTRY_KINDS: readonly (EntryKind | undefined)[] = [undefined, 'command', 'no-op', 'configuration'];
 
 export class MalformedRecord extends Error {
   override readonly name = 'MalformedRecord';
@@ -20,12 +20,12 @@ export class MalformedRecord extends Error {
 
 /** Encodes consecutive entries into one buffer, which can be transferred to another thread. */
 export function encodeEntries(entries: readonly LogEntry[]): Buffer {
-  const out = Buffer.allocUnsafeSlow(sizeOf(entries));
-  let at = 0;
+  const out = Buffer.allocUnsafeSlow(validateAndMeasure(entries));
+  let offset = 0;
   for (const entry of entries) {
-    at = writeEntryHeader(out, at, entry);
-    out.set(entry.data, at);
-    at += entry.data.byteLength;
+    offset = writeEntryHeader(out, offset, entry);
+    out.set(entry.data, offset);
+    offset += entry.data.byteLength;
   }
   return out;
 }
@@ -36,10 +36,11 @@ export function encodeEntries(entries: readonly LogEntry[]): Buffer {
  */
 export function encodeForThread(entries: readonly LogEntry[]): readonly Uint8Array[] {
   if (!entries.some(isShared)) return [encodeEntries(entries)];
-  sizeOf(entries);
+  // Called only to validate the entries.
+  validateAndMeasure(entries);
   return entries.flatMap((entry) => {
     if (!isShared(entry)) return [encodeEntries([entry])];
-    const header = Buffer.allocUnsafeSlow(ENTRY_HEADER);
+    const header = Buffer.allocUnsafeSlow(ENTRY_HEADER_BYTES);
     writeEntryHeader(header, 0, entry);
     return [header, entry.data];
   });
@@ -52,17 +53,23 @@ export function encodeRecord(record: LogRecord): Buffer {
     case 'entry':
       return encodeEntries([record]);
     case 'hard-state':
-      return compose(record.type, [record.term, record.vote === null ? 0 : 1, Buffer.from(record.vote ?? '')]);
+      return encodeFields(record.type, [record.term, record.vote === null ? 0 : 1, Buffer.from(record.vote ?? '')]);
     case 'configuration':
-      return compose(record.type, [record.index, record.data]);
+      return encodeFields(record.type, [record.index, record.data]);
     case 'installing':
-      return compose(record.type, [record.index, record.term, record.configuration]);
+      return encodeFields(record.type, [record.index, record.term, record.configuration]);
     case 'installed':
-      return compose(record.type, [record.index, record.term, record.keepsSuffix ? 1 : 0]);
+      return encodeFields(record.type, [record.index, record.term, record.keepsSuffix ? 1 : 0]);
     case 'segment': {
       const { clusterId, nodeId, incarnation } = record.identity;
       const names = [clusterId, nodeId, incarnation].map((name) => Buffer.from(name));
-      return compose(record.type, [FORMAT_VERSION, record.sequence, record.firstIndex, record.previousTerm, ...names]);
+      return encodeFields(record.type, [
+        FORMAT_VERSION,
+        record.sequence,
+        record.firstIndex,
+        record.previousTerm,
+        ...names,
+      ]);
     }
     default:
       return record satisfies never;
@@ -70,34 +77,38 @@ export function encodeRecord(record: LogRecord): Buffer {
 }
 
 export function* decodeRecords(payload: Buffer): Generator<LogRecord> {
-  let at = 0;
-  while (at < payload.length) {
-    if (at + RECORD_HEADER > payload.length) throw new MalformedRecord('a record header is truncated');
-    const end = at + RECORD_HEADER + payload.readUInt32LE(at);
+  let offset = 0;
+  while (offset < payload.length) {
+    if (offset + RECORD_HEADER_BYTES > payload.length) throw new MalformedRecord('a record header is truncated');
+    const end = offset + RECORD_HEADER_BYTES + payload.readUInt32LE(offset);
     if (end > payload.length) throw new MalformedRecord('a record is longer than its frame');
-    yield decodeBody(payload[at + 4]!, payload[at + 5]!, new Reader(payload.subarray(at + RECORD_HEADER, end)));
-    at = end;
+    yield decodeBody(
+      payload[offset + 4]!,
+      payload[offset + 5]!,
+      new RecordReader(payload.subarray(offset + RECORD_HEADER_BYTES, end)),
+    );
+    offset = end;
   }
 }
 
-function decodeBody(type: number, kindCode: number, body: Reader): LogRecord {
+function decodeBody(type: number, kindCode: number, body: RecordReader): LogRecord {
   switch (type) {
-    case TYPES.entry: {
-      const kind = KINDS[kindCode];
+    case RECORD_TYPES.entry: {
+      const kind = ENTRY_KINDS[kindCode];
       if (kind === undefined) throw new MalformedRecord(`unknown entry kind ${kindCode}`);
       return { type: 'entry', kind, index: body.positive(), term: body.integer(), data: body.rest() };
     }
-    case TYPES['hard-state']: {
-      const [term, voted, vote] = [body.integer(), body.integer(), body.text()];
-      return { type: 'hard-state', term, vote: voted === 0 ? null : vote };
+    case RECORD_TYPES['hard-state']: {
+      const [term, hasVote, vote] = [body.integer(), body.integer(), body.text()];
+      return { type: 'hard-state', term, vote: hasVote === 0 ? null : vote };
     }
-    case TYPES.configuration:
+    case RECORD_TYPES.configuration:
       return { type: 'configuration', index: body.integer(), data: body.blob() };
-    case TYPES.installing:
+    case RECORD_TYPES.installing:
       return { type: 'installing', index: body.integer(), term: body.integer(), configuration: body.blob() };
-    case TYPES.installed:
+    case RECORD_TYPES.installed:
       return { type: 'installed', index: body.integer(), term: body.integer(), keepsSuffix: body.integer() === 1 };
-    case TYPES.segment: {
+    case RECORD_TYPES.segment: {
       const version = body.integer();
       if (version !== FORMAT_VERSION)
         throw new MalformedRecord(
@@ -115,7 +126,7 @@ function decodeBody(type: number, kindCode: number, body: Reader): LogRecord {
   }
 }
 
-class Reader {
+class RecordReader {
   private offset = 0;
 
   constructor(private readonly bytes: Buffer) {}
@@ -155,49 +166,49 @@ class Reader {
   }
 }
 
-function compose(type: keyof typeof TYPES, fields: readonly (number | Uint8Array)[]): Buffer {
+function encodeFields(type: keyof typeof RECORD_TYPES, fields: readonly (number | Uint8Array)[]): Buffer {
   const size = fields.reduce<number>((sum, field) => sum + (typeof field === 'number' ? 8 : 4 + field.byteLength), 0);
-  const out = Buffer.alloc(RECORD_HEADER + size);
-  let at = writeHeader(out, 0, size, TYPES[type], 0);
+  const out = Buffer.alloc(RECORD_HEADER_BYTES + size);
+  let offset = writeHeader(out, 0, size, RECORD_TYPES[type], 0);
   for (const field of fields) {
     if (typeof field === 'number') {
-      at = writeInteger(out, at, field);
+      offset = writeInteger(out, offset, field);
       continue;
     }
-    at = out.writeUInt32LE(field.byteLength, at);
-    out.set(field, at);
-    at += field.byteLength;
+    offset = out.writeUInt32LE(field.byteLength, offset);
+    out.set(field, offset);
+    offset += field.byteLength;
   }
   return out;
 }
 
 /** Returns the encoded size. Throws if the entries are not consecutive, or if one is too large. */
-function sizeOf(entries: readonly LogEntry[]): number {
+function validateAndMeasure(entries: readonly LogEntry[]): number {
   let size = 0;
   for (const [position, { index, data }] of entries.entries()) {
     if (index !== entries[0]!.index + position)
       throw new RangeError(`Entry ${index} does not follow the previous entry.`);
     if (data.byteLength > MAX_ENTRY_BYTES) throw new RangeError(`Entry ${index} exceeds ${MAX_ENTRY_BYTES} bytes.`);
-    size += ENTRY_HEADER + data.byteLength;
+    size += ENTRY_HEADER_BYTES + data.byteLength;
   }
   return size;
 }
 
 function writeEntryHeader(out: Buffer, start: number, { kind, index, term, data }: LogEntry): number {
-  let at = writeHeader(out, start, 16 + data.byteLength, TYPES.entry, KINDS.indexOf(kind));
-  at = writeInteger(out, at, index);
-  return writeInteger(out, at, term);
+  let offset = writeHeader(out, start, 16 + data.byteLength, RECORD_TYPES.entry, ENTRY_KINDS.indexOf(kind));
+  offset = writeInteger(out, offset, index);
+  return writeInteger(out, offset, term);
 }
 
-function writeHeader(out: Buffer, at: number, length: number, type: number, kind: number): number {
-  out.writeUInt32LE(length, at);
-  out.writeUInt32LE(type | (kind << 8), at + 4);
-  return at + RECORD_HEADER;
+function writeHeader(out: Buffer, offset: number, length: number, type: number, kind: number): number {
+  out.writeUInt32LE(length, offset);
+  out.writeUInt32LE(type | (kind << 8), offset + 4);
+  return offset + RECORD_HEADER_BYTES;
 }
 
-function writeInteger(out: Buffer, at: number, value: number): number {
+function writeInteger(out: Buffer, offset: number, value: number): number {
   if (!Number.isSafeInteger(value) || value < 0) throw new RangeError(`${value} is not a safe non-negative integer.`);
-  out.writeUInt32LE(value % 2 ** 32, at);
-  out.writeUInt32LE(Math.floor(value / 2 ** 32), at + 4);
-  return at + 8;
+  out.writeUInt32LE(value % 2 ** 32, offset);
+  out.writeUInt32LE(Math.floor(value / 2 ** 32), offset + 4);
+  return offset + 8;
 }

@@ -12,9 +12,11 @@ export interface RecoveredLog {
   readonly identity: LogIdentity;
   readonly state: LogState;
   readonly segments: Segment[];
-  /** The offset of the next frame in the last segment, and the checksum and batch number that it must continue from. */
+  /** The offset of the next frame in the last segment. */
   readonly end: number;
+  /** The header checksum of the last frame, which the next frame must refer to. */
   readonly chain: number;
+  /** The number of the last batch. */
   readonly batch: number;
   /** The number of bytes truncated from the end because their batch was incomplete and never acknowledged. */
   readonly tornBytes: number;
@@ -26,7 +28,7 @@ export function recover(fileSystem: FileSystem, directory: string): RecoveredLog
   const reader = new SegmentReader();
   const segments: Segment[] = [];
   const sequences = segmentSequences(fileSystem, directory);
-  let last: { bytes: Buffer; tornBytes: number } = { bytes: Buffer.alloc(0), tornBytes: 0 };
+  let lastSegment: { bytes: Buffer; tornBytes: number } = { bytes: Buffer.alloc(0), tornBytes: 0 };
   for (const [position, sequence] of sequences.entries()) {
     const path = segmentPath(directory, sequence);
     if (position > 0 && sequence !== sequences[position - 1]! + 1) {
@@ -36,13 +38,13 @@ export function recover(fileSystem: FileSystem, directory: string): RecoveredLog
     const bytes = file.readAt(0, file.size);
     const { segment, tornBytes } = reader.read({ sequence, path, file }, bytes, position === sequences.length - 1);
     segments.push(segment);
-    last = { bytes, tornBytes };
+    lastSegment = { bytes, tornBytes };
   }
   const { identity, state, last: frame } = reader;
   const active = segments.at(-1);
   if (identity === undefined || state === undefined || frame === undefined || active === undefined)
     throw new Error(`There is no log in ${directory}.`);
-  rewriteTail(active, last.bytes, frame);
+  rewriteTail(active, lastSegment.bytes, frame);
   fileSystem.syncDirectory(directory);
   return {
     identity,
@@ -51,7 +53,7 @@ export function recover(fileSystem: FileSystem, directory: string): RecoveredLog
     end: frame.end,
     chain: frame.checksum,
     batch: frame.batch,
-    tornBytes: last.tornBytes,
+    tornBytes: lastSegment.tornBytes,
   };
 }
 
@@ -61,28 +63,33 @@ export function recover(fileSystem: FileSystem, directory: string): RecoveredLog
  * have failed, after which the kernel does not retry those pages. Earlier batches are safe, because each is written
  * only after the previous one was synced.
  */
-function rewriteTail(segment: Segment, bytes: Buffer, last: Frame): void {
-  bytes.fill(0, last.end);
-  segment.file.writeAt(last.offset, bytes.subarray(last.offset));
+function rewriteTail(segment: Segment, bytes: Buffer, lastFrame: Frame): void {
+  bytes.fill(0, lastFrame.end);
+  segment.file.writeAt(lastFrame.offset, bytes.subarray(lastFrame.offset));
   segment.file.sync();
 }
 
+/** Replays segments in order and builds the log's state from their records. */
 class SegmentReader {
   identity: LogIdentity | undefined;
   state: LogState | undefined;
   last: Frame | undefined;
 
-  read(opened: Omit<Segment, 'firstIndex'>, bytes: Buffer, isLast: boolean): { segment: Segment; tornBytes: number } {
-    const header = this.nextFrame(opened.path, bytes, 0);
-    if (header === undefined) throw new LogDamaged(opened.path, 0, 'its header is unreadable');
-    const segment = this.begin(opened, header);
+  read(
+    segmentFile: Omit<Segment, 'firstIndex'>,
+    bytes: Buffer,
+    isLast: boolean,
+  ): { segment: Segment; tornBytes: number } {
+    const header = this.nextFrame(segmentFile.path, bytes, 0);
+    if (header === undefined) throw new LogDamaged(segmentFile.path, 0, 'its header is unreadable');
+    const segment = this.readHeader(segmentFile, header);
     for (let offset = header.end; ;) {
-      const frame = this.nextFrame(opened.path, bytes, offset);
-      if (frame === undefined) return { segment, tornBytes: this.end(opened.path, bytes, offset, isLast) };
+      const frame = this.nextFrame(segmentFile.path, bytes, offset);
+      if (frame === undefined) return { segment, tornBytes: this.checkTail(segmentFile.path, bytes, offset, isLast) };
       if (frame.kind === 'segment')
-        throw new LogDamaged(opened.path, offset, 'found a segment header inside a segment');
+        throw new LogDamaged(segmentFile.path, offset, 'found a segment header inside a segment');
       const location = { segment, start: frame.offset, end: frame.end };
-      forEachRecord(opened.path, frame, (record) => this.state!.apply(record, location));
+      forEachRecord(segmentFile.path, frame, (record) => this.state!.apply(record, location));
       offset = frame.end;
     }
   }
@@ -92,8 +99,8 @@ class SegmentReader {
     const frame = readFrame(bytes, offset);
     if (typeof frame === 'string') return undefined;
     if (this.last !== undefined) {
-      const batch = this.last.batch + (frame.kind === 'batch' ? 1 : 0);
-      if (frame.previous !== this.last.checksum || frame.batch !== batch) {
+      const expectedBatch = this.last.batch + (frame.kind === 'batch' ? 1 : 0);
+      if (frame.previous !== this.last.checksum || frame.batch !== expectedBatch) {
         throw new LogDamaged(
           path,
           offset,
@@ -106,23 +113,23 @@ class SegmentReader {
     return frame;
   }
 
-  private begin(opened: Omit<Segment, 'firstIndex'>, header: Frame): Segment {
+  private readHeader(segmentFile: Omit<Segment, 'firstIndex'>, header: Frame): Segment {
     let start: SegmentStart | undefined;
     const rest: LogRecord[] = [];
-    forEachRecord(opened.path, header, (record) => {
+    forEachRecord(segmentFile.path, header, (record) => {
       if (record.type === 'segment') start = record;
       else rest.push(record);
     });
-    if (start === undefined || start.sequence !== opened.sequence)
-      throw new LogDamaged(opened.path, 0, 'its header does not match its file name');
-    const segment = { ...opened, firstIndex: start.firstIndex };
+    if (start === undefined || start.sequence !== segmentFile.sequence)
+      throw new LogDamaged(segmentFile.path, 0, 'its header does not match its file name');
+    const segment = { ...segmentFile, firstIndex: start.firstIndex };
     if (this.state === undefined) {
       this.identity = start.identity;
       this.state = new LogState(start);
       for (const record of rest) this.state.apply(record, { segment, start: 0, end: header.end });
-    } else if (!this.continues(start)) {
+    } else if (!this.followsPreviousSegment(start)) {
       const { lastIndex } = this.state.positions;
-      throw new LogDamaged(opened.path, 0, `it starts with entry ${start.firstIndex} after entry ${lastIndex}`);
+      throw new LogDamaged(segmentFile.path, 0, `it starts with entry ${start.firstIndex} after entry ${lastIndex}`);
     }
     return segment;
   }
@@ -132,13 +139,16 @@ class SegmentReader {
    * removal of segments, the first remaining segment may start at a higher index than the next one. That is not a gap,
    * because the entries below that index were compacted.
    */
-  private continues(start: SegmentStart): boolean {
+  private followsPreviousSegment(start: SegmentStart): boolean {
     const { firstIndex, lastIndex } = this.state!.positions;
     return start.firstIndex === lastIndex + 1 || (lastIndex < firstIndex && start.firstIndex <= firstIndex);
   }
 
-  /** A segment is fully synced before the next one is created, so only the last segment may end in a torn batch. */
-  private end(path: string, bytes: Buffer, offset: number, isLast: boolean): number {
+  /**
+   * Returns the number of torn bytes after the last valid frame. A segment is fully synced before the next one is
+   * created, so only the last segment may end in a torn batch.
+   */
+  private checkTail(path: string, bytes: Buffer, offset: number, isLast: boolean): number {
     const tail = classifyTail(bytes, offset);
     if (tail.kind === 'damaged') throw new LogDamaged(path, offset, tail.reason);
     if (tail.kind === 'clean') return 0;

@@ -11,27 +11,29 @@ export interface Segment {
   readonly firstIndex: number;
 }
 
-const NAME = /^(\d{16})\.wal$/;
-const DRAFT = /\.wal\.draft$/;
+const SEGMENT_NAME = /^(\d{16})\.wal$/;
+const DRAFT_NAME = /\.wal\.draft$/;
 
 export function segmentPath(directory: string, sequence: number): string {
   return join(directory, `${String(sequence).padStart(16, '0')}.wal`);
 }
 
 export function segmentSequences(fileSystem: FileSystem, directory: string): number[] {
-  const matches = fileSystem.list(directory).map((name) => NAME.exec(name)?.[1]);
+  const matches = fileSystem.list(directory).map((name) => SEGMENT_NAME.exec(name)?.[1]);
   return matches.flatMap((digits) => (digits === undefined ? [] : [Number(digits)])).sort((a, b) => a - b);
 }
 
 /** Removes segments whose creation was interrupted by a crash. Nothing in them was ever acknowledged. */
 export function removeDrafts(fileSystem: FileSystem, directory: string): void {
-  for (const name of fileSystem.list(directory)) if (DRAFT.test(name)) fileSystem.remove(join(directory, name));
+  for (const name of fileSystem.list(directory)) if (DRAFT_NAME.test(name)) fileSystem.remove(join(directory, name));
 }
 
 export interface NewSegment {
   readonly sequence: number;
   readonly firstIndex: number;
+  /** The file size to preallocate. */
   readonly bytes: number;
+  /** The number of the last batch, and the header checksum of the last frame, in the previous segment. */
   readonly batch: number;
   readonly previous: number;
   readonly header: readonly Uint8Array[];

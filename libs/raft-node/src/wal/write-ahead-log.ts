@@ -22,17 +22,17 @@ export const DEFAULT_LOG_OPTIONS: LogOptions = { segmentBytes: 16 << 20, frameBy
 
 /**
  * The write-ahead log. It is synchronous and uses no clock or timer. `append` only buffers; `sync` writes everything
- * buffered and makes it durable. The getters reflect only durable state. After an error in `sync` or `cutPrefix`, every
+ * buffered and makes it durable. The getters reflect only durable state. After an error in `sync` or `compact`, every
  * write throws LogPoisoned and the process must exit.
  */
 export class WriteAheadLog {
   private readonly pending: PendingBatches;
-  private poison: LogPoisoned | undefined;
+  private poisonError: LogPoisoned | undefined;
   private readonly state: LogState;
   private readonly segments: Segment[];
-  private end: number;
-  private chain: number;
-  private batch: number;
+  private endOffset: number;
+  private lastChecksum: number;
+  private lastBatch: number;
   readonly identity: LogIdentity;
   readonly tornBytes: number;
 
@@ -42,7 +42,13 @@ export class WriteAheadLog {
     private readonly options: LogOptions,
     recovered: RecoveredLog,
   ) {
-    ({ state: this.state, segments: this.segments, end: this.end, chain: this.chain, batch: this.batch } = recovered);
+    ({
+      state: this.state,
+      segments: this.segments,
+      end: this.endOffset,
+      chain: this.lastChecksum,
+      batch: this.lastBatch,
+    } = recovered);
     ({ identity: this.identity, tornBytes: this.tornBytes } = recovered);
     this.pending = new PendingBatches(options.frameBytes);
   }
@@ -120,14 +126,14 @@ export class WriteAheadLog {
     for (const part of splitBySize(entries, this.options.frameBytes)) {
       this.appendEncoded([encodeEntries(part)], part[0]!.index, part.at(-1)!.index);
     }
-    return this.batch + this.pending.count;
+    return this.lastBatch + this.pending.count;
   }
 
   /**
    * Like `append`, for entries that are already encoded. `parts` must contain `firstIndex` to `lastIndex`, in order.
    */
   appendEncoded(parts: readonly Uint8Array[], firstIndex: number, lastIndex: number): number {
-    if (this.poison !== undefined) throw this.poison;
+    if (this.poisonError !== undefined) throw this.poisonError;
     const last = this.pending.lastIndex ?? this.lastIndex;
     if (firstIndex < this.firstIndex || firstIndex > last + 1) {
       throw new RangeError(
@@ -135,7 +141,7 @@ export class WriteAheadLog {
       );
     }
     this.pending.addEntries(parts, firstIndex, lastIndex);
-    return this.batch + this.pending.count;
+    return this.lastBatch + this.pending.count;
   }
 
   /** Buffers the membership that takes effect at `configuration.index`. */
@@ -163,7 +169,7 @@ export class WriteAheadLog {
     this.poisonOnError(() => {
       for (const parts of this.pending.drain()) this.write(parts);
     });
-    return this.batch;
+    return this.lastBatch;
   }
 
   /** Reads entries starting at `from`: as many as fit in `maxBytes`, but at least one. */
@@ -213,31 +219,31 @@ export class WriteAheadLog {
 
   close(): void {
     for (const segment of this.segments) segment.file.close();
-    this.poison ??= new LogPoisoned('it is closed');
+    this.poisonError ??= new LogPoisoned('it is closed');
   }
 
   private bufferRecord(record: LogRecord): number {
-    if (this.poison !== undefined) throw this.poison;
+    if (this.poisonError !== undefined) throw this.poisonError;
     this.pending.add([encodeRecord(record)]);
-    return this.batch + this.pending.count;
+    return this.lastBatch + this.pending.count;
   }
 
   private write(parts: readonly Uint8Array[]): void {
     const size = frameSize(parts.reduce((sum, part) => sum + part.byteLength, 0));
-    if (this.end + size > this.segments.at(-1)!.file.size) this.roll(size);
+    if (this.endOffset + size > this.segments.at(-1)!.file.size) this.startNextSegment(size);
     const active = this.segments.at(-1)!;
-    const frame = encodeFrame('batch', this.batch + 1, this.chain, parts);
-    active.file.writeAt(this.end, frame);
+    const frame = encodeFrame('batch', this.lastBatch + 1, this.lastChecksum, parts);
+    active.file.writeAt(this.endOffset, frame);
     active.file.sync();
-    const location = { segment: active, start: this.end, end: this.end + frame.length };
+    const location = { segment: active, start: this.endOffset, end: this.endOffset + frame.length };
     const payload = frame.subarray(FRAME_HEADER, FRAME_HEADER + frame.readUInt32LE(4));
     for (const record of decodeRecords(payload)) this.state.apply(record, location);
-    this.batch += 1;
-    this.end = location.end;
-    this.chain = checksumOf(frame);
+    this.lastBatch += 1;
+    this.endOffset = location.end;
+    this.lastChecksum = checksumOf(frame);
   }
 
-  private roll(frameBytes: number): void {
+  private startNextSegment(frameBytes: number): void {
     const { lastIndex } = this;
     const previousTerm = this.termAt(lastIndex) ?? 0;
     const start = {
@@ -253,21 +259,21 @@ export class WriteAheadLog {
       ...start,
       header,
       bytes,
-      batch: this.batch,
-      previous: this.chain,
+      batch: this.lastBatch,
+      previous: this.lastChecksum,
     });
     this.segments.push(created.segment);
-    this.end = created.end;
-    this.chain = created.checksum;
+    this.endOffset = created.end;
+    this.lastChecksum = created.checksum;
   }
 
   private poisonOnError(work: () => void): void {
-    if (this.poison !== undefined) throw this.poison;
+    if (this.poisonError !== undefined) throw this.poisonError;
     try {
       work();
     } catch (error) {
-      this.poison = new LogPoisoned(error);
-      throw this.poison;
+      this.poisonError = new LogPoisoned(error);
+      throw this.poisonError;
     }
   }
 }

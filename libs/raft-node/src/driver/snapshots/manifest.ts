@@ -1,6 +1,7 @@
 /**
- * The `data` of the core's Snapshot. It names the node that has the content, and lists the files other than the
- * history.
+ * The `data` of the core's Snapshot. It names the node from which to download the content, and lists the snapshot's
+ * files. The history (the append-only tables) is not listed, because the receiver downloads only the part that it
+ * lacks.
  */
 export interface Manifest {
   readonly id: string;
@@ -15,7 +16,7 @@ export interface ManifestFile {
   readonly sha256: string;
 }
 
-/** The name of the file that collects all parts of the history. */
+/** The name of the file in which the receiver collects all parts of the history. */
 export const HISTORY_FILE = 'history';
 
 export function encodeManifest(manifest: Manifest): Buffer {

@@ -2,34 +2,40 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { crc32c } from '../../crc32c';
 
+/** Requests the next chunk of a snapshot file. `id` is the snapshot's ID. */
 export interface ChunkRequest {
   readonly id: string;
   readonly file: string;
   readonly offset: number;
 }
 
+/**
+ * Requests the next part of the history after index `after`. `cursor` is the previous response's `next`, or null at
+ * first.
+ */
 export interface HistoryRequest {
   readonly id: string;
   readonly after: number;
   readonly cursor: string | null;
 }
 
+/** How a transfer ended. `stale` means that the receiver no longer needed the snapshot. */
 export type Outcome = 'installed' | 'stale' | 'failed';
 
 /** The number of file bytes per response. */
 export const CHUNK_BYTES = 256 << 10;
 
 /**
- * Encodes a response for the bulk lane: the length of `next` and the part's CRC-32C (u32 each), `next` as JSON, then
- * the part.
+ * Encodes one part of a snapshot as a response: the length of `next` and the part's CRC-32C (u32 each), `next` as
+ * JSON, then the part. `next` is the cursor for the following part of the history, if there is one.
  */
 export function encodePart(part: Uint8Array, next: string | null = null): Buffer {
-  const head = Buffer.from(JSON.stringify(next));
-  const out = Buffer.allocUnsafe(8 + head.length + part.byteLength);
-  out.writeUInt32LE(head.length, 0);
+  const cursorJson = Buffer.from(JSON.stringify(next));
+  const out = Buffer.allocUnsafe(8 + cursorJson.length + part.byteLength);
+  out.writeUInt32LE(cursorJson.length, 0);
   out.writeUInt32LE(crc32c(part), 4);
-  out.set(head, 8);
-  out.set(part, 8 + head.length);
+  out.set(cursorJson, 8);
+  out.set(part, 8 + cursorJson.length);
   return out;
 }
 

@@ -35,19 +35,19 @@ const PROGRESS_TIMEOUT_MS = 60_000;
 
 /** Downloads one snapshot part by part, skipping what has already been downloaded. */
 export class SnapshotPull {
-  private cancelled = false;
+  private isCancelled = false;
   private readonly diskSpace: DiskSpaceGuard;
 
-  constructor(private readonly parts: SnapshotPullOptions) {
-    this.diskSpace = new DiskSpaceGuard(parts.directory);
+  constructor(private readonly options: SnapshotPullOptions) {
+    this.diskSpace = new DiskSpaceGuard(options.directory);
   }
 
   cancel(): void {
-    this.cancelled = true;
+    this.isCancelled = true;
   }
 
   async run(): Promise<void> {
-    const { manifest, directory } = this.parts;
+    const { manifest, directory } = this.options;
     await mkdir(directory, { recursive: true });
     for (const file of manifest.files) await this.downloadFile(file);
     await this.downloadHistory();
@@ -58,43 +58,43 @@ export class SnapshotPull {
   }
 
   private async downloadFile(file: ManifestFile): Promise<void> {
-    const path = join(this.parts.directory, file.name);
+    const path = join(this.options.directory, file.name);
     if ((await sizeOf(path)) > file.size) await rm(path);
-    await this.fetch(path, file);
+    await this.downloadRemainingChunks(path, file);
     if ((await sha256Of(path)) === file.sha256) return;
     // After a power loss, a file can have the right length but the wrong content.
     await rm(path);
-    await this.fetch(path, file);
+    await this.downloadRemainingChunks(path, file);
     if ((await sha256Of(path)) !== file.sha256)
       throw new Error(`snapshot file ${file.name} does not match its checksum`);
   }
 
-  private async fetch(path: string, { name, size }: ManifestFile): Promise<void> {
-    const { id } = this.parts.manifest;
-    await withAppendHandle(path, async (out) => {
-      for (let offset = (await out.stat()).size; offset < size;) {
+  private async downloadRemainingChunks(path: string, { name, size }: ManifestFile): Promise<void> {
+    const { id } = this.options.manifest;
+    await withAppendHandle(path, async (handle) => {
+      for (let offset = (await handle.stat()).size; offset < size;) {
         const { part } = await this.request('snapshot/chunk', { id, file: name, offset });
         if (part.length === 0) throw new Error(`snapshot file ${name} ends at byte ${offset} of ${size}`);
         await this.diskSpace.reserve(part.length);
-        await out.write(part);
+        await handle.write(part);
         offset += part.length;
       }
-      await out.sync();
+      await handle.sync();
     });
   }
 
   private async downloadHistory(): Promise<void> {
-    const { directory, manifest } = this.parts;
+    const { directory, manifest } = this.options;
     const path = join(directory, HISTORY_FILE);
     const { after, ...saved } = await this.loadProgress();
     let { bytes, cursor, ended } = saved;
-    await withAppendHandle(path, async (out) => {
+    await withAppendHandle(path, async (handle) => {
       await truncate(path, bytes);
       while (!ended) {
         const { part, next } = await this.request('snapshot/history', { id: manifest.id, after, cursor });
         await this.diskSpace.reserve(part.length);
-        await out.write(part);
-        await out.sync();
+        await handle.write(part);
+        await handle.sync();
         [bytes, cursor, ended] = [bytes + part.length, next, next === null];
         await this.saveProgress({ after, bytes, cursor, ended });
       }
@@ -102,45 +102,46 @@ export class SnapshotPull {
   }
 
   private async loadProgress(): Promise<HistoryProgress> {
-    const { directory, after } = this.parts;
-    const fresh = { after, bytes: 0, cursor: null, ended: false };
+    const { directory, after } = this.options;
+    const initialProgress = { after, bytes: 0, cursor: null, ended: false };
     try {
       const saved = JSON.parse(await readFile(SnapshotPull.progressFile(directory), 'utf8')) as HistoryProgress;
       const fileSize = await sizeOf(join(directory, HISTORY_FILE));
       // If the database has lost commits since the download started, it needs history from an earlier index.
-      return saved.after <= after && saved.bytes <= fileSize ? saved : fresh;
+      return saved.after <= after && saved.bytes <= fileSize ? saved : initialProgress;
     } catch {
-      return fresh;
+      return initialProgress;
     }
   }
 
   private async saveProgress(progress: HistoryProgress): Promise<void> {
-    const path = SnapshotPull.progressFile(this.parts.directory);
+    const path = SnapshotPull.progressFile(this.options.directory);
     await writeFile(`${path}.draft`, JSON.stringify(progress), { flush: true });
     await rename(`${path}.draft`, path);
   }
 
   /** Retries until there is a response, because connections can break and the sender may restart. */
   private async request(method: string, request: object): Promise<ReturnType<typeof decodePart>> {
-    const { link, clock, manifest } = this.parts;
+    const { link: transport, clock, manifest } = this.options;
     const body = Buffer.from(JSON.stringify(request));
     const startedAt = clock.monotonic();
-    for (let pause = INITIAL_BACKOFF_MS; ; pause = Math.min(2 * pause, MAX_BACKOFF_MS)) {
-      if (this.cancelled) throw new Error('superseded by another snapshot');
+    for (let backoffMs = INITIAL_BACKOFF_MS; ; backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS)) {
+      if (this.isCancelled) throw new Error('superseded by another snapshot');
       try {
         return decodePart(
-          await link.request(manifest.nodeId, method, body, { timeoutMs: REQUEST_TIMEOUT_MS, lane: 'bulk' }),
+          await transport.request(manifest.nodeId, method, body, { timeoutMs: REQUEST_TIMEOUT_MS, lane: 'bulk' }),
         );
       } catch (error) {
-        const isTransient = error instanceof RangeError || (error instanceof PeerError && transient.has(error.code));
+        const isTransient =
+          error instanceof RangeError || (error instanceof PeerError && transientErrorCodes.has(error.code));
         if (!isTransient || clock.monotonic() - startedAt > PROGRESS_TIMEOUT_MS) throw error;
-        await new Promise<void>((resolve) => clock.after(pause, resolve));
+        await new Promise<void>((resolve) => clock.after(backoffMs, resolve));
       }
     }
   }
 }
 
-const transient = new Set(['unreachable', 'timeout', 'disconnected', 'refused', 'not-leader', 'failed']);
+const transientErrorCodes = new Set(['unreachable', 'timeout', 'disconnected', 'refused', 'not-leader', 'failed']);
 
 async function sizeOf(path: string): Promise<number> {
   return stat(path).then(
@@ -149,11 +150,11 @@ async function sizeOf(path: string): Promise<number> {
   );
 }
 
-async function withAppendHandle(path: string, work: (out: FileHandle) => Promise<void>): Promise<void> {
-  const out = await open(path, 'a');
+async function withAppendHandle(path: string, work: (handle: FileHandle) => Promise<void>): Promise<void> {
+  const handle = await open(path, 'a');
   try {
-    await work(out);
+    await work(handle);
   } finally {
-    await out.close();
+    await handle.close();
   }
 }

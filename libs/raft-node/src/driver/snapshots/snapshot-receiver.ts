@@ -43,13 +43,13 @@ const FAILURE_REPORT_INTERVAL_MS = 5_000;
  */
 export class SnapshotReceiver {
   private incoming: IncomingSnapshot | undefined;
-  private keepaliveAt = 0;
-  private failedAt = -Infinity;
+  private lastKeepaliveAt = 0;
+  private lastFailureReportAt = -Infinity;
 
-  constructor(private readonly parts: SnapshotReceiverOptions) {}
+  constructor(private readonly options: SnapshotReceiverOptions) {}
 
   receive(message: SnapshotMessage): void {
-    const { step, isCovered, warn } = this.parts;
+    const { step, isCovered, warn } = this.options;
     let manifest: Manifest;
     try {
       manifest = decodeManifest(message.snapshot.data);
@@ -63,7 +63,7 @@ export class SnapshotReceiver {
     const { incoming } = this;
     if (incoming?.manifest.id === manifest.id) {
       incoming.message = message;
-      if (incoming.state === 'complete') this.offer(incoming);
+      if (incoming.state === 'complete') this.offerToCore(incoming);
     } else if (incoming === undefined || incoming.state === 'pulling' || incoming.state === 'complete') {
       incoming?.pull.cancel();
       void this.pull(manifest, message);
@@ -78,7 +78,7 @@ export class SnapshotReceiver {
   /** Resolves when the consumer has installed the snapshot. */
   async install(snapshot: Snapshot): Promise<void> {
     const { incoming } = this;
-    const { consumer } = this.parts;
+    const { consumer } = this.options;
     if (incoming?.state !== 'installing' || consumer.snapshots === undefined) {
       throw new Error('Cannot install a snapshot whose content has not been downloaded.');
     }
@@ -99,8 +99,8 @@ export class SnapshotReceiver {
 
   /** Sends keepalives, so that the sender does not abandon the transfer during a long installation. */
   tick(now: number): void {
-    if (this.incoming?.state !== 'installing' || now - this.keepaliveAt < KEEPALIVE_MS) return;
-    this.keepaliveAt = now;
+    if (this.incoming?.state !== 'installing' || now - this.lastKeepaliveAt < KEEPALIVE_MS) return;
+    this.lastKeepaliveAt = now;
     this.request(this.incoming.manifest, 'snapshot/alive', {});
   }
 
@@ -109,15 +109,16 @@ export class SnapshotReceiver {
   }
 
   private async pull(manifest: Manifest, message: SnapshotMessage): Promise<void> {
-    const { directory: parent, consumer, link, clock, durableIndex, warn } = this.parts;
+    const { directory: parent, consumer, link: transport, clock, durableIndex, warn } = this.options;
     const directory = join(parent, `in-${manifest.id}`);
-    const pull = new SnapshotPull({ manifest, directory, after: durableIndex(), link, clock });
+    const pull = new SnapshotPull({ manifest, directory, after: durableIndex(), link: transport, clock });
     const incoming: IncomingSnapshot = { manifest, directory, pull, message, state: 'pulling' };
     this.incoming = incoming;
     try {
-      await removeOthers(parent, manifest.id);
+      await removeDownloadsExcept(parent, manifest.id);
       await pull.run();
-      // Wait for a slow database here, because nothing can wait once the core has the snapshot.
+      // Wait for a slow database here, because the installation cannot be postponed once the core has accepted the
+      // snapshot.
       await consumer.ready();
     } catch (error) {
       if (this.incoming !== incoming) return;
@@ -127,28 +128,34 @@ export class SnapshotReceiver {
     }
     if (this.incoming !== incoming) return;
     incoming.state = 'complete';
-    this.offer(incoming);
+    this.offerToCore(incoming);
   }
 
-  /** Without a delay, a failure such as a full disk would repeat ten times a second. */
+  /**
+   * Reports the failure to the sender, after a delay if needed. Otherwise a failure such as a full disk would repeat
+   * ten times a second.
+   */
   private onFailure(manifest: Manifest): void {
-    const { clock } = this.parts;
+    const { clock } = this.options;
     const now = clock.monotonic();
-    this.failedAt = Math.max(now, this.failedAt + FAILURE_REPORT_INTERVAL_MS);
-    clock.after(this.failedAt - now, () => this.reportOutcome(manifest, 'failed'));
+    this.lastFailureReportAt = Math.max(now, this.lastFailureReportAt + FAILURE_REPORT_INTERVAL_MS);
+    clock.after(this.lastFailureReportAt - now, () => this.reportOutcome(manifest, 'failed'));
   }
 
-  /** Keeps the content if the core does not accept it yet, because the message may be from an old term. */
-  private offer(incoming: IncomingSnapshot): void {
-    this.parts.step(incoming.message);
-    if (stateOf(incoming) === 'complete' && this.parts.isCovered(incoming.message.snapshot))
+  /**
+   * Passes the downloaded snapshot to the core. If the core does not accept it, the message may be from an old term,
+   * so the content is kept for a later message.
+   */
+  private offerToCore(incoming: IncomingSnapshot): void {
+    this.options.step(incoming.message);
+    if (stateOf(incoming) === 'complete' && this.options.isCovered(incoming.message.snapshot))
       this.finish(incoming, 'stale');
   }
 
   private finish(incoming: IncomingSnapshot, outcome: Outcome): void {
     this.incoming = undefined;
     this.reportOutcome(incoming.manifest, outcome);
-    void removeOthers(this.parts.directory, undefined).catch(() => undefined);
+    void removeDownloadsExcept(this.options.directory, undefined).catch(() => undefined);
   }
 
   private reportOutcome(manifest: Manifest, outcome: Outcome): void {
@@ -158,14 +165,14 @@ export class SnapshotReceiver {
   /** If this request is lost, the sender eventually times the transfer out. */
   private request({ nodeId, id }: Manifest, method: string, fields: object): void {
     const body = Buffer.from(JSON.stringify({ id, ...fields }));
-    this.parts.link.request(nodeId, method, body, { timeoutMs: KEEPALIVE_MS, lane: 'bulk' }).catch(() => undefined);
+    this.options.link.request(nodeId, method, body, { timeoutMs: KEEPALIVE_MS, lane: 'bulk' }).catch(() => undefined);
   }
 }
 
-/** Rereads the state, which may have changed during a call without the compiler knowing. */
+/** Rereads the state without TypeScript's narrowing, because a call in between may have changed it. */
 const stateOf = ({ state }: IncomingSnapshot): IncomingSnapshot['state'] => state;
 
-async function removeOthers(directory: string, id: string | undefined): Promise<void> {
+async function removeDownloadsExcept(directory: string, id: string | undefined): Promise<void> {
   await mkdir(directory, { recursive: true });
   for (const name of await readdir(directory)) {
     if (!name.startsWith('in-') || (id !== undefined && name.startsWith(`in-${id}`))) continue;

@@ -38,76 +38,80 @@ const IDLE_TIMEOUT_MS = 30_000;
 /** How long an unused snapshot is kept, so that a member can resume after a restart. */
 const RETENTION_MS = 120_000;
 const RETRY_MS = 5_000;
-/** The maximum pause after a part. A part that took longer was waiting for the disk, which did not delay other work. */
+/**
+ * The maximum pause after serving a part. A part that took longer than this was waiting for the disk rather than using
+ * the CPU.
+ */
 const MAX_PAUSE_MS = 100;
 
 /** Takes a snapshot when a member needs one, and serves its content to the members that pull it. */
 export class SnapshotSender {
   private prepared: PreparedSnapshot | undefined;
-  private taking: { readonly from: number } | undefined;
+  /** Set while a snapshot is being taken. The log must retain the entries after `from` in the meantime. */
+  private snapshotInProgress: { readonly from: number } | undefined;
   private failedAt = -Infinity;
   private readonly receivers = new Map<MemberId, { readonly id: string; readonly index: number; heardAt: number }>();
-  private ended = false;
+  private isEnded = false;
 
-  constructor(private readonly parts: SnapshotSenderOptions) {}
+  constructor(private readonly options: SnapshotSenderOptions) {}
 
   /** Deletes snapshots from before the restart, which no member can request any more. */
   async begin(): Promise<void> {
-    await mkdir(this.parts.directory, { recursive: true });
-    for (const name of await readdir(this.parts.directory)) {
-      if (name.startsWith('out-')) await rm(join(this.parts.directory, name), { recursive: true, force: true });
+    await mkdir(this.options.directory, { recursive: true });
+    for (const name of await readdir(this.options.directory)) {
+      if (name.startsWith('out-')) await rm(join(this.options.directory, name), { recursive: true, force: true });
     }
   }
 
   /** Returns a snapshot, or null if none is ready yet, in which case the core asks again. */
   getOrPrepare(): Snapshot | null {
-    const { clock, firstLogIndex } = this.parts;
+    const { clock, firstLogIndex } = this.options;
     const { prepared } = this;
     if (prepared !== undefined && prepared.snapshot.index >= firstLogIndex() - 1) {
       prepared.usedAt = clock.monotonic();
       return prepared.snapshot;
     }
-    if (this.taking === undefined && !this.ended && clock.monotonic() - this.failedAt >= RETRY_MS)
+    if (this.snapshotInProgress === undefined && !this.isEnded && clock.monotonic() - this.failedAt >= RETRY_MS)
       void this.takeSnapshot();
     return null;
   }
 
   /** The index after which the log must be retained for a member that is receiving the snapshot. */
   get retainedIndex(): number | undefined {
-    return this.taking?.from ?? this.prepared?.snapshot.index;
+    return this.snapshotInProgress?.from ?? this.prepared?.snapshot.index;
   }
 
   /** Called when the core has announced the snapshot to a member. */
   onSent({ to, snapshot }: SnapshotMessage): void {
     const { prepared } = this;
-    if (prepared?.snapshot.index !== snapshot.index) return this.parts.report(to, 'failed', snapshot.index);
-    this.receivers.set(to, { id: prepared.id, index: snapshot.index, heardAt: this.parts.clock.monotonic() });
+    if (prepared?.snapshot.index !== snapshot.index) return this.options.report(to, 'failed', snapshot.index);
+    this.receivers.set(to, { id: prepared.id, index: snapshot.index, heardAt: this.options.clock.monotonic() });
   }
 
   async serve(method: string, body: Uint8Array, from: MemberId): Promise<Uint8Array> {
     const request = JSON.parse(Buffer.from(body).toString()) as { readonly id: string };
-    if (method === 'snapshot/done') return this.done(from, request as { id: string; outcome: Outcome });
+    if (method === 'snapshot/done') return this.handleDone(from, request as { id: string; outcome: Outcome });
     const { prepared } = this;
     if (prepared === undefined || prepared.id !== request.id) {
       throw new PeerError('snapshot-gone', 'This snapshot is no longer available.');
     }
-    const now = this.parts.clock.monotonic();
+    const now = this.options.clock.monotonic();
     prepared.usedAt = now;
     const receiver = this.receivers.get(from);
     if (receiver !== undefined) receiver.heardAt = now;
-    const part = await this.part(prepared, method, request);
+    const part = await this.readPart(prepared, method, request);
     // Spend at most half of this node's time on the transfer, leaving the rest for clients.
-    const pauseMs = Math.min(MAX_PAUSE_MS, this.parts.clock.monotonic() - now);
-    if (pauseMs >= 1) await new Promise<void>((resolve) => this.parts.clock.after(pauseMs, resolve));
+    const pauseMs = Math.min(MAX_PAUSE_MS, this.options.clock.monotonic() - now);
+    if (pauseMs >= 1) await new Promise<void>((resolve) => this.options.clock.after(pauseMs, resolve));
     return part;
   }
 
-  private part(prepared: PreparedSnapshot, method: string, request: object): Promise<Uint8Array> | Uint8Array {
+  private readPart(prepared: PreparedSnapshot, method: string, request: object): Promise<Uint8Array> | Uint8Array {
     switch (method) {
       case 'snapshot/chunk':
-        return this.chunk(prepared, request as ChunkRequest);
+        return this.readChunk(prepared, request as ChunkRequest);
       case 'snapshot/history':
-        return this.history(prepared, request as HistoryRequest);
+        return this.readHistory(prepared, request as HistoryRequest);
       case 'snapshot/alive':
         return emptyResponse;
       default:
@@ -119,7 +123,7 @@ export class SnapshotSender {
     for (const [member, { heardAt, index }] of this.receivers) {
       if (now - heardAt < IDLE_TIMEOUT_MS) continue;
       this.receivers.delete(member);
-      this.parts.report(member, 'failed', index);
+      this.options.report(member, 'failed', index);
     }
     const { prepared } = this;
     if (prepared !== undefined && this.receivers.size === 0 && now - prepared.usedAt >= RETENTION_MS)
@@ -127,39 +131,39 @@ export class SnapshotSender {
   }
 
   end(): void {
-    this.ended = true;
+    this.isEnded = true;
     if (this.prepared !== undefined) this.drop(this.prepared);
   }
 
   private async takeSnapshot(): Promise<void> {
-    const { directory: parent, snapshots, firstLogIndex, clock, nodeId, configurationAt, warn } = this.parts;
-    this.taking = { from: firstLogIndex() - 1 };
+    const { directory: parent, snapshots, firstLogIndex, clock, nodeId, configurationAt, warn } = this.options;
+    this.snapshotInProgress = { from: firstLogIndex() - 1 };
     if (this.prepared !== undefined) this.drop(this.prepared);
     const id = randomBytes(16).toString('hex');
     const directory = join(parent, `out-${id}`);
     try {
       await mkdir(directory, { recursive: true });
       const { index, term } = await snapshots.take(directory);
-      const files = await filesIn(directory);
+      const files = await describeFiles(directory);
       const configuration = configurationAt(index);
       if (configuration === undefined) throw new Error(`the membership at index ${index} is no longer known`);
       const snapshot = { index, term, configuration, data: encodeManifest({ id, nodeId, files }) };
-      if (this.ended) throw new Error('the node is shutting down');
+      if (this.isEnded) throw new Error('the node is shutting down');
       this.prepared = { id, directory, snapshot, files, usedAt: clock.monotonic(), verifiedAt: -Infinity };
     } catch (error) {
       this.failedAt = clock.monotonic();
-      if (!this.ended) warn(`Failed to take a snapshot: ${error instanceof Error ? error.message : String(error)}`);
+      if (!this.isEnded) warn(`Failed to take a snapshot: ${error instanceof Error ? error.message : String(error)}`);
       await rm(directory, { recursive: true, force: true }).catch(() => undefined);
     } finally {
-      this.taking = undefined;
+      this.snapshotInProgress = undefined;
     }
   }
 
-  private done(from: MemberId, { id, outcome }: { readonly id: string; readonly outcome: Outcome }): Uint8Array {
+  private handleDone(from: MemberId, { id, outcome }: { readonly id: string; readonly outcome: Outcome }): Uint8Array {
     const receiver = this.receivers.get(from);
     if (receiver?.id !== id) return emptyResponse;
     this.receivers.delete(from);
-    this.parts.report(from, outcome === 'failed' ? 'failed' : 'sent', receiver.index);
+    this.options.report(from, outcome === 'failed' ? 'failed' : 'sent', receiver.index);
     if (outcome === 'failed' && this.prepared?.id === id) void this.verify(this.prepared);
     return emptyResponse;
   }
@@ -170,16 +174,16 @@ export class SnapshotSender {
    * repeatedly.
    */
   private async verify(prepared: PreparedSnapshot): Promise<void> {
-    const now = this.parts.clock.monotonic();
+    const now = this.options.clock.monotonic();
     if (now - prepared.verifiedAt < RETENTION_MS) return;
     prepared.verifiedAt = now;
-    const actual = await filesIn(prepared.directory).catch(() => []);
-    if (this.prepared !== prepared || isDeepStrictEqual(actual, prepared.files)) return;
-    this.parts.warn("The snapshot for lagging members is corrupt on this node's disk. Taking a new one.");
+    const filesOnDisk = await describeFiles(prepared.directory).catch(() => []);
+    if (this.prepared !== prepared || isDeepStrictEqual(filesOnDisk, prepared.files)) return;
+    this.options.warn("The snapshot for lagging members is corrupt on this node's disk. Taking a new one.");
     this.drop(prepared);
   }
 
-  private async chunk(prepared: PreparedSnapshot, { file, offset }: ChunkRequest): Promise<Uint8Array> {
+  private async readChunk(prepared: PreparedSnapshot, { file, offset }: ChunkRequest): Promise<Uint8Array> {
     const manifestFile = prepared.files.find(({ name }) => name === file);
     if (manifestFile === undefined || !Number.isSafeInteger(offset) || offset < 0 || offset > manifestFile.size) {
       throw new PeerError('malformed', 'The snapshot has no such part.');
@@ -194,11 +198,11 @@ export class SnapshotSender {
     }
   }
 
-  private async history({ snapshot }: PreparedSnapshot, { after, cursor }: HistoryRequest): Promise<Uint8Array> {
+  private async readHistory({ snapshot }: PreparedSnapshot, { after, cursor }: HistoryRequest): Promise<Uint8Array> {
     if (!Number.isSafeInteger(after) || (cursor !== null && typeof cursor !== 'string')) {
       throw new PeerError('malformed', 'The history has no such part.');
     }
-    const { chunk, next } = await this.parts.snapshots.history(after, snapshot.index, cursor);
+    const { chunk, next } = await this.options.snapshots.history(after, snapshot.index, cursor);
     return encodePart(chunk, next);
   }
 
@@ -210,7 +214,7 @@ export class SnapshotSender {
 
 const emptyResponse = new Uint8Array(0);
 
-async function filesIn(directory: string): Promise<ManifestFile[]> {
+async function describeFiles(directory: string): Promise<ManifestFile[]> {
   const files: ManifestFile[] = [];
   for (const name of (await readdir(directory)).sort()) {
     const path = join(directory, name);

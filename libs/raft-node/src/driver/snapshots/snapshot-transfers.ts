@@ -27,10 +27,10 @@ export class SnapshotTransfers {
   private readonly sender: SnapshotSender | undefined;
   private readonly receiver: SnapshotReceiver | undefined;
 
-  constructor(private readonly parts: SnapshotTransfersOptions) {
-    const { directory, consumer, link, node, cache, loop, clock, warn, nodeId, durableIndex } = parts;
+  constructor(private readonly options: SnapshotTransfersOptions) {
+    const { directory, consumer, link: transport, node, cache, loop, clock, warn, nodeId, durableIndex } = options;
     const { snapshots } = consumer;
-    if (directory === undefined || snapshots === undefined || link === undefined) return;
+    if (directory === undefined || snapshots === undefined || transport === undefined) return;
     this.sender = new SnapshotSender({
       directory,
       nodeId,
@@ -44,7 +44,7 @@ export class SnapshotTransfers {
     this.receiver = new SnapshotReceiver({
       directory,
       consumer,
-      link,
+      link: transport,
       clock,
       durableIndex,
       warn,
@@ -70,7 +70,7 @@ export class SnapshotTransfers {
   }
 
   send(message: SnapshotMessage): void {
-    this.parts.link?.send(message);
+    this.options.link?.send(message);
     if (this.sender === undefined) this.report(message.to, 'failed', message.snapshot.index);
     else this.sender.onSent(message);
   }
@@ -105,6 +105,6 @@ export class SnapshotTransfers {
 
   /** Deferred to the next event loop turn, because this can be called in the middle of a turn of the core. */
   private report(member: MemberId, outcome: 'sent' | 'failed', index: number): void {
-    setImmediate(() => this.parts.loop.change(() => this.parts.node.reportSnapshot(member, outcome, index)));
+    setImmediate(() => this.options.loop.change(() => this.options.node.reportSnapshot(member, outcome, index)));
   }
 }

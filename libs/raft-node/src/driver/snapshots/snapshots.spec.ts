@@ -25,39 +25,39 @@ function withSnapshots(node: ClusterNode): FileSnapshots {
 }
 
 /** Three nodes, one of which is down and needs entries that the log has already compacted. */
-async function aLaggard(): Promise<{ world: Cluster; laggard: ClusterNode; snapshots: FileSnapshots }> {
-  const world = new Cluster({ snapshotsIn: root, limits: { keptEntries: 4, segmentBytes: 4096 } });
-  for (let n = 0; n < 3; n += 1) withSnapshots(world.addNode());
-  const initialConfiguration = configuration(world.nodes.map(({ member }) => member));
-  for (const node of world.nodes) await node.start(initialConfiguration);
-  await world.waitForLeader();
-  await world.clock.settled(world.leader!.log.propose(bytes('first')));
-  await world.waitUntilInSync();
-  const [laggard] = world.followers();
+async function aClusterWithLaggard(): Promise<{ cluster: Cluster; laggard: ClusterNode; snapshots: FileSnapshots }> {
+  const cluster = new Cluster({ snapshotsIn: root, limits: { keptEntries: 4, segmentBytes: 4096 } });
+  for (let n = 0; n < 3; n += 1) withSnapshots(cluster.addNode());
+  const initialConfiguration = configuration(cluster.nodes.map(({ member }) => member));
+  for (const node of cluster.nodes) await node.start(initialConfiguration);
+  await cluster.waitForLeader();
+  await cluster.clock.settled(cluster.leader!.log.propose(bytes('first')));
+  await cluster.waitUntilInSync();
+  const [laggard] = cluster.followers();
   await laggard!.crash();
-  await write(world, 40);
-  return { world, laggard: laggard!, snapshots: snapshotsOf.get(laggard!)! };
+  await write(cluster, 40);
+  return { cluster, laggard: laggard!, snapshots: snapshotsOf.get(laggard!)! };
 }
 
-async function write(world: Cluster, count: number): Promise<void> {
+async function write(cluster: Cluster, count: number): Promise<void> {
   for (let i = 0; i < count; i += 1) {
-    const { leader } = world;
-    await world.clock.settled(leader!.log.propose(bytes(`entry ${i} ${'x'.repeat(200)}`)));
+    const { leader } = cluster;
+    await cluster.clock.settled(leader!.log.propose(bytes(`entry ${i} ${'x'.repeat(200)}`)));
   }
-  await world.clock.advance(200);
-  for (const { log, consumer } of world.nodes) log.release(consumer.appliedIndex);
+  await cluster.clock.advance(200);
+  for (const { log, consumer } of cluster.nodes) log.release(consumer.appliedIndex);
 }
 
-async function untilCaughtUp(world: Cluster, laggard: ClusterNode): Promise<void> {
-  await world.clock.until(
+async function untilCaughtUp(cluster: Cluster, laggard: ClusterNode): Promise<void> {
+  await cluster.clock.until(
     'the laggard has caught up',
-    () => laggard.consumer.appliedIndex === world.leader?.consumer.appliedIndex,
+    () => laggard.consumer.appliedIndex === cluster.leader?.consumer.appliedIndex,
     180_000,
   );
   expect(laggard.consumer.entries.map(({ index }) => index)).toEqual(
-    world.leader!.consumer.entries.map(({ index }) => index),
+    cluster.leader!.consumer.entries.map(({ index }) => index),
   );
-  expect(laggard.consumer.commands).toEqual(world.leader!.consumer.commands);
+  expect(laggard.consumer.commands).toEqual(cluster.leader!.consumer.commands);
 }
 
 const snapshotFiles = (node: ClusterNode): string[] =>
@@ -65,247 +65,255 @@ const snapshotFiles = (node: ClusterNode): string[] =>
 
 describe('a member that needs compacted entries', () => {
   it('downloads a snapshot, installs it, and continues from the log', async () => {
-    const { world, laggard, snapshots } = await aLaggard();
-    expect(world.leader!.log.status().firstIndex).toBeGreaterThan(30);
+    const { cluster, laggard, snapshots } = await aClusterWithLaggard();
+    expect(cluster.leader!.log.status().firstIndex).toBeGreaterThan(30);
     await laggard.restart();
-    await untilCaughtUp(world, laggard);
+    await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toEqual([{ index: 42, term: 1 }]);
-    await write(world, 3);
-    await world.clock.settled(laggard.log.propose(bytes('from the laggard')));
-    await untilCaughtUp(world, laggard);
-    await world.clock.until('the downloaded files are deleted', () => snapshotFiles(laggard).length === 0);
-    await world.clock.until(
+    await write(cluster, 3);
+    await cluster.clock.settled(laggard.log.propose(bytes('from the laggard')));
+    await untilCaughtUp(cluster, laggard);
+    await cluster.clock.until('the downloaded files are deleted', () => snapshotFiles(laggard).length === 0);
+    await cluster.clock.until(
       'the leader deletes the unused snapshot',
-      () => snapshotFiles(world.leader!).length === 0,
+      () => snapshotFiles(cluster.leader!).length === 0,
       200_000,
     );
     await laggard.crash('power');
     await laggard.restart();
-    await untilCaughtUp(world, laggard);
+    await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toHaveLength(1);
   });
 
   it('downloads only the history that its database lacks, part by part', async () => {
-    const { world, laggard } = await aLaggard();
+    const { cluster, laggard } = await aClusterWithLaggard();
     await laggard.restart();
-    await untilCaughtUp(world, laggard);
-    const { historyRequests } = snapshotsOf.get(world.leader!)!;
+    await untilCaughtUp(cluster, laggard);
+    const { historyRequests } = snapshotsOf.get(cluster.leader!)!;
     expect(historyRequests[0]).toBeNull();
     expect(historyRequests).toHaveLength(8);
   });
 
   it('resumes after lost requests without reading anything twice', async () => {
-    const { world, laggard, snapshots } = await aLaggard();
+    const { cluster, laggard, snapshots } = await aClusterWithLaggard();
     let requests = 0;
-    world.network.shouldDrop = (_from, _to, what) => what.startsWith('snapshot/') && (requests += 1) % 7 === 0;
+    cluster.network.shouldDrop = (_from, _to, kind) => kind.startsWith('snapshot/') && (requests += 1) % 7 === 0;
     await laggard.restart();
-    await untilCaughtUp(world, laggard);
+    await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toHaveLength(1);
-    expect(new Set(snapshotsOf.get(world.leader!)!.historyRequests).size).toBe(8);
+    expect(new Set(snapshotsOf.get(cluster.leader!)!.historyRequests).size).toBe(8);
   });
 
   it('resumes the download after a restart', async () => {
-    const { world, laggard, snapshots } = await aLaggard();
+    const { cluster, laggard, snapshots } = await aClusterWithLaggard();
     let parts = 0;
-    world.network.shouldDrop = (_from, _to, what) => what === 'snapshot/history:answer' && (parts += 1) > 3;
+    cluster.network.shouldDrop = (_from, _to, kind) => kind === 'snapshot/history:answer' && (parts += 1) > 3;
     await laggard.restart();
-    await world.clock.until('part of the history has arrived', () => parts > 3, 60_000);
+    await cluster.clock.until('part of the history has arrived', () => parts > 3, 60_000);
     await laggard.crash();
-    world.network.shouldDrop = () => false;
-    const leader = snapshotsOf.get(world.leader!)!;
-    const [taken, before, chunks] = [leader.taken, leader.historyRequests.length, world.network.sent['snapshot/chunk']];
+    cluster.network.shouldDrop = () => false;
+    const leader = snapshotsOf.get(cluster.leader!)!;
+    const [snapshotsTaken, before, chunks] = [
+      leader.taken,
+      leader.historyRequests.length,
+      cluster.network.sent['snapshot/chunk'],
+    ];
     await laggard.restart();
-    await untilCaughtUp(world, laggard);
-    expect(leader.taken).toBe(taken);
+    await untilCaughtUp(cluster, laggard);
+    expect(leader.taken).toBe(snapshotsTaken);
     expect(leader.historyRequests[before]).not.toBeNull();
-    expect(world.network.sent['snapshot/chunk']).toBe(chunks);
+    expect(cluster.network.sent['snapshot/chunk']).toBe(chunks);
     expect(snapshots.installs).toHaveLength(1);
   });
 
   it('downloads a file again if its checksum does not match', async () => {
-    const { world, laggard, snapshots } = await aLaggard();
+    const { cluster, laggard, snapshots } = await aClusterWithLaggard();
     let parts = 0;
-    world.network.shouldDrop = (_from, _to, what) => what === 'snapshot/history:answer' && (parts += 1) > 1;
+    cluster.network.shouldDrop = (_from, _to, kind) => kind === 'snapshot/history:answer' && (parts += 1) > 1;
     await laggard.restart();
-    await world.clock.until('part of the history has arrived', () => parts > 1, 60_000);
+    await cluster.clock.until('part of the history has arrived', () => parts > 1, 60_000);
     await laggard.crash();
-    world.network.shouldDrop = () => false;
+    cluster.network.shouldDrop = () => false;
     const [directory] = snapshotFiles(laggard).filter((name) => !name.endsWith('.json'));
     // Simulate a power loss: the file has the right length but the wrong content.
     truncateSync(join(laggard.snapshotsDirectory, directory!, 'ballast'), 10);
     truncateSync(join(laggard.snapshotsDirectory, directory!, 'ballast'), 1_000_000);
     await laggard.restart();
-    await untilCaughtUp(world, laggard);
+    await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toHaveLength(1);
   });
 
   it("gets a new snapshot if the first one is corrupt on the leader's disk", async () => {
-    const { world, laggard, snapshots } = await aLaggard();
-    const leader = world.leader!;
-    world.network.shouldDrop = (_from, _to, what) => what === 'snapshot/chunk';
+    const { cluster, laggard, snapshots } = await aClusterWithLaggard();
+    const leader = cluster.leader!;
+    cluster.network.shouldDrop = (_from, _to, kind) => kind === 'snapshot/chunk';
     await laggard.restart();
-    await world.clock.until('the download has started', () => (world.network.sent['snapshot/chunk'] ?? 0) > 0, 60_000);
+    await cluster.clock.until(
+      'the download has started',
+      () => (cluster.network.sent['snapshot/chunk'] ?? 0) > 0,
+      60_000,
+    );
     truncateSync(join(leader.snapshotsDirectory, snapshotFiles(leader)[0]!, 'ballast'), 10);
-    world.network.shouldDrop = () => false;
-    await untilCaughtUp(world, laggard);
+    cluster.network.shouldDrop = () => false;
+    await untilCaughtUp(cluster, laggard);
     expect([snapshots.installs.length, snapshotsOf.get(leader)!.taken]).toEqual([1, 2]);
     expect(leader.warnings).toEqual([expect.stringMatching(/is corrupt on this node's disk/)]);
   });
 
   it('retries at most every five seconds if it cannot store the download', async () => {
-    const { world, laggard, snapshots } = await aLaggard();
+    const { cluster, laggard, snapshots } = await aClusterWithLaggard();
     await laggard.restart();
     rmSync(laggard.snapshotsDirectory, { recursive: true });
     writeFileSync(laggard.snapshotsDirectory, 'in the way');
-    await world.clock.until('the download has failed', () => laggard.warnings.length > 0, 60_000);
-    await world.clock.advance(20_000);
+    await cluster.clock.until('the download has failed', () => laggard.warnings.length > 0, 60_000);
+    await cluster.clock.advance(20_000);
     expect(laggard.warnings.length).toBeLessThanOrEqual(6);
     rmSync(laggard.snapshotsDirectory);
-    await untilCaughtUp(world, laggard);
+    await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toHaveLength(1);
   });
 
   it('installs the snapshot only once its database accepts writes again', async () => {
-    const { world, laggard, snapshots } = await aLaggard();
+    const { cluster, laggard, snapshots } = await aClusterWithLaggard();
     const restarted = laggard.restart();
     laggard.consumer.close();
     await restarted;
-    await world.clock.advance(100_000);
+    await cluster.clock.advance(100_000);
     expect([snapshots.installs, laggard.fatal]).toEqual([[], []]);
     laggard.consumer.reopen();
-    await untilCaughtUp(world, laggard);
-    expect([snapshots.installs.length, snapshotsOf.get(world.leader!)!.taken]).toEqual([1, 1]);
+    await untilCaughtUp(cluster, laggard);
+    expect([snapshots.installs.length, snapshotsOf.get(cluster.leader!)!.taken]).toEqual([1, 1]);
   });
 
   it("downloads the next leader's snapshot if the leader fails mid-transfer", async () => {
-    const { world, laggard, snapshots } = await aLaggard();
-    const old = world.leader!;
-    world.network.shouldDrop = (_from, _to, what) => what === 'snapshot/history';
+    const { cluster, laggard, snapshots } = await aClusterWithLaggard();
+    const old = cluster.leader!;
+    cluster.network.shouldDrop = (_from, _to, kind) => kind === 'snapshot/history';
     await laggard.restart();
-    await world.clock.until(
+    await cluster.clock.until(
       'the download has started',
-      () => (world.network.sent['snapshot/history'] ?? 0) > 0,
+      () => (cluster.network.sent['snapshot/history'] ?? 0) > 0,
       60_000,
     );
     await old.crash();
-    world.network.shouldDrop = () => false;
-    await world.clock.until(
+    cluster.network.shouldDrop = () => false;
+    await cluster.clock.until(
       'another node is the leader',
-      () => world.leader !== undefined && world.leader !== old,
+      () => cluster.leader !== undefined && cluster.leader !== old,
       60_000,
     );
-    await untilCaughtUp(world, laggard);
+    await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toHaveLength(1);
-    expect(snapshotsOf.get(world.leader!)!.taken).toBe(1);
+    expect(snapshotsOf.get(cluster.leader!)!.taken).toBe(1);
   });
 
   it('ignores a snapshot that its log has already passed', async () => {
-    const { world, laggard, snapshots } = await aLaggard();
-    const leader = world.leader!;
+    const { cluster, laggard, snapshots } = await aClusterWithLaggard();
+    const leader = cluster.leader!;
     await laggard.restart();
-    await untilCaughtUp(world, laggard);
+    await untilCaughtUp(cluster, laggard);
     const stale = { index: 30, term: 1, configuration: configuration(['n1#a']) };
     const data = encodeManifest({ id: 'ab'.repeat(16), nodeId: leader.nodeId, files: [] });
     laggard.log.handlers.onMessage(
       { type: 'snapshot', from: leader.member, to: laggard.member, term: 1, snapshot: { ...stale, data } },
       leader.identity,
     );
-    await world.clock.advance(200);
-    await write(world, 2);
-    await untilCaughtUp(world, laggard);
+    await cluster.clock.advance(200);
+    await write(cluster, 2);
+    await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toHaveLength(1);
     expect(laggard.fatal).toEqual([]);
   });
 
   it.each(['before', 'after'] as const)('recovers from a crash %s the database has the snapshot', async (timing) => {
-    const { world, laggard, snapshots } = await aLaggard();
-    let reached = false;
+    const { cluster, laggard, snapshots } = await aClusterWithLaggard();
+    let hasStarted = false;
     const hang = async (): Promise<void> => {
-      reached = true;
+      hasStarted = true;
       await new Promise(() => undefined);
     };
     if (timing === 'before') snapshots.beforeInstall = hang;
     else snapshots.afterInstall = hang;
     await laggard.restart();
-    await world.clock.until('the installation has started', () => reached, 60_000);
+    await cluster.clock.until('the installation has started', () => hasStarted, 60_000);
     await laggard.crash('power');
     snapshots.beforeInstall = snapshots.afterInstall = () => Promise.resolve();
     await laggard.open(configuration([]));
     expect(laggard.log.status().installingIndex).toBe(42);
-    await world.clock.settled(laggard.log.stop());
+    await cluster.clock.settled(laggard.log.stop());
     await laggard.restart();
     expect(laggard.log.status().firstIndex).toBe(timing === 'before' ? 1 : 43);
-    await untilCaughtUp(world, laggard);
+    await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toHaveLength(1);
     expect(laggard.fatal).toEqual([]);
   });
 
   it('catches up after the leader crashes while taking a snapshot', async () => {
-    const { world, laggard } = await aLaggard();
-    const leader = world.leader!;
+    const { cluster, laggard } = await aClusterWithLaggard();
+    const leader = cluster.leader!;
     const source = snapshotsOf.get(leader)!;
-    let reached = false;
+    let hasStarted = false;
     source.beforeTake = async () => {
-      reached = true;
+      hasStarted = true;
       await new Promise(() => undefined);
     };
     await laggard.restart();
-    await world.clock.until('the leader is taking a snapshot', () => reached, 60_000);
+    await cluster.clock.until('the leader is taking a snapshot', () => hasStarted, 60_000);
     await leader.crash();
     source.beforeTake = () => Promise.resolve();
     await leader.restart();
     expect(snapshotFiles(leader)).toEqual([]);
-    await world.clock.until('there is a leader', () => world.leader !== undefined, 60_000);
-    await untilCaughtUp(world, laggard);
+    await cluster.clock.until('there is a leader', () => cluster.leader !== undefined, 60_000);
+    await untilCaughtUp(cluster, laggard);
   });
 
   it('waits while the leader cannot take a snapshot, and the leader logs why', async () => {
-    const { world, laggard } = await aLaggard();
-    const leader = world.leader!;
+    const { cluster, laggard } = await aClusterWithLaggard();
+    const leader = cluster.leader!;
     const source = snapshotsOf.get(leader)!;
     source.beforeTake = () => Promise.reject(new Error('the database is unavailable'));
     await laggard.restart();
-    await world.clock.until('the snapshot has failed', () => leader.warnings.length > 0, 60_000);
+    await cluster.clock.until('the snapshot has failed', () => leader.warnings.length > 0, 60_000);
     expect(leader.warnings[0]).toBe('Failed to take a snapshot: the database is unavailable');
     source.beforeTake = () => Promise.resolve();
-    await untilCaughtUp(world, laggard);
+    await untilCaughtUp(cluster, laggard);
   });
 
   it('makes the leader retain the entries after the snapshot during the transfer', async () => {
-    const { world, laggard, snapshots } = await aLaggard();
-    world.network.shouldDrop = (_from, _to, what) => what === 'snapshot/history';
+    const { cluster, laggard, snapshots } = await aClusterWithLaggard();
+    cluster.network.shouldDrop = (_from, _to, kind) => kind === 'snapshot/history';
     await laggard.restart();
-    await world.clock.until(
+    await cluster.clock.until(
       'the download has started',
-      () => (world.network.sent['snapshot/history'] ?? 0) > 0,
+      () => (cluster.network.sent['snapshot/history'] ?? 0) > 0,
       60_000,
     );
-    const { index } = { index: world.leader!.consumer.appliedIndex };
-    await write(world, 30);
-    expect(world.leader!.log.status().firstIndex).toBeLessThanOrEqual(index + 1);
-    world.network.shouldDrop = () => false;
-    await untilCaughtUp(world, laggard);
+    const index = cluster.leader!.consumer.appliedIndex;
+    await write(cluster, 30);
+    expect(cluster.leader!.log.status().firstIndex).toBeLessThanOrEqual(index + 1);
+    cluster.network.shouldDrop = () => false;
+    await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toEqual([{ index, term: 1 }]);
-    await world.clock.advance(130_000);
-    await write(world, 1);
-    expect(world.leader!.log.status().firstIndex).toBeGreaterThan(index + 10);
+    await cluster.clock.advance(130_000);
+    await write(cluster, 1);
+    expect(cluster.leader!.log.status().firstIndex).toBeGreaterThan(index + 10);
   });
 
   it('resolves its own proposals whose entries are covered by the snapshot', async () => {
-    const world = await aCluster(3, { snapshotsIn: root, limits: { keptEntries: 4, segmentBytes: 4096 } });
-    for (const node of world.nodes) withSnapshots(node);
-    for (const node of world.nodes) await node.stop();
-    for (const node of world.nodes) await node.restart();
-    await world.waitForLeader();
-    const [laggard] = world.followers();
-    world.network.shouldDrop = (_from, to, what) => what === 'append' && to === laggard!.nodeId;
-    const proposal = laggard!.log.propose(bytes('mine'), { deadlineMs: world.clock.time + 100_000 });
-    await world.clock.advance(100);
-    await write(world, 40);
-    await world.clock.advance(1_000);
-    world.network.shouldDrop = () => false;
-    await untilCaughtUp(world, laggard!);
-    expect(await world.clock.settled(proposal)).toMatchObject({ result: expect.stringMatching(/^result/) });
+    const cluster = await aCluster(3, { snapshotsIn: root, limits: { keptEntries: 4, segmentBytes: 4096 } });
+    for (const node of cluster.nodes) withSnapshots(node);
+    for (const node of cluster.nodes) await node.stop();
+    for (const node of cluster.nodes) await node.restart();
+    await cluster.waitForLeader();
+    const [laggard] = cluster.followers();
+    cluster.network.shouldDrop = (_from, to, kind) => kind === 'append' && to === laggard!.nodeId;
+    const proposal = laggard!.log.propose(bytes('mine'), { deadlineMs: cluster.clock.time + 100_000 });
+    await cluster.clock.advance(100);
+    await write(cluster, 40);
+    await cluster.clock.advance(1_000);
+    cluster.network.shouldDrop = () => false;
+    await untilCaughtUp(cluster, laggard!);
+    expect(await cluster.clock.settled(proposal)).toMatchObject({ result: expect.stringMatching(/^result/) });
     expect(snapshotsOf.get(laggard!)!.installs).toHaveLength(1);
   });
 });
