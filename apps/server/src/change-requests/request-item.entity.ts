@@ -2,12 +2,12 @@ import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { RevisionOperation } from '../configs/config-revision.entity';
 import { safeInteger } from '../database/columns';
 
-@Entity({ name: 'request_items', comment: 'What requests would change; append-only.' })
+@Entity({ name: 'request_items', comment: 'The config changes that change requests propose; append-only.' })
 export class RequestItemEntity {
-  @PrimaryColumn({ ...safeInteger, comment: 'Log index at which the request got these items.' })
+  @PrimaryColumn({ ...safeInteger, comment: 'Log index at which the change request was opened or edited.' })
   readonly index: number;
 
-  @PrimaryColumn({ type: 'integer', comment: 'Of the item in the request, from 0.' })
+  @PrimaryColumn({ type: 'integer', comment: 'Zero-based position of the item in the change request.' })
   readonly place: number;
 
   @Column({ name: 'project_id', type: 'text' })
@@ -19,23 +19,27 @@ export class RequestItemEntity {
   @Column({ type: 'text', comment: 'create, update, rollback or delete.' })
   readonly operation: RevisionOperation;
 
-  @Column({ type: 'text', nullable: true, comment: 'Canonical text; null for a deletion.' })
+  @Column({ type: 'text', nullable: true, comment: 'Canonical JSON text; null for a deletion.' })
   readonly content: string | null;
 
   @Column({ name: 'schema_id', type: 'text', nullable: true })
   readonly schemaId: string | null;
 
-  @Column({ name: 'expected_version', type: 'integer', comment: 'The last version when it was made; 0 for none.' })
+  @Column({
+    name: 'expected_version',
+    type: 'integer',
+    comment: 'The latest config version when the item was written; 0 if there was none.',
+  })
   readonly expectedVersion: number;
 
-  @Column({ name: 'target_version', type: 'integer', nullable: true, comment: 'The version that comes back.' })
+  @Column({ name: 'target_version', type: 'integer', nullable: true, comment: 'The version to roll back to.' })
   readonly targetVersion: number | null;
 
   @Column({
     name: 'base_version',
     type: 'integer',
     nullable: true,
-    comment: "The version of the parent's config that the content comes from; 0 for none, null to keep what it has.",
+    comment: 'The promoted version of the base config; 0 for none, null to keep the current one.',
   })
   readonly baseVersion: number | null;
 }

@@ -2,13 +2,13 @@ import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import type { RevisionOperation } from '../configs/config-revision.entity';
 import { safeInteger } from '../database/columns';
 
-@Entity({ name: 'changeset_items', comment: 'What each changeset did to which config; append-only.' })
+@Entity({ name: 'changeset_items', comment: 'The config changes in each changeset; append-only.' })
 @Index('changeset_items_by_project', ['projectId', 'index'])
 export class ChangesetItemEntity {
   @PrimaryColumn({ ...safeInteger, comment: 'Log index of the changeset.' })
   readonly index: number;
 
-  @PrimaryColumn({ type: 'integer', comment: 'Of the item in the changeset, from 0.' })
+  @PrimaryColumn({ type: 'integer', comment: 'Zero-based position of the item in the changeset.' })
   readonly place: number;
 
   @Column({ name: 'project_id', type: 'text' })
@@ -27,7 +27,7 @@ export class ChangesetItemEntity {
     name: 'previous_version',
     type: 'integer',
     nullable: true,
-    comment: 'The version that it took the place of; null when there was no config.',
+    comment: 'The replaced version; null if the config did not exist.',
   })
   readonly previousVersion: number | null;
 }

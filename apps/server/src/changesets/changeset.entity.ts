@@ -1,11 +1,11 @@
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../database/columns';
 
-@Entity({ name: 'changesets', comment: 'Changes of several configs that were made together; append-only.' })
+@Entity({ name: 'changesets', comment: 'Changes to several configs that were applied atomically; append-only.' })
 @Index('changesets_by_id', ['id'])
 @Index('changesets_by_reverted', ['reverts'])
 export class ChangesetEntity {
-  @PrimaryColumn({ ...safeInteger, comment: 'Log index at which all of it became visible.' })
+  @PrimaryColumn({ ...safeInteger, comment: 'Log index at which the changeset was applied.' })
   readonly index: number;
 
   @Column({ type: 'text' })

@@ -3,7 +3,7 @@ import { safeInteger } from '../database/columns';
 
 @Entity({
   name: 'refused_changesets',
-  comment: 'The projects of each changeset that was refused when it was applied; append-only.',
+  comment: 'The projects of each changeset that the state machine rejected; append-only.',
 })
 @Index('refused_changesets_by_project', ['projectId', 'index'])
 export class RefusedChangesetEntity {

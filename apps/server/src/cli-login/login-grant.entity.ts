@@ -5,11 +5,11 @@ import { UserEntity } from '../users/user.entity';
 /** A user's short-lived approval for the CLI to start a session. */
 @Entity({
   name: 'login_grants',
-  comment: 'Logins that somebody has allowed a program on their machine to begin, for a few minutes.',
+  comment: 'CLI logins that a user has approved in the browser; valid for a few minutes.',
 })
 @Index('login_grants_by_user', ['userId'])
 export class LoginGrantEntity {
-  @PrimaryColumn({ type: 'text', comment: 'What the program has shown: a part of the hash of its secret.' })
+  @PrimaryColumn({ type: 'text', comment: 'The code that the CLI displays, derived from the hash of its secret.' })
   readonly code: string;
 
   @Column({ name: 'user_id', type: 'text' })
@@ -20,7 +20,7 @@ export class LoginGrantEntity {
     name: 'answer_hash',
     type: 'text',
     nullable: true,
-    comment: 'SHA-256 of what the browser brings back, hex.',
+    comment: 'SHA-256 of the value that the browser returns to the CLI, hex.',
   })
   readonly answerHash: string | null;
 

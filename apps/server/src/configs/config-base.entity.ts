@@ -4,7 +4,7 @@ import { ProjectEntity } from '../projects/project.entity';
 
 @Entity({
   name: 'config_bases',
-  comment: 'Which version of the parent each config of an environment came from; kept when it is deleted there.',
+  comment: 'The base version of each config in an environment; kept after the config is deleted.',
 })
 export class ConfigBaseEntity {
   @PrimaryColumn({ name: 'project_id', type: 'text' })
@@ -21,7 +21,7 @@ export class ConfigBaseEntity {
   @Column({
     name: 'base_version',
     type: 'integer',
-    comment: "Of the parent's config; a deletion when that was followed.",
+    comment: 'The last promoted version of the base config, which may be a deletion.',
   })
   readonly baseVersion: number;
 

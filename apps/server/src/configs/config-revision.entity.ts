@@ -36,7 +36,7 @@ export class ConfigRevisionEntity {
     name: 'target_version',
     type: 'integer',
     nullable: true,
-    comment: 'The version that a rollback went back to.',
+    comment: 'The version that a rollback restored.',
   })
   readonly targetVersion: number | null;
 
@@ -49,14 +49,14 @@ export class ConfigRevisionEntity {
   @Column({ name: 'created_by', type: 'text', nullable: true })
   readonly createdBy: string | null;
 
-  @Column({ type: 'text', nullable: true, comment: 'Why, in the words of whoever changed it.' })
+  @Column({ type: 'text', nullable: true, comment: 'The reason that the author gave for the change.' })
   readonly note?: string | null;
 
   @Column({
     name: 'base_version',
     type: 'integer',
     nullable: true,
-    comment: "In an environment: the version of the parent's config that this one came from.",
+    comment: 'In an environment, the version of the base config that was promoted.',
   })
   readonly baseVersion?: number | null;
 }

@@ -4,7 +4,7 @@ import { ProjectEntity } from '../projects/project.entity';
 
 @Entity({
   name: 'config_tombstones',
-  comment: 'The last version of each deleted key: created again, it goes on from there.',
+  comment: 'The last version of each deleted config. A recreated config continues from there.',
 })
 export class ConfigTombstoneEntity {
   @PrimaryColumn({ name: 'project_id', type: 'text' })

@@ -28,7 +28,7 @@ export class ConfigEntity extends StampedEntity {
   @Column({
     name: 'schema_version',
     type: 'integer',
-    comment: 'The version of the schema that the content was last checked against on a write.',
+    comment: 'The schema version that the content was validated against at its last write.',
   })
   readonly schemaVersion: number;
 
@@ -49,7 +49,7 @@ export class ConfigEntity extends StampedEntity {
     name: 'same_since',
     type: 'integer',
     nullable: true,
-    comment: 'The first version with this content, if later ones only have new values of secrets.',
+    comment: 'The first version with this content, if later versions only rotated secrets.',
   })
   readonly sameSince?: number | null;
 }

@@ -2,7 +2,10 @@ import { Column, Entity, PrimaryColumn } from 'typeorm';
 import { safeInteger } from '../database/columns';
 
 /** The first outcome of a command. It is kept while the command is within the exactly-once window. */
-@Entity({ name: 'command_outcomes', comment: 'The exactly-once window: the first outcome of each recent command.' })
+@Entity({
+  name: 'command_outcomes',
+  comment: 'The outcome of each recent command, so that a retry is not applied twice.',
+})
 export class CommandOutcomeEntity {
   @PrimaryColumn({ ...safeInteger, comment: 'Log index of the command.' })
   readonly index: number;
@@ -10,7 +13,7 @@ export class CommandOutcomeEntity {
   @Column({ name: 'command_id', type: 'text', comment: 'Random, or derived from actor and Idempotency-Key.' })
   readonly commandId: string;
 
-  @Column({ type: 'text', comment: 'Tells requests with the same id apart; only the nodes can make it.' })
+  @Column({ type: 'text', comment: 'Keyed hash that distinguishes different requests with the same command ID.' })
   readonly fingerprint: string;
 
   @Column({

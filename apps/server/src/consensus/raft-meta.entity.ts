@@ -4,7 +4,7 @@ import { safeInteger, timestamp } from '../database/columns';
 /** A single row that records the database's applied position and its owner. Updated in every batch's transaction. */
 @Entity({
   name: 'raft_meta',
-  comment: 'One row: the replicated values that are no table, and the identity of the node that owns this database.',
+  comment: 'A single row with the replicated metadata and the identity of the node that owns this database.',
 })
 export class RaftMetaEntity {
   @PrimaryColumn({ type: 'integer', comment: 'Always 1.' })
@@ -16,7 +16,7 @@ export class RaftMetaEntity {
   @Column({ name: 'node_id', type: 'text' })
   readonly nodeId: string;
 
-  @Column({ type: 'text', comment: 'Random part of the member that owns this database.' })
+  @Column({ type: 'text', comment: 'Random part of the ID of the Raft member that owns this database.' })
   readonly incarnation: string;
 
   @Column({ ...safeInteger, name: 'applied_index' })
@@ -40,7 +40,7 @@ export class RaftMetaEntity {
   @Column({
     name: 'cluster_version',
     type: 'integer',
-    comment: 'Which command versions and hashed columns are in force.',
+    comment: 'The active cluster version, which determines the available commands.',
   })
   readonly clusterVersion: number;
 

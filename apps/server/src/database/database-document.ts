@@ -61,7 +61,7 @@ export async function databaseDocument(entities: readonly (string | (new () => o
   return [
     introduction,
     '## Tables\n\nPrimary key columns come first, in bold.\n',
-    `${markdownTable(['Table', 'Each row is', 'Columns'], tables.map(tableRow))}\n`,
+    `${markdownTable(['Table', 'Description', 'Columns'], tables.map(tableRow))}\n`,
     '## Columns\n\nColumns are NOT NULL unless marked "or null". Self-explanatory columns come last.\n',
     `${markdownTable(['Column', 'Type', 'Meaning'], columnRows(tables, dataSource))}\n`,
     keysIntroduction,

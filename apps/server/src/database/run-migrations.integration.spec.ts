@@ -1,7 +1,8 @@
 import 'reflect-metadata';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DataSource } from 'typeorm';
+import type { DataSource, MigrationInterface } from 'typeorm';
+import { RewordComments1798100000000 } from '../../../../migrations/1798100000000-reword-comments';
 import { openedDataSource } from '../../../../test/support/persisted-node';
 import { createTestDatabase } from '../../../../test/support/postgres';
 import type { TestDatabase } from '../../../../test/support/postgres';
@@ -52,6 +53,19 @@ describe('runMigrations', () => {
     expect(second).toEqual(first);
     expect(first.constraints.length).toBeGreaterThan(20);
     expect(first.comments.length).toBeGreaterThan(40);
+  });
+
+  it('restores the previous comments when the migration that rewords them is reverted', async () => {
+    const position = migrations.findIndex(({ name }) => name.startsWith('RewordComments'));
+    const runner = dataSource.createQueryRunner();
+    for (const Migration of migrations.slice(0, position)) await (new Migration() as MigrationInterface).up(runner);
+    const before = await dataSource.query<object[]>(comments);
+    const migration = new RewordComments1798100000000();
+    await migration.up(runner);
+    expect(await dataSource.query(comments)).not.toEqual(before);
+    await migration.down(runner);
+    await runner.release();
+    expect(await dataSource.query(comments)).toEqual(before);
   });
 
   it('says where to free up space when the disk is full', async () => {

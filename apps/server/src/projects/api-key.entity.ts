@@ -4,7 +4,7 @@ import { ProjectEntity } from './project.entity';
 
 @Entity({
   name: 'api_keys',
-  comment: 'Hashes of the API keys that are good now: the current one and those in their grace period.',
+  comment: 'Hashes of the valid API keys: the current key and those in their grace period.',
 })
 @Index('api_keys_by_project', ['projectId'])
 export class ApiKeyEntity {

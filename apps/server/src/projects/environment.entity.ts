@@ -2,7 +2,7 @@ import { Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from 'typeor
 import { safeInteger } from '../database/columns';
 import { ProjectEntity } from './project.entity';
 
-@Entity({ name: 'environments', comment: 'Projects that are environments of another one.' })
+@Entity({ name: 'environments', comment: 'Projects that are environments of a base project.' })
 @Index('environments_by_parent', ['parentId'])
 @Unique('environments_name_unique', ['parentId', 'name'], { deferrable: 'INITIALLY DEFERRED' })
 export class EnvironmentEntity {
@@ -14,7 +14,7 @@ export class EnvironmentEntity {
   })
   readonly projectId: string;
 
-  @Column({ name: 'parent_id', type: 'text', comment: 'The project that its configs come from.' })
+  @Column({ name: 'parent_id', type: 'text', comment: 'The base project.' })
   @ForeignKey(() => ProjectEntity, {
     name: 'environments_parent_fk',
     onDelete: 'NO ACTION',

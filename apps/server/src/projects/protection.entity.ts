@@ -5,7 +5,7 @@ import { ProjectEntity } from './project.entity';
 /** The minimum role that may make emergency changes in a protected project. */
 export type EmergencyRole = 'admin' | 'editor' | 'nobody';
 
-@Entity({ name: 'protections', comment: 'Projects whose configs change only when several people agree.' })
+@Entity({ name: 'protections', comment: 'Protected projects, whose config changes require approval.' })
 export class ProtectionEntity extends StampedEntity {
   @PrimaryColumn({ name: 'project_id', type: 'text' })
   @ForeignKey(() => ProjectEntity, {
@@ -15,12 +15,12 @@ export class ProtectionEntity extends StampedEntity {
   })
   readonly projectId: string;
 
-  @Column({ type: 'integer', comment: 'How many people besides the author have to approve a change.' })
+  @Column({ type: 'integer', comment: 'The number of approvals that a change requires, not counting its author.' })
   readonly approvals: number;
 
-  @Column({ name: 'undo_hours', type: 'integer', comment: 'For how long a change can be undone without approval.' })
+  @Column({ name: 'undo_hours', type: 'integer', comment: 'How many hours a change can be undone without approval.' })
   readonly undoHours: number;
 
-  @Column({ type: 'text', comment: 'The role that may change a config alone in an emergency; nobody for none.' })
+  @Column({ type: 'text', comment: 'The role that may bypass approval in an emergency, or "nobody".' })
   readonly emergency: EmergencyRole;
 }

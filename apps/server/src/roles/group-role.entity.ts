@@ -2,7 +2,7 @@ import { Column, Entity, ForeignKey, PrimaryColumn } from 'typeorm';
 import { StampedEntity } from '../database/stamped.entity';
 import type { RoleName } from './role.entity';
 
-@Entity({ name: 'group_roles', comment: "What the members of a group of the company's account may do in a project." })
+@Entity({ name: 'group_roles', comment: 'The project roles of SSO groups.' })
 @ForeignKey('projects', ['projectId'], ['id'], {
   name: 'group_roles_project_fk',
   onDelete: 'CASCADE',

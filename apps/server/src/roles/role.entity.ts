@@ -4,7 +4,7 @@ import { UserEntity } from '../users/user.entity';
 
 export type RoleName = 'admin' | 'editor' | 'viewer';
 
-@Entity({ name: 'roles', comment: 'What a user may do in a project.' })
+@Entity({ name: 'roles', comment: 'The project roles of users.' })
 @Index('roles_by_user', ['userId'])
 @ForeignKey('projects', ['projectId'], ['id'], {
   name: 'roles_project_fk',

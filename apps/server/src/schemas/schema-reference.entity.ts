@@ -2,7 +2,7 @@ import { Entity, ForeignKey, Index, PrimaryColumn, Column } from 'typeorm';
 import { safeInteger } from '../database/columns';
 import { SchemaEntity } from './schema.entity';
 
-@Entity({ name: 'schema_references', comment: 'Which stored schema refers directly to which.' })
+@Entity({ name: 'schema_references', comment: 'Direct references from one stored schema to another.' })
 @Index('schema_references_by_referred', ['referredId'])
 export class SchemaReferenceEntity {
   @PrimaryColumn({ name: 'schema_id', type: 'text' })

@@ -21,6 +21,6 @@ export class SchemaVersionEntity {
   @Column({ name: 'created_by', type: 'text', nullable: true })
   readonly createdBy: string | null;
 
-  @Column({ type: 'text', nullable: true, comment: 'Why, in the words of whoever changed it.' })
+  @Column({ type: 'text', nullable: true, comment: 'The reason that the author gave for the change.' })
   readonly note?: string | null;
 }

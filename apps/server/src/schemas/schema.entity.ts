@@ -1,7 +1,7 @@
 import { Column, Entity, PrimaryColumn, Unique } from 'typeorm';
 import { StampedEntity } from '../database/stamped.entity';
 
-@Entity({ name: 'schemas', comment: 'JSON Schemas that configs are checked against.' })
+@Entity({ name: 'schemas', comment: 'JSON Schemas that configs are validated against.' })
 @Unique('schemas_name_unique', ['name'], { deferrable: 'INITIALLY DEFERRED' })
 @Unique('schemas_schema_uri_unique', ['schemaUri'], { deferrable: 'INITIALLY DEFERRED' })
 export class SchemaEntity extends StampedEntity {
@@ -35,7 +35,7 @@ export class SchemaEntity extends StampedEntity {
     name: 'project_id',
     type: 'text',
     nullable: true,
-    comment: 'The project whose administrators may change it too, as long as there is that project.',
+    comment: 'The owning project, whose admins may also change the schema.',
   })
   readonly projectId?: string | null;
 }

@@ -5,7 +5,7 @@ import { UserEntity } from '../users/user.entity';
 /** A user's refresh token from the identity provider, and the status of the periodic account checks. */
 @Entity({
   name: 'provider_sessions',
-  comment: 'How the cluster asks the provider whether a user is still there. Part of no backup.',
+  comment: 'SSO sessions, used to recheck users with the identity provider. Not in backups.',
 })
 export class ProviderSessionEntity {
   @PrimaryColumn({ name: 'user_id', type: 'text' })

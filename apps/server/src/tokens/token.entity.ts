@@ -4,7 +4,7 @@ import { ProjectEntity } from '../projects/project.entity';
 import type { RoleName } from '../roles/role.entity';
 import { UserEntity } from '../users/user.entity';
 
-@Entity({ name: 'tokens', comment: 'Tokens with which programs act for a user.' })
+@Entity({ name: 'tokens', comment: 'API tokens, with which automation acts as a user.' })
 @Index('tokens_by_user', ['userId'])
 @Index('tokens_by_project', ['projectId'])
 export class TokenEntity {
@@ -25,12 +25,12 @@ export class TokenEntity {
     name: 'project_id',
     type: 'text',
     nullable: true,
-    comment: 'The only project that it sees, with its environments; null for all of its user.',
+    comment: 'Limits the token to this project and its environments; null for no limit.',
   })
   @ForeignKey(() => ProjectEntity, { name: 'tokens_project_fk', onDelete: 'CASCADE', deferrable: 'INITIALLY DEFERRED' })
   readonly projectId: string | null;
 
-  @Column({ type: 'text', nullable: true, comment: 'The highest role that it has; null for that of its user.' })
+  @Column({ type: 'text', nullable: true, comment: 'The highest role that the token grants; null for no limit.' })
   readonly role: RoleName | null;
 
   @Column({ ...timestamp, name: 'expires_at' })

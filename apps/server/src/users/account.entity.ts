@@ -3,13 +3,17 @@ import { safeInteger, timestamp } from '../database/columns';
 import { UserEntity } from './user.entity';
 
 /** Links an account at the SSO identity provider to a user. */
-@Entity({ name: 'accounts', comment: "Accounts at the company's provider, and the user that each signs in as." })
+@Entity({ name: 'accounts', comment: 'SSO accounts, and the user that each one signs in as.' })
 @Index('accounts_by_user', ['userId'])
 export class AccountEntity {
   @PrimaryColumn({ type: 'text' })
   readonly issuer: string;
 
-  @PrimaryColumn({ type: 'text', collation: 'C', comment: 'What the provider calls it (sub). Never an address.' })
+  @PrimaryColumn({
+    type: 'text',
+    collation: 'C',
+    comment: 'The sub claim of the identity provider, not the email address.',
+  })
   readonly subject: string;
 
   @Column({ name: 'user_id', type: 'text' })
@@ -22,6 +26,6 @@ export class AccountEntity {
   @Column({ ...safeInteger, name: 'mod_index' })
   readonly modIndex: number;
 
-  @Column({ type: 'text', nullable: true, comment: 'What the provider calls the person.' })
+  @Column({ type: 'text', nullable: true, comment: 'The display name from the identity provider.' })
   readonly name?: string;
 }

@@ -5,7 +5,7 @@ import { UserEntity } from './user.entity';
 /** A session. Its refresh tokens form a family: each token replaces the previous one, and only the newest is valid. */
 @Entity({
   name: 'refresh_families',
-  comment: 'One login and the refresh tokens that descend from it; only the newest is good.',
+  comment: 'Sessions. Each has a chain of refresh tokens, of which only the newest is valid.',
 })
 @Index('refresh_families_by_user', ['userId'])
 export class RefreshFamilyEntity {
@@ -23,7 +23,11 @@ export class RefreshFamilyEntity {
   @Column({ name: 'token_hash', type: 'text', comment: 'SHA-256 of the newest refresh token, hex.' })
   readonly tokenHash: string;
 
-  @Column({ ...timestamp, name: 'expires_at', comment: 'After this the family is purged by a command.' })
+  @Column({
+    ...timestamp,
+    name: 'expires_at',
+    comment: 'When the session expires. A command purges the row afterwards.',
+  })
   readonly expiresAt: string;
 
   @Column({ ...timestamp, name: 'created_at' })

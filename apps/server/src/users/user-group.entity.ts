@@ -5,7 +5,7 @@ import { UserEntity } from './user.entity';
 /** A user's membership in an SSO group, as last reported by the identity provider. */
 @Entity({
   name: 'user_groups',
-  comment: "The groups of users, as the company's account named them at the last login or renewal.",
+  comment: 'The SSO groups of users, as of their last login or session refresh.',
 })
 @Index('user_groups_by_group', ['group'])
 export class UserGroupEntity {
@@ -16,7 +16,7 @@ export class UserGroupEntity {
   @PrimaryColumn({ type: 'text', collation: 'C' })
   readonly group: string;
 
-  @Column({ name: 'is_admin', type: 'boolean', comment: 'Its members are system administrators.' })
+  @Column({ name: 'is_admin', type: 'boolean', comment: 'Whether members of the group are system administrators.' })
   readonly isAdmin: boolean;
 
   @Column({ ...safeInteger, name: 'mod_index' })

@@ -30,7 +30,7 @@ export class UserEntity extends StampedEntity {
     ...timestamp,
     name: 'returned_at',
     nullable: true,
-    comment: 'When the user was brought back after a deletion. Access tokens then end with their login.',
+    comment: 'When the user was restored after a deletion. If set, access tokens expire with their session.',
   })
   readonly returnedAt?: string | null;
 

@@ -5,7 +5,7 @@ import { WebhookEntity } from './webhook.entity';
 /** A delivery that waits for a retry, or one of a webhook's most recent successful deliveries. */
 @Entity({
   name: 'webhook_deliveries',
-  comment: 'Of each webhook what waits for another attempt, and the last that got through. Never part of a backup.',
+  comment: 'Pending retries and the last successful deliveries of each webhook. Not in backups.',
 })
 export class WebhookDeliveryEntity {
   @PrimaryColumn({ name: 'webhook_id', type: 'text' })
@@ -22,7 +22,7 @@ export class WebhookDeliveryEntity {
   @Column({ type: 'text', comment: 'Type of the event.' })
   readonly type: string;
 
-  @Column({ type: 'integer', comment: 'Made so far; 0 for what a user has asked for since.' })
+  @Column({ type: 'integer', comment: 'The number of attempts so far; 0 after a user requests a redelivery.' })
   readonly attempts: number;
 
   @Column({ ...timestamp, name: 'last_attempt_at', nullable: true })
@@ -32,11 +32,11 @@ export class WebhookDeliveryEntity {
     name: 'last_result',
     type: 'text',
     nullable: true,
-    comment: 'Status of the answer, or why there was none. Never what the receiver wrote.',
+    comment: 'The response status, or why there was no response. Never the response body.',
   })
   readonly lastResult: string | null;
 
-  @Column({ ...timestamp, name: 'next_attempt_at', nullable: true, comment: 'Null for what got through.' })
+  @Column({ ...timestamp, name: 'next_attempt_at', nullable: true, comment: 'Null after a successful delivery.' })
   readonly nextAttemptAt: string | null;
 
   @Column({ ...safeInteger, name: 'mod_index' })
@@ -46,7 +46,7 @@ export class WebhookDeliveryEntity {
     name: 'last_duration_ms',
     type: 'integer',
     nullable: true,
-    comment: 'How long the last attempt took until the answer, or until it was given up.',
+    comment: 'How long the last attempt took to get a response or to fail.',
   })
   readonly lastDurationMs?: number;
 }

@@ -5,8 +5,7 @@ import { WebhookEntity } from './webhook.entity';
 /** A webhook's signing secrets and delivery progress. Backups omit this row, so a restored webhook sends nothing. */
 @Entity({
   name: 'webhook_senders',
-  comment:
-    'What this cluster needs to send a webhook. Never part of a backup: a restored webhook has none and is silent.',
+  comment: 'Signing keys and delivery state of webhooks. Not in backups, so restored webhooks send nothing.',
 })
 export class WebhookSenderEntity {
   @PrimaryColumn({ name: 'webhook_id', type: 'text' })
@@ -17,28 +16,28 @@ export class WebhookSenderEntity {
   })
   readonly webhookId: string;
 
-  @Column({ type: 'text', comment: 'Key of the signatures.' })
+  @Column({ type: 'text', comment: 'The signing key.' })
   readonly secret: string;
 
   @Column({
     name: 'previous_secret',
     type: 'text',
     nullable: true,
-    comment: 'The replaced key, which signs as well for a while.',
+    comment: 'The previous signing key, which also signs during its grace period.',
   })
   readonly previousSecret: string | null;
 
   @Column({ ...timestamp, name: 'previous_secret_until', nullable: true })
   readonly previousSecretUntil: string | null;
 
-  @Column({ ...safeInteger, comment: 'Log index up to which every event was sent, or waits in webhook_deliveries.' })
+  @Column({ ...safeInteger, comment: 'Log index up to which every event was sent or queued in webhook_deliveries.' })
   readonly position: number;
 
   @Column({
     ...timestamp,
     name: 'failing_since',
     nullable: true,
-    comment: 'The first failure since something got through.',
+    comment: 'The time of the first failure since the last successful delivery.',
   })
   readonly failingSince: string | null;
 
@@ -49,7 +48,7 @@ export class WebhookSenderEntity {
     ...timestamp,
     name: 'paused_until',
     nullable: true,
-    comment: 'The receiver wants to be left alone until then. Holds until the webhook is changed.',
+    comment: 'End of the pause that the receiver requested. Editing the webhook ends it early.',
   })
   readonly pausedUntil?: string | null;
 }

@@ -10,7 +10,7 @@ export type DisabledReason = 'paused' | 'gone' | 'failing';
 export const webhookFormats = ['standard', 'slack'] as const;
 export type WebhookFormat = (typeof webhookFormats)[number];
 
-@Entity({ name: 'webhooks', comment: 'Addresses that are told what happens in a project.' })
+@Entity({ name: 'webhooks', comment: 'URLs that are notified of events in a project.' })
 @Index('webhooks_by_project', ['projectId'])
 export class WebhookEntity extends StampedEntity {
   @PrimaryColumn({ type: 'text' })
@@ -30,7 +30,7 @@ export class WebhookEntity extends StampedEntity {
   @Column({ type: 'text', nullable: true })
   readonly description: string | null;
 
-  @Column({ type: 'text', comment: 'Types of events, with commas between.' })
+  @Column({ type: 'text', comment: 'Comma-separated event types.' })
   readonly events: string;
 
   @Column({
@@ -42,7 +42,7 @@ export class WebhookEntity extends StampedEntity {
   readonly disabledReason: DisabledReason | null;
 
   /** Null means the Standard Webhooks format. */
-  @Column({ type: 'text', nullable: true, comment: 'slack; null for that of Standard Webhooks.' })
+  @Column({ type: 'text', nullable: true, comment: 'slack, or null for the Standard Webhooks format.' })
   readonly format?: 'slack' | null;
 
   /** The log index after which the webhook also receives the events of the project's environments. Null if it does not. */
@@ -50,7 +50,7 @@ export class WebhookEntity extends StampedEntity {
     ...safeInteger,
     name: 'environments_since',
     nullable: true,
-    comment: 'Log index after which it is told of the environments of its project too; null for never.',
+    comment: 'Log index after which events of environments are sent too; null if they are not.',
   })
   readonly environmentsSince?: number | null;
 }

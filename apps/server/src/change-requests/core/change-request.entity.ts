@@ -8,13 +8,20 @@ import type { RoleName } from '../../roles/role.entity';
  */
 export type ChangeRequestState = 'open' | 'rejected' | 'failed' | 'published';
 
-@Entity({ name: 'change_requests', comment: 'Changesets that wait for approvals, for a time, or for their end.' })
+@Entity({
+  name: 'change_requests',
+  comment: 'Change requests that wait for approval, for their scheduled time, or to expire.',
+})
 @Index('change_requests_by_project', ['projectId'])
 export class ChangeRequestEntity {
-  @PrimaryColumn({ type: 'text', comment: 'Also the id of the changeset that it becomes.' })
+  @PrimaryColumn({ type: 'text', comment: 'Also the ID of the changeset that publishing creates.' })
   readonly id: string;
 
-  @Column({ name: 'project_id', type: 'text', comment: 'The first of its projects; others are in request_projects.' })
+  @Column({
+    name: 'project_id',
+    type: 'text',
+    comment: 'The first affected project; the others are in request_projects.',
+  })
   @ForeignKey(() => ProjectEntity, {
     name: 'change_requests_project_fk',
     onDelete: 'CASCADE',
@@ -22,49 +29,63 @@ export class ChangeRequestEntity {
   })
   readonly projectId: string;
 
-  @Column({ type: 'text', comment: 'What the change needs in that project.' })
+  @Column({ type: 'text', comment: 'The role that the change requires in that project.' })
   readonly role: RoleName;
 
   @Column({ type: 'text' })
   readonly title: string;
 
-  @Column({ type: 'text', comment: 'SHA-256 of all that an approval is for, hex.' })
+  @Column({ type: 'text', comment: 'SHA-256 of everything that an approval covers, hex.' })
   readonly hash: string;
 
   @Column({ type: 'text', comment: 'open, rejected, failed or published.' })
   readonly state: ChangeRequestState;
 
-  @Column({ ...safeInteger, name: 'opened_index', comment: 'Log index at which it was opened.' })
+  @Column({ ...safeInteger, name: 'opened_index', comment: 'Log index at which the change request was opened.' })
   readonly openedIndex: number;
 
   @Column({ ...safeInteger, name: 'content_index', comment: 'Log index of its items in request_items.' })
   readonly contentIndex: number;
 
-  @Column({ type: 'text', comment: 'Ids of the users who have approved the hash, with commas.' })
+  @Column({ type: 'text', comment: 'Comma-separated IDs of the users who approved the current hash.' })
   readonly approvals: string;
 
-  @Column({ type: 'text', comment: 'Ids of further authors, with commas: they cannot approve either.' })
+  @Column({ type: 'text', comment: 'Comma-separated IDs of co-authors, who cannot approve either.' })
   readonly authors: string;
 
-  @Column({ name: 'token_id', type: 'text', nullable: true, comment: 'The token with which a program left it.' })
+  @Column({
+    name: 'token_id',
+    type: 'text',
+    nullable: true,
+    comment: 'The API token that opened the change request, if any.',
+  })
   readonly tokenId: string | null;
 
-  @Column({ type: 'text', nullable: true, comment: 'What it comes from: a new one from there takes its place.' })
+  @Column({
+    type: 'text',
+    nullable: true,
+    comment: 'Label of the origin. A newer change request with the same source replaces this one.',
+  })
   readonly source: string | null;
 
   @Column({ ...timestamp, name: 'publish_at', nullable: true })
   readonly publishAt: string | null;
 
-  @Column({ ...timestamp, nullable: true, comment: 'When what it changed is taken back.' })
+  @Column({ ...timestamp, nullable: true, comment: 'When the temporary change expires.' })
   readonly until: string | null;
 
-  @Column({ name: 'time_zone', type: 'text', nullable: true, comment: 'In which the times were meant.' })
+  @Column({
+    name: 'time_zone',
+    type: 'text',
+    nullable: true,
+    comment: 'The time zone in which the times were entered.',
+  })
   readonly timeZone: string | null;
 
-  @Column({ type: 'text', nullable: true, comment: 'Why it was made without approval.' })
+  @Column({ type: 'text', nullable: true, comment: 'The reason given for bypassing approval.' })
   readonly emergency: string | null;
 
-  @Column({ type: 'text', nullable: true, comment: 'What stopped it.' })
+  @Column({ type: 'text', nullable: true, comment: 'Why the change request was rejected or failed.' })
   readonly problem: string | null;
 
   @Column({ ...timestamp, name: 'created_at' })

@@ -3,10 +3,10 @@ import { safeInteger, timestamp } from '../../database/columns';
 
 export type ClosedState = 'published' | 'ended' | 'withdrawn';
 
-@Entity({ name: 'closed_requests', comment: 'Requests of which nothing more will come; append-only.' })
+@Entity({ name: 'closed_requests', comment: 'Change requests in a final state; append-only.' })
 @Index('closed_requests_by_id', ['id'])
 export class ClosedRequestEntity {
-  @PrimaryColumn({ ...safeInteger, name: 'opened_index', comment: 'Log index at which it was opened.' })
+  @PrimaryColumn({ ...safeInteger, name: 'opened_index', comment: 'Log index at which the change request was opened.' })
   readonly openedIndex: number;
 
   @Column({ type: 'text' })
@@ -24,7 +24,7 @@ export class ClosedRequestEntity {
   @Column({ ...safeInteger, name: 'content_index' })
   readonly contentIndex: number;
 
-  @Column({ type: 'text', comment: 'Ids of the users who had approved it, with commas.' })
+  @Column({ type: 'text', comment: 'Comma-separated IDs of the users who approved.' })
   readonly approvals: string;
 
   @Column({ type: 'text' })
@@ -51,6 +51,6 @@ export class ClosedRequestEntity {
   @Column({ name: 'created_by', type: 'text', nullable: true })
   readonly createdBy: string | null;
 
-  @Column({ ...safeInteger, name: 'mod_index', comment: 'Log index at which it was closed.' })
+  @Column({ ...safeInteger, name: 'mod_index', comment: 'Log index at which the change request was closed.' })
   readonly modIndex: number;
 }

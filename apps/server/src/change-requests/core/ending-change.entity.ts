@@ -5,7 +5,7 @@ import { ChangeRequestEntity } from './change-request.entity';
 
 @Entity({
   name: 'ending_changes',
-  comment: 'Configs with a value that will be taken back, and the request that says when.',
+  comment: 'Configs with an active temporary change, and the change request that made it.',
 })
 @Index('ending_changes_by_request', ['requestId'])
 export class EndingChangeEntity {

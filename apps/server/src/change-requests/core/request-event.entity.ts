@@ -7,7 +7,10 @@ export const requestEventTypes = [
 ] as const;
 export type RequestEventType = (typeof requestEventTypes)[number];
 
-@Entity({ name: 'request_events', comment: 'What happened to requests, once for each project; append-only.' })
+@Entity({
+  name: 'request_events',
+  comment: 'The history of change requests, one row per event and project; append-only.',
+})
 @Index('request_events_by_request', ['requestId', 'index'])
 @Index('request_events_by_project', ['projectId', 'openedIndex'])
 export class RequestEventEntity {
@@ -26,13 +29,17 @@ export class RequestEventEntity {
   @Column({ type: 'text' })
   readonly type: RequestEventType;
 
-  @Column({ type: 'text', nullable: true, comment: 'What was said about it, or what stopped it.' })
+  @Column({ type: 'text', nullable: true, comment: 'The comment of the user, or the reason for a failure.' })
   readonly note: string | null;
 
-  @Column({ type: 'text', nullable: true, comment: 'The title that the request had then.' })
+  @Column({ type: 'text', nullable: true, comment: 'The title of the change request at the time of the event.' })
   readonly title: string | null;
 
-  @Column({ type: 'text', nullable: true, comment: 'What the request was after it: open, approved, and so on.' })
+  @Column({
+    type: 'text',
+    nullable: true,
+    comment: 'The state of the change request after the event, such as open or approved.',
+  })
   readonly state: string | null;
 
   @Column({ ...timestamp })

@@ -4,7 +4,7 @@ import { ProjectEntity } from '../../projects/project.entity';
 import type { RoleName } from '../../roles/role.entity';
 import { ChangeRequestEntity } from './change-request.entity';
 
-@Entity({ name: 'request_projects', comment: 'The second and further projects of requests.' })
+@Entity({ name: 'request_projects', comment: 'The projects that a change request affects, other than its first.' })
 @Index('request_projects_by_request', ['requestId'])
 export class RequestProjectEntity {
   @PrimaryColumn({ name: 'project_id', type: 'text' })
@@ -23,7 +23,7 @@ export class RequestProjectEntity {
   })
   readonly requestId: string;
 
-  @Column({ type: 'text', comment: 'What the change needs in the project.' })
+  @Column({ type: 'text', comment: 'The role that the change requires in the project.' })
   readonly role: RoleName;
 
   @Column({ ...safeInteger, name: 'mod_index' })

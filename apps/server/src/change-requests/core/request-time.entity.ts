@@ -2,7 +2,7 @@ import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../../database/columns';
 import { ChangeRequestEntity } from './change-request.entity';
 
-@Entity({ name: 'request_times', comment: 'When the leader has to do something for a request; the next one is first.' })
+@Entity({ name: 'request_times', comment: 'The timers of change requests, which the leader runs in order of time.' })
 @Index('request_times_by_request', ['requestId'])
 export class RequestTimeEntity {
   @PrimaryColumn({ ...timestamp })

@@ -4,7 +4,7 @@ import { ProjectEntity } from '../../projects/project.entity';
 
 @Entity({
   name: 'undoable_changes',
-  comment: 'The last change of configs in protected projects, as long as it can be undone without approval.',
+  comment: 'The last change to each protected config, while it can be undone without approval.',
 })
 @Unique('undoable_changes_config_unique', ['projectId', 'key'], { deferrable: 'INITIALLY DEFERRED' })
 @Index('undoable_changes_by_project', ['projectId'])
@@ -23,10 +23,13 @@ export class UndoableChangeEntity {
   @PrimaryColumn({ type: 'text', collation: 'C' })
   readonly key: string;
 
-  @Column({ type: 'integer', comment: 'The version that the change made.' })
+  @Column({ type: 'integer', comment: 'The config version that the change created.' })
   readonly version: number;
 
-  @Column({ type: 'text', comment: 'SHA-256 of schema and content before it, hex; empty when there was no config.' })
+  @Column({
+    type: 'text',
+    comment: 'SHA-256 of the previous schema and content, hex; empty if the config did not exist.',
+  })
   readonly replaced: string;
 
   @Column({ ...safeInteger, name: 'mod_index' })

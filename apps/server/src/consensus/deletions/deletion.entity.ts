@@ -3,23 +3,23 @@ import { safeInteger, timestamp } from '../../database/columns';
 
 @Entity({
   name: 'deletions',
-  comment: 'What was deleted and can still be brought back: its rows are in their tables, and nobody sees them.',
+  comment: 'Soft deletions that can still be restored. The deleted rows stay in their tables, hidden.',
 })
 export class DeletionEntity {
-  @PrimaryColumn({ type: 'text', comment: 'Id of the deleted thing.' })
+  @PrimaryColumn({ type: 'text', comment: 'ID of the deleted row.' })
   readonly id: string;
 
   @Column({ type: 'text', comment: 'The table of the deleted row, such as projects.' })
   readonly kind: string;
 
-  @Column({ type: 'text', comment: 'The name in its row before. Until it is back, others may take the name.' })
+  @Column({ type: 'text', comment: 'The name before the deletion. It is free for reuse until the row is restored.' })
   readonly name: string;
 
   @Column({
     name: 'with_id',
     type: 'text',
     nullable: true,
-    comment: 'The deleted thing that took this one along, and brings it back; null if it was deleted itself.',
+    comment: 'The deletion that cascaded to this row; null if the row was deleted directly.',
   })
   readonly withId: string | null;
 

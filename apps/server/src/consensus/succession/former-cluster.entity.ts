@@ -7,7 +7,7 @@ export type Succession = 'restored' | 'recovered';
 
 @Entity({
   name: 'former_clusters',
-  comment: 'The clusters whose state this one goes on with, and which of their indexes are not part of it.',
+  comment: 'The clusters that this one was restored or recovered from, and the gaps in the log index.',
 })
 export class FormerClusterEntity extends StampedEntity {
   @PrimaryColumn({ name: 'cluster_id', type: 'text' })
@@ -16,9 +16,13 @@ export class FormerClusterEntity extends StampedEntity {
   @Column({ type: 'text', comment: 'restored from a backup, or recovered after a lost quorum.' })
   readonly succession: Succession;
 
-  @Column({ ...safeInteger, name: 'last_index', comment: 'Log index up to which its state was taken over.' })
+  @Column({
+    ...safeInteger,
+    name: 'last_index',
+    comment: 'The last log index that was carried over from the former cluster.',
+  })
   readonly lastIndex: number;
 
-  @Column({ ...safeInteger, name: 'next_index', comment: 'Log index of the first entry of the cluster that followed.' })
+  @Column({ ...safeInteger, name: 'next_index', comment: 'The first log index of the succeeding cluster.' })
   readonly nextIndex: number;
 }

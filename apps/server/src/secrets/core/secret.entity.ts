@@ -2,7 +2,10 @@ import { Column, Entity, ForeignKey, PrimaryColumn } from 'typeorm';
 import { StampedEntity } from '../../database/stamped.entity';
 import { ProjectEntity } from '../../projects/project.entity';
 
-@Entity({ name: 'secrets', comment: 'Texts that only services get. A deleted one keeps its version.' })
+@Entity({
+  name: 'secrets',
+  comment: 'Encrypted values that only services can read. A deleted secret keeps its version.',
+})
 export class SecretEntity extends StampedEntity {
   @PrimaryColumn({ name: 'project_id', type: 'text' })
   @ForeignKey(() => ProjectEntity, {
