@@ -22,7 +22,7 @@ const chunkChars = 64 * 1024;
 /** Streams backups from this node's database, one at a time. */
 @Injectable()
 export class BackupDownload {
-  #isBusy = false;
+  #isInProgress = false;
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -32,37 +32,42 @@ export class BackupDownload {
     private readonly logger: PinoLogger,
   ) {}
 
-  /** Resolves once the response has started. A later error can only abort it. */
+  /** Resolves once the response has started. An error after that point can only abort the download. */
   async send(response: Response, { deadline }: RequestContext): Promise<void> {
-    if (this.#isBusy)
+    if (this.#isInProgress)
       reject('overloaded', { detail: 'A backup is already in progress on this node.', retryAfterSeconds: 5 });
-    this.#isBusy = true;
+    this.#isInProgress = true;
     try {
       await this.consensus.waitForFlush(deadline);
-      const lines = await this.#lines();
-      const first = await lines.next();
-      const header = JSON.parse(first.value as string) as BackupHeader;
+      const lines = await this.#generateLines();
+      const headerResult = await lines.next();
+      const header = JSON.parse(headerResult.value as string) as BackupHeader;
       response.set(toResponseHeaders(header));
       const logFields = { ...requestLogFields(response.req as ContextRequest), index: header.index };
-      void this.#stream(first.value as string, lines, response, logFields);
+      void this.#stream(headerResult.value as string, lines, response, logFields);
     } catch (error) {
-      this.#isBusy = false;
+      this.#isInProgress = false;
       if (error instanceof DiskSpaceLow)
         reject('overloaded', { detail: `This node cannot take a backup: ${error.message}.` });
       throw error;
     }
   }
 
-  async #lines(): Promise<AsyncGenerator<string, void>> {
+  async #generateLines(): Promise<AsyncGenerator<string, void>> {
     const { clusterId, nodeId } = this.consensus.status();
     const spool = await this.spool.directory();
     const origin = { clusterId, nodeId, release, takenAt: new Date().toISOString(), spool };
     return writeBackup(this.database.dataSource, this.registry.tables, origin);
   }
 
-  async #stream(first: string, lines: AsyncGenerator<string>, response: Response, logFields: object): Promise<void> {
+  async #stream(
+    headerLine: string,
+    lines: AsyncGenerator<string>,
+    response: Response,
+    logFields: object,
+  ): Promise<void> {
     try {
-      await pipeline(Readable.from(prepend(first, lines)), createGzip(), response);
+      await pipeline(Readable.from(batchLines(headerLine, lines)), createGzip(), response);
       this.logger.info(logFields, 'backup completed');
     } catch (error) {
       // The footer is missing, so the client can tell that the backup is incomplete.
@@ -74,7 +79,7 @@ export class BackupDownload {
     } finally {
       // Cleans up if the client disconnected before the first chunk.
       await lines.return(undefined);
-      this.#isBusy = false;
+      this.#isInProgress = false;
     }
   }
 }
@@ -89,8 +94,8 @@ function toResponseHeaders({ clusterId, index, stateHash }: BackupHeader): Reado
   };
 }
 
-async function* prepend(first: string, lines: AsyncGenerator<string>): AsyncGenerator<string> {
-  let chunk = first;
+async function* batchLines(headerLine: string, lines: AsyncGenerator<string>): AsyncGenerator<string> {
+  let chunk = headerLine;
   for await (const line of lines) {
     chunk += line;
     if (chunk.length < chunkChars) continue;

@@ -3,7 +3,7 @@ import type { TableDefinition } from '../consensus/state/table-definition';
 
 /**
  * A backup is gzipped JSON Lines: this header, the current rows, the full history, and the footer. Rows are `{table,
- * row}`, as in a snapshot. Cluster-specific data is excluded: members, the exactly-once window and node secrets.
+ * row}`, as in a snapshot. Cluster-specific data is excluded: members, stored command outcomes and node secrets.
  */
 export interface BackupHeader extends SnapshotHeader {
   readonly kind: 'config-guardian-backup';

@@ -23,7 +23,7 @@ const mediaTypes: ReadonlySet<string> = new Set(['application/gzip', 'applicatio
 /** Restores a backup into an empty single-node cluster without restarting the process. */
 @Injectable()
 export class BackupRestore {
-  #isBusy = false;
+  #isInProgress = false;
 
   constructor(
     private readonly node: ConsensusNode,
@@ -35,11 +35,11 @@ export class BackupRestore {
   ) {}
 
   async restore(request: Request, response: Response): Promise<RestoreResult> {
-    if (this.#isBusy)
+    if (this.#isInProgress)
       reject('overloaded', { detail: 'A restore is already in progress on this node.', retryAfterSeconds: 5 });
     this.#requireEmpty();
     requireGzip(request);
-    this.#isBusy = true;
+    this.#isInProgress = true;
     try {
       sendContinue(request, response);
       const { nodeId } = this.consensus.status();
@@ -47,22 +47,24 @@ export class BackupRestore {
       const body = Readable.from(limitSize(request));
       const { registry, consensus, keyring } = this;
       const { appliedIndex, sharesDatabase } = consensus;
-      return await withBackup(body, { spool, nodeId, registry, keyring, appliedIndex, sharesDatabase }, (checked) =>
-        this.#install(checked, requestLogFields(request as ContextRequest)),
+      return await withBackup(
+        body,
+        { spool, nodeId, registry, keyring, appliedIndex, sharesDatabase },
+        (verifiedBackup) => this.#install(verifiedBackup, requestLogFields(request as ContextRequest)),
       );
     } catch (error) {
       if (error instanceof InvalidBackupError) reject('backup-invalid', toSentence(error.message));
       throw error;
     } finally {
-      this.#isBusy = false;
+      this.#isInProgress = false;
     }
   }
 
-  /** Retries because another replica may write while this one is stopping, even if only to announce itself. */
-  async #install(checked: CheckedBackup, logFields: object): Promise<RestoreResult> {
+  /** Retries, because another replica may write to a shared database while this replica is stopping. */
+  async #install(verifiedBackup: CheckedBackup, logFields: object): Promise<RestoreResult> {
     for (let attempt = 1; ; attempt += 1) {
       try {
-        return await this.#replace(checked, logFields);
+        return await this.#replace(verifiedBackup, logFields);
       } catch (error) {
         if (!(error instanceof Rejected) || error.code !== 'overloaded' || attempt === maxAttempts) throw error;
       }

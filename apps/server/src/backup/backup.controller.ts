@@ -16,8 +16,8 @@ import { RestoredDto } from './backup.dto';
 @Controller('v1/cluster')
 export class BackupController {
   constructor(
-    private readonly download: BackupDownload,
-    private readonly upload: BackupRestore,
+    private readonly downloader: BackupDownload,
+    private readonly restorer: BackupRestore,
   ) {}
 
   @Get('backup')
@@ -39,7 +39,7 @@ export class BackupController {
     },
   })
   backup(@Res() response: Response, @Ctx() context: RequestContext) {
-    return this.download.send(response, context);
+    return this.downloader.send(response, context);
   }
 
   @Post('restore')
@@ -56,6 +56,6 @@ export class BackupController {
   })
   @AcceptsStream('application/gzip', RestoredDto, { problems: ['cluster-not-empty', 'backup-invalid'] })
   restore(@Req() request: Request, @Res({ passthrough: true }) response: Response) {
-    return this.upload.restore(request, response);
+    return this.restorer.restore(request, response);
   }
 }

@@ -30,13 +30,13 @@ describe('backup and restore', () => {
   const openDataSource = async (): Promise<DataSource> => {
     const database = await aMigratedDatabase();
     databases.push(database);
-    const opened = await openedDataSource(database.url);
-    sources.push(opened);
-    return opened;
+    const dataSource = await openedDataSource(database.url);
+    sources.push(dataSource);
+    return dataSource;
   };
-  const unpack = (text: Buffer) =>
-    unpackBackup(Readable.from([text]), tables, { directory, clusterId: owner.clusterId });
-  const zipped = (list: readonly string[]): Buffer => gzipSync(list.join(''));
+  const unpack = (file: Buffer) =>
+    unpackBackup(Readable.from([file]), tables, { directory, clusterId: owner.clusterId });
+  const gzipLines = (list: readonly string[]): Buffer => gzipSync(list.join(''));
 
   beforeEach(async () => {
     directory = mkdtempSync(join(tmpdir(), 'config-guardian-backup-'));
@@ -64,20 +64,20 @@ describe('backup and restore', () => {
   afterEach(async () => {
     await source.persister.stop();
     rmSync(directory, { recursive: true });
-    for (const opened of sources.splice(0)) await opened.destroy();
+    for (const dataSource of sources.splice(0)) await dataSource.destroy();
     for (const database of databases.splice(0)) await database.drop();
   });
 
   it('restores at an index above the one that the target node has already applied', async () => {
     const appliedIndex = startIndexOf('another cluster', 10 ** 14);
     const options = { directory, clusterId: owner.clusterId, beyond: appliedIndex };
-    const { snapshot } = await unpackBackup(Readable.from([zipped(lines)]), tables, options);
+    const { snapshot } = await unpackBackup(Readable.from([gzipLines(lines)]), tables, options);
     expect(snapshot.index).toBe(startIndexOf(owner.clusterId, appliedIndex));
     expect(snapshot.index).toBeGreaterThan(appliedIndex);
   });
 
   it('restores the same rows, history and state hash into another cluster, far above the old indexes', async () => {
-    const { backup, snapshot } = await unpack(zipped(lines));
+    const { backup, snapshot } = await unpack(gzipLines(lines));
     expect(backup).toMatchObject({ clusterId: 'cluster', nodeId: 'node-1', index: source.index });
     expect(snapshot.index).toBe(startIndexOf(owner.clusterId, source.index));
     const target = await PersistedNode.boot(await openDataSource());
@@ -125,27 +125,27 @@ describe('backup and restore', () => {
       () => gzipSync('{"kind":"config-guardian-backup","format":2}\n'),
       'this release supports only format 1',
     ],
-    ['a truncated file', () => zipped(lines).subarray(0, 200), 'damaged or incomplete'],
-    ['a backup without a footer', () => zipped(lines.slice(0, -1)), 'the footer is missing'],
-    ['data after the footer', () => zipped([...lines, lines[1] ?? '']), 'data after its footer'],
-    ['a missing row', () => zipped(lines.filter((_, at) => at !== 1)), 'rows instead of'],
+    ['a truncated file', () => gzipLines(lines).subarray(0, 200), 'damaged or incomplete'],
+    ['a backup without a footer', () => gzipLines(lines.slice(0, -1)), 'the footer is missing'],
+    ['data after the footer', () => gzipLines([...lines, lines[1] ?? '']), 'data after its footer'],
+    ['a missing row', () => gzipLines(lines.filter((_, at) => at !== 1)), 'rows instead of'],
     [
       'a changed row',
-      () => zipped(lines.map((line) => line.replace('project-1', 'project-2'))),
+      () => gzipLines(lines.map((line) => line.replace('project-1', 'project-2'))),
       'checksum does not match',
     ],
     [
       'a modified audit record',
-      () => zipped(lines.map((line) => line.replace('Rows were changed', 'Nothing was changed'))),
+      () => gzipLines(lines.map((line) => line.replace('Rows were changed', 'Nothing was changed'))),
       'was modified',
     ],
     [
       'an unknown table',
-      () => zipped(lines.map((line) => line.replace('"schemas"', '"mysteries"'))),
+      () => gzipLines(lines.map((line) => line.replace('"schemas"', '"mysteries"'))),
       'unknown to this release',
     ],
-  ])('rejects %s', async (_what, text, message) => {
-    const unpacking = unpack(text());
+  ])('rejects %s', async (_what, createFile, message) => {
+    const unpacking = unpack(createFile());
     await expect(unpacking).rejects.toThrow(InvalidBackupError);
     await expect(unpacking).rejects.toThrow(message);
   });

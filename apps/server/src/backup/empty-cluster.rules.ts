@@ -12,17 +12,17 @@ const pluralize = (count: number, noun: string): string => `${count} ${noun}${co
  * Rejects unless the whole state can be replaced without losing data: the cluster has one node, no projects, schemas or
  * configs, and no user except the first administrator. `members` is the size of the current Raft configuration.
  */
-export function requireEmptyCluster(state: StateView, members: number): void {
+export function requireEmptyCluster(state: StateView, memberCount: number): void {
   const recordedMembers = [...state.of(clusterMembers).all()].filter(({ standing }) => standing !== 'removed').length;
   const counts = [
-    [Math.max(members, recordedMembers), 1, 'member'],
+    [Math.max(memberCount, recordedMembers), 1, 'member'],
     [state.of(projects).size, 0, 'project'],
     [state.of(schemas).size, 0, 'schema'],
     [state.of(configs).size, 0, 'config'],
     [state.of(users).size, 1, 'user'],
   ] as const;
-  const tooMany = counts.filter(([count, allowed]) => count > allowed);
-  if (tooMany.length === 0) return;
-  const summary = tooMany.map(([count, , noun]) => pluralize(count, noun)).join(', ');
+  const exceededCounts = counts.filter(([count, allowed]) => count > allowed);
+  if (exceededCounts.length === 0) return;
+  const summary = exceededCounts.map(([count, , noun]) => pluralize(count, noun)).join(', ');
   reject('cluster-not-empty', `The cluster has ${summary}. A backup is restored into a new cluster of one node.`);
 }

@@ -30,19 +30,19 @@ export class BackupFailed extends Error {
 /** Streams a backup into a temporary file, and renames it only once it is complete, verified and synced to disk. */
 export async function fetchBackup(request: BackupRequest): Promise<UnpackedBackup & { readonly bytes: number }> {
   const file = resolve(request.file);
-  const part = `${file}.part`;
+  const partialFile = `${file}.part`;
   await validateOutputPath(request, file);
   const body = await openBackup(request);
   try {
-    await write(body, part);
-    const checked = await checkBackup(createReadStream(part), request.tables);
-    const { size: bytes } = await stat(part);
-    await rename(part, file);
+    await saveToFile(body, partialFile);
+    const verifiedBackup = await checkBackup(createReadStream(partialFile), request.tables);
+    const { size: bytes } = await stat(partialFile);
+    await rename(partialFile, file);
     const directory = await open(dirname(file), 'r');
     await directory.sync().finally(() => directory.close());
-    return { ...checked, bytes };
+    return { ...verifiedBackup, bytes };
   } catch (error) {
-    await rm(part, { force: true });
+    await rm(partialFile, { force: true });
     throw error;
   }
 }
@@ -102,7 +102,7 @@ async function send(url: string, path: string, init: RequestInit): Promise<Respo
   );
 }
 
-async function write(body: ReadableStream<Uint8Array>, path: string): Promise<void> {
+async function saveToFile(body: ReadableStream<Uint8Array>, path: string): Promise<void> {
   const file = await open(path, 'w', 0o600);
   try {
     for await (const chunk of body) await file.appendFile(chunk);

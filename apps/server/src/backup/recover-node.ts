@@ -16,13 +16,15 @@ import { firstEntry } from '../consensus/succession/first-entry';
 import { DatabaseSession } from '../database/database-session';
 import type { StoppedNode, StoppedState } from './stopped-node';
 
-/** The cluster state that this node has. Other nodes may have been further ahead. */
+/** The cluster state that this node has stored. Other nodes may have had later log entries. */
 export interface Recovery {
   readonly identity: NodeIdentity;
-  /** The position of the database. The log continues from there. */
+  /** The position up to which the database is written. Later entries are only in the log. */
   readonly stored: StatePosition;
+  /** The index, term and time (`lastAt`) of the last log entry. */
   readonly lastIndex: number;
   readonly lastTerm: number;
+  /** The node's current Raft term. */
   readonly term: number;
   readonly lastAt: string;
   /** The other members, each with its `cluster_members` row if there is one. */
@@ -34,15 +36,16 @@ export class NotRecoverable extends Error {
   override readonly name = 'NotRecoverable';
 }
 
+/** Collects the state that a recovery would keep, without changing anything. */
 export async function planRecovery(node: StoppedNode): Promise<Recovery> {
   const { log } = node;
   if (!log) throw new NotRecoverable('DATA_DIR contains no log: this node has never been a member of a cluster.');
   const { machine, stored } = await node.state();
-  const others = node
+  const otherNodeIds = node
     .membersOf(machine)
     .map(nodeOf)
     .filter((nodeId) => nodeId !== node.nodeId);
-  if (others.length === 0)
+  if (otherNodeIds.length === 0)
     throw new NotRecoverable(
       `${node.nodeId} is the only member of its cluster, so it needs no recovery. Start it normally.`,
     );
@@ -54,17 +57,17 @@ export async function planRecovery(node: StoppedNode): Promise<Recovery> {
     lastTerm: term,
     term: log.term,
     lastAt: new Date(lastAtMs).toISOString(),
-    others: others.map((nodeId) => ({ nodeId, row: machine.state.of(clusterMembers).get(nodeId) })),
+    others: otherNodeIds.map((nodeId) => ({ nodeId, row: machine.state.of(clusterMembers).get(nodeId) })),
   };
 }
 
 /** Makes the node the only member of a new cluster, keeping all of its data. Resolves with the new identity. */
-export async function recover(node: StoppedNode, { identity: former }: Recovery): Promise<NodeIdentity> {
+export async function recover(node: StoppedNode, { identity: formerIdentity }: Recovery): Promise<NodeIdentity> {
   const { identity, configuration } = singleNodeLog(node.nodeId);
   const state = await node.state(shouldKeep);
   const { index: lastIndex, ...position } = state.machine.position;
   const start = { ...position, index: startIndexOf(identity.clusterId, lastIndex) };
-  const succession = { clusterId: former.clusterId, succession: 'recovered', lastIndex } as const;
+  const succession = { clusterId: formerIdentity.clusterId, succession: 'recovered', lastIndex } as const;
   const entries = [firstEntry(start, succession)];
   await node.replace({ identity, configuration, after: start, entries }, () =>
     writeRecoveredState(node, state, { identity, start, membership: JSON.stringify(configuration) }),
@@ -76,7 +79,7 @@ const membershipCommandTypes: ReadonlySet<string> = new Set(
   [addMember, announceMember, demoteMember, promoteMember, removeMember].map(({ type }) => type),
 );
 
-/** Membership commands from the old cluster are dropped. */
+/** Returns false for the old cluster's membership commands, which a recovery drops. */
 const shouldKeep = ({ data }: CommittedEntry): boolean =>
   data === null || !membershipCommandTypes.has(decodeEnvelope(data).type);
 

@@ -32,12 +32,15 @@ export interface RestoreResult {
 export interface CheckedBackup {
   readonly backup: BackupHeader;
   readonly rows: number;
-  /** The start of the new log. `install` fills the database and must run while nothing else writes to it. */
+  /** The initial contents of the new log. */
   readonly begin: LogContinuation;
+  /** Fills the database. Nothing else may write to the database while this runs. */
   install(dataSource: DataSource, registry: CommandRegistry): Promise<RestoreResult>;
 }
 
+/** The node that a backup is restored into. */
 export interface RestoringNode {
+  /** The directory for temporary files. */
   readonly spool: string;
   readonly nodeId: string;
   readonly registry: CommandRegistry;
@@ -48,17 +51,20 @@ export interface RestoringNode {
   readonly sharesDatabase?: boolean;
 }
 
-/** Verifies the backup and unpacks it under `spool`, where it stays until `use` finishes. Throws InvalidBackupError. */
+/**
+ * Verifies the backup and unpacks it into the `spool` directory, where it stays until `use` finishes. Throws
+ * InvalidBackupError.
+ */
 export async function withBackup<Result>(
   source: Readable,
   { spool, nodeId, registry, keyring, appliedIndex = 0, sharesDatabase = false }: RestoringNode,
-  use: (checked: CheckedBackup) => Promise<Result>,
+  use: (verifiedBackup: CheckedBackup) => Promise<Result>,
 ): Promise<Result> {
   await mkdir(spool, { recursive: true, mode: 0o700 });
   const directory = await mkdtemp(join(spool, 'restore-'));
   try {
-    const first = singleNodeLog(nodeId);
-    const { clusterId } = first.identity;
+    const initialLog = singleNodeLog(nodeId);
+    const { clusterId } = initialLog.identity;
     const unpacked = await unpackBackup(source, registry.tables, { directory, clusterId, beyond: appliedIndex });
     const { clusterVersion } = unpacked.backup;
     if (clusterVersion > newestClusterVersion) {
@@ -67,15 +73,15 @@ export async function withBackup<Result>(
         `the backup requires cluster version ${clusterVersion}, ${supported}: restore it with a newer build`,
       );
     }
-    const owner = sharesDatabase ? sharedOwner(clusterId) : first.identity;
+    const owner = sharesDatabase ? sharedOwner(clusterId) : initialLog.identity;
     // oxlint-disable-next-line react/rules-of-hooks -- `use` is the caller's callback, not a React hook.
-    return await use(toCheckedBackup(unpacked, first, owner, directory, keyring));
+    return await use(toVerifiedBackup(unpacked, initialLog, owner, directory, keyring));
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
 }
 
-function toCheckedBackup(
+function toVerifiedBackup(
   { backup, snapshot, rows }: UnpackedBackup,
   { identity, configuration }: InitialLog,
   newOwner: NodeIdentity,
@@ -91,8 +97,8 @@ function toCheckedBackup(
     install: async (dataSource, registry) => {
       const membership = JSON.stringify(configuration);
       const target = { index, membership };
-      const installing = installSnapshot(dataSource, registry, directory, target, { newOwner });
-      const { machine } = await installing.catch((error: unknown) => {
+      const installation = installSnapshot(dataSource, registry, directory, target, { newOwner });
+      const { machine } = await installation.catch((error: unknown) => {
         throw error instanceof InvalidSnapshotError ? new InvalidBackupError(error.message) : error;
       });
       const { undecryptable } = await new KeyInventory(registry.encryptedColumns, keyring).take(machine.state);

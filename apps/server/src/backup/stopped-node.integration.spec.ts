@@ -51,7 +51,7 @@ const withHeader = (data: Uint8Array): Uint8Array => {
 };
 
 /** Builds a sequence of log entries. */
-class Entries {
+class LogBuilder {
   readonly all: LogEntry[] = [];
   #add(kind: LogEntry['kind'], data: Uint8Array): this {
     this.all.push({ index: this.all.length + 1, term: 3, kind, data });
@@ -108,7 +108,7 @@ describe('StoppedNode', () => {
   };
 
   /** Sets up a stopped node with all entries in its log and the first `stored` entries in its database. */
-  async function setUpStoppedNode({ all }: Entries, stored: number, voters = members): Promise<void> {
+  async function setUpStoppedNode({ all }: LogBuilder, stored: number, voters = members): Promise<void> {
     const configuration = toConfiguration(voters);
     writeContinuedLog(join(dataDir, 'log'), { identity, configuration, after: { index: 0, term: 0 }, entries: all });
     const range = { firstIndex: 1, lastIndex: all.length };
@@ -157,8 +157,8 @@ describe('StoppedNode', () => {
     return machine;
   }
 
-  const sampleEntries = (): Entries =>
-    new Entries()
+  const sampleEntries = (): LogBuilder =>
+    new LogBuilder()
       .noOp()
       .admin()
       .announce('node-1')
@@ -235,14 +235,14 @@ describe('StoppedNode', () => {
   });
 
   it('needs no recovery when it is the only member', async () => {
-    await setUpStoppedNode(new Entries().noOp().admin(), 1, members.slice(0, 1));
+    await setUpStoppedNode(new LogBuilder().noOp().admin(), 1, members.slice(0, 1));
     const node = await open();
     await expect(planRecovery(node)).rejects.toThrow(NotRecoverable);
     await node.close();
   });
 
   it('is not empty when a project is in the log but not yet in the database', async () => {
-    await setUpStoppedNode(new Entries().noOp().admin().project('shop'), 2, members.slice(0, 1));
+    await setUpStoppedNode(new LogBuilder().noOp().admin().project('shop'), 2, members.slice(0, 1));
     const node = await open();
     const { machine, stored } = await node.state();
     expect(stored.index).toBe(2);
@@ -251,7 +251,7 @@ describe('StoppedNode', () => {
   });
 
   it('is empty with only the first administrator, but not with a second member', async () => {
-    await setUpStoppedNode(new Entries().noOp().admin().announce('node-1'), 1, members.slice(0, 1));
+    await setUpStoppedNode(new LogBuilder().noOp().admin().announce('node-1'), 1, members.slice(0, 1));
     const node = await open();
     const { machine } = await node.state();
     requireEmptyCluster(machine.state, node.membersOf(machine).length);

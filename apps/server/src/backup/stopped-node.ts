@@ -21,6 +21,7 @@ import type { NodeDatabase } from '../database/node-database';
 
 export interface StoppedState {
   readonly machine: StateMachine;
+  /** The position up to which the database is written. */
   readonly stored: StatePosition;
   /** The effects of the entries that the database does not have yet. */
   readonly applied: readonly Applied[];
@@ -34,8 +35,8 @@ export class StoppedNode {
     readonly dataSource: DataSource,
     readonly logDirectory: string,
     private readonly database: Pick<NodeDatabase, 'stop'>,
-    private readonly unlock: () => void,
-    private locked: { readonly log?: StoppedLog; release(): void },
+    private readonly unlockDataDirectory: () => void,
+    private logLock: { readonly log?: StoppedLog; release(): void },
   ) {}
 
   /** Throws DirectoryInUse if the node is running. Prepares the node as a normal start would, including migrations. */
@@ -52,8 +53,8 @@ export class StoppedNode {
       (await lockLog(logDirectory, nodeId)).release();
       const dataSource = await database.start([...registry.tables.map(({ entity }) => entity), RaftMetaEntity]);
       await recoverLogSwapLocked(logDirectory, dataSource);
-      const locked = await lockLog(logDirectory, nodeId);
-      return new StoppedNode(nodeId, registry, dataSource, logDirectory, database, unlock, locked);
+      const logLock = await lockLog(logDirectory, nodeId);
+      return new StoppedNode(nodeId, registry, dataSource, logDirectory, database, unlock, logLock);
     } catch (error) {
       await database.stop();
       unlock();
@@ -63,7 +64,7 @@ export class StoppedNode {
 
   /** Undefined if the node has never been started. */
   get log(): StoppedLog | undefined {
-    return this.locked.log;
+    return this.logLock.log;
   }
 
   /**
@@ -72,14 +73,14 @@ export class StoppedNode {
    */
   async state(shouldKeep: (entry: CommittedEntry) => boolean = () => true): Promise<StoppedState> {
     const { log } = this;
-    const identity = log?.identity ?? (await this.#meta());
+    const identity = log?.identity ?? (await this.#readMeta());
     const machine = identity
-      ? await restoreState(this.dataSource, this.registry, identity, log ?? (await this.#databaseBounds()))
+      ? await restoreState(this.dataSource, this.registry, identity, log ?? (await this.#logRangeFromDatabase()))
       : new StateMachine(this.registry);
     const stored = machine.position;
     const applied: Applied[] = [];
-    for (const logged of log?.after(stored) ?? []) {
-      const entry = asCommitted(logged);
+    for (const logEntry of log?.after(stored) ?? []) {
+      const entry = asCommitted(logEntry);
       applied.push(machine.apply(shouldKeep(entry) ? entry : { ...entry, data: null, membership: null }));
     }
     return { machine, stored, applied };
@@ -87,34 +88,34 @@ export class StoppedNode {
 
   /** Returns the members as of the last log entry. */
   membersOf(machine: StateMachine): readonly string[] {
-    const text = machine.membership === '' ? this.log?.membership : machine.membership;
-    const { voters = [], learners = [], outgoing = [] } = JSON.parse(text || '{}') as Partial<Membership>;
+    const membershipJson = machine.membership === '' ? this.log?.membership : machine.membership;
+    const { voters = [], learners = [], outgoing = [] } = JSON.parse(membershipJson || '{}') as Partial<Membership>;
     return [...new Set([...voters, ...outgoing, ...learners])];
   }
 
   /** Replaces the node's log and database contents. */
-  async replace<Result>(begin: LogContinuation, changeDatabase: () => Promise<Result>): Promise<Result> {
-    return swapLog(this.logDirectory, begin, async () => {
+  async replace<Result>(newLog: LogContinuation, changeDatabase: () => Promise<Result>): Promise<Result> {
+    return swapLog(this.logDirectory, newLog, async () => {
       const result = await changeDatabase();
-      this.locked.release();
-      this.locked = { release: () => undefined };
+      this.logLock.release();
+      this.logLock = { release: () => undefined };
       return result;
     });
   }
 
   async close(): Promise<void> {
-    this.locked.release();
+    this.logLock.release();
     await this.database.stop();
-    this.unlock();
+    this.unlockDataDirectory();
   }
 
-  /** Without a log, the bounds come from the database. */
-  async #databaseBounds(): Promise<{ readonly firstIndex: number; readonly lastIndex: number }> {
-    const { appliedIndex = 0 } = (await this.#meta()) ?? {};
+  /** Without a log, the node behaves as if it had an empty log that starts after the database's applied index. */
+  async #logRangeFromDatabase(): Promise<{ readonly firstIndex: number; readonly lastIndex: number }> {
+    const { appliedIndex = 0 } = (await this.#readMeta()) ?? {};
     return { firstIndex: appliedIndex + 1, lastIndex: appliedIndex };
   }
 
-  async #meta(): Promise<RaftMetaEntity | undefined> {
+  async #readMeta(): Promise<RaftMetaEntity | undefined> {
     const session = await DatabaseSession.open(this.dataSource, 'config-guardian offline');
     try {
       return await readMeta(session, this.dataSource);

@@ -15,12 +15,12 @@ import type { TableDefinition } from '../consensus/state/table-definition';
 import type { BackupFooter, BackupHeader } from './backup-format';
 import { tablesInBackup, InvalidBackupError } from './backup-format';
 
-const flushChars = 1 << 20;
+const flushThresholdChars = 1 << 20;
 /** Four times the highest content size limit that a node can be configured with. */
 const maxLineBytes = 256 * 1024 ** 2;
 
-type Kind = 'current' | 'history';
-type Sink = (kind: Kind, text: string) => Promise<unknown>;
+type TableKind = 'current' | 'history';
+type Sink = (kind: TableKind, text: string) => Promise<unknown>;
 
 export interface UnpackedBackup {
   readonly backup: BackupHeader;
@@ -43,13 +43,13 @@ export interface UnpackOptions {
 export async function unpackBackup(
   source: Readable,
   tables: readonly TableDefinition<object, string>[],
-  { directory, clusterId, beyond = 0 }: UnpackOptions,
+  { directory, clusterId, beyond: minIndex = 0 }: UnpackOptions,
 ): Promise<UnpackedBackup> {
   const current = await open(join(directory, currentFile), 'w');
   const history = await open(join(directory, historyFile), 'w');
   try {
     const files = { current, history };
-    const unpacker = new Unpacker(tables, (kind, text) => files[kind].appendFile(text), clusterId, beyond);
+    const unpacker = new Unpacker(tables, (kind, text) => files[kind].appendFile(text), clusterId, minIndex);
     const unpacked = await unpack(source, unpacker);
     await Promise.all([current.sync(), history.sync()]);
     return unpacked;
@@ -58,7 +58,7 @@ export async function unpackBackup(
   }
 }
 
-/** Runs the same checks without writing anything. */
+/** Verifies a backup as `unpackBackup` does, without writing anything. */
 export const checkBackup = (
   source: Readable,
   tables: readonly TableDefinition<object, string>[],
@@ -90,10 +90,11 @@ function toBackupError(error: unknown): unknown {
   return error;
 }
 
+/** Verifies a backup line by line, and converts it to the two files of a snapshot. */
 class Unpacker {
-  readonly #kinds: ReadonlyMap<string, Kind>;
+  readonly #kinds: ReadonlyMap<string, TableKind>;
   readonly #hash = createHash('sha256');
-  readonly #buffers: Record<Kind, string> = { current: '', history: '' };
+  readonly #buffers: Record<TableKind, string> = { current: '', history: '' };
   #backup: BackupHeader | undefined;
   #snapshot: SnapshotHeader | undefined;
   #footer: BackupFooter | undefined;
@@ -104,7 +105,7 @@ class Unpacker {
     tables: readonly TableDefinition<object, string>[],
     private readonly write: Sink,
     private readonly clusterId: string,
-    private readonly beyond: number,
+    private readonly minIndex: number,
   ) {
     this.#kinds = new Map(tablesInBackup(tables).map(({ name, kind }) => [name, kind]));
   }
@@ -142,7 +143,7 @@ class Unpacker {
       throw new InvalidBackupError(`the backup has format ${String(format)}, but this release supports only format 1`);
     this.#backup = header;
     const { term, lastAtMs, auditHead, clusterVersion, rowHash } = header;
-    const index = startIndexOf(this.clusterId, Math.max(header.index, this.beyond));
+    const index = startIndexOf(this.clusterId, Math.max(header.index, this.minIndex));
     this.#snapshot = { format: 1, index, term, lastAtMs, auditHead, clusterVersion, rowHash };
     this.#buffers.current = toLine(this.#snapshot);
   }
@@ -153,16 +154,16 @@ class Unpacker {
     this.#rows += 1;
     if (table === 'audit_records') this.#verifyAuditRecord(row as AuditRecordEntity);
     this.#buffers[kind] += `${line}\n`;
-    await this.#flush(kind, flushChars);
+    await this.#flush(kind, flushThresholdChars);
   }
 
   #verifyAuditRecord({ hash, previousHash, ...record }: AuditRecordEntity): void {
-    const isNext = previousHash === this.#auditHead.hash && hash === auditHash(record, previousHash);
-    if (!isNext) throw new InvalidBackupError(`audit record ${record.index} in the backup was modified`);
+    const continuesChain = previousHash === this.#auditHead.hash && hash === auditHash(record, previousHash);
+    if (!continuesChain) throw new InvalidBackupError(`audit record ${record.index} in the backup was modified`);
     this.#auditHead = { index: record.index, hash };
   }
 
-  async #flush(kind: Kind, thresholdChars: number): Promise<void> {
+  async #flush(kind: TableKind, thresholdChars: number): Promise<void> {
     if (this.#buffers[kind].length <= thresholdChars) return;
     const text = this.#buffers[kind];
     this.#buffers[kind] = '';

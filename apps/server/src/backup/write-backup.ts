@@ -58,6 +58,7 @@ export async function* writeBackup(
   }
 }
 
+/** Counts and hashes the lines of a backup as they pass through, to produce the footer. */
 class ChecksumWriter {
   readonly #hash = createHash('sha256');
   #rows = 0;

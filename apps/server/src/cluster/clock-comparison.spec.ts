@@ -5,12 +5,12 @@ import { ClockComparison } from './clock-comparison';
 /** `aheadMs` says how far each peer's clock is ahead. A peer without an entry is down. */
 function aComparison(aheadMs: Readonly<Record<string, number>>): ClockComparison {
   const members = ['node-1', 'node-2', 'node-3'].map((nodeId) => ({ nodeId }));
-  const ask = (nodeId: string) =>
+  const request = (nodeId: string) =>
     nodeId in aheadMs
       ? Promise.resolve({ at: Date.now() + (aheadMs[nodeId] ?? 0) })
       : Promise.reject(new Error('it is down'));
   const node = { log: { status: () => ({ members }) } } as unknown as ConsensusNode;
-  return new ClockComparison(node, { request: ask, identity: { nodeId: 'node-1' } } as unknown as PeerNetwork);
+  return new ClockComparison(node, { request, identity: { nodeId: 'node-1' } } as unknown as PeerNetwork);
 }
 
 describe('ClockComparison', () => {

@@ -7,7 +7,7 @@ const clockMethod = 'cluster/clock';
 const intervalMs = 10_000;
 const requestTimeoutMs = 1_000;
 
-/** Milliseconds since the epoch on the responding node's clock. */
+/** `at` is the responding node's current time, in milliseconds since the epoch. */
 interface ClockResponse {
   readonly at: number;
 }
@@ -51,8 +51,8 @@ export class ClockComparison implements OnModuleInit, OnApplicationBootstrap, On
 
   /** Queries every other member once. */
   async compare(): Promise<void> {
-    const others = this.node.log.status().members.filter(({ nodeId }) => nodeId !== this.network.identity.nodeId);
-    const responses = await Promise.all(others.map(({ nodeId }) => this.#measureOffset(nodeId)));
+    const peers = this.node.log.status().members.filter(({ nodeId }) => nodeId !== this.network.identity.nodeId);
+    const responses = await Promise.all(peers.map(({ nodeId }) => this.#measureOffset(nodeId)));
     const offsets = responses.filter((aheadMs) => aheadMs !== undefined);
     this.#behindMs = offsets.length === 0 ? undefined : Math.max(0, ...offsets);
   }

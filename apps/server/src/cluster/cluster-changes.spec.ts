@@ -24,7 +24,7 @@ import type { WaitingNodes } from './waiting-nodes';
 const addresses = (nodeId: string) => ({ raftAddress: `${nodeId}:7400`, apiAddress: `http://${nodeId}:8080` });
 
 /** Three voters. The third crashed before announcing itself and never connected to this node. */
-function aClusterWithASilentMember(waiting: object = {}) {
+function aClusterWithASilentMember(waitingNodes: object = {}) {
   const machine = aMachine(usersFeature, clusterFeature);
   machine.run(createFirstAdmin, { userId: 'root', email: 'root@example.com', passwordHash: 'hash' });
   for (const nodeId of ['node-1', 'node-2'])
@@ -61,7 +61,7 @@ function aClusterWithASilentMember(waiting: object = {}) {
     },
   } as unknown as ConsensusService;
   const alive = ['node-1', 'node-2'].map((nodeId) => ({ member: memberId(nodeId, 'first'), isActive: true }));
-  const knowledge = {
+  const replicationProgress = {
     fetch: () => Promise.resolve([]),
     toMemberProgress: () => alive,
   } as unknown as ReplicationProgress;
@@ -75,7 +75,14 @@ function aClusterWithASilentMember(waiting: object = {}) {
   const view = { read: () => Promise.resolve('the cluster') } as unknown as ClusterView;
   return {
     machine,
-    changes: new ClusterChanges(consensus, view, knowledge, waiting as WaitingNodes, directory, {} as SharedReplicas),
+    changes: new ClusterChanges(
+      consensus,
+      view,
+      replicationProgress,
+      waitingNodes as WaitingNodes,
+      directory,
+      {} as SharedReplicas,
+    ),
   };
 }
 
@@ -93,14 +100,14 @@ describe('a member that crashed before announcing itself', () => {
   });
 
   it('keeps its node ID, which a node with another disk cannot reuse', async () => {
-    const waiting = {
+    const waitingNode = {
       nodeId: 'node-3',
       incarnation: 'second',
       ...addresses('node-3'),
       version: '1',
       clusterVersion: 1,
     };
-    const { machine, changes } = aClusterWithASilentMember({ find: () => Promise.resolve(waiting) });
+    const { machine, changes } = aClusterWithASilentMember({ find: () => Promise.resolve(waitingNode) });
     const request = { id: 'node-3', ...addresses('node-3') };
     await expect(changes.add(request, context())).rejects.toThrow('node-id-used');
     expect(machine.state.of(clusterMembers).get('node-3')).toMatchObject({ incarnation: 'first', standing: 'voter' });

@@ -35,7 +35,7 @@ export class ClusterChanges {
     private readonly consensus: ConsensusService,
     private readonly view: ClusterView,
     private readonly replicationProgress: ReplicationProgress,
-    private readonly waiting: WaitingNodes,
+    private readonly waitingNodes: WaitingNodes,
     private readonly directory: PeerDirectory,
     private readonly replicas: SharedReplicas,
   ) {}
@@ -43,15 +43,15 @@ export class ClusterChanges {
   async add(dto: AddMemberDto, context: RequestContext): Promise<ClusterDto> {
     this.#requireRaftCluster();
     if (!this.consensus.findRepeated(context)) {
-      const member = await this.waiting.find(dto);
+      const member = await this.waitingNodes.find(dto);
       await this.directory.ensureRecorded(dto.id);
-      const recorded = this.consensus.state.of(clusterMembers).get(dto.id);
-      const isMember = recorded?.incarnation === member.incarnation && recorded.standing !== 'removed';
+      const memberRow = this.consensus.state.of(clusterMembers).get(dto.id);
+      const isMember = memberRow?.incarnation === member.incarnation && memberRow.standing !== 'removed';
       if (!isMember) {
         await this.#requireNoPendingChange();
         await this.consensus.execute(addMember, member, context);
       }
-      await this.waiting.invite(member);
+      await this.waitingNodes.invite(member);
     }
     return this.#waitUntilEffective(context, `${dto.id} has not joined yet`, ({ members }) =>
       members.some(({ nodeId }) => nodeId === dto.id),
@@ -59,7 +59,7 @@ export class ClusterChanges {
   }
 
   async remove(nodeId: string, context: RequestContext): Promise<ClusterDto> {
-    await this.#removeVoter(removeMember, nodeId, context);
+    await this.#removeOrDemote(removeMember, nodeId, context);
     return this.#waitUntilEffective(context, `${nodeId} has not been removed yet`, ({ members }) =>
       members.every((member) => member.nodeId !== nodeId),
     );
@@ -67,7 +67,7 @@ export class ClusterChanges {
 
   async promote(nodeId: string, context: RequestContext): Promise<ClusterDto> {
     this.#requireRaftCluster();
-    await this.#change(promoteMember, nodeId, context);
+    await this.#executeMemberCommand(promoteMember, nodeId, context);
     return this.#waitUntilEffective(
       context,
       `${nodeId} is not a voter yet. It becomes one as soon as it has caught up`,
@@ -76,7 +76,7 @@ export class ClusterChanges {
   }
 
   async demote(nodeId: string, context: RequestContext): Promise<ClusterDto> {
-    await this.#removeVoter(demoteMember, nodeId, context);
+    await this.#removeOrDemote(demoteMember, nodeId, context);
     return this.#waitUntilEffective(context, `${nodeId} is still a voter`, ({ members }) =>
       members.every((member) => member.nodeId !== nodeId || member.role === 'learner'),
     );
@@ -105,17 +105,17 @@ export class ClusterChanges {
   }
 
   /** Removes or demotes a node, provided that enough live voters remain. */
-  async #removeVoter(
+  async #removeOrDemote(
     command: CommandDefinition<{ readonly nodeId: string }, MemberView>,
     nodeId: string,
     context: RequestContext,
   ): Promise<void> {
     this.#requireRaftCluster();
     if (!this.consensus.findRepeated(context)) await this.#requireQuorumWithout(nodeId);
-    await this.#change(command, nodeId, context);
+    await this.#executeMemberCommand(command, nodeId, context);
   }
 
-  async #change(
+  async #executeMemberCommand(
     command: CommandDefinition<{ readonly nodeId: string }, MemberView>,
     nodeId: string,
     context: RequestContext,
@@ -129,33 +129,33 @@ export class ClusterChanges {
   }
 
   /**
-   * A change that is blocked by a lack of live voters does not count as in progress, because the requested change may
-   * unblock it.
+   * Rejects while another membership change is in progress. A change that is blocked by a lack of live voters does not
+   * count as in progress, because the requested change may unblock it.
    */
   async #requireNoPendingChange(): Promise<void> {
     const { configuration, commitIndex } = this.consensus.status();
     const members = [...this.consensus.state.of(clusterMembers).all()];
-    const due = pendingChanges(members, configuration, [], commitIndex);
-    if (configuration.outgoing.length === 0 && due.length === 0) return;
+    const pending = pendingChanges(members, configuration, [], commitIndex);
+    if (configuration.outgoing.length === 0 && pending.length === 0) return;
     const progress = this.replicationProgress.toMemberProgress(
       (await this.replicationProgress.fetch(leaderTimeoutMs)) ?? [],
     );
     const isInProgress =
-      configuration.outgoing.length > 0 || due.some((change) => isSafeChange(change, configuration, progress));
+      configuration.outgoing.length > 0 || pending.some((change) => isSafeChange(change, configuration, progress));
     if (isInProgress) reject('membership-change-pending');
   }
 
   async #requireQuorumWithout(nodeId: string): Promise<void> {
     const { voters } = this.consensus.status();
     if (!voters.includes(nodeId)) return;
-    // Checked here because the recorded state may include a member that is not a voter yet.
+    // `apply` cannot check this, because `cluster_members` may list a voter that is still a learner in Raft.
     if (voters.length === 1) reject('last-voter', `${nodeId} is currently the only voter.`);
-    const alive = await this.#findLiveNodes();
-    if (!endangersQuorum(voters, nodeId, alive)) return;
-    const dead = voters.filter((voter) => voter !== nodeId && !alive.includes(voter));
+    const liveNodeIds = await this.#findLiveNodes();
+    if (!endangersQuorum(voters, nodeId, liveNodeIds)) return;
+    const unreachableVoters = voters.filter((voter) => voter !== nodeId && !liveNodeIds.includes(voter));
     reject(
       'quorum-at-risk',
-      `Too few live voters would remain without ${nodeId}: ${dead.join(', ')} cannot be reached.`,
+      `Too few live voters would remain without ${nodeId}: ${unreachableVoters.join(', ')} cannot be reached.`,
     );
   }
 
@@ -172,10 +172,10 @@ export class ClusterChanges {
     const progress = await this.replicationProgress.fetch(leaderTimeoutMs);
     if (!progress)
       return reject('no-leader', 'Cannot determine which members are alive: the leader is not responding.');
-    const active = this.replicationProgress.toMemberProgress(progress).filter(({ isActive }) => isActive);
+    const activePeers = this.replicationProgress.toMemberProgress(progress).filter(({ isActive }) => isActive);
     const { members } = this.consensus.status();
-    const alive = members.filter(({ member }) => active.some((peer) => peer.member === member));
-    return alive.map(({ nodeId }) => nodeId);
+    const liveNodeIds = members.filter(({ member }) => activePeers.some((peer) => peer.member === member));
+    return liveNodeIds.map(({ nodeId }) => nodeId);
   }
 
   async #waitUntilEffective(

@@ -21,6 +21,7 @@ export class ClusterMemberEntity extends StampedEntity {
   @Column({ name: 'api_address', type: 'text', comment: 'URL of the HTTP API of the node.' })
   readonly apiAddress: string;
 
+  /** The member's desired role. */
   @Column({ type: 'text', comment: 'voter, learner or removed.' })
   readonly standing: DesiredRole;
 

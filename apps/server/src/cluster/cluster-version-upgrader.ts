@@ -31,9 +31,9 @@ export class ClusterVersionUpgrader implements LeaderTask, OnModuleInit {
     // A founding member has no row until it announces itself, so the version that it supports is unknown until then.
     const isUnannounced = ({ nodeId }: { readonly nodeId: string }): boolean => !state.of(clusterMembers).get(nodeId);
     if (!this.consensus.sharesDatabase && this.consensus.status().members.some(isUnannounced)) return;
-    const common = Math.min(commonClusterVersion(state), newestClusterVersion);
-    if (common <= state.clusterVersion) return;
-    const { result } = await this.consensus.executeAsSystem(raiseVersion, { clusterVersion: common });
+    const supportedByAll = Math.min(commonClusterVersion(state), newestClusterVersion);
+    if (supportedByAll <= state.clusterVersion) return;
+    const { result } = await this.consensus.executeAsSystem(raiseVersion, { clusterVersion: supportedByAll });
     this.logger.info(`cluster version raised to ${result.clusterVersion}`);
   }
 }

@@ -11,7 +11,7 @@ import { chooseTransferTarget } from './transfer-target.rules';
 import type { StallsByNode } from './transfer-target.rules';
 
 const databaseMethod = 'cluster/database';
-const intervalMs = 500;
+const checkIntervalMs = 500;
 /** Longer than a normal restart of PostgreSQL. */
 const stallThresholdMs = 2_000;
 /** Leadership is not transferred to a voter whose database has been stalled for this long. */
@@ -28,6 +28,7 @@ const transferCooldownMs = 10_000;
 type Stall = 'own' | 'shared' | 'standby';
 
 interface DatabaseStatus {
+  /** How long the node's database has been stalled. The field name is part of the peer protocol. */
   readonly standstillMs: number;
 }
 
@@ -78,7 +79,7 @@ export class DatabaseMonitor implements OnModuleInit, OnApplicationBootstrap, On
 
   #schedule(): void {
     if (this.#isStopped) return;
-    this.#timer = setTimeout(() => void this.#checkAndSchedule(), intervalMs);
+    this.#timer = setTimeout(() => void this.#checkAndSchedule(), checkIntervalMs);
     this.#timer.unref();
   }
 
@@ -97,8 +98,8 @@ export class DatabaseMonitor implements OnModuleInit, OnApplicationBootstrap, On
     if (stall === this.#loggedStall) return;
     this.#loggedStall = stall;
     if (stall === undefined) return this.logger.info('database is accepting writes again');
-    const ms = stall === 'own' ? this.node.persister.stalledMs : this.#unconfirmedMs;
-    this.logger.warn(stallMessages[stall](`${Math.round(ms)} ms`));
+    const stalledMs = stall === 'own' ? this.node.persister.stalledMs : this.#unconfirmedMs;
+    this.logger.warn(stallMessages[stall](`${Math.round(stalledMs)} ms`));
   }
 
   async #findStall(): Promise<Stall | undefined> {
@@ -111,7 +112,7 @@ export class DatabaseMonitor implements OnModuleInit, OnApplicationBootstrap, On
     return this.node.isStarted && this.node.persister.stalledMs > stallThresholdMs ? 'own' : undefined;
   }
 
-  /** How long the shared database has gone without confirming anything. */
+  /** How long the shared database has failed to confirm that this replica's state is current. */
   get #unconfirmedMs(): number {
     if (!this.node.sharesDatabase || !this.node.isStarted) return 0;
     const { wasConfirmed, ageMs } = this.node.barrier;

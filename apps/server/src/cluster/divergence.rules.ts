@@ -8,22 +8,22 @@ export type Verdict = 'agreed' | 'unknown' | 'minority' | 'no-majority';
  * - `no-majority`: no state can reach a majority, so the correct one is unknown.
  * - `unknown`: too few voters have responded.
  */
-export function verdictAt(own: string, reported: readonly string[], voters: number): Verdict {
+export function verdictAt(ownHash: string, voterHashes: readonly string[], voterCount: number): Verdict {
   const counts = new Map<string, number>();
-  for (const hash of reported) counts.set(hash, (counts.get(hash) ?? 0) + 1);
-  const majority = Math.floor(voters / 2) + 1;
-  for (const [hash, count] of counts) if (count >= majority) return hash === own ? 'agreed' : 'minority';
-  const missing = voters - reported.length;
+  for (const hash of voterHashes) counts.set(hash, (counts.get(hash) ?? 0) + 1);
+  const majority = Math.floor(voterCount / 2) + 1;
+  for (const [hash, count] of counts) if (count >= majority) return hash === ownHash ? 'agreed' : 'minority';
+  const missing = voterCount - voterHashes.length;
   return Math.max(0, ...counts.values()) + missing >= majority ? 'unknown' : 'no-majority';
 }
 
 /**
  * Returns the verdict at the highest index for which enough voters have a hash. A voter that did not respond is null.
  */
-export function latestVerdict(own: CheckpointHashes, voters: readonly (CheckpointHashes | null)[]): Verdict {
-  for (const index of [...own.keys()].sort((a, b) => b - a)) {
-    const reported = voters.flatMap((hashes) => hashes?.get(index) ?? []);
-    const verdict = verdictAt(own.get(index) ?? '', reported, voters.length);
+export function latestVerdict(ownHashes: CheckpointHashes, voters: readonly (CheckpointHashes | null)[]): Verdict {
+  for (const index of [...ownHashes.keys()].sort((a, b) => b - a)) {
+    const voterHashes = voters.flatMap((hashes) => hashes?.get(index) ?? []);
+    const verdict = verdictAt(ownHashes.get(index) ?? '', voterHashes, voters.length);
     if (verdict !== 'unknown') return verdict;
   }
   return 'unknown';
@@ -31,12 +31,12 @@ export function latestVerdict(own: CheckpointHashes, voters: readonly (Checkpoin
 
 /** Returns the nodes whose hash differs from this node's at the highest index that both have recorded. */
 export function findDivergedNodes(
-  own: CheckpointHashes,
+  ownHashes: CheckpointHashes,
   others: ReadonlyMap<string, CheckpointHashes>,
 ): readonly string[] {
-  const indexes = [...own.keys()].sort((a, b) => b - a);
+  const indexes = [...ownHashes.keys()].sort((a, b) => b - a);
   return [...others].flatMap(([nodeId, hashes]) => {
-    const common = indexes.find((index) => hashes.has(index));
-    return common !== undefined && hashes.get(common) !== own.get(common) ? [nodeId] : [];
+    const sharedIndex = indexes.find((index) => hashes.has(index));
+    return sharedIndex !== undefined && hashes.get(sharedIndex) !== ownHashes.get(sharedIndex) ? [nodeId] : [];
   });
 }

@@ -5,23 +5,25 @@ import type { ConsensusNode } from '../consensus/consensus-node';
 import type { PeerNetwork } from '../consensus/peers/peer-network';
 import { ForeignClusterGuard } from './foreign-cluster-guard';
 
-const caller = { nodeId: 'node-2', clusterId: 'the-real-one' } as PeerIdentity;
+const foreignPeer = { nodeId: 'node-2', clusterId: 'the-real-one' } as PeerIdentity;
 
 /** A running node, plus a function that simulates a connection from another cluster. */
 function aNode({ members = 1, projects = 0 } = {}) {
   const readiness = new Readiness();
   readiness.open();
   const errors: string[] = [];
-  let call: (peer: PeerIdentity) => void = () => undefined;
+  let connectForeignPeer: (peer: PeerIdentity) => void = () => undefined;
   const node = {
     isStarted: true,
     log: { status: () => ({ members: Array.from({ length: members }) }) },
     machine: { state: { of: () => ({ size: projects }) } },
   } as unknown as ConsensusNode;
-  const network = { onForeignPeer: (listener: typeof call) => (call = listener) } as unknown as PeerNetwork;
+  const network = {
+    onForeignPeer: (listener: typeof connectForeignPeer) => (connectForeignPeer = listener),
+  } as unknown as PeerNetwork;
   const logger = { error: (text: string) => errors.push(text) } as unknown as PinoLogger;
   new ForeignClusterGuard(node, network, readiness, logger).onModuleInit();
-  return { readiness, errors, call: () => call(caller) };
+  return { readiness, errors, call: () => connectForeignPeer(foreignPeer) };
 }
 
 describe('ForeignClusterGuard', () => {
@@ -29,9 +31,9 @@ describe('ForeignClusterGuard', () => {
   afterEach(() => jest.useRealTimers());
 
   it('stops serving if its own cluster is empty, logs the reason once, and resumes when the connections stop', () => {
-    const { readiness, errors, call } = aNode();
+    const { readiness, errors, call: connectForeignPeer } = aNode();
     for (let calls = 0; calls < 20; calls += 1) {
-      call();
+      connectForeignPeer();
       jest.advanceTimersByTime(2_000);
       expect(readiness.reason).toMatch(
         /^node-2 of cluster the-real-one is trying to reach this node, which has no data\. Mount/,
@@ -46,8 +48,8 @@ describe('ForeignClusterGuard', () => {
     ['other nodes have joined it', { members: 3 }],
     ['it has projects', { projects: 1 }],
   ])('keeps serving when %s', (_, state) => {
-    const { readiness, errors, call } = aNode(state);
-    call();
+    const { readiness, errors, call: connectForeignPeer } = aNode(state);
+    connectForeignPeer();
     expect([readiness.reason, errors]).toEqual([null, []]);
   });
 });

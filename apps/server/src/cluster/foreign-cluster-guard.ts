@@ -18,6 +18,7 @@ const quietPeriodMs = 10_000;
  */
 @Injectable()
 export class ForeignClusterGuard implements OnModuleInit, OnModuleDestroy {
+  /** Resumes serving once no foreign peer has connected for `quietPeriodMs`. */
   #quietTimer: NodeJS.Timeout | undefined;
 
   constructor(

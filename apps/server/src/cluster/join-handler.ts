@@ -36,9 +36,9 @@ export class JoinHandler implements OnModuleInit {
       throw new PeerError('malformed', 'the join request does not identify the joining node');
     if (this.readiness.reason !== null) throw new PeerError('not-ready', this.readiness.reason);
     const { version, clusterVersion } = from;
-    const recorded = this.consensus.state.of(clusterMembers).get(nodeId);
-    const isMember = recorded?.incarnation === incarnation && recorded.standing !== 'removed';
-    if (!isMember || recorded.raftAddress !== raftAddress) {
+    const memberRow = this.consensus.state.of(clusterMembers).get(nodeId);
+    const isMember = memberRow?.incarnation === incarnation && memberRow.standing !== 'removed';
+    if (!isMember || memberRow.raftAddress !== raftAddress) {
       await this.#requireReachable(request);
       await this.#recordMember({ nodeId, incarnation, raftAddress, apiAddress, role, version, clusterVersion });
     }
@@ -46,8 +46,8 @@ export class JoinHandler implements OnModuleInit {
   }
 
   /**
-   * If the leader could not reach the node at its address, the node would wait forever and its node ID would be used
-   * up.
+   * Rejects a node that cannot be reached at its advertised address. Such a node would wait forever, and its node ID
+   * could never be used again.
    */
   async #requireReachable({ nodeId, incarnation, raftAddress }: JoinRequest): Promise<void> {
     const reason = await this.network.requestAt<JoinRequest>(raftAddress, waitingMethod, {}, requestTimeoutMs).then(

@@ -35,6 +35,7 @@ export interface JoiningNode extends MemberIdentity {
 
 export interface MemberView {
   readonly nodeId: string;
+  /** The member's desired role. */
   readonly standing: DesiredRole;
 }
 
@@ -63,8 +64,8 @@ export function upsertMember(
   const existing = state.of(clusterMembers).get(identity.nodeId);
   if (existing && (existing.standing === 'removed' || existing.incarnation !== identity.incarnation))
     reject('node-id-used');
-  const stamp = existing ? { ...existing, ...stampChange(context) } : { standing: role, ...stampCreation(context) };
-  return put(state, { ...stamp, ...identity });
+  const baseRow = existing ? { ...existing, ...stampChange(context) } : { standing: role, ...stampCreation(context) };
+  return saveMember(state, { ...baseRow, ...identity });
 }
 
 /** Changes a member's desired role. At least one voter must remain. */
@@ -77,7 +78,7 @@ export function setDesiredRole(
   const member = requireMember(state, nodeId);
   const isLastVoter = standing !== 'voter' && member.standing === 'voter' && countVoters(state) === 1;
   if (isLastVoter) reject('last-voter');
-  return put(state, { ...member, standing, ...stampChange(context) });
+  return saveMember(state, { ...member, standing, ...stampChange(context) });
 }
 
 /**
@@ -92,7 +93,7 @@ function countVoters(state: StateView): number {
   return [...state.of(clusterMembers).all()].filter(({ standing }) => standing === 'voter').length;
 }
 
-function put(state: WritableState, row: ClusterMemberEntity): MemberView {
+function saveMember(state: WritableState, row: ClusterMemberEntity): MemberView {
   const member = state.of(clusterMembers).put(row);
   state.emit(memberChanged({ member }));
   return { nodeId: member.nodeId, standing: member.standing };

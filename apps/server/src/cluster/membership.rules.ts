@@ -5,6 +5,7 @@ import type { ClusterMemberEntity } from './cluster-member.entity';
 /** A member's replication progress, as tracked by the leader. */
 export interface MemberProgress {
   readonly member: string;
+  /** The highest log index that the member has stored. */
   readonly match: number;
   /** True if the member has responded within the last election timeout. */
   readonly isActive: boolean;
@@ -28,29 +29,29 @@ export function pendingChanges(
   const isIn = (list: readonly string[]) => (member: ClusterMemberEntity) => list.includes(idOf(member));
   const withRole = (role: ClusterMemberEntity['standing']) => members.filter((member) => member.standing === role);
   const hasCaughtUp = (member: ClusterMemberEntity): boolean => {
-    const known = progress.find((peer) => peer.member === idOf(member));
-    return known !== undefined && known.isActive && known.match + maxPromotionLag >= commitIndex;
+    const peerProgress = progress.find((peer) => peer.member === idOf(member));
+    return peerProgress !== undefined && peerProgress.isActive && peerProgress.match + maxPromotionLag >= commitIndex;
   };
-  const changes = (type: MemberChange['type'], affected: readonly ClusterMemberEntity[]): readonly MemberChange[] =>
+  const toChanges = (type: MemberChange['type'], affected: readonly ClusterMemberEntity[]): readonly MemberChange[] =>
     affected.map((member) => ({ type, member: idOf(member) }));
-  const known = [...voters, ...learners];
+  const configuredMembers = [...voters, ...learners];
   return [
-    ...changes('remove', withRole('removed').filter(isIn(known))),
-    ...changes('add-learner', withRole('learner').filter(isIn(voters))),
-    ...changes(
+    ...toChanges('remove', withRole('removed').filter(isIn(configuredMembers))),
+    ...toChanges('add-learner', withRole('learner').filter(isIn(voters))),
+    ...toChanges(
       'add-voter',
       withRole('voter').filter((member) => isIn(learners)(member) && hasCaughtUp(member)),
     ),
-    ...changes(
+    ...toChanges(
       'add-learner',
-      [...withRole('voter'), ...withRole('learner')].filter((member) => !isIn(known)(member)),
+      [...withRole('voter'), ...withRole('learner')].filter((member) => !isIn(configuredMembers)(member)),
     ),
   ];
 }
 
 /**
- * A voter is not removed or demoted while the live voters need it for a quorum. Only that change is delayed, because a
- * later one may add the missing voters.
+ * Returns false if the change removes or demotes a voter that the live voters need for a quorum. Other pending changes
+ * can still proceed, and one of them may add the missing voters.
  */
 export function isSafeChange(
   { type, member }: MemberChange,
@@ -65,9 +66,13 @@ export function isSafeChange(
  * Returns true if the voters that remain would not have a live majority, so the cluster could no longer commit
  * anything.
  */
-export function endangersQuorum(voters: readonly string[], leaving: string, liveMembers: readonly string[]): boolean {
-  if (!voters.includes(leaving)) return false;
-  const remaining = voters.filter((voter) => voter !== leaving);
+export function endangersQuorum(
+  voters: readonly string[],
+  leavingMember: string,
+  liveMembers: readonly string[],
+): boolean {
+  if (!voters.includes(leavingMember)) return false;
+  const remaining = voters.filter((voter) => voter !== leavingMember);
   const alive = remaining.filter((voter) => liveMembers.includes(voter));
   return alive.length <= remaining.length / 2;
 }

@@ -21,10 +21,11 @@ import { PeerDirectory } from './peer-directory';
 export const desiredRoleMethod = 'cluster/standing';
 
 export interface DesiredRoleResponse {
+  /** The desired role of the requesting node, or null if it is unknown. The field name is part of the peer protocol. */
   readonly standing: DesiredRole | null;
 }
 
-const intervalMs = 1_000;
+const checkIntervalMs = 1_000;
 const requestTimeoutMs = 2_000;
 
 /**
@@ -33,7 +34,7 @@ const requestTimeoutMs = 2_000;
 @Injectable()
 export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
   #timer: NodeJS.Timeout | undefined;
-  #announcing: Promise<void> | undefined;
+  #pendingAnnouncement: Promise<void> | undefined;
   #isStopped = false;
   #isRemoved = false;
 
@@ -66,7 +67,7 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
   async onModuleDestroy(): Promise<void> {
     this.#isStopped = true;
     clearTimeout(this.#timer);
-    await this.#announcing?.catch(() => undefined);
+    await this.#pendingAnnouncement?.catch(() => undefined);
   }
 
   /**
@@ -75,33 +76,33 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
    */
   async #checkMembership(): Promise<void> {
     const { leaderId, nodeId } = this.consensus.status();
-    if (this.#row?.standing === 'removed') this.#stopServing();
+    if (this.#ownMemberRow?.standing === 'removed') this.#stopServing();
     if (this.#isRemoved) this.#disconnectIfRemoved();
     else if (leaderId === null) await this.#askWhetherRemoved();
     else if (leaderId !== nodeId) await this.#announce().catch(() => undefined);
     if (this.#isStopped) return;
-    this.#timer = setTimeout(() => void this.#checkMembership(), intervalMs);
+    this.#timer = setTimeout(() => void this.#checkMembership(), checkIntervalMs);
     this.#timer.unref();
   }
 
-  get #row(): ClusterMemberEntity | undefined {
+  get #ownMemberRow(): ClusterMemberEntity | undefined {
     return this.consensus.state.of(clusterMembers).get(this.network.identity.nodeId);
   }
 
   #announce(): Promise<void> {
-    return (this.#announcing ??= this.#announceOnce().finally(() => (this.#announcing = undefined)));
+    return (this.#pendingAnnouncement ??= this.#announceOnce().finally(() => (this.#pendingAnnouncement = undefined)));
   }
 
   async #announceOnce(): Promise<void> {
     // Replicas that share a database have no member rows; see SharedReplicas.
     if (this.node.sharesDatabase) return;
-    const own = pickIdentity(this.network.identity);
-    if (matchesIdentity(this.#row, own)) return;
+    const identity = pickIdentity(this.network.identity);
+    if (matchesIdentity(this.#ownMemberRow, identity)) return;
     // The announcement may already be in log entries that this node has not applied yet.
     await this.node.barrier.confirm();
-    if (matchesIdentity(this.#row, own) || this.#isStopped) return;
+    if (matchesIdentity(this.#ownMemberRow, identity) || this.#isStopped) return;
     try {
-      await this.consensus.executeAsSystem(announceMember, own);
+      await this.consensus.executeAsSystem(announceMember, identity);
     } catch (error) {
       if (!(error instanceof Rejected) || error.code !== 'node-id-used') throw error;
       this.#stopServing();
@@ -118,20 +119,20 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
       );
       return from.clusterId === this.network.identity.clusterId && answer.standing === 'removed';
     });
-    const results = await Promise.all(requests.map((answer) => answer.catch(() => false)));
+    const results = await Promise.all(requests.map((request) => request.catch(() => false)));
     if (!results.includes(true)) return;
     this.#stopServing();
     this.directory.leave();
   }
 
   /**
-   * A removed node keeps participating while it is in the Raft configuration, because its vote may be needed to commit
-   * the next one.
+   * Disconnects once this node has left the Raft configuration. Until then a removed node keeps participating, because
+   * its vote may be needed to commit the configuration that excludes it.
    */
   #disconnectIfRemoved(): void {
     const { nodeId, incarnation } = this.network.identity;
-    const own = memberId(nodeId, incarnation);
-    if (this.consensus.status().members.every(({ member }) => member !== own)) this.directory.leave();
+    const ownMemberId = memberId(nodeId, incarnation);
+    if (this.consensus.status().members.every(({ member }) => member !== ownMemberId)) this.directory.leave();
   }
 
   #desiredRoleOf(from: PeerIdentity): DesiredRoleResponse {
@@ -152,5 +153,6 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 }
 
-const matchesIdentity = (row: ClusterMemberEntity | undefined, own: MemberIdentity): boolean =>
-  row !== undefined && (Object.keys(own) as (keyof MemberIdentity)[]).every((name) => row[name] === own[name]);
+const matchesIdentity = (row: ClusterMemberEntity | undefined, identity: MemberIdentity): boolean =>
+  row !== undefined &&
+  (Object.keys(identity) as (keyof MemberIdentity)[]).every((name) => row[name] === identity[name]);

@@ -32,8 +32,8 @@ const defaults = {
   configured: new Map<string, string>(),
   mayHaveMoved: false,
 };
-const resolveAddresses = (known: Partial<typeof defaults> | object) =>
-  Object.fromEntries(peerAddresses({ ...defaults, ...known }));
+const resolveAddresses = (sources: Partial<typeof defaults> | object) =>
+  Object.fromEntries(peerAddresses({ ...defaults, ...sources }));
 
 describe('peerAddresses', () => {
   it('falls back to the configured address when no other is known', () => {
@@ -61,8 +61,8 @@ describe('peerAddresses', () => {
       ['3', 'env:3'],
     ]);
     const members = [row('2', 'row:2'), row('3', 'row:3'), row('4', 'row:4'), row('5', 'row:5', 'removed')];
-    const known = { members, configured, seen: [handshake('3', 'new:3')], mayHaveMoved: true };
-    expect(resolveAddresses(known)).toEqual({ '2': 'env:2', '3': 'new:3', '4': 'row:4' });
+    const sources = { members, configured, seen: [handshake('3', 'new:3')], mayHaveMoved: true };
+    expect(resolveAddresses(sources)).toEqual({ '2': 'env:2', '3': 'new:3', '4': 'row:4' });
   });
 
   it('ignores a handshake from another incarnation of the node', () => {

@@ -15,15 +15,15 @@ import { pickIdentity } from './member.rules';
 import type { MemberIdentity } from './member.rules';
 import { removedPeers, peerAddresses } from './peer-addresses.rules';
 
-/** Polling catches changes that emit no event, such as an installed snapshot or a new configuration. */
-const intervalMs = 500;
-/** Long enough for several connection attempts. */
+/** Polling catches changes that emit no event, such as an installed snapshot or a new Raft configuration. */
+const pollIntervalMs = 500;
+/** How long a node without a leader tries one set of addresses. Long enough for several connection attempts. */
 const addressTrialMs = 4_000;
 
 /** Keeps the transport's peer addresses up to date, using every source that this node has. */
 @Injectable()
 export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
-  readonly #seen = new Map<string, PeerIdentity>();
+  readonly #reportedIdentities = new Map<string, PeerIdentity>();
   #timer: NodeJS.Timeout | undefined;
   #hasLeft = false;
   #leaderlessMs = 0;
@@ -42,7 +42,7 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   onApplicationBootstrap(): void {
-    this.#timer = setInterval(() => this.#checkLeader(), intervalMs);
+    this.#timer = setInterval(() => this.#checkLeader(), pollIntervalMs);
     this.#timer.unref();
   }
 
@@ -51,14 +51,14 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   get addresses(): readonly string[] {
-    return [...this.#addresses().values()];
+    return [...this.#resolveAddresses().values()];
   }
 
   /** Returns the identity that the node last reported, in a handshake or through the shared database. */
   findSeen(nodeId: string): PeerIdentity | undefined {
     const { identity } = this.network;
     if (this.node.sharesDatabase && nodeId === identity.nodeId) return { ...identity, raftAddress: '' };
-    return this.#seen.get(nodeId);
+    return this.#reportedIdentities.get(nodeId);
   }
 
   /**
@@ -73,8 +73,9 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
 
   /** Builds the best available identity for a member that has not announced itself. */
   #inferIdentity({ nodeId, member }: LogMember): MemberIdentity {
-    const seen = this.#seen.get(nodeId);
-    if (seen && memberId(nodeId, seen.incarnation) === member) return pickIdentity(seen);
+    const reportedIdentity = this.#reportedIdentities.get(nodeId);
+    if (reportedIdentity && memberId(nodeId, reportedIdentity.incarnation) === member)
+      return pickIdentity(reportedIdentity);
     return {
       nodeId,
       incarnation: member.slice(memberId(nodeId, '').length),
@@ -94,23 +95,23 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
   #recordHandshake(peer: PeerIdentity): void {
     const { clusterId, nodeId } = this.network.identity;
     if (clusterId === null || peer.clusterId !== clusterId || peer.nodeId === nodeId) return;
-    this.#seen.set(peer.nodeId, peer);
+    this.#reportedIdentities.set(peer.nodeId, peer);
     this.#setTransportPeers();
   }
 
   #checkLeader(): void {
     const hasLeader = this.node.isStarted && this.consensus.status().leaderId !== null;
-    this.#leaderlessMs = hasLeader ? 0 : this.#leaderlessMs + intervalMs;
+    this.#leaderlessMs = hasLeader ? 0 : this.#leaderlessMs + pollIntervalMs;
     this.#setTransportPeers();
   }
 
   #setTransportPeers(): void {
     if (!this.node.isStarted || !this.network.transport) return;
-    this.network.transport.setPeers(this.#hasLeft ? new Map<string, string>() : this.#addresses());
+    this.network.transport.setPeers(this.#hasLeft ? new Map<string, string>() : this.#resolveAddresses());
     this.network.transport.setRemovedPeers(new Set(removedPeers(this.#peerSources())));
   }
 
-  #addresses(): ReadonlyMap<string, string> {
+  #resolveAddresses(): ReadonlyMap<string, string> {
     const addresses = new Map(peerAddresses(this.#peerSources()));
     addresses.delete(this.network.identity.nodeId);
     return addresses;
@@ -120,7 +121,7 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
     return {
       members: [...this.consensus.state.of(clusterMembers).all()],
       currentMembers: this.consensus.status().members.map(({ member }) => member),
-      seen: [...this.#seen.values()],
+      seen: [...this.#reportedIdentities.values()],
       configured: this.settings.clusterPeers ?? new Map<string, string>(),
       // Alternates between recorded and configured addresses, because either may be outdated.
       mayHaveMoved: this.#leaderlessMs % (2 * addressTrialMs) >= addressTrialMs,

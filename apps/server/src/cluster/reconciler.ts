@@ -19,7 +19,7 @@ const changeTimeoutMs = 5_000;
 @Injectable()
 export class Reconciler implements LeaderTask, OnModuleInit {
   readonly name = 'reconcile the Raft configuration';
-  #loggedBlocked = '';
+  #lastLoggedBlockedChanges = '';
 
   constructor(
     private readonly node: ConsensusNode,
@@ -39,32 +39,35 @@ export class Reconciler implements LeaderTask, OnModuleInit {
   async perform(): Promise<void> {
     const { log, sharesDatabase } = this.node;
     if (sharesDatabase) return;
-    const { configuration, commitIndex, members: known, nodeId } = log.status();
-    const progress = this.replicationProgress.toMemberProgress(known);
+    const { configuration, commitIndex, members: logMembers, nodeId } = log.status();
+    const progress = this.replicationProgress.toMemberProgress(logMembers);
     const members = [...this.consensus.state.of(clusterMembers).all()];
     const pending = pendingChanges(members, configuration, progress, commitIndex);
-    const step = pending.find((change) => isSafeChange(change, configuration, progress));
+    const nextChange = pending.find((change) => isSafeChange(change, configuration, progress));
     this.#logBlocked(pending.filter((change) => !isSafeChange(change, configuration, progress)));
-    if (step === undefined) return;
-    const own = known.find((member) => member.nodeId === nodeId)?.member;
+    if (nextChange === undefined) return;
+    const ownMemberId = logMembers.find((member) => member.nodeId === nodeId)?.member;
     // Transfer leadership before this node is removed or demoted, so that the others do not have to wait for an
     // election timeout.
-    if (step.type !== 'add-voter' && step.member === own) {
+    if (nextChange.type !== 'add-voter' && nextChange.member === ownMemberId) {
       await tryTransferLeadership(log, { to: null, timeoutMs: changeTimeoutMs }, this.logger);
       return;
     }
-    this.logger.info(`membership: ${step.type} ${step.member}`);
-    const change = { type: 'change', changes: [step], transition: 'auto' } as const;
+    this.logger.info(`membership: ${nextChange.type} ${nextChange.member}`);
+    const change = { type: 'change', changes: [nextChange], transition: 'auto' } as const;
     await log.changeMembership(change, { deadlineMs: performance.now() + changeTimeoutMs });
     this.tasks.wake();
   }
 
-  /** Enough voters were alive when these changes were committed, but one may have been removed or failed since. */
+  /**
+   * Logs the changes that would endanger the quorum. They were safe when they were committed, but a voter may have
+   * been removed or may have failed since.
+   */
   #logBlocked(changes: readonly MemberChange[]): void {
     const blocked = changes.map(({ type, member }) => `${type} ${member}`).join(', ');
-    if (blocked !== '' && blocked !== this.#loggedBlocked)
+    if (blocked !== '' && blocked !== this.#lastLoggedBlockedChanges)
       this.logger.warn(`membership: ${blocked} is blocked until enough other voters are alive`);
-    this.#loggedBlocked = blocked;
+    this.#lastLoggedBlockedChanges = blocked;
   }
 
   /** Ignores requests from an earlier term, which a new leader also sees while it catches up on the log. */

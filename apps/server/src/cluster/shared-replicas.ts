@@ -11,7 +11,7 @@ import { clusterMembers } from './cluster-members.table';
 import { announceMember } from './commands/announce-member.command';
 import { PeerDirectory } from './peer-directory';
 
-/** No real node can have this ID. */
+/** The identity in the one member row that represents all replicas. No real node can have this node ID. */
 const allReplicas = {
   nodeId: 'all replicas',
   incarnation: 'shared',
@@ -45,10 +45,10 @@ export class SharedReplicas implements LeaderTask, OnModuleInit {
     const versions = others.map((other) => this.directory.findSeen(other.nodeId)?.clusterVersion ?? 1);
     const clusterVersion = Math.min(newestClusterVersion, ...versions);
     const { state } = this.consensus;
-    const recorded = state.of(clusterMembers).get(allReplicas.nodeId);
+    const memberRow = state.of(clusterMembers).get(allReplicas.nodeId);
     // A replica with an older build cannot load this state, so it is not serving and can be ignored.
     if (clusterVersion < state.clusterVersion) return;
-    if (recorded?.clusterVersion === clusterVersion && recorded.version === release) return;
+    if (memberRow?.clusterVersion === clusterVersion && memberRow.version === release) return;
     await this.consensus.executeAsSystem(announceMember, { ...allReplicas, version: release, clusterVersion });
   }
 

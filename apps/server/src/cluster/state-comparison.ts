@@ -12,7 +12,7 @@ import { findDivergedNodes, latestVerdict } from './divergence.rules';
 import type { Verdict } from './divergence.rules';
 
 const hashesMethod = 'cluster/hashes';
-const intervalMs = 2_000;
+const compareIntervalMs = 2_000;
 /** The shorter interval used while the verdict is `unknown`. */
 const retryIntervalMs = 250;
 const requestTimeoutMs = 1_000;
@@ -29,7 +29,7 @@ type HashesResponse = readonly (readonly [index: number, hash: string])[];
 export class StateComparison implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
-  #diverged: readonly string[] = [];
+  #divergedNodeIds: readonly string[] = [];
   #mustNotLead = false;
 
   constructor(
@@ -41,7 +41,7 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
 
   /** The members whose state is known to differ from this node's. */
   get divergedNodes(): readonly string[] {
-    return this.#diverged;
+    return this.#divergedNodeIds;
   }
 
   onModuleInit(): void {
@@ -68,7 +68,7 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
     if (this.#mustNotLead) await this.#transferLeadership();
     this.#timer = setTimeout(
       () => void this.#compareAndSchedule(),
-      verdict === 'unknown' ? retryIntervalMs : intervalMs,
+      verdict === 'unknown' ? retryIntervalMs : compareIntervalMs,
     );
     this.#timer.unref();
   }
@@ -76,8 +76,8 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
   async #compare(): Promise<Verdict> {
     const { members } = this.node.log.status();
     const { nodeId, incarnation } = this.network.identity;
-    const own = memberId(nodeId, incarnation);
-    const others = members.filter(({ member }) => member !== own);
+    const ownMemberId = memberId(nodeId, incarnation);
+    const others = members.filter(({ member }) => member !== ownMemberId);
     if (others.length === members.length) return 'agreed';
     const peerHashes = new Map<string, CheckpointHashes>();
     await Promise.all(
@@ -87,9 +87,10 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
       }),
     );
     const ownHashes = this.#ownHashes();
-    this.#report(findDivergedNodes(ownHashes, peerHashes));
+    this.#logDivergedNodes(findDivergedNodes(ownHashes, peerHashes));
     const voters = members.filter(({ role }) => role === 'voter');
-    const hashesOf = ({ member, nodeId: id }: LogMember) => (member === own ? ownHashes : (peerHashes.get(id) ?? null));
+    const hashesOf = ({ member, nodeId: id }: LogMember) =>
+      member === ownMemberId ? ownHashes : (peerHashes.get(id) ?? null);
     return latestVerdict(ownHashes, voters.map(hashesOf));
   }
 
@@ -98,15 +99,18 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
     return response.then((hashes) => new Map(hashes)).catch(() => null);
   }
 
-  /** Returns the recorded hashes plus the current one, because in an idle cluster all nodes are at the same index. */
+  /**
+   * Returns the checkpoint hashes plus the current hash. The current hash is comparable too, because in an idle
+   * cluster all nodes are at the same index.
+   */
   #ownHashes(): CheckpointHashes {
     const { machine, hashCheckpoints } = this.node;
     return new Map([...hashCheckpoints.hashes, [machine.position.index, machine.hash]]);
   }
 
-  #report(diverged: readonly string[]): void {
-    const newlyDiverged = diverged.filter((nodeId) => !this.#diverged.includes(nodeId));
-    this.#diverged = diverged;
+  #logDivergedNodes(diverged: readonly string[]): void {
+    const newlyDiverged = diverged.filter((nodeId) => !this.#divergedNodeIds.includes(nodeId));
+    this.#divergedNodeIds = diverged;
     for (const nodeId of newlyDiverged)
       this.logger.error(
         `state hash mismatch: ${nodeId} has a different state than this node (${this.network.identity.nodeId})`,

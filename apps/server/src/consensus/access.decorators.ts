@@ -18,9 +18,9 @@ export const Executes = (command: Pick<CommandDefinition, 'requires'>) =>
 export const checkedAgainOnApply = Symbol('checked again on apply');
 
 /**
- * Declares that `apply` repeats all of the route's checks, so a recent state is enough and the write skips the read
- * barrier. A rejected request never reaches `apply`, so `validateAndPropose` passes the barrier before confirming a
- * rejection.
+ * Declares that `apply` repeats all of the route's checks, so the route can validate against a slightly stale state
+ * and skip the read barrier. A request that fails validation never reaches `apply`, so `validateAndPropose` waits for
+ * the barrier before it reports a rejection.
  */
 export const CheckedAgainOnApply = () => SetMetadata(checkedAgainOnApply, true);
 

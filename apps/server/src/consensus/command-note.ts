@@ -9,9 +9,9 @@ export interface OptionalNote {
 export const noteOf = ({ note }: OptionalNote): { readonly note?: string } => (note ? { note } : {});
 
 /**
- * Derives the next version of a command, which accepts a note. It shares the original `apply`, which stores the note if
- * there is one. Requests without a note keep using the original version, so they are executed, audited and deduplicated
- * as before.
+ * Derives the next version of a command, which accepts a note. The new version shares the original `apply`, which
+ * stores the note if there is one. Requests without a note keep using the original version, so they are executed,
+ * audited and deduplicated as before.
  */
 export function withNote<Payload extends OptionalNote, Result extends CommandResult>(
   command: CommandDefinition<Payload, Result>,

@@ -57,7 +57,7 @@ export interface Feature {
   readonly module?: () => Promise<Type>;
 }
 
-const builtIn: readonly PermissionRule[] = [
+const builtInRules: readonly PermissionRule[] = [
   { rule: 'anyone', check: () => undefined },
   {
     rule: 'the-system',
@@ -87,7 +87,7 @@ export class CommandRegistry {
   scopeOfProject: LookupById<ProjectScope> = () => undefined;
   environmentIdsOf: (state: StateView, projectId: string) => readonly string[] = () => [];
   readonly #subjects = new Map<string, LookupById<string>>();
-  readonly #rules = new Map<string, PermissionRule>(builtIn.map((rule) => [rule.rule, rule]));
+  readonly #rules = new Map<string, PermissionRule>(builtInRules.map((rule) => [rule.rule, rule]));
 
   constructor(...features: readonly Feature[]) {
     this.register(consensusFeature);

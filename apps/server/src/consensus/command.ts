@@ -50,7 +50,10 @@ export interface AuditNote {
   readonly versionAfter?: number | null;
 }
 
-/** JSON small enough for the exactly-once window: IDs, versions and times, but no content or secrets. */
+/**
+ * A command's result. It is stored for retries, so it must be small JSON: IDs, versions and times, but no content or
+ * secrets.
+ */
 export type CommandResult = object | null;
 
 /** The previous version of the command, and how to convert the payload to it. */
@@ -71,7 +74,7 @@ export interface CommandDefinition<Payload extends object = object, Result exten
   readonly version: number;
   /** The minimum cluster version at which the command may be proposed. Defaults to 1. */
   readonly since?: number;
-  /** The fallback for older cluster versions. */
+  /** The version of this command to propose while the cluster version is below `since`. */
   readonly before?: Predecessor<Payload, Result>;
   readonly requires: Permission;
   /** Allows API tokens to execute this command. Other commands require a session. */
@@ -90,7 +93,7 @@ export interface CommandDefinition<Payload extends object = object, Result exten
    * table.
    */
   recordRejection?(state: Pick<WritableState, 'append'>, payload: Payload, context: ApplyContext): void;
-  /** Reduces a large result to the part that the exactly-once window stores for replaying to a retried command. */
+  /** Reduces a large result to the part that is stored, and returned if the command is retried. */
   trimResult?(result: Result): CommandResult;
 }
 

@@ -39,6 +39,7 @@ const noop = (): void => undefined;
 /** Connects the log, the state machine and the persister, and starts and stops them in the right order. */
 @Injectable()
 export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstrap, OnModuleDestroy {
+  /** The applied index, for callers that wait until it reaches a value. */
   readonly applied = new Watermark();
   readonly hashCheckpoints = new HashCheckpoints();
   readonly observed = new NodeObservation();
@@ -49,10 +50,10 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     ),
   );
   readonly #listeners: ((applied: Applied) => void)[] = [];
-  #started: (Pick<OpenedNode, 'log' | 'state'> & { barrier: ReadBarrier; issuedIndexes: IssuedIndexes }) | undefined;
+  #components: (Pick<OpenedNode, 'log' | 'state'> & { barrier: ReadBarrier; issuedIndexes: IssuedIndexes }) | undefined;
   #confirmTimer: NodeJS.Timeout | undefined;
-  readonly #stopping = new AbortController();
-  #start: Promise<void> | undefined;
+  readonly #stopController = new AbortController();
+  #startup: Promise<void> | undefined;
   /** Set while a replica is reloading its state, to the reason for the reload. */
   #reloadReason: string | undefined;
 
@@ -70,23 +71,23 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   ) {}
 
   get log(): ReplicatedLog<Applied> {
-    return this.#running.log;
+    return this.#runningComponents.log;
   }
 
   get machine(): StateMachine {
-    return this.#running.state.machine;
+    return this.#runningComponents.state.machine;
   }
 
   get barrier(): ReadBarrier {
-    return this.#running.barrier;
+    return this.#runningComponents.barrier;
   }
 
   get issuedIndexes(): IssuedIndexes {
-    return this.#running.issuedIndexes;
+    return this.#runningComponents.issuedIndexes;
   }
 
   get persister(): OpenedNode['state']['persister'] {
-    return this.#running.state.persister;
+    return this.#runningComponents.state.persister;
   }
 
   /** True if the log and the tables are in a database that all replicas share. */
@@ -95,7 +96,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   }
 
   get isStarted(): boolean {
-    return this.#started !== undefined;
+    return this.#components !== undefined;
   }
 
   get appliedIndex(): number {
@@ -107,13 +108,13 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   }
 
   get snapshots(): StateSnapshots | undefined {
-    const state = this.#started?.state;
+    const state = this.#components?.state;
     return state instanceof NodeState ? state.snapshots : undefined;
   }
 
   /** Resolves when this node can serve. Rejects if it cannot start. */
   get started(): Promise<void> {
-    return this.#start ?? Promise.reject(new Error('the node has not been started'));
+    return this.#startup ?? Promise.reject(new Error('the node has not been started'));
   }
 
   /**
@@ -121,14 +122,14 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
    * for.
    */
   onApplicationBootstrap(): void {
-    this.#start = this.#boot(this.#stopping.signal);
+    this.#startup = this.#boot(this.#stopController.signal);
     // The error is delivered to callers of `started`.
-    this.#start.catch(() => undefined);
+    this.#startup.catch(() => undefined);
   }
 
   async onModuleDestroy(): Promise<void> {
-    this.#stopping.abort();
-    await Promise.race([this.#start?.catch(() => undefined), delay(startupGraceMs, undefined, { ref: false })]);
+    this.#stopController.abort();
+    await Promise.race([this.#startup?.catch(() => undefined), delay(startupGraceMs, undefined, { ref: false })]);
     await this.#pause();
     await this.network.stop();
     await this.database.stop();
@@ -145,7 +146,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   }
 
   async #run(dataSource: DataSource, signal: AbortSignal): Promise<void> {
-    const { log, state, onStarted } = await this.#engine.open(dataSource, this.#parts(), signal);
+    const { log, state, onStarted } = await this.#engine.open(dataSource, this.#engineDependencies(), signal);
     const issuedIndexes = new IssuedIndexes(log.identity.clusterId, () => state.machine);
     const barrier = new ReadBarrier(
       log,
@@ -153,7 +154,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
       (index) => issuedIndexes.rejectForeignIndex(index),
       this.observed,
     );
-    this.#started = { log, state, barrier, issuedIndexes };
+    this.#components = { log, state, barrier, issuedIndexes };
     this.applied.raise(state.appliedIndex);
     this.clock.follow(state.machine.position.lastAtMs);
     this.events.emitReplaced(state.appliedIndex);
@@ -164,7 +165,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     this.logger.info({ appliedIndex: this.applied.value, ...log.identity }, 'node is ready to serve');
   }
 
-  #parts(): NodeParts {
+  #engineDependencies(): NodeParts {
     const { clock, hashCheckpoints, observed, applied } = this;
     const onReplaced = (index: number): void => this.#onStateReplaced(index);
     const onBehind = (reason: string): void => this.#reload(reason);
@@ -173,26 +174,26 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
 
   /** Reloads the state from the tables, because the log no longer continues from this replica's applied index. */
   #reload(reason: string): void {
-    if (this.#reloadReason !== undefined || this.#stopping.signal.aborted) return;
+    if (this.#reloadReason !== undefined || this.#stopController.signal.aborted) return;
     this.#reloadReason = reason;
     this.logger.warn(`reloading state: ${reason}`);
     this.readiness.wait('The state is being reloaded.');
-    const previousStart = this.#start;
-    this.#start = (async () => {
+    const previousStart = this.#startup;
+    this.#startup = (async () => {
       await previousStart?.catch(noop);
       await this.#pause();
       this.#reloadReason = undefined;
-      await this.#run(this.database.dataSource, this.#stopping.signal);
+      await this.#run(this.database.dataSource, this.#stopController.signal);
     })();
-    this.#start.catch(this.options.onFatal);
+    this.#startup.catch(this.options.onFatal);
   }
 
   /** Stops everything that uses the log or the state. */
   async #pause(): Promise<void> {
     clearInterval(this.#confirmTimer);
     await this.tasks.stop();
-    await this.#started?.log.stop();
-    await this.#started?.state.persister.stop();
+    await this.#components?.log.stop();
+    await this.#components?.state.persister.stop();
   }
 
   /**
@@ -206,11 +207,11 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     const { dataSource } = this.database;
     this.readiness.wait(reason);
     await this.#pause();
-    const changed = change(this.#engine, dataSource);
-    const settled = changed.then(noop, noop);
-    this.#start = settled.then(() => this.#run(dataSource, this.#stopping.signal));
-    await this.#start.catch(this.options.onFatal);
-    return changed;
+    const changeResult = change(this.#engine, dataSource);
+    const changeSettled = changeResult.then(noop, noop);
+    this.#startup = changeSettled.then(() => this.#run(dataSource, this.#stopController.signal));
+    await this.#startup.catch(this.options.onFatal);
+    return changeResult;
   }
 
   get #engine(): LogEngine {
@@ -226,34 +227,34 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
 
   async #serve(log: ReplicatedLog<Applied>, barrier: ReadBarrier): Promise<void> {
     const { members } = log.status();
-    const isAlone = members.length === 1;
-    if (!isAlone && !this.network.hasPeers)
+    const isSingleNode = members.length === 1;
+    if (!isSingleNode && !this.network.hasPeers)
       throw new InvalidSettingError(
         'CLUSTER_SECRET',
         'no value',
         `the cluster secret, because the log in DATA_DIR belongs to a cluster with ${members.length} members`,
       );
-    const leads = (): boolean => log.status().role === 'leader';
-    let leader = log.status().leaderId;
-    log.onLeadership(({ leads: now, leaderId }) => {
-      if (leaderId !== leader) this.observed.onLeaderChange();
-      leader = leaderId;
-      if (now) this.tasks.wake();
+    const isLeader = (): boolean => log.status().role === 'leader';
+    let lastLeaderId = log.status().leaderId;
+    log.onLeadership(({ leads: becameLeader, leaderId }) => {
+      if (leaderId !== lastLeaderId) this.observed.onLeaderChange();
+      lastLeaderId = leaderId;
+      if (becameLeader) this.tasks.wake();
     });
-    if (isAlone) {
+    if (isSingleNode) {
       // A single node serves only after the first round of leader tasks, so that its first administrator exists.
       await barrier.confirm();
-      await this.tasks.start(leads, () => barrier.confirm());
+      await this.tasks.start(isLeader, () => barrier.confirm());
     }
     this.readiness.open();
     this.#confirmTimer = setInterval(() => void this.#confirm(barrier), confirmIntervalMs);
     this.#confirmTimer.unref();
-    if (!isAlone) void this.tasks.start(leads, () => barrier.confirm());
+    if (!isSingleNode) void this.tasks.start(isLeader, () => barrier.confirm());
   }
 
   /**
-   * A LogError is not logged: without a leader the state becomes stale, and reads that need a fresh state report that.
-   * Any other error is a bug.
+   * Confirms with the leader that the state is current. A LogError is expected while there is no leader and is not
+   * logged, because reads that need a fresh state report it. Any other error is a bug.
    */
   async #confirm(barrier: ReadBarrier): Promise<void> {
     try {
@@ -268,16 +269,16 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   }
 
   apply(entries: readonly CommittedEntry[]): readonly Applied[] {
-    const { state, log } = this.#running;
-    const leads = (): boolean => log.status().role === 'leader';
-    const results = this.observed.traces.traceApply(entries, leads, () => state.apply(entries));
+    const { state, log } = this.#runningComponents;
+    const isLeader = (): boolean => log.status().role === 'leader';
+    const results = this.observed.traces.traceApply(entries, isLeader, () => state.apply(entries));
     for (const applied of results) {
       this.events.publish(applied.events);
       for (const listener of this.#listeners) listener(applied);
     }
     this.applied.raise(state.appliedIndex);
-    const newest = entries.at(-1);
-    if (newest) this.clock.follow(newest.at);
+    const lastEntry = entries.at(-1);
+    if (lastEntry) this.clock.follow(lastEntry.at);
     return results;
   }
 
@@ -287,16 +288,16 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   }
 
   ready(): Promise<void> {
-    return this.#running.state.ready();
+    return this.#runningComponents.state.ready();
   }
 
   /** Resolves when the changes up to this index are visible to every PostgreSQL connection. */
   waitForFlush(index: number): Promise<void> {
-    return this.#running.state.waitForFlush(index);
+    return this.#runningComponents.state.waitForFlush(index);
   }
 
-  get #running() {
-    if (!this.#started) throw new Error('the node has not started');
-    return this.#started;
+  get #runningComponents() {
+    if (!this.#components) throw new Error('the node has not started');
+    return this.#components;
   }
 }

@@ -35,7 +35,7 @@ export interface Executed<Result> {
 export class ConsensusService {
   constructor(private readonly node: ConsensusNode) {}
 
-  /** The current rows. Pass a barrier first, then read synchronously. */
+  /** The current rows. For a consistent read, await `barrier` first and then read synchronously. */
   get state(): StateView {
     return this.node.machine.state;
   }
@@ -162,10 +162,10 @@ export class ConsensusService {
     payload: Payload,
     context: RequestContext,
   ): Promise<Executed<Result>> {
-    const repeated = this.findRepeated<Result>(context);
-    if (repeated) return repeated;
+    const earlierResult = this.findRepeated<Result>(context);
+    if (earlierResult) return earlierResult;
     const { commandId: id, actorId: actor, token, requestId, trace, plainHash } = context;
-    // Nodes on an older release can recognize a retried request only by its plain hash.
+    // Nodes on an older release can recognize a retried request only by its unkeyed hash.
     const fingerprint =
       this.state.clusterVersion < keyedFingerprintsSince ? (plainHash ?? context.fingerprint) : context.fingerprint;
     const envelope: Envelope = {
@@ -223,18 +223,18 @@ export class ConsensusService {
     const encoded = encode(envelope);
     deadline.markProposed();
     const data = encoded instanceof Uint8Array ? encoded : await encoded;
-    const proposed = this.node.log.propose(data, { deadlineMs: deadline.endsAt });
+    const proposal = this.node.log.propose(data, { deadlineMs: deadline.endsAt });
     const { index, result } = await translateErrors(
-      proposed.catch((error: unknown) => this.#findOutcomeAfterSnapshot(envelope, error)),
+      proposal.catch((error: unknown) => this.#findOutcomeAfterSnapshot(envelope, error)),
     );
     if (!result.outcome) throw new Error('a command was applied without an outcome');
     return toExecuted<Result>(index, result.outcome, result.duplicate);
   }
 
   /**
-   * Recovers the outcome from the state when the entry arrived in a snapshot, so the log cannot report it. With an
-   * Idempotency-Key, the entry may belong to an earlier request. The command then counts as repeated, because this node
-   * lacks any secret that only the first response contains.
+   * Looks up a command's outcome in the state. The log cannot report the outcome if this node received the entry as
+   * part of a snapshot. With an Idempotency-Key, the entry may belong to an earlier request. The command then counts
+   * as repeated, because this node lacks any secret that only the first response contains.
    */
   #findOutcomeAfterSnapshot(
     { id, fingerprint }: Envelope,

@@ -1,8 +1,9 @@
 import type { StateView } from './state/state';
 
 export interface Ciphertext {
+  /** The encrypted value. */
   readonly sealed: string;
-  /** The purpose that the value was encrypted for. */
+  /** The context that the value is bound to. Decryption fails with any other purpose. */
   readonly purpose: string;
 }
 

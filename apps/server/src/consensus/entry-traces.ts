@@ -9,10 +9,10 @@ type TracedEntry = Pick<CommittedEntry, 'index' | 'data'>;
  */
 const maxTrackedEntries = 1_000;
 
-const marker = Buffer.from('"trace":');
+const traceFieldMarker = Buffer.from('"trace":');
 const traceparentLength = 55;
-const quote = 0x22;
-const digitOne = 0x31;
+const quoteByte = 0x22;
+const digitOneByte = 0x31;
 
 /**
  * Returns the envelope's traceparent if it is sampled, without parsing the JSON. The first match is always correct:
@@ -21,12 +21,18 @@ const digitOne = 0x31;
 export function sampledTraceOf(data: Uint8Array | null): string | undefined {
   if (data === null) return undefined;
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
-  const start = bytes.indexOf(marker);
-  const from = start + marker.length + 1;
-  const end = from + traceparentLength;
+  const markerOffset = bytes.indexOf(traceFieldMarker);
+  const valueOffset = markerOffset + traceFieldMarker.length + 1;
+  const end = valueOffset + traceparentLength;
   // A sampled traceparent ends in 01, because no other flag is in use.
-  if (start < 0 || bytes[from - 1] !== quote || bytes[end - 1] !== digitOne || bytes[end] !== quote) return undefined;
-  return bytes.toString('latin1', from, end);
+  if (
+    markerOffset < 0 ||
+    bytes[valueOffset - 1] !== quoteByte ||
+    bytes[end - 1] !== digitOneByte ||
+    bytes[end] !== quoteByte
+  )
+    return undefined;
+  return bytes.toString('latin1', valueOffset, end);
 }
 
 /**
@@ -34,12 +40,13 @@ export function sampledTraceOf(data: Uint8Array | null): string | undefined {
  * the span that proposed the entry.
  */
 export class EntryTraces {
-  readonly #writing = new Map<number, number>();
-  readonly #applied = new Map<number, string>();
+  readonly #writeStartByIndex = new Map<number, number>();
+  readonly #unpersistedTraceByIndex = new Map<number, string>();
 
   recordWriteStart(entries: readonly TracedEntry[], startedAt: number): void {
     if (!tracing()) return;
-    for (const { index, data } of entries) if (sampledTraceOf(data)) setBounded(this.#writing, index, startedAt);
+    for (const { index, data } of entries)
+      if (sampledTraceOf(data)) setBounded(this.#writeStartByIndex, index, startedAt);
   }
 
   recordWrite(entries: readonly TracedEntry[], startedAt: number): void {
@@ -57,9 +64,10 @@ export class EntryTraces {
   }
 
   /**
-   * Only the leader (`leads`) records a `replicate` span, which runs from its own write until a quorum has the entry.
+   * Runs `apply` and records its spans. Only the leader records a `replicate` span, which runs from the start of its
+   * own write until a quorum has the entry.
    */
-  traceApply<T>(entries: readonly CommittedEntry[], leads: () => boolean, apply: () => T): T {
+  traceApply<T>(entries: readonly CommittedEntry[], isLeader: () => boolean, apply: () => T): T {
     const tracer = tracing();
     if (!tracer) return apply();
     const startedAt = performance.now();
@@ -68,27 +76,27 @@ export class EntryTraces {
     for (const { index, data } of entries) {
       const trace = sampledTraceOf(data);
       if (!trace) continue;
-      const replicatedFrom = this.#writing.get(index);
-      this.#writing.delete(index);
-      if (replicatedFrom !== undefined && leads())
-        tracer.record('replicate', trace, replicatedFrom, startedAt, indexAttribute(index));
+      const writeStartedAt = this.#writeStartByIndex.get(index);
+      this.#writeStartByIndex.delete(index);
+      if (writeStartedAt !== undefined && isLeader())
+        tracer.record('replicate', trace, writeStartedAt, startedAt, indexAttribute(index));
       tracer.record('apply', trace, startedAt, endedAt, {
         ...indexAttribute(index),
         [batchEntriesAttribute]: entries.length,
       });
-      setBounded(this.#applied, index, trace);
+      setBounded(this.#unpersistedTraceByIndex, index, trace);
     }
     return result;
   }
 
   recordBatch({ from, to, startedAt, durable }: WrittenBatch): void {
     const tracer = tracing();
-    if (!tracer || this.#applied.size === 0) return;
+    if (!tracer || this.#unpersistedTraceByIndex.size === 0) return;
     const now = performance.now();
     const attributes = { [batchEntriesAttribute]: to - from, 'config_guardian.durable': durable };
-    for (const [index, trace] of this.#applied) {
+    for (const [index, trace] of this.#unpersistedTraceByIndex) {
       if (index > to) continue;
-      this.#applied.delete(index);
+      this.#unpersistedTraceByIndex.delete(index);
       tracer.record('persist', trace, startedAt, now, { ...indexAttribute(index), ...attributes });
     }
   }

@@ -13,7 +13,10 @@ export interface Envelope<Payload extends object = object> {
   readonly trace: string | null;
   /** A hash of the method, path and body. The same ID with a different fingerprint is a different request. */
   readonly fingerprint: string;
-  /** The proposer's applied index. A command older than the exactly-once window is rejected. */
+  /**
+   * The proposer's applied index when it proposed the command. If that index is too old for a duplicate to be
+   * detected, the command is rejected.
+   */
   readonly birthIndex: number;
   readonly payload: Payload;
 }

@@ -16,7 +16,8 @@ export interface HashedHistory {
   /** Returns the hashes of the stored rows, keyed by their audit record's log index. */
   hashesIn(transaction: EntityManager, range: IndexBounds): Promise<ReadonlyMap<number, string>>;
   /**
-   * Returns the projects that these audit records affect only through such rows, limited to those the actor may see.
+   * For each audit record, returns the projects that appear only in the record's history rows and not in the record
+   * itself. Omits projects that the actor may not see.
    */
   projectsAt(
     transaction: EntityManager,
@@ -24,6 +25,9 @@ export interface HashedHistory {
     actorId: string | null,
     indexes: readonly number[],
   ): Promise<ReadonlyMap<number, readonly string[]>>;
-  /** Lists the audit records that affect the project only through such rows, limited to those the reader may see. */
+  /**
+   * Returns the lists of audit records that name the project only in their history rows. Omits records that the reader
+   * may not see.
+   */
   listsOf(state: StateView, reader: AuditLogReader): readonly RecordList[];
 }

@@ -37,8 +37,8 @@ export class History {
   async at<T>(index: number, deadline: Deadline, query: Query<T>): Promise<T> {
     for (;;) {
       await this.consensus.waitForFlush(deadline, index);
-      const found = await this.#readAt(index, query);
-      if (found) return found.result;
+      const read = await this.#readAt(index, query);
+      if (read) return read.result;
       if (deadline.remainingMs <= retryDelayMs)
         reject('not-ready', { detail: "This node's database is catching up.", retryAfterSeconds: 1 });
       await delay(retryDelayMs);
@@ -52,16 +52,16 @@ export class History {
   async #readAt<T>(index: number, query: Query<T>): Promise<{ readonly result: T } | undefined> {
     const runner = this.database.dataSource.createQueryRunner();
     const client = (await runner.connect()) as PoolClient;
-    const begun = client.query(withSettings(client, beginAndSelectIndex));
+    const beginResult = client.query(withSettings(client, beginAndSelectIndex));
     const pendingResult = query(runner.manager);
     // Nothing was written, so roll back. If that fails, the connection is broken and the pool discards it.
     const finish = async (): Promise<void> => {
       await client.query('ROLLBACK').catch(() => undefined);
       await runner.release();
     };
-    void Promise.allSettled([begun, pendingResult]).then(finish);
+    void Promise.allSettled([beginResult, pendingResult]).then(finish);
     // The driver's types do not reflect that a multi-statement query returns one result per statement.
-    const meta = ((await begun) as unknown as QueryResult<{ applied_index: string }>[]).at(-1);
+    const meta = ((await beginResult) as unknown as QueryResult<{ applied_index: string }>[]).at(-1);
     const appliedIndex = Number(meta?.rows[0]?.applied_index ?? 0);
     return appliedIndex < index ? undefined : { result: await pendingResult };
   }

@@ -2,60 +2,60 @@ import type { PinoLogger } from 'nestjs-pino';
 import { LeaderTasks } from './leader-tasks';
 
 const never = (): Promise<void> => new Promise(() => undefined);
-const leads = (): boolean => true;
+const isLeader = (): boolean => true;
 
 describe('LeaderTasks', () => {
   const warn = jest.fn();
-  let performed: number;
+  let runCount: number;
   let tasks: LeaderTasks;
 
   beforeEach(() => {
     jest.useFakeTimers();
     warn.mockClear();
-    performed = 0;
+    runCount = 0;
     tasks = new LeaderTasks({ warn } as unknown as PinoLogger);
-    tasks.register({ name: 'count', perform: () => Promise.resolve(void (performed += 1)) });
+    tasks.register({ name: 'count', perform: () => Promise.resolve(void (runCount += 1)) });
   });
   afterEach(() => jest.useRealTimers());
 
   it('confirms the state before each round and runs tasks repeatedly', async () => {
     let confirmations = 0;
-    await tasks.start(leads, () => Promise.resolve((confirmations += 1)));
-    expect([confirmations, performed]).toEqual([1, 1]);
+    await tasks.start(isLeader, () => Promise.resolve((confirmations += 1)));
+    expect([confirmations, runCount]).toEqual([1, 1]);
     await jest.advanceTimersByTimeAsync(1_000);
-    expect([confirmations, performed]).toEqual([3, 3]);
+    expect([confirmations, runCount]).toEqual([3, 3]);
     await tasks.stop();
   });
 
   it('times out a confirmation that hangs and runs tasks after a later one succeeds', async () => {
     const confirm = jest.fn(never);
-    void tasks.start(leads, confirm);
+    void tasks.start(isLeader, confirm);
     await jest.advanceTimersByTimeAsync(10_000);
     expect(confirm.mock.calls.length).toBeGreaterThan(1);
-    expect(performed).toBe(0);
+    expect(runCount).toBe(0);
     confirm.mockImplementation(() => Promise.resolve());
     await jest.advanceTimersByTimeAsync(10_000);
-    expect(performed).toBeGreaterThan(0);
+    expect(runCount).toBeGreaterThan(0);
     await tasks.stop();
   });
 
   it('stops even if a confirmation hangs', async () => {
-    void tasks.start(leads, never);
+    void tasks.start(isLeader, never);
     await jest.advanceTimersByTimeAsync(100);
     // The fake clock does not advance, so this proves that stop() does not wait.
     await tasks.stop();
-    expect(performed).toBe(0);
+    expect(runCount).toBe(0);
   });
 
   it('stops even if a task hangs', async () => {
     tasks.register({ name: 'hang', perform: never });
-    void tasks.start(leads, () => Promise.resolve());
+    void tasks.start(isLeader, () => Promise.resolve());
     await jest.advanceTimersByTimeAsync(100);
     const stopped = jest.fn();
     void tasks.stop().then(stopped);
     await jest.advanceTimersByTimeAsync(2_000);
     expect(stopped).toHaveBeenCalled();
     await jest.advanceTimersByTimeAsync(10_000);
-    expect(performed).toBe(1);
+    expect(runCount).toBe(1);
   });
 });

@@ -11,10 +11,10 @@ export interface LeaderTask {
   perform(): Promise<void>;
 }
 
-const intervalMs = 500;
+const roundIntervalMs = 500;
 /**
- * A state that is not confirmed within this time is not keeping up with the log, for example because its database is
- * unavailable.
+ * How long a round waits for the state to catch up with the log. The state may fall behind, for example, while the
+ * database is unavailable.
  */
 const confirmTimeoutMs = 5_000;
 /**
@@ -23,6 +23,7 @@ const confirmTimeoutMs = 5_000;
  */
 const stopTimeoutMs = 1_000;
 
+/** Runs the registered tasks in rounds, one task at a time, while this node is the leader. */
 @Injectable()
 export class LeaderTasks {
   readonly #tasks: LeaderTask[] = [];
@@ -31,7 +32,7 @@ export class LeaderTasks {
   #isRoundRequested = false;
   #isStopped = true;
   #isLeader: () => boolean = () => false;
-  #confirm: () => Promise<unknown> = () => Promise.resolve();
+  #confirmState: () => Promise<unknown> = () => Promise.resolve();
   /** Cancels the wait for a confirmation. */
   #cancelConfirmation: () => void = () => undefined;
 
@@ -47,7 +48,7 @@ export class LeaderTasks {
    */
   async start(isLeader: () => boolean, confirm: () => Promise<unknown>): Promise<void> {
     this.#isLeader = isLeader;
-    this.#confirm = confirm;
+    this.#confirmState = confirm;
     this.#isStopped = false;
     this.wake();
     await this.#round;
@@ -61,7 +62,7 @@ export class LeaderTasks {
     this.#round = this.#runRounds().then(() => {
       this.#round = undefined;
       if (this.#isStopped) return;
-      this.#timer = setTimeout(() => this.wake(), intervalMs);
+      this.#timer = setTimeout(() => this.wake(), roundIntervalMs);
       this.#timer.unref();
     });
   }
@@ -78,11 +79,11 @@ export class LeaderTasks {
   async #runRounds(): Promise<void> {
     while (this.#isRoundRequested && !this.#isStopped) {
       this.#isRoundRequested = false;
-      await this.#perform();
+      await this.#runTasks();
     }
   }
 
-  async #perform(): Promise<void> {
+  async #runTasks(): Promise<void> {
     // If the confirmation fails, this node has lost leadership, cannot prove that it has it, or has not yet applied all
     // committed entries.
     if (!this.#isLeader() || !(await this.#isConfirmed())) return;
@@ -105,7 +106,7 @@ export class LeaderTasks {
         resolve(isConfirmed);
       };
       this.#cancelConfirmation = settle(false);
-      this.#confirm().then(settle(true), settle(false));
+      this.#confirmState().then(settle(true), settle(false));
     });
   }
 }

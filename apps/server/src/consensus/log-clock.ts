@@ -19,27 +19,28 @@ const jumpConfirmationMs = 60_000;
 const suspendedMs = (): number => (process.platform === 'linux' ? uptime() * 1_000 - performance.now() : 0);
 
 /**
- * Derives log time from this machine's clock. The leader timestamps entries with its own clock, and log time never goes
- * backward. If one leader's clock is ahead, the whole cluster follows it, and keys and sessions expire early. Log time
- * then runs slightly slower until the clocks catch up. If it stood still instead, a key with five seconds left would
- * stay valid the whole time.
- * Expiry cannot be undone by correcting a clock (the one-day restore window is an example). So a clock that jumps days
- * ahead for a few seconds never affects the log, unless the node starts with that clock.
+ * Derives log time from this machine's clock. The leader timestamps entries with its own clock, and log time never
+ * goes backward. If one leader's clock is ahead, the whole cluster follows it, and keys and sessions expire early. Log
+ * time then runs slightly slower until the clocks catch up. If log time stood still instead, a key with five seconds
+ * left would stay valid until then.
+ *
+ * Correcting a clock cannot undo an expiry, such as the end of the one-day restore window. A large forward jump is
+ * therefore ignored until it has persisted for a minute, unless the node starts with that clock.
  */
 export class LogClock {
-  #newest = { at: 0, seenAtMs: 0 };
+  #latestEntry = { at: 0, seenAtMs: 0 };
   #warnedAt = -Infinity;
   /** The accepted offset between the wall clock and the monotonic clock. */
-  #epoch = Date.now() - performance.now();
+  #acceptedOffsetMs = Date.now() - performance.now();
   #suspendedMs = suspendedMs();
   /** The monotonic time at which a jump that has not been accepted yet was first seen. */
   #jumpedAt: number | undefined;
 
   constructor(private readonly warn: (aheadMs: number) => void) {}
 
-  /** `at` is the timestamp of an applied entry, in milliseconds since the epoch. */
+  /** Advances log time to `at`, the timestamp of an applied entry in milliseconds since the epoch. */
   follow(at: number): void {
-    if (at >= this.#slewedTime) this.#newest = { at, seenAtMs: performance.now() };
+    if (at >= this.#slewedTime) this.#latestEntry = { at, seenAtMs: performance.now() };
     const { aheadMs } = this;
     if (aheadMs <= toleranceMs || performance.now() - this.#warnedAt < warnIntervalMs) return;
     this.#warnedAt = performance.now();
@@ -57,16 +58,16 @@ export class LogClock {
   }
 
   get #acceptedTime(): number {
-    const [clock, monotonic] = [Date.now(), performance.now()];
-    const epoch = clock - monotonic;
-    const jumpMs = epoch - this.#epoch;
+    const [wallTime, monotonic] = [Date.now(), performance.now()];
+    const offsetMs = wallTime - monotonic;
+    const jumpMs = offsetMs - this.#acceptedOffsetMs;
     if (jumpMs > maxJumpMs && !this.#hasSleptFor(jumpMs - maxJumpMs)) {
       this.#jumpedAt ??= monotonic;
-      if (monotonic - this.#jumpedAt < jumpConfirmationMs) return Math.round(this.#epoch + monotonic);
+      if (monotonic - this.#jumpedAt < jumpConfirmationMs) return Math.round(this.#acceptedOffsetMs + monotonic);
     }
     this.#jumpedAt = undefined;
-    this.#epoch = epoch;
-    return clock;
+    this.#acceptedOffsetMs = offsetMs;
+    return wallTime;
   }
 
   /** Reading the uptime is comparatively slow, so this is called only after a jump. */
@@ -78,7 +79,7 @@ export class LogClock {
   }
 
   get #slewedTime(): number {
-    const { at, seenAtMs } = this.#newest;
+    const { at, seenAtMs } = this.#latestEntry;
     return at + (performance.now() - seenAtMs) * slewRate;
   }
 }

@@ -7,7 +7,7 @@ import type { NodeState } from './node-state';
 import type { SharedState } from './shared-database/shared-state';
 import type { Applied } from './state-machine';
 
-/** The parts of a node that its log and state need. */
+/** The components and callbacks that a node passes to its log engine. */
 export interface NodeParts {
   /** The highest index that this process has exposed to clients. */
   readonly exposedIndex: number;
@@ -30,14 +30,14 @@ export interface OpenedNode {
 
 /** Where the log is stored: on each node's disk, or in a shared database. */
 export interface LogEngine {
-  open(dataSource: DataSource, parts: NodeParts, signal: AbortSignal): Promise<OpenedNode>;
+  open(dataSource: DataSource, dependencies: NodeParts, signal: AbortSignal): Promise<OpenedNode>;
   /**
    * Replaces the log and the tables together. Nothing on this node may use them in the meantime. `install` replaces the
    * tables. `lastIndex` is the log's last index at the time the caller decided to replace it.
    */
   replace<Result>(
     dataSource: DataSource,
-    begin: LogContinuation,
+    newLog: LogContinuation,
     lastIndex: number,
     install: () => Promise<Result>,
   ): Promise<Result>;

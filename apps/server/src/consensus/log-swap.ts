@@ -20,12 +20,12 @@ export type SwapRecovery = 'none' | 'finished' | 'undone';
  */
 export async function swapLog<Result>(
   logDirectory: string,
-  begin: LogContinuation,
+  newLog: LogContinuation,
   changeDatabase: () => Promise<Result>,
   fileSystem: FileSystem = new RealFileSystem(),
 ): Promise<Result> {
   removeStagedLog(logDirectory, fileSystem);
-  writeContinuedLog(stagingDirectoryOf(logDirectory), begin, fileSystem);
+  writeContinuedLog(stagingDirectoryOf(logDirectory), newLog, fileSystem);
   const result = await changeDatabase();
   activateStagedLog(logDirectory, fileSystem);
   return result;
@@ -82,8 +82,8 @@ async function ownerOf(dataSource: DataSource): Promise<NodeIdentity | undefined
 }
 
 /**
- * An incomplete staged log is unreadable. That is safe to treat as no match, because the database is changed only after
- * the log is complete.
+ * Returns true if the log in the directory belongs to the owner. A staged log that is incomplete cannot be read and
+ * counts as no match. That is safe, because the database is changed only after the staged log is complete.
  */
 async function belongsTo(directory: string, owner: NodeIdentity, fileSystem: FileSystem): Promise<boolean> {
   if (!logExists(directory, fileSystem)) return false;

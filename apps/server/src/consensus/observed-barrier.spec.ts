@@ -2,7 +2,7 @@ import { observedBarrier, observedRound } from './observed-barrier';
 
 const recorded: (readonly [level: string, outcome: string, seconds: number])[] = [];
 const observed = { onBarrier: (...call: (typeof recorded)[number]) => void recorded.push(call) };
-const counted = () => recorded.map(([level, outcome]) => `${level} ${outcome}`);
+const recordedOutcomes = () => recorded.map(([level, outcome]) => `${level} ${outcome}`);
 beforeEach(() => recorded.splice(0));
 
 it('records each read that waits on its own, with its outcome', async () => {
@@ -10,7 +10,7 @@ it('records each read that waits on its own, with its outcome', async () => {
   await expect(observedBarrier(observed, 'linearizable', () => Promise.reject(new Error('no leader')))).rejects.toThrow(
     'no leader',
   );
-  expect(counted()).toEqual(['local passed', 'linearizable refused']);
+  expect(recordedOutcomes()).toEqual(['local passed', 'linearizable refused']);
   expect(recorded.every(([, , seconds]) => seconds >= 0 && seconds < 10)).toBe(true);
 });
 
@@ -20,5 +20,5 @@ it('records a round once, no matter how many reads wait for it', async () => {
     expect(observedRound(observed, first)).toBe(first);
     await expect(observedRound(observed, second)).rejects.toThrow('lost');
   }
-  expect(counted().sort()).toEqual(['linearizable passed', 'linearizable refused']);
+  expect(recordedOutcomes().sort()).toEqual(['linearizable passed', 'linearizable refused']);
 });

@@ -8,14 +8,14 @@ export function observedBarrier<T>(
   level: ReadLevel,
   wait: () => Promise<T>,
 ): Promise<T> {
-  const passed = inSpan('read barrier', { 'config_guardian.level': level }, wait);
-  recordWait(observed, level, passed);
-  return passed;
+  const barrierWait = inSpan('read barrier', { 'config_guardian.level': level }, wait);
+  recordWait(observed, level, barrierWait);
+  return barrierWait;
 }
 
 const recordedRounds = new WeakSet<Promise<unknown>>();
 
-/** Records a round once, even though many reads wait for it. Returns the same promise. */
+/** Records the duration of a ReadIndex round once, even though many reads wait for the round. Returns the same promise. */
 export function observedRound<T>(observed: Pick<NodeObservation, 'onBarrier'>, round: Promise<T>): Promise<T> {
   if (recordedRounds.has(round)) return round;
   recordedRounds.add(round);
@@ -23,9 +23,13 @@ export function observedRound<T>(observed: Pick<NodeObservation, 'onBarrier'>, r
   return round;
 }
 
-function recordWait(observed: Pick<NodeObservation, 'onBarrier'>, level: ReadLevel, passed: Promise<unknown>): void {
+function recordWait(
+  observed: Pick<NodeObservation, 'onBarrier'>,
+  level: ReadLevel,
+  barrierWait: Promise<unknown>,
+): void {
   const startedAt = performance.now();
   const recordOutcome = (outcome: 'passed' | 'refused') => (): void =>
     observed.onBarrier(level, outcome, (performance.now() - startedAt) / 1000);
-  passed.then(recordOutcome('passed'), recordOutcome('refused'));
+  barrierWait.then(recordOutcome('passed'), recordOutcome('refused'));
 }

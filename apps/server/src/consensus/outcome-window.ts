@@ -25,10 +25,13 @@ export const windowLength = 65_536;
 /** From this cluster version on, fingerprints are keyed hashes that only the nodes can compute. */
 export const keyedFingerprintsSince = 3;
 
-/** Returns true for a base64url SHA-256, as older releases store. Keyed fingerprints contain a colon. */
+/**
+ * Returns true for an unkeyed fingerprint (a base64url SHA-256), as older releases store. Keyed fingerprints contain a
+ * colon.
+ */
 export const isPlainHash = (fingerprint: string): boolean => /^[\w-]{43}$/.test(fingerprint);
 
-/** Excludes outcomes that have left the window but are still in the database. */
+/** Builds the SQL clause that skips outcomes that have left the window but are still in the database. */
 export const outcomesInWindow = (index: number, length: number): string =>
   `WHERE index > ${index - length} ORDER BY index`;
 
@@ -44,8 +47,8 @@ interface SerializedOutcome {
 }
 
 /**
- * The first outcome of each recent command, by command ID. Outcomes are evicted by log index rather than by time, so
- * that every node evicts the same ones.
+ * The exactly-once window: the first outcome of each recent command, by command ID, so that a retried command is not
+ * applied twice. Outcomes are evicted by log index rather than by time, so that every node evicts the same ones.
  */
 export class OutcomeWindow {
   readonly #byCommandId = new Map<string, SerializedOutcome>();
@@ -74,9 +77,9 @@ export class OutcomeWindow {
     return birthIndex <= index - this.length;
   }
 
-  /** `text` is the outcome as JSON, as stored in `command_outcomes`. Must be called in log order. */
-  add(commandId: string, index: number, fingerprint: string, text: string): void {
-    const stored = { commandId, index, fingerprint, text };
+  /** Adds an outcome, in the JSON form that `command_outcomes` stores. Must be called in log order. */
+  add(commandId: string, index: number, fingerprint: string, outcomeJson: string): void {
+    const stored = { commandId, index, fingerprint, text: outcomeJson };
     this.#byCommandId.set(commandId, stored);
     this.#order.push(stored);
   }

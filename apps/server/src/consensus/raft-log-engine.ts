@@ -26,7 +26,7 @@ export class RaftLogEngine implements LogEngine {
     private readonly logger: PinoLogger,
   ) {}
 
-  async open(dataSource: DataSource, parts: NodeParts, signal: AbortSignal): Promise<OpenedNode> {
+  async open(dataSource: DataSource, dependencies: NodeParts, signal: AbortSignal): Promise<OpenedNode> {
     const { logDirectory, windowLength, onFatal } = this.options;
     const swapRecovery = await recoverLogSwap(logDirectory, dataSource);
     if (swapRecovery !== 'none') this.logger.warn(`an interrupted restore or recovery has now been ${swapRecovery}`);
@@ -34,14 +34,14 @@ export class RaftLogEngine implements LogEngine {
     requireNoUnfinishedRestore(dataDir);
     endRestore(dataDir);
     signal.throwIfAborted();
-    const log = await this.#openLog(parts, signal);
+    const log = await this.#openLog(dependencies, signal);
     const state = await NodeState.restore(dataSource, this.registry, log, {
       ...(windowLength !== undefined && { windowLength }),
       onFatal,
       log: this.logger,
-      hashCheckpoints: parts.hashCheckpoints,
-      observed: parts.observed,
-      onReplaced: parts.onReplaced,
+      hashCheckpoints: dependencies.hashCheckpoints,
+      observed: dependencies.observed,
+      onReplaced: dependencies.onReplaced,
     });
     this.network.serve(log);
     return { log, state, onStarted: () => this.bootstrap.onLogOpened(() => log.status()) };
@@ -50,13 +50,13 @@ export class RaftLogEngine implements LogEngine {
   /** Locks the data directory, so that no other process can replace the log at the same time. */
   async replace<Result>(
     _dataSource: DataSource,
-    begin: LogContinuation,
+    newLog: LogContinuation,
     _lastIndex: number,
     install: () => Promise<Result>,
   ): Promise<Result> {
     const { logDirectory } = this.options;
     const unlock = await lockDirectory(dirname(logDirectory));
-    return swapLog(logDirectory, begin, install).finally(unlock);
+    return swapLog(logDirectory, newLog, install).finally(unlock);
   }
 
   async #openLog({ clock, observed }: NodeParts, signal: AbortSignal): Promise<RaftLog<Applied>> {

@@ -28,7 +28,7 @@ class ManualLog implements BarrierLog {
 }
 
 /** Waits for all pending promise callbacks. */
-const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 const aDeadline = (): Deadline => Deadline.after(10_000);
 const local = (overrides: Partial<ReadConsistency> = {}): ReadConsistency => ({
   ...linearizable,
@@ -41,29 +41,29 @@ describe('ReadBarrier', () => {
   let applied: Watermark;
   let clock: number;
   let barrier: ReadBarrier;
-  let done: Map<string, string>;
+  let resultsByName: Map<string, string>;
   const seconds: number[] = [];
 
   beforeEach(() => {
     log = new ManualLog();
     applied = new Watermark(100);
     clock = 1_000;
-    done = new Map();
+    resultsByName = new Map();
     seconds.length = 0;
-    const observed = { onRound: (took: number) => void seconds.push(took) };
+    const observed = { onRound: (durationSeconds: number) => void seconds.push(durationSeconds) };
     barrier = new ReadBarrier(log, applied, undefined, observed, () => clock);
   });
 
   /** Starts a read and records its result in `done` under this name. */
   function read(name: string): void {
     barrier.waitForIndex(linearizable, aDeadline()).then(
-      (index) => done.set(name, `at ${index}`),
-      (error: Error) => done.set(name, error.message),
+      (index) => resultsByName.set(name, `at ${index}`),
+      (error: Error) => resultsByName.set(name, error.message),
     );
   }
   const results = async (): Promise<Record<string, string>> => {
-    await settled();
-    return Object.fromEntries(done);
+    await flushPromises();
+    return Object.fromEntries(resultsByName);
   };
 
   it('makes a read that arrives after a round was sent wait for the next round', async () => {
@@ -103,7 +103,7 @@ describe('ReadBarrier', () => {
     read('last');
     log.rounds[1]?.confirm(100);
     expect(Object.keys(await results())).toHaveLength(51);
-    expect(done.has('last')).toBe(false);
+    expect(resultsByName.has('last')).toBe(false);
     expect(log.rounds).toHaveLength(3);
     log.rounds[2]?.confirm(100);
     expect(await results()).toHaveProperty('last');
@@ -116,7 +116,7 @@ describe('ReadBarrier', () => {
     const [behind, foreign] = [barrier.isAheadOfAll(105), barrier.isAheadOfAll(106)];
     log.rounds[0]?.confirm(105);
     applied.raise(105);
-    await settled();
+    await flushPromises();
     log.rounds[1]?.confirm(105);
     expect(await Promise.all([behind, foreign])).toEqual([false, true]);
   });
@@ -136,7 +136,7 @@ describe('ReadBarrier', () => {
     clock += 30;
     expect(barrier.wasConfirmed).toBe(false);
     log.rounds[0]?.confirm(100);
-    await settled();
+    await flushPromises();
     expect([barrier.wasConfirmed, barrier.ageMs, seconds]).toEqual([true, 30, [0.03]]);
     read('two');
     clock += 70;
@@ -146,7 +146,7 @@ describe('ReadBarrier', () => {
       code: 'too-stale',
     });
     log.rounds[1]?.confirm(100);
-    await settled();
+    await flushPromises();
     expect(barrier.ageMs).toBe(70);
   });
 
@@ -163,7 +163,7 @@ describe('ReadBarrier', () => {
   it('rejects all reads that share a failed round, and starts a new round for later reads', async () => {
     for (const name of ['sent', 'waiting', 'waiting too']) read(name);
     log.rounds[0]?.confirm(100);
-    await settled();
+    await flushPromises();
     log.rounds[1]?.fail(new Error('no answer'));
     expect(await results()).toEqual({ sent: 'at 100', waiting: 'no answer', 'waiting too': 'no answer' });
     read('afterwards');

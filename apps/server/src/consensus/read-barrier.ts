@@ -8,7 +8,7 @@ import type { ReadConsistency } from '../common/http/request-context';
 /** The part of the log that the barrier uses. */
 export interface BarrierLog {
   readIndex(): Promise<number>;
-  /** How long to batch reads between rounds. Set only by a log whose rounds are expensive. */
+  /** The minimum pause between two rounds, during which reads accumulate. Set only by a log whose rounds are expensive. */
   readonly gatherMs?: number;
   status(): LogStatus;
 }
@@ -23,11 +23,11 @@ export interface BarrierObservation {
  */
 export class ReadBarrier {
   /** The round in flight. */
-  #sent: Promise<number> | undefined;
+  #currentRound: Promise<number> | undefined;
   /** The next round, which serves all reads that arrive before it is sent. */
-  #next: Promise<number> | undefined;
-  #freshSince = Number.NEGATIVE_INFINITY;
-  #endedAt = Number.NEGATIVE_INFINITY;
+  #nextRound: Promise<number> | undefined;
+  #confirmedAt = Number.NEGATIVE_INFINITY;
+  #lastRoundEndedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
     private readonly log: BarrierLog,
@@ -43,12 +43,12 @@ export class ReadBarrier {
    * sent.
    */
   get ageMs(): number {
-    return this.now() - this.#freshSince;
+    return this.now() - this.#confirmedAt;
   }
 
   /** True if a leader has confirmed the state since the node started. Until then, its age is unknown. */
   get wasConfirmed(): boolean {
-    return this.#freshSince !== Number.NEGATIVE_INFINITY;
+    return this.#confirmedAt !== Number.NEGATIVE_INFINITY;
   }
 
   /** Resolves with an index that the state has reached. */
@@ -69,46 +69,46 @@ export class ReadBarrier {
 
   /** Completes one round, after which the state reflects every write that was acknowledged before the call. */
   confirm(): Promise<number> {
-    const isIdle = this.#next === undefined && this.#sent === undefined && this.#gatherMs === 0;
+    const isIdle = this.#nextRound === undefined && this.#currentRound === undefined && this.#minPauseMs === 0;
     // The round in flight may have been sent before this read arrived, so the read waits for the next one.
-    return isIdle ? this.#send() : (this.#next ??= this.#sendNext());
+    return isIdle ? this.#send() : (this.#nextRound ??= this.#sendNext());
   }
 
   /**
-   * Returns true if the index is ahead of every node, so no client can have received it from this cluster. Any index
-   * that a node has exposed was already committed, and this node has applied it after a confirmed round.
+   * Returns true if the index is ahead of every node, so no client can have received it from this cluster. Nodes
+   * expose only committed indexes, and after a confirmed round this node has applied all of them.
    */
   async isAheadOfAll(index: number): Promise<boolean> {
     if (index > this.applied.value) await this.confirm();
     return index > this.applied.value;
   }
 
-  get #gatherMs(): number {
+  get #minPauseMs(): number {
     return this.log.gatherMs ?? 0;
   }
 
   async #sendNext(): Promise<number> {
-    // Always yields at least once, so that `confirm` sets `#next` before it is cleared below.
-    await this.#sent?.catch(() => undefined);
-    const pauseMs = this.#gatherMs === 0 ? 0 : this.#endedAt + this.#gatherMs - this.now();
+    // Always yields at least once, so that `confirm` sets `#nextRound` before it is cleared below.
+    await this.#currentRound?.catch(() => undefined);
+    const pauseMs = this.#minPauseMs === 0 ? 0 : this.#lastRoundEndedAt + this.#minPauseMs - this.now();
     if (pauseMs > 0) await delay(pauseMs, undefined, { ref: false });
-    this.#next = undefined;
+    this.#nextRound = undefined;
     return this.#send();
   }
 
   #send(): Promise<number> {
-    return (this.#sent = this.#round().finally(() => {
-      this.#endedAt = this.now();
-      this.#sent = undefined;
+    return (this.#currentRound = this.#runRound().finally(() => {
+      this.#lastRoundEndedAt = this.now();
+      this.#currentRound = undefined;
     }));
   }
 
-  async #round(): Promise<number> {
+  async #runRound(): Promise<number> {
     const sentAt = this.now();
     const index = await this.log.readIndex();
     await this.applied.untilReached(index);
     this.observed.onRound((this.now() - sentAt) / 1000);
-    this.#freshSince = Math.max(this.#freshSince, sentAt);
+    this.#confirmedAt = Math.max(this.#confirmedAt, sentAt);
     return index;
   }
 

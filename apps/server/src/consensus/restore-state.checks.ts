@@ -41,12 +41,12 @@ export async function claimEmptyDatabase(
 }
 
 export function requireSameOwner(stored: NodeIdentity & RaftMetaEntity, identity: NodeIdentity): void {
-  const same = (name: keyof NodeIdentity): boolean => stored[name] === identity[name];
-  if (same('clusterId') && same('nodeId') && same('incarnation')) return;
+  const matches = (name: keyof NodeIdentity): boolean => stored[name] === identity[name];
+  if (matches('clusterId') && matches('nodeId') && matches('incarnation')) return;
   const describeOwner = (owner: NodeIdentity): string =>
     `node ${owner.nodeId} (${owner.incarnation}) of cluster ${owner.clusterId}`;
   const remedy =
-    same('clusterId') && same('nodeId')
+    matches('clusterId') && matches('nodeId')
       ? 'The data directory was emptied or replaced, but the database was not. Put the old data directory back, or ' +
         'empty both and rejoin the cluster.'
       : 'Correct DATABASE_URL or DATA_DIR: each node needs its own matching pair. If DATA_DIR/log was missing, a ' +

@@ -40,7 +40,7 @@ export async function restoreState(
     // This connection may be seeing an asynchronous commit. The log relies on this position from now on, so it must
     // survive a PostgreSQL crash.
     if (meta) await forceDurable(session, meta.appliedIndex);
-    if (meta) await load(session, dataSource, machine, registry.tables);
+    if (meta) await loadState(session, dataSource, machine, registry.tables);
     else await claimEmptyDatabase(session, identity, machine, registry.tables);
     return machine;
   } finally {
@@ -49,7 +49,7 @@ export async function restoreState(
 }
 
 /** Loads all tables in one transaction, so that the rows form a consistent snapshot. */
-async function load(
+async function loadState(
   session: DatabaseSession,
   dataSource: DataSource,
   machine: StateMachine,
@@ -65,9 +65,9 @@ async function load(
     });
   }
   const outcomes = tables.find(({ name }) => name === 'command_outcomes');
-  const window = outcomesInWindow(meta.appliedIndex, machine.window.length);
+  const windowCondition = outcomesInWindow(meta.appliedIndex, machine.window.length);
   if (outcomes) {
-    await forEachChunk(session, dataSource, outcomes, window, (rows) => {
+    await forEachChunk(session, dataSource, outcomes, windowCondition, (rows) => {
       for (const row of rows) {
         const { index, commandId, fingerprint, outcome } = row as CommandOutcomeEntity;
         machine.window.add(commandId, index, fingerprint, outcome);

@@ -9,7 +9,7 @@ import { ConsensusNode } from './consensus-node';
 /** The temporary directory for backups and imports in progress. Files left by an earlier process are deleted. */
 @Injectable()
 export class Spool implements OnApplicationBootstrap {
-  #emptied: Promise<unknown> | undefined;
+  #cleanup: Promise<unknown> | undefined;
 
   constructor(
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'dataDir'>,
@@ -23,12 +23,12 @@ export class Spool implements OnApplicationBootstrap {
 
   async directory(): Promise<string> {
     const path = join(this.settings.dataDir, 'spool');
-    this.#emptied ??= rm(path, { recursive: true, force: true }).catch((error: unknown) => {
+    this.#cleanup ??= rm(path, { recursive: true, force: true }).catch((error: unknown) => {
       // The next use retries and reports the error.
-      this.#emptied = undefined;
+      this.#cleanup = undefined;
       throw error;
     });
-    await this.#emptied;
+    await this.#cleanup;
     await mkdir(path, { recursive: true, mode: 0o700 });
     return path;
   }

@@ -45,17 +45,17 @@ describe('StateMachine', () => {
   });
 
   it('applies a prepared entry normally, and never uses it for another entry', () => {
-    const written = aMachineWithAdmin();
+    const source = aMachineWithAdmin();
     for (const id of ['ada', 'eve'])
-      written.append(createUser, { ...ada, userId: id, email: `${id}@example.com` }, asRoot);
-    const machine = new StateMachine(written.machine.registry);
-    const [first, second, third] = written.log;
+      source.append(createUser, { ...ada, userId: id, email: `${id}@example.com` }, asRoot);
+    const machine = new StateMachine(source.machine.registry);
+    const [first, second, third] = source.log;
     machine.apply(first!);
     machine.prepare(third!);
     machine.apply(second!);
     machine.prepare(third!);
     machine.apply(third!);
-    expect(machine.hash).toBe(written.machine.hash);
+    expect(machine.hash).toBe(source.machine.hash);
   });
 
   it('discards the changes of a rejected command but records the rejection', () => {

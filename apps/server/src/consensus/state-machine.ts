@@ -33,7 +33,7 @@ export interface Applied {
   readonly events: readonly Published[];
 }
 
-/** Outcomes that are not recorded, because the proposer will retry or has made a mistake. */
+/** Rejections that leave no audit record or stored outcome, because the proposer will retry or has made a mistake. */
 const unrecordedCodes = new Set<string>(['schema-changed', 'idempotency-mismatch', 'outcome-unknown']);
 
 /**
@@ -48,7 +48,7 @@ export class StateMachine {
   #lastAtMs = 0;
   #membership = '';
   #auditHead = firstAuditHead;
-  #prepared: { readonly data: Uint8Array; readonly envelope: Envelope } | undefined;
+  #decodedEntry: { readonly data: Uint8Array; readonly envelope: Envelope } | undefined;
 
   constructor(
     readonly registry: CommandRegistry,
@@ -91,7 +91,7 @@ export class StateMachine {
 
   /** Decodes a large entry ahead of time, so that decoding and applying happen in separate event loop turns. */
   prepare({ data }: CommittedEntry): void {
-    this.#prepared = data === null ? undefined : { data, envelope: decodeEnvelope(data) };
+    this.#decodedEntry = data === null ? undefined : { data, envelope: decodeEnvelope(data) };
   }
 
   /** Throws if this build cannot apply the entry. The node must then halt, because it must never skip an entry. */
@@ -123,7 +123,7 @@ export class StateMachine {
       // Skip the hashes: they are slow to compute and always storable.
       if (definition.isAudited !== false) {
         const record = auditRecordOf(definition, envelope, entry, outcome, tokenName);
-        // The spread comes last, because otherwise V8 would create a hidden class for each record.
+        // The spread comes last, because V8 would otherwise create a new hidden class for each record, which is slow.
         transaction.append(auditRecords, { previousHash: '', hash: '', ...record });
       }
       return { outcome, changes: transaction.changes };
@@ -133,8 +133,8 @@ export class StateMachine {
   }
 
   #decode(data: Uint8Array): Envelope {
-    const prepared = this.#prepared;
-    this.#prepared = undefined;
+    const prepared = this.#decodedEntry;
+    this.#decodedEntry = undefined;
     return prepared?.data === data ? prepared.envelope : decodeEnvelope(data);
   }
 
@@ -259,7 +259,7 @@ const noEffect = (index: number): Applied => ({
   events: [],
 });
 
-/** Cached, because each entry needs it several times and entries in a batch often share a timestamp. */
+/** The last formatted timestamp. Each entry needs it several times, and entries in a batch often share it. */
 let cachedTime = { at: Number.NaN, text: '' };
 
 function timeOf({ at }: CommittedEntry): string {

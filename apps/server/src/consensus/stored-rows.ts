@@ -45,8 +45,8 @@ export async function forEachChunk(
 
 function nextChunkRows(rows: readonly Readonly<Record<string, unknown>>[]): number {
   const chars = rows.reduce((sum, row) => sum + charsOf(row), 0);
-  const fitting = Math.floor((chunkChars * rows.length) / Math.max(1, chars));
-  return Math.max(1, Math.min(fitting, 2 * rows.length, maxChunkRows));
+  const rowsThatFit = Math.floor((chunkChars * rows.length) / Math.max(1, chars));
+  return Math.max(1, Math.min(rowsThatFit, 2 * rows.length, maxChunkRows));
 }
 
 const charsOf = (row: Readonly<Record<string, unknown>>): number =>

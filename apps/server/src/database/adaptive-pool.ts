@@ -34,8 +34,8 @@ export const describeConnectionShortage = (error: unknown): string | undefined =
 };
 
 /**
- * Adapts the pool size to the connections that PostgreSQL has available. When a connection is refused, queries wait for
- * the existing ones and the pool gives one up, so that several nodes on one server each get a share.
+ * Adapts the pool size to the connections that PostgreSQL has available. When PostgreSQL refuses a connection, queries
+ * wait for an existing connection and the pool shrinks by one, so that several nodes on one server each get a share.
  */
 export class AdaptivePool {
   readonly #configuredMax: number;

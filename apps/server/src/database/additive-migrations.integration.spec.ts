@@ -46,21 +46,23 @@ const catalog = `
 function findIncompatibilities(before: readonly SchemaObject[], after: readonly SchemaObject[]): readonly string[] {
   const idOf = ({ kind, table, name }: Pick<SchemaObject, 'kind' | 'table' | 'name'>): string =>
     `${kind} ${table}.${name}`;
-  const [old, current] = [before, after].map((parts) => new Map(parts.map((part) => [idOf(part), part])));
+  const [old, current] = [before, after].map((objects) => new Map(objects.map((object) => [idOf(object), object])));
   const oldTables = new Set(before.map(({ table }) => table));
   const problems = before
-    .filter((part) => current?.get(idOf(part))?.definition !== part.definition)
-    .map((part) => `changes the ${idOf(part)}`);
-  for (const part of after) {
-    if (old?.has(idOf(part)) || !oldTables.has(part.table)) continue;
-    const { table, columns, constrains, limits } = part;
+    .filter((object) => current?.get(idOf(object))?.definition !== object.definition)
+    .map((object) => `changes the ${idOf(object)}`);
+  for (const object of after) {
+    if (old?.has(idOf(object)) || !oldTables.has(object.table)) continue;
+    const { table, columns, constrains, limits } = object;
     // An older build leaves new columns null, so a constraint that includes one does not apply to its rows.
-    const covered = columns.map((name) => old?.get(idOf({ kind: 'column', table, name })));
-    if (constrains && (part.kind === 'column' || !covered.includes(undefined)))
-      problems.push(`constrains older builds with the ${idOf(part)}`);
+    const existingColumns = columns.map((name) => old?.get(idOf({ kind: 'column', table, name })));
+    if (constrains && (object.kind === 'column' || !existingColumns.includes(undefined)))
+      problems.push(`constrains older builds with the ${idOf(object)}`);
     const isBounded = (name: string): boolean =>
       before.some((other) => other.limits && other.table === table && other.columns.includes(name));
-    const unbounded = covered.find((column) => column?.definition.startsWith('text') && !isBounded(column.name));
+    const unbounded = existingColumns.find(
+      (column) => column?.definition.startsWith('text') && !isBounded(column.name),
+    );
     if (limits && !constrains && unbounded)
       problems.push(`indexes ${idOf(unbounded)}, which older builds may fill with values too long to index`);
   }

@@ -12,15 +12,15 @@ import { openDatabase } from './open-database';
 
 describeUnless(withoutPgBouncer, 'a database with a certificate from a private CA', () => {
   const directory = temporaryDirectory();
-  const authority = anAuthority('database');
+  const certificateAuthority = anAuthority('database');
   const ca = (): string => join(directory.path, 'ca.crt');
   let database: TestDatabase;
   let server: PgBouncer;
 
   beforeAll(async () => {
-    writeFileSync(ca(), authority.ca);
+    writeFileSync(ca(), certificateAuthority.ca);
     database = await createTestDatabase();
-    server = await PgBouncer.before(database.url, 'session', { tls: authority.issue('127.0.0.1') });
+    server = await PgBouncer.before(database.url, 'session', { tls: certificateAuthority.issue('127.0.0.1') });
   });
   afterAll(async () => {
     await server.close();

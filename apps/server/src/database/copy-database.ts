@@ -19,9 +19,9 @@ export async function copyDatabase(from: ConnectionOptions, to: ConnectionOption
     await runSameMigrations(source, to);
     await copyRows(target, from);
     const [expected, actual] = [await summarizeTables(source), await summarizeTables(target)];
-    const mismatched = expected.filter((table, index) => table !== actual[index]);
-    if (mismatched.length > 0 || expected.length !== actual.length)
-      throw new DatabaseError(`the copy differs from the original: ${mismatched.join(', ')}`);
+    const mismatchedTables = expected.filter((table, index) => table !== actual[index]);
+    if (mismatchedTables.length > 0 || expected.length !== actual.length)
+      throw new DatabaseError(`the copy differs from the original: ${mismatchedTables.join(', ')}`);
   } finally {
     await Promise.allSettled([source.end(), target.end()]);
   }
@@ -39,14 +39,14 @@ async function runSameMigrations(source: Client, to: ConnectionOptions): Promise
   if (!tables.includes('migrations')) return; // The node was killed before its first migration.
   const { rows } = await source.query<{ name: string }>('SELECT name FROM migrations');
   const names = new Set(rows.map(({ name }) => name));
-  const known = migrations.filter(({ name }) => names.delete(name));
+  const appliedMigrations = migrations.filter(({ name }) => names.delete(name));
   if (names.size > 0)
     throw new DatabaseError(
       `the database was migrated by a newer build (${[...names].join(', ')}); start that build instead`,
     );
   const limits = { poolMax: 2, connectTimeoutMs: 60_000, statementTimeoutMs: 0 };
   const options = dataSourceOptions({ url: connectionUrl(to), ...limits }, []);
-  const dataSource = await new DataSource({ ...options, migrations: known }).initialize();
+  const dataSource = await new DataSource({ ...options, migrations: appliedMigrations }).initialize();
   try {
     await runMigrations(dataSource);
   } finally {

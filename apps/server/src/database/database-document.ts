@@ -53,8 +53,8 @@ Foreign keys cascade on delete, unless they are marked "no cascade".
 
 /** Renders the entities (classes or file patterns) as Markdown, without connecting to a database. */
 export async function databaseDocument(entities: readonly (string | (new () => object))[]): Promise<string> {
-  const unconnected = { url: 'postgres://nowhere/none', poolMax: 1, connectTimeoutMs: 1, statementTimeoutMs: 1 };
-  const dataSource = new DataSource({ ...dataSourceOptions(unconnected, entities), migrations: [] });
+  const placeholderOptions = { url: 'postgres://nowhere/none', poolMax: 1, connectTimeoutMs: 1, statementTimeoutMs: 1 };
+  const dataSource = new DataSource({ ...dataSourceOptions(placeholderOptions, entities), migrations: [] });
   // `initialize` does this after connecting; there is no public way to do it without a connection.
   await (dataSource as unknown as { buildMetadatas(): Promise<void> }).buildMetadatas();
   const tables = [...dataSource.entityMetadatas].sort((a, b) => (a.tableName < b.tableName ? -1 : 1));
@@ -73,9 +73,9 @@ export async function databaseDocument(entities: readonly (string | (new () => o
 }
 
 function tableRow(table: EntityMetadata): readonly string[] {
-  const others = table.columns.filter((column) => !column.isPrimary).map((column) => code(column.databaseName));
+  const otherColumns = table.columns.filter((column) => !column.isPrimary).map((column) => code(column.databaseName));
   const key = table.primaryColumns.map((column) => `**${code(column.databaseName)}**`);
-  return [code(table.tableName), table.comment ?? '', [...key, ...others].join(', ')];
+  return [code(table.tableName), table.comment ?? '', [...key, ...otherColumns].join(', ')];
 }
 
 interface Column {
@@ -98,11 +98,11 @@ function columnRows(tables: readonly EntityMetadata[], dataSource: DataSource): 
   const rows = groupBy(columns, ({ name }) => name)
     .map((group) => [group[0].name, typesOf(group), meaningsOf(group)] as const)
     .sort(([a], [b]) => (a < b ? -1 : 1));
-  const others = groupBy(
+  const uncommentedRows = groupBy(
     rows.filter(([, , meaning]) => meaning === ''),
     ([, type]) => type,
   ).map((group) => [group.map(([name]) => name).join(', '), group[0][1], '']);
-  return [...rows.filter(([, , meaning]) => meaning !== ''), ...others];
+  return [...rows.filter(([, , meaning]) => meaning !== ''), ...uncommentedRows];
 }
 
 /** The most common type of these same-named columns, followed by the exceptions. */
@@ -113,7 +113,10 @@ function typesOf(columns: readonly Column[]): string {
     .join('; ');
 }
 
-/** A column without a comment inherits it from same-named columns, if those agree on one comment and type. */
+/**
+ * Returns the comments of same-named columns. If all the columns have one type and there is only one distinct comment,
+ * that comment covers them all.
+ */
 function meaningsOf(columns: readonly Column[]): string {
   const commented = groupBy(
     columns.filter(({ meaning }) => meaning !== ''),

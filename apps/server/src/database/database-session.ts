@@ -17,7 +17,7 @@ export interface Statement {
  * drop it in the middle of one.
  */
 export class DatabaseSession {
-  #lost: Error | undefined;
+  #connectionError: Error | undefined;
 
   private constructor(
     private readonly client: Client,
@@ -54,16 +54,16 @@ export class DatabaseSession {
     return session;
   }
 
-  /** Why the connection is unusable, or undefined. */
+  /** The error that made the connection unusable, or undefined while it works. */
   get lost(): Error | undefined {
-    return this.#lost;
+    return this.#connectionError;
   }
 
   async query<Row extends object = Record<string, unknown>>(
     text: string,
     values?: readonly unknown[],
   ): Promise<QueryResult<Row>> {
-    if (this.#lost) throw this.#lost;
+    if (this.#connectionError) throw this.#connectionError;
     return this.client.query<Row>(withSettings(this.client, text), values as unknown[] | undefined);
   }
 
@@ -72,15 +72,18 @@ export class DatabaseSession {
     return Promise.allSettled(statements.map(({ text, values }) => this.query(text, values)));
   }
 
-  /** The server rolls back anything uncommitted. Never throws: an unresponsive connection is destroyed. */
+  /**
+   * Closes the connection, and the server rolls back anything uncommitted. Never throws: an unresponsive connection is
+   * destroyed.
+   */
   close(): void {
-    this.#lost ??= new Error('Connection terminated');
+    this.#connectionError ??= new Error('Connection terminated');
     this.client.end().catch(() => undefined);
   }
 
   #markLost(error: Error): void {
-    if (this.#lost) return;
-    this.#lost = error;
+    if (this.#connectionError) return;
+    this.#connectionError = error;
     this.onLost();
   }
 }

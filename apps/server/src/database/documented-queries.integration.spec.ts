@@ -12,13 +12,13 @@ describe('the queries in docs/internals/database.md', () => {
   let database: TestDatabase;
   beforeAll(async () => {
     database = await aMigratedDatabase();
-    const by = `'2026-12-01', 'ada', '2026-12-01', 'ada'`;
+    const stampValues = `'2026-12-01', 'ada', '2026-12-01', 'ada'`;
     await queryOnce(
       database.url,
       `INSERT INTO users (id, mod_index, created_at, created_by, updated_at, updated_by, email, password_hash, is_admin)
-         VALUES ('ada', 1, ${by}, 'ada@example.com', '', true);
+         VALUES ('ada', 1, ${stampValues}, 'ada@example.com', '', true);
        INSERT INTO projects (id, mod_index, created_at, created_by, updated_at, updated_by, name, api_key_hint)
-         VALUES ('one', 2, ${by}, 'shop', '');
+         VALUES ('one', 2, ${stampValues}, 'shop', '');
        INSERT INTO config_revisions (project_id, key, version, operation, content, schema_id, schema_version, mod_index, created_at, created_by)
          VALUES ('one', 'checkout', 1, 'create', '1', 'any', 1, 3, '2026-12-01', 'ada');
        INSERT INTO audit_records

@@ -53,7 +53,7 @@ export class NodeDatabase {
     private readonly logger: PinoLogger,
   ) {}
 
-  /** For the persister, the history and backups. Requests read current data from the state. */
+  /** Used by the persister, history queries and backups. Requests read current data from the in-memory state instead. */
   get dataSource(): DataSource {
     if (!this.#dataSource) throw new Error('the database has not started');
     return this.#dataSource;
@@ -112,7 +112,7 @@ export class NodeDatabase {
     await embedded?.stop();
   }
 
-  /** A hung query or server does not delay shutdown: everything that the node acknowledged is in its log. */
+  /** Does not wait for a hung query or server, because everything that the node acknowledged is in its log. */
   async stop(): Promise<void> {
     this.#stopping.abort();
     if (this.#dataSource?.isInitialized && !(await finishesWithin(poolStopTimeoutMs, this.#dataSource.destroy())))

@@ -71,10 +71,10 @@ export interface ServerInfo {
 
 export function findIncompatibility({ encoding, version, product }: ServerInfo, location: string): string | undefined {
   // These databases speak the PostgreSQL protocol but are not compatible enough.
-  const [other] = /CockroachDB|(?<=-)YB(?=-)/.exec(product) ?? [];
-  if (other !== undefined)
+  const [otherProduct] = /CockroachDB|(?<=-)YB(?=-)/.exec(product) ?? [];
+  if (otherProduct !== undefined)
     return (
-      `${location} is ${other === 'YB' ? 'YugabyteDB' : other}, which does not support deferred constraints. Point ` +
+      `${location} is ${otherProduct === 'YB' ? 'YugabyteDB' : otherProduct}, which does not support deferred constraints. Point ` +
       'DATABASE_URL at a PostgreSQL server.'
     );
   if (encoding !== 'UTF8')

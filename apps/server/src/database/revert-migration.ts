@@ -20,7 +20,9 @@ export async function revertMigration(dataSource: DataSource, waitMs = 60_000): 
       : [];
     if (!newest) throw new DatabaseError('This database has no migration to revert.');
     const { name } = newest;
-    const migration = runner.connection.migrations.find((known) => (known.name ?? known.constructor.name) === name);
+    const migration = runner.connection.migrations.find(
+      (candidate) => (candidate.name ?? candidate.constructor.name) === name,
+    );
     if (!migration) {
       throw new DatabaseError(`The migration ${name} belongs to a newer build. Use that build to revert it.`);
     }
@@ -38,19 +40,22 @@ async function requireNotInUse(runner: QueryRunner): Promise<void> {
 }
 
 async function findDroppedColumns(migration: MigrationInterface, runner: QueryRunner): Promise<readonly Column[]> {
-  const before = await columns(runner);
+  const before = await listColumns(runner);
   await runner.startTransaction();
   try {
     await migration.down(runner);
-    const remaining = new Set((await columns(runner)).map(({ table, column }) => `${table}.${column}`));
+    const remaining = new Set((await listColumns(runner)).map(({ table, column }) => `${table}.${column}`));
     return before.filter(({ table, column }) => !remaining.has(`${table}.${column}`));
   } finally {
     await runner.rollbackTransaction();
   }
 }
 
-/** Excludes `raft_meta`, where the node records its position: missing values there are rewritten. */
-const columns = (runner: QueryRunner): Promise<readonly Column[]> =>
+/**
+ * Lists all columns except those of `raft_meta`, which are safe to drop because the node rewrites missing values
+ * there.
+ */
+const listColumns = (runner: QueryRunner): Promise<readonly Column[]> =>
   runner.query(`SELECT table_name AS "table", column_name AS "column" FROM information_schema.columns
     WHERE table_schema = current_schema() AND table_name <> 'raft_meta' ORDER BY 1, 2`) as Promise<readonly Column[]>;
 

@@ -44,10 +44,10 @@ describe('runMigrations', () => {
     expect(await runMigrations(dataSource)).toHaveLength(migrations.length);
     const first = await catalogs();
     for (const _ of migrations) await dataSource.undoLastMigration();
-    const left = await dataSource.query<{ name: string }[]>(
+    const remainingTables = await dataSource.query<{ name: string }[]>(
       `SELECT table_name AS name FROM information_schema.tables WHERE table_schema = 'public'`,
     );
-    expect(left.map(({ name }) => name)).toEqual(['migrations']);
+    expect(remainingTables.map(({ name }) => name)).toEqual(['migrations']);
     await runMigrations(dataSource);
     const second = await catalogs();
     expect(second).toEqual(first);
@@ -68,7 +68,7 @@ describe('runMigrations', () => {
     expect(await dataSource.query(comments)).toEqual(before);
   });
 
-  it('says where to free up space when the disk is full', async () => {
+  it('explains where to free up space when the disk is full', async () => {
     const fill = `DO $$ BEGIN RAISE disk_full USING MESSAGE = 'could not extend file "base/1/2"'; END $$`;
     await expect(withMigrationLock(dataSource, 1_000, (_executor, runner) => runner.query(fill))).rejects.toThrow(
       /^The database's disk is full: could not extend file "base\/1\/2"\. Free up space \(in DATA_DIR, /,
@@ -97,8 +97,8 @@ describe('runMigrations', () => {
 
   it('defers all unique and foreign key constraints, and puts none on history tables', async () => {
     await runMigrations(dataSource);
-    const { constraints: found } = await catalogs();
-    const keys = found.filter(({ contype }) => contype === 'u' || contype === 'f');
+    const { constraints: allConstraints } = await catalogs();
+    const keys = allConstraints.filter(({ contype }) => contype === 'u' || contype === 'f');
     expect(keys.length).toBeGreaterThan(10);
     expect(keys.filter(({ condeferred }) => !condeferred)).toEqual([]);
     const history = ['audit_records', 'config_revisions', 'schema_versions', 'command_outcomes'];
@@ -107,18 +107,18 @@ describe('runMigrations', () => {
 
   it('creates no defaults, generated columns or triggers', async () => {
     await runMigrations(dataSource);
-    const found = await dataSource.query<{ what: string }[]>(`
+    const allConstraints = await dataSource.query<{ what: string }[]>(`
       SELECT table_name || '.' || column_name AS what FROM information_schema.columns
         WHERE table_schema = 'public' AND table_name <> 'migrations' AND (column_default IS NOT NULL OR is_identity = 'YES' OR is_generated <> 'NEVER')
       UNION ALL SELECT tgname FROM pg_trigger WHERE NOT tgisinternal`);
-    expect(found).toEqual([]);
+    expect(allConstraints).toEqual([]);
   });
 
   it('is safe to run concurrently', async () => {
     const other = await openedDataSource(database.url);
-    const done = await Promise.all([runMigrations(dataSource), runMigrations(other), runMigrations(dataSource)]);
+    const results = await Promise.all([runMigrations(dataSource), runMigrations(other), runMigrations(dataSource)]);
     await other.destroy();
-    expect(done.map(({ length }) => length).sort()).toEqual([0, 0, migrations.length]);
+    expect(results.map(({ length }) => length).sort()).toEqual([0, 0, migrations.length]);
   });
 
   it('fails with an explanation when another process holds the lock too long', async () => {
@@ -147,8 +147,8 @@ describe('runMigrations', () => {
     );
     for (const { name } of [...migrations].reverse()) {
       if (name.startsWith('AddFormerClusters')) {
-        const refused = /would delete the data in former_clusters\.\w+\. Nothing was changed/;
-        await expect(revertMigration(dataSource)).rejects.toThrow(refused);
+        const dataLossMessage = /would delete the data in former_clusters\.\w+\. Nothing was changed/;
+        await expect(revertMigration(dataSource)).rejects.toThrow(dataLossMessage);
         await dataSource.query('DELETE FROM former_clusters');
       }
       expect(await revertMigration(dataSource)).toBe(name);

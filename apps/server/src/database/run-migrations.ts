@@ -7,7 +7,7 @@ import { settingsAfterBegin } from './session-settings';
 import { errorText } from './transient-error';
 
 /** An arbitrary advisory lock key that nothing else in this database uses. */
-const migrationLock = 7_205_759_403;
+const migrationLockKey = 7_205_759_403;
 const pollMs = 100;
 const diskFullCode = '53100';
 /**
@@ -17,13 +17,14 @@ const diskFullCode = '53100';
 const privilegeErrorCodes: ReadonlySet<unknown> = new Set(['42501', '3F000']);
 
 /**
- * Migrates the schema to this build. Newer builds may already have run their migrations; what they added stays empty
- * until the cluster moves to a version that this build rejects (docs/operate/upgrade.md).
+ * Runs this build's pending migrations and returns their names. A newer build may already have run its own migrations.
+ * The tables and columns that it added stay empty until the cluster version is raised beyond what this build supports
+ * (docs/operate/upgrade.md).
  */
 export async function runMigrations(dataSource: DataSource, waitMs = 60_000): Promise<readonly string[]> {
   return withMigrationLock(dataSource, waitMs, async (executor) => {
-    const done = await executor.executePendingMigrations();
-    return done.map(({ name }) => name);
+    const executed = await executor.executePendingMigrations();
+    return executed.map(({ name }) => name);
   });
 }
 
@@ -43,8 +44,8 @@ export async function withMigrationLock<Result>(
   try {
     const runner = dedicated.createQueryRunner();
     const client = (await runner.connect()) as object;
-    // Use a single transaction: behind a pooler, the next one may run in another session, without the lock and the
-    // settings.
+    // Use a single transaction: behind a connection pooler, a second transaction may run in another session, which has
+    // neither the lock nor the settings.
     await runner.startTransaction();
     await runner.query(settingsAfterBegin(client));
     await runner.query('SET LOCAL statement_timeout = 0');
@@ -80,7 +81,7 @@ function diskFullError(error: unknown): DatabaseError {
 
 async function lockMigrations(runner: QueryRunner, waitMs: number): Promise<void> {
   for (const deadline = Date.now() + waitMs; ; await delay(pollMs)) {
-    const [row] = (await runner.query('SELECT pg_try_advisory_xact_lock($1) AS locked', [migrationLock])) as {
+    const [row] = (await runner.query('SELECT pg_try_advisory_xact_lock($1) AS locked', [migrationLockKey])) as {
       locked: boolean;
     }[];
     if (row?.locked) return;

@@ -30,14 +30,18 @@ const localStatements = new WeakMap<object, string>();
  * because poolers reject them as startup parameters.
  */
 export async function configureSession(client: Pick<ClientBase, 'query'>, statementTimeoutMs: number): Promise<void> {
-  const local = transactionSettings(statementTimeoutMs);
-  const values = Object.entries({ ...local, ...sessionSettings }).map(([name, value]) => `('${name}', '${value}')`);
+  const localSettings = transactionSettings(statementTimeoutMs);
+  const values = Object.entries({ ...localSettings, ...sessionSettings }).map(
+    ([name, value]) => `('${name}', '${value}')`,
+  );
   // Skip settings that an older server does not know.
   const { rows } = await client.query<{ name: string }>(
-    `SELECT name, set_config(name, value, false) FROM (VALUES ${values.join(', ')}) AS wanted (name, value)
+    `SELECT name, set_config(name, value, false) FROM (VALUES ${values.join(', ')}) AS settings (name, value)
       WHERE current_setting(name, true) IS NOT NULL`,
   );
-  const statements = rows.flatMap(({ name }) => (name in local ? [`SET LOCAL ${name} = '${local[name]}'`] : []));
+  const statements = rows.flatMap(({ name }) =>
+    name in localSettings ? [`SET LOCAL ${name} = '${localSettings[name]}'`] : [],
+  );
   localStatements.set(client, statements.join('; '));
 }
 
@@ -53,6 +57,9 @@ export const withSettings = (client: object, text: string): string =>
     (_begin, mode?: string) => `BEGIN${mode ?? ` ${readWriteMode}`}; ${localStatements.get(client) ?? ''}`,
   );
 
-/** The same settings for a transaction that other code has begun. Run this before its first query. */
+/**
+ * Returns the SQL that applies our settings to a transaction that other code has begun. Run it before the
+ * transaction's first query.
+ */
 export const settingsAfterBegin = (client: object): string =>
   `SET TRANSACTION ${readWriteMode}; ${localStatements.get(client) ?? ''}`;

@@ -1,6 +1,6 @@
 import type { DataSource } from 'typeorm';
 
-const waitingCommits = `SELECT 1 FROM pg_stat_activity
+const waitingCommitsQuery = `SELECT 1 FROM pg_stat_activity
   WHERE datname = current_database() AND usename = current_user AND wait_event = 'SyncRep' LIMIT 1`;
 
 /**
@@ -11,5 +11,5 @@ export const commitsWaitForStandby = (dataSource: Pick<DataSource, 'transaction'
   dataSource.transaction(async (transaction) => {
     // The login role may have switched to another role, which cannot see the login role's sessions.
     await transaction.query('SET LOCAL ROLE NONE');
-    return (await transaction.query<readonly unknown[]>(waitingCommits)).length > 0;
+    return (await transaction.query<readonly unknown[]>(waitingCommitsQuery)).length > 0;
   });

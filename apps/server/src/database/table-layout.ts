@@ -9,8 +9,9 @@ export interface LayoutColumn {
   readonly primary: boolean;
   /** Whether the column is part of an index that cannot hold long values. */
   readonly indexed: boolean;
-  /** Converters from an entity value to a query parameter, and from a driver value to an entity value. */
+  /** Converts an entity value to a query parameter. Undefined if no conversion is needed. */
   readonly toDatabase: ((value: unknown) => unknown) | undefined;
+  /** Converts a driver value to an entity value. Undefined if no conversion is needed. */
   readonly toRow: ((value: unknown) => unknown) | undefined;
 }
 
@@ -69,7 +70,10 @@ function singleTransformer(
   return transformer;
 }
 
-/** Ignores indexes defined only in migrations: they index fragments of a value, so its length does not matter. */
+/**
+ * Returns the properties whose columns are indexed. Ignores indexes that are defined only in migrations, because they
+ * index fragments of a value and so do not limit its length.
+ */
 function indexedProperties(metadata: EntityMetadata): ReadonlySet<string> {
   const sets = [
     metadata.primaryColumns,

@@ -40,15 +40,15 @@ const transientMessages =
 
 const codeOf = (error: Error): string => ('code' in error && typeof error.code === 'string' ? error.code : '');
 
-const attemptsOf = (error: Error): readonly unknown[] =>
+const innerErrorsOf = (error: Error): readonly unknown[] =>
   'errors' in error && Array.isArray(error.errors) ? error.errors : [];
 
 /** Whether a retry may succeed without operator intervention. */
 export function isTransient(error: unknown): boolean {
   if (!isNativeError(error)) return false;
   // A host with several addresses produces one error per address.
-  const attempts = attemptsOf(error);
-  if (attempts.length > 0) return attempts.every(isTransient);
+  const innerErrors = innerErrorsOf(error);
+  if (innerErrors.length > 0) return innerErrors.every(isTransient);
   const code = codeOf(error);
   if (permanentStates.includes(code)) return false;
   // A missing file named in the URL, such as a CA certificate, is permanent.
@@ -65,7 +65,7 @@ export function isServerResponse(error: unknown): boolean {
 
 /** Returns the error's message, with any password in a URL redacted. */
 export function errorText(error: unknown): string {
-  const first = isNativeError(error) && error.message === '' ? (attemptsOf(error)[0] ?? error) : error;
+  const first = isNativeError(error) && error.message === '' ? (innerErrorsOf(error)[0] ?? error) : error;
   const text = isNativeError(first) ? first.message : String(first);
   return text.replace(/(postgres(?:ql)?:\/\/[^:@/\s]*):[^@\s]*@/g, '$1:***@');
 }

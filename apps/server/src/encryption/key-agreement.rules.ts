@@ -1,8 +1,11 @@
 import { listNames } from '../common/problems/list-names';
 import type { KeyId } from './node-keys';
 
+/** A group of stored values that a node cannot decrypt. */
 export interface Undecryptable {
+  /** The kind of value, for messages, such as `secret`. */
   readonly noun: string;
+  /** The name (key ID) of the key that the values need. */
   readonly kid: string;
   readonly count: number;
 }
@@ -24,21 +27,22 @@ export interface ClusterKeys {
   readonly isUpgrading: boolean;
 }
 
+/** The key to encrypt with, or the reason (`refusal`) why no key is usable. */
 export type KeyChoice =
   | { readonly key: KeyId; readonly refusal?: never }
   | { readonly key?: never; readonly refusal: string };
 
-const noKey =
+const noKeyMessage =
   'This node has no encryption key. Set SECRETS_KEYS to the same value on all nodes: a name, a colon and at least 32 characters, such as a:$(openssl rand -hex 32).';
 
-export const chooseWithoutPeers = ([key]: readonly KeyId[]): KeyChoice => (key ? { key } : { refusal: noKey });
+export const chooseWithoutPeers = ([key]: readonly KeyId[]): KeyChoice => (key ? { key } : { refusal: noKeyMessage });
 
-const includes = (keys: readonly KeyId[], { kid, fingerprint }: KeyId): boolean =>
+const hasKey = (keys: readonly KeyId[], { kid, fingerprint }: KeyId): boolean =>
   keys.some((key) => key.kid === kid && key.fingerprint === fingerprint);
 
 /** Returns whether the node has a key with the same name but a different value. */
-const contradicts = ({ keys }: KeyReport, key: KeyId): boolean =>
-  !includes(keys, key) && keys.some(({ kid }) => kid === key.kid);
+const hasConflictingKey = ({ keys }: KeyReport, key: KeyId): boolean =>
+  !hasKey(keys, key) && keys.some(({ kid }) => kid === key.kid);
 
 const nodesWhere = ({ reports }: ClusterKeys, test: (report: KeyReport, nodeId: string) => boolean): string[] =>
   [...reports].flatMap(([nodeId, report]) => (test(report, nodeId) ? [nodeId] : [])).sort();
@@ -49,33 +53,35 @@ function isMajority({ members }: ClusterKeys, nodeIds: readonly string[]): boole
 }
 
 /** Returns the nodes that can decrypt strictly more stored values than this one. */
-function betterNodes(cluster: ClusterKeys, own: KeyReport): readonly string[] {
-  if (own.undecryptable.length === 0) return [];
+function findNodesThatDecryptMore(cluster: ClusterKeys, ownReport: KeyReport): readonly string[] {
+  if (ownReport.undecryptable.length === 0) return [];
   return nodesWhere(
     cluster,
     (other) =>
-      own.inUse.every((key) => includes(other.keys, key)) && other.inUse.some((key) => !includes(own.keys, key)),
+      ownReport.inUse.every((key) => hasKey(other.keys, key)) &&
+      other.inUse.some((key) => !hasKey(ownReport.keys, key)),
   );
 }
 
 /**
  * Returns why a node must not serve traffic or encrypt, or undefined if it is healthy. The stored values determine
- * which node is misconfigured; if they are inconclusive, the majority does. A key that all nodes lack excludes none of
- * them, because no node would be left.
+ * which node is misconfigured. If they are inconclusive, the majority decides. If all nodes lack a key, none of them
+ * is excluded, because no node would be left to serve.
  */
-export function exclusionReason(cluster: ClusterKeys, own: KeyReport): string | undefined {
-  const better = betterNodes(cluster, own);
-  if (better.length > 0) return `Stored values need a key that this node lacks and that is on ${listNames(better)}.`;
+export function exclusionReason(cluster: ClusterKeys, ownReport: KeyReport): string | undefined {
+  const nodesThatDecryptMore = findNodesThatDecryptMore(cluster, ownReport);
+  if (nodesThatDecryptMore.length > 0)
+    return `Stored values need a key that this node lacks and that is on ${listNames(nodesThatDecryptMore)}.`;
   const holdersOf = (key: KeyId): readonly string[] =>
-    nodesWhere(cluster, (other) => includes(other.keys, key) && betterNodes(cluster, other).length === 0);
-  const all = [...cluster.reports.values()].flatMap(({ keys }) => keys);
-  const distinct = new Map(all.map((key) => [`${key.kid}:${key.fingerprint}`, key]));
-  const agreed = [...distinct.values()].filter((key) => isMajority(cluster, holdersOf(key)));
+    nodesWhere(cluster, (other) => hasKey(other.keys, key) && findNodesThatDecryptMore(cluster, other).length === 0);
+  const allKeys = [...cluster.reports.values()].flatMap(({ keys }) => keys);
+  const distinctKeys = new Map(allKeys.map((key) => [`${key.kid}:${key.fingerprint}`, key]));
+  const majorityKeys = [...distinctKeys.values()].filter((key) => isMajority(cluster, holdersOf(key)));
   // A typo in a key that is still being rolled out does not stop the node from serving.
-  const isServing = own.undecryptable.length === 0 && agreed.some((key) => includes(own.keys, key));
-  const contradicted = isServing ? undefined : agreed.find((key) => contradicts(own, key));
-  if (!contradicted) return undefined;
-  return `Key "${contradicted.kid}" in SECRETS_KEYS has a different value on this node than on ${listNames(holdersOf(contradicted))}.`;
+  const isServing = ownReport.undecryptable.length === 0 && majorityKeys.some((key) => hasKey(ownReport.keys, key));
+  const conflictingKey = isServing ? undefined : majorityKeys.find((key) => hasConflictingKey(ownReport, key));
+  if (!conflictingKey) return undefined;
+  return `Key "${conflictingKey.kid}" in SECRETS_KEYS has a different value on this node than on ${listNames(holdersOf(conflictingKey))}.`;
 }
 
 /**
@@ -87,25 +93,25 @@ export function exclusionReason(cluster: ClusterKeys, own: KeyReport): string | 
  *
  * Excluded nodes are ignored in the last two cases. They do block a rotation, which is not urgent.
  */
-export function chooseKey(cluster: ClusterKeys, own: KeyReport): KeyChoice {
-  const [preferred] = own.keys;
-  if (!preferred) return { refusal: noKey };
-  const exclusion = exclusionReason(cluster, own);
+export function chooseKey(cluster: ClusterKeys, ownReport: KeyReport): KeyChoice {
+  const [preferred] = ownReport.keys;
+  if (!preferred) return { refusal: noKeyMessage };
+  const exclusion = exclusionReason(cluster, ownReport);
   if (exclusion !== undefined) return { refusal: `${exclusion} Use another node, and correct SECRETS_KEYS here.` };
   const unresponsive = unresponsiveNodes(cluster);
   const isSafe = (key: KeyId): boolean => {
-    const lacking = [...cluster.reports.values()].filter(({ keys }) => !includes(keys, key));
-    if (lacking.length === 0 && unresponsive.length === 0) return true;
-    const serving = lacking.filter((other) => exclusionReason(cluster, other) === undefined);
+    const reportsWithoutKey = [...cluster.reports.values()].filter(({ keys }) => !hasKey(keys, key));
+    if (reportsWithoutKey.length === 0 && unresponsive.length === 0) return true;
+    const servingWithoutKey = reportsWithoutKey.filter((other) => exclusionReason(cluster, other) === undefined);
     // A node that lacks a key in use but reports no problem is still catching up, and will be excluded.
-    if (includes(own.inUse, key)) return serving.every(({ undecryptable }) => undecryptable.length === 0);
-    if (own.inUse.length > 0 || serving.length > 0) return false;
-    const holders = nodesWhere(cluster, ({ keys }) => includes(keys, key));
+    if (hasKey(ownReport.inUse, key)) return servingWithoutKey.every(({ undecryptable }) => undecryptable.length === 0);
+    if (ownReport.inUse.length > 0 || servingWithoutKey.length > 0) return false;
+    const holders = nodesWhere(cluster, ({ keys }) => hasKey(keys, key));
     // Older releases cannot confirm a key, and the first secret must not have to wait for the end of an upgrade.
-    const assumed = cluster.isUpgrading && own.undecryptable.length === 0 ? unresponsive : [];
-    return isMajority(cluster, [...holders, ...assumed]);
+    const assumedHolders = cluster.isUpgrading && ownReport.undecryptable.length === 0 ? unresponsive : [];
+    return isMajority(cluster, [...holders, ...assumedHolders]);
   };
-  const key = own.keys.find(isSafe);
+  const key = ownReport.keys.find(isSafe);
   if (key) return { key };
   const reason = describeDifference(cluster, preferred) ?? describeUnconfirmed(cluster, preferred);
   return { refusal: `No key is safe to encrypt with. ${reason}` };
@@ -118,7 +124,7 @@ export const describeUnconfirmed = (cluster: ClusterKeys, { kid }: KeyId): strin
   `Key "${kid}" is not confirmed by ${listNames(unresponsiveNodes(cluster))} (unreachable, or not upgraded yet).`;
 
 function describeDifference(cluster: ClusterKeys, key: KeyId): string | undefined {
-  const different = nodesWhere(cluster, (other) => contradicts(other, key));
+  const different = nodesWhere(cluster, (other) => hasConflictingKey(other, key));
   const missing = nodesWhere(cluster, ({ keys }) => keys.every(({ kid }) => kid !== key.kid));
   const parts = [
     ...(different.length > 0 ? [`has a different value on ${listNames(different)}`] : []),
@@ -132,9 +138,9 @@ function describeDifference(cluster: ClusterKeys, key: KeyId): string | undefine
  * Describes how a node's keys differ from those of the others. A spare key that only some nodes have is a normal step
  * in a rotation.
  */
-export function describeMismatch(cluster: ClusterKeys, own: KeyReport): string | undefined {
-  const disputed = own.keys.filter(
-    (key, index) => index === 0 || nodesWhere(cluster, (other) => contradicts(other, key)).length > 0,
+export function describeMismatch(cluster: ClusterKeys, ownReport: KeyReport): string | undefined {
+  const keysToCompare = ownReport.keys.filter(
+    (key, index) => index === 0 || nodesWhere(cluster, (other) => hasConflictingKey(other, key)).length > 0,
   );
-  return disputed.map((key) => describeDifference(cluster, key)).find((difference) => difference !== undefined);
+  return keysToCompare.map((key) => describeDifference(cluster, key)).find((difference) => difference !== undefined);
 }

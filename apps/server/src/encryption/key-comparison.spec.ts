@@ -74,11 +74,11 @@ function aCluster(voters = 3) {
       );
     },
     /** Restarts all nodes and returns a lookup by node number. */
-    async start(...all: readonly MemberKeys[]) {
+    async start(...keysByNode: readonly MemberKeys[]) {
       handlers.clear();
-      machine.state.clusterVersion = all.includes('old') ? 3 : 4;
-      const members = all.map((_, n) => ({ nodeId: `n${n + 1}`, role: n < voters ? 'voter' : 'learner' }));
-      const nodes = all.map((keys, n) =>
+      machine.state.clusterVersion = keysByNode.includes('old') ? 3 : 4;
+      const members = keysByNode.map((_, n) => ({ nodeId: `n${n + 1}`, role: n < voters ? 'voter' : 'learner' }));
+      const nodes = keysByNode.map((keys, n) =>
         keys === 'down' || keys === 'old' ? undefined : startNode(`n${n + 1}`, keys, members),
       );
       for (const node of nodes) await node?.comparison.compare();

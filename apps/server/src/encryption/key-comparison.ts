@@ -17,7 +17,7 @@ import type { KeyUsage } from './key-inventory';
 import { Keyring } from './keyring';
 
 const keysMethod = 'cluster/keys';
-const intervalMs = 2_000;
+const compareIntervalMs = 2_000;
 /** Used until the first comparison succeeds, because the node is not ready before then. */
 const startIntervalMs = 50;
 const timeoutMs = 1_000;
@@ -45,13 +45,13 @@ export interface KeyStatus {
 @Injectable()
 export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
   readonly #inventory: KeyInventory;
-  readonly #received = new Map<string, { readonly report: KeyReport; readonly at: number }>();
+  readonly #peerReports = new Map<string, { readonly report: KeyReport; readonly at: number }>();
   #usage: (KeyUsage & { readonly index: number }) | undefined;
   #cluster: ClusterKeys | undefined;
-  #comparing: Promise<void> | undefined;
+  #pendingComparison: Promise<void> | undefined;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
-  #logged: string | undefined;
+  #lastLoggedMessage: string | undefined;
 
   constructor(
     private readonly node: ConsensusNode,
@@ -113,15 +113,16 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     if (failure !== undefined) return { ...common, status: 'cannot-decrypt', detail: failure };
     const mismatch = describeMismatch(cluster, report);
     // Do not report a mismatch that only an excluded node causes.
-    const serving = [...cluster.reports].filter(([, other]) => exclusionReason(cluster, other) === undefined);
-    const isOwnFault = exclusion !== undefined || describeMismatch({ ...cluster, reports: new Map(serving) }, report);
+    const servingReports = [...cluster.reports].filter(([, other]) => exclusionReason(cluster, other) === undefined);
+    const isOwnFault =
+      exclusion !== undefined || describeMismatch({ ...cluster, reports: new Map(servingReports) }, report);
     if (mismatch !== undefined && isOwnFault) return { ...common, status: 'mismatch', detail: mismatch };
-    return { ...common, status: 'ok', detail: describeUse(cluster, report) };
+    return { ...common, status: 'ok', detail: describeKeyUsage(cluster, report) };
   }
 
   /** Compares keys immediately. Concurrent callers share one round. */
   compare(): Promise<void> {
-    return (this.#comparing ??= this.#compare().finally(() => (this.#comparing = undefined)));
+    return (this.#pendingComparison ??= this.#compare().finally(() => (this.#pendingComparison = undefined)));
   }
 
   /**
@@ -136,7 +137,10 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     await this.compare();
     if (this.own.isExcluded && !this.#isStopped) await this.#transferLeadership();
     if (this.#isStopped) return;
-    this.#timer = setTimeout(() => void this.#compareAndSchedule(), this.#cluster ? intervalMs : startIntervalMs);
+    this.#timer = setTimeout(
+      () => void this.#compareAndSchedule(),
+      this.#cluster ? compareIntervalMs : startIntervalMs,
+    );
     this.#timer.unref();
   }
 
@@ -148,24 +152,27 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     const others = members.map(({ nodeId }) => nodeId).filter((nodeId) => nodeId !== ownId);
     await Promise.all(others.map((nodeId) => this.#fetchReport(nodeId)));
     await this.#takeInventory();
-    for (const [nodeId, { at }] of this.#received)
-      if (!others.includes(nodeId) || performance.now() - at > reportTtlMs) this.#received.delete(nodeId);
-    const own = this.#ownReport();
-    const reports = new Map(Array.from(this.#received, ([nodeId, { report }]) => [nodeId, report])).set(ownId, own);
+    for (const [nodeId, { at }] of this.#peerReports)
+      if (!others.includes(nodeId) || performance.now() - at > reportTtlMs) this.#peerReports.delete(nodeId);
+    const ownReport = this.#ownReport();
+    const reports = new Map(Array.from(this.#peerReports, ([nodeId, { report }]) => [nodeId, report])).set(
+      ownId,
+      ownReport,
+    );
     this.#cluster = {
       reports,
       members,
       isUpgrading: this.node.machine.state.clusterVersion < minReportingClusterVersion,
     };
-    this.keyring.choice = chooseKey(this.#cluster, own);
-    this.#log(describeMismatch(this.#cluster, own));
+    this.keyring.choice = chooseKey(this.#cluster, ownReport);
+    this.#logStatus(describeMismatch(this.#cluster, ownReport));
   }
 
   /** The leader sends webhooks and renews SSO sessions, so it must be able to decrypt. */
   async #transferLeadership(): Promise<void> {
     const { role, voters } = this.node.log.status();
     if (role !== 'leader') return;
-    const to = voters.find((nodeId) => this.#received.has(nodeId) && !this.statusOf(nodeId).isExcluded);
+    const to = voters.find((nodeId) => this.#peerReports.has(nodeId) && !this.statusOf(nodeId).isExcluded);
     if (to === undefined) return;
     this.logger.warn(`encryption keys: transferring leadership to ${to}`);
     await tryTransferLeadership(this.node.log, { to, timeoutMs: transferTimeoutMs }, this.logger);
@@ -173,7 +180,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
 
   async #fetchReport(nodeId: string): Promise<void> {
     const report = await this.network.request<KeyReport>(nodeId, keysMethod, {}, timeoutMs).catch(() => undefined);
-    if (report) this.#received.set(nodeId, { report, at: performance.now() });
+    if (report) this.#peerReports.set(nodeId, { report, at: performance.now() });
   }
 
   async #takeInventory(): Promise<void> {
@@ -188,22 +195,24 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   /** Logs the status whenever it changes. */
-  #log(mismatch: string | undefined): void {
+  #logStatus(mismatch: string | undefined): void {
     const { status, detail, isExcluded } = this.own;
     const isFailing = isExcluded || status === 'cannot-decrypt';
     const message = `encryption keys: ${isFailing ? detail : (mismatch ?? detail)}`;
-    if (message === this.#logged) return;
-    this.#logged = message;
+    if (message === this.#lastLoggedMessage) return;
+    this.#lastLoggedMessage = message;
     const level = isFailing ? 'error' : mismatch === undefined ? 'info' : 'warn';
     this.logger[level]({ keys: this.keyring.keyIds }, message);
   }
 }
 
-function describeUse(cluster: ClusterKeys, report: KeyReport): string {
+function describeKeyUsage(cluster: ClusterKeys, report: KeyReport): string {
   const [preferred] = report.keys;
   if (!preferred) return 'SECRETS_KEYS is not set, so secrets cannot be stored.';
   const names = report.inUse.map(({ kid }) => `"${kid}"`).sort();
-  const use = names.length === 0 ? 'No stored value is encrypted.' : `Keys in use: ${names.join(', ')}.`;
+  const usageText = names.length === 0 ? 'No stored value is encrypted.' : `Keys in use: ${names.join(', ')}.`;
   const isWaiting = chooseKey(cluster, report).key !== preferred;
-  return isWaiting ? `${use} ${describeMismatch(cluster, report) ?? describeUnconfirmed(cluster, preferred)}` : use;
+  return isWaiting
+    ? `${usageText} ${describeMismatch(cluster, report) ?? describeUnconfirmed(cluster, preferred)}`
+    : usageText;
 }

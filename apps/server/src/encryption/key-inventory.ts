@@ -23,7 +23,7 @@ type RowKey = KeyId | string | null;
  */
 export class KeyInventory {
   /** Rows are immutable, so each is decrypted only once. */
-  readonly #checked = new WeakMap<object, RowKey>();
+  readonly #keyByRow = new WeakMap<object, RowKey>();
 
   /** Values that `fallback` decrypts do not depend on SECRETS_KEYS. */
   constructor(
@@ -35,18 +35,18 @@ export class KeyInventory {
   async take(state: StateView): Promise<KeyUsage> {
     const decryptable = new Map<KeyId, number>();
     const undecryptable: Undecryptable[] = [];
-    const slices = new TimeSlicer();
+    const slicer = new TimeSlicer();
     for (const column of this.columns) {
-      const missing = new Map<string, number>();
+      const countByMissingKey = new Map<string, number>();
       // Copy the rows, because the state can change between time slices.
       for (const row of [...column.rows(state)]) {
-        if (!this.#checked.has(row)) this.#checked.set(row, this.#keyOf(column.ciphertextOf(row)));
-        const key = this.#checked.get(row);
-        if (typeof key === 'string') missing.set(key, (missing.get(key) ?? 0) + 1);
+        if (!this.#keyByRow.has(row)) this.#keyByRow.set(row, this.#keyOf(column.ciphertextOf(row)));
+        const key = this.#keyByRow.get(row);
+        if (typeof key === 'string') countByMissingKey.set(key, (countByMissingKey.get(key) ?? 0) + 1);
         else if (key) decryptable.set(key, (decryptable.get(key) ?? 0) + 1);
-        if (slices.isOver) await slices.next();
+        if (slicer.isOver) await slicer.next();
       }
-      for (const [kid, count] of missing) undecryptable.push({ noun: column.noun, kid, count });
+      for (const [kid, count] of countByMissingKey) undecryptable.push({ noun: column.noun, kid, count });
     }
     return { decryptable, undecryptable };
   }

@@ -10,6 +10,7 @@ export type KeySettings = Pick<Settings, 'secretsKeys' | 'dataDir' | 'clusterSec
 
 /** Identifies a key to other nodes without revealing it. */
 export interface KeyId {
+  /** The key ID, which is the key's name in SECRETS_KEYS. */
   readonly kid: string;
   readonly fingerprint: string;
 }
@@ -22,7 +23,10 @@ export const keyIdOf = ({ kid, secret }: NamedSecret): KeyId => ({
 export const isSingleNode = ({ clusterSecrets, consensus }: KeySettings): boolean =>
   clusterSecrets === null && consensus !== 'database';
 
-/** The file has the format of SECRETS_KEYS, so that another node can use a copy as SECRETS_KEYS_FILE. */
+/**
+ * The path of the generated key. The file has the format of SECRETS_KEYS, so another node can use a copy as
+ * SECRETS_KEYS_FILE.
+ */
 export const generatedKeyPath = (dataDir: string): string => resolve(dataDir, 'secrets-keys');
 
 /**

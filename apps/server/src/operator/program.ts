@@ -52,7 +52,7 @@ export function backupCommand(invocation?: string): Command {
       'Download a backup from any node of a running cluster. The file is verified before it gets its final name. ' +
         "Set ADMIN_EMAIL and ADMIN_PASSWORD (or ADMIN_PASSWORD_FILE) to a system administrator's credentials.",
     )
-    .requiredOption('--out <file>', 'the file to write', requireText)
+    .requiredOption('--out <file>', 'the file to write', requireNonEmpty)
     .option('--url <url>', "the node's URL (default: derived from HOST and PORT)", requireUrl)
     .option('--force', 'overwrite an existing file')
     .action(async (options: BackupOptions) => (await import('./backup.js')).backUp(options));
@@ -147,7 +147,7 @@ function createCommand(
     .showHelpAfterError(hints.join('\n'));
 }
 
-function requireText(value: string): string {
+function requireNonEmpty(value: string): string {
   if (value === '') throw new InvalidArgumentError('It must not be empty.');
   return value;
 }

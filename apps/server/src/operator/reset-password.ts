@@ -30,13 +30,15 @@ class ResetError extends Error {
 export async function resetPassword(args: readonly string[]): Promise<number> {
   try {
     const { email, readsPassword } = readArguments(args);
-    // Read only this variable, so that errors in the others do not matter.
-    const input = readSetting(settingDefinitions.dataDir, process.env, () => undefined) ?? '';
+    // Read only DATA_DIR, so that invalid values of other settings do not prevent a reset.
+    const configuredDirectory = readSetting(settingDefinitions.dataDir, process.env, () => undefined) ?? '';
     // Replicas that share a database have no local log, but do have the socket.
-    const dataDir = hasLocalSocket(input) ? resolve(input) : requireNodeDirectory(input);
+    const dataDir = hasLocalSocket(configuredDirectory)
+      ? resolve(configuredDirectory)
+      : requireNodeDirectory(configuredDirectory);
     const password = readsPassword ? await readPassword() : null;
     const response = await sendRequest(dataDir, { email, password });
-    if ('code' in response) throw new ResetError(explain(response));
+    if ('code' in response) throw new ResetError(describeFailure(response));
     const userLabel = `${response.email}${response.isAdmin ? ', an administrator' : ''}`;
     const summary =
       response.generated === null
@@ -87,7 +89,7 @@ async function sendRequest(dataDir: string, request: PasswordResetRequest): Prom
   return JSON.parse(response) as PasswordResetResponse;
 }
 
-function explain({ code, detail }: Extract<PasswordResetResponse, { readonly code: string }>): string {
+function describeFailure({ code, detail }: Extract<PasswordResetResponse, { readonly code: string }>): string {
   switch (code) {
     case 'not-ready':
       return `The node is not ready: ${detail} Try again once it is.`;
@@ -114,7 +116,7 @@ async function readPassword(): Promise<string> {
 }
 
 async function promptHidden(prompt: string): Promise<string> {
-  const mutedOutput = new Writable({ write: (_chunk, _encoding, summary) => summary() });
+  const mutedOutput = new Writable({ write: (_chunk, _encoding, callback) => callback() });
   const reader = createInterface({ input: process.stdin, output: mutedOutput, terminal: true });
   // Print the prompt only now: the terminal echoes input until readline takes over.
   process.stderr.write(prompt);

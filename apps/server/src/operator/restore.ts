@@ -31,13 +31,13 @@ async function restoreFrom(file: string): Promise<void> {
     const { dataDir } = settings;
     const spool = join(dataDir, 'spool');
     const keyring = new Keyring(settings);
-    await withBackup(createReadStream(file), { spool, nodeId, registry, keyring }, async (checked) => {
+    await withBackup(createReadStream(file), { spool, nodeId, registry, keyring }, async (verifiedBackup) => {
       const { machine } = await node.state();
       requireEmptyCluster(machine.state, node.membersOf(machine).length);
-      printBackup(checked);
-      const restored = await installBackup(node, checked);
+      printBackup(verifiedBackup);
+      const restored = await installBackup(node, verifiedBackup);
       endRestore(dataDir);
-      printResult(restored, checked, nodeId);
+      printResult(restored, verifiedBackup, nodeId);
     });
   });
 }

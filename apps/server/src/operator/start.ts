@@ -12,8 +12,8 @@ import { StopSignals } from '../stop-signals';
 export async function start(): Promise<void> {
   const signals = new StopSignals();
   if (process.env['npm_lifecycle_event'] === 'npx') exitWithParent();
-  process.on('unhandledRejection', (error) => die('unhandled rejection', error));
-  process.on('uncaughtException', (error) => die('uncaught exception', error));
+  process.on('unhandledRejection', (error) => exitWithError('unhandled rejection', error));
+  process.on('uncaughtException', (error) => exitWithError('uncaught exception', error));
   try {
     const settings = parseSettings(process.env);
     const { dataDir } = settings;
@@ -58,7 +58,7 @@ function exitWithParent(): void {
   timer.unref();
 }
 
-function die(message: string, error: unknown): never {
+function exitWithError(message: string, error: unknown): never {
   printText(
     process.stderr,
     `${JSON.stringify({ level: 60, time: Date.now(), msg: message, err: error instanceof Error ? (error.stack ?? error.message) : String(error) })}\n`,

@@ -38,7 +38,7 @@ const insert: StatementHandler = {
 };
 
 const remove: StatementHandler = {
-  pattern: /^DELETE FROM "(\w+)" AS stored USING unnest\(.+?\) AS gone/,
+  pattern: /^DELETE FROM "(\w+)" AS stored USING unnest\(.+?\) AS deleted/,
   compile([, table], schema) {
     const layout = getLayout(schema, table!);
     return (transaction, values) => {

@@ -13,8 +13,8 @@ const restoreWindowMs = 24 * 3_600_000;
 export const restoreDeadlineFrom = (atMs: number): string => new Date(atMs + restoreWindowMs).toISOString();
 
 /**
- * Returns how long something that this command deletes now would stay restorable. Null if the cluster version only
- * supports permanent deletion.
+ * Returns the time until which a row would be restorable if the command deleted it now. Returns null if the cluster
+ * version only supports permanent deletion.
  */
 export const projectedRestoreDeadline = (
   { clusterVersion }: StateView,
@@ -48,8 +48,8 @@ export function* deletedRows<Row extends VersionedRow>(
   after?: string,
 ): Generator<Deleted<Row>> {
   for (const { id, withId } of state.of(deletions).all({ after })) {
-    const found = withId === null ? findDeleted(state, table, id) : undefined;
-    if (found) yield found;
+    const deleted = withId === null ? findDeleted(state, table, id) : undefined;
+    if (deleted) yield deleted;
   }
 }
 
@@ -74,16 +74,19 @@ export const toDeletionView = (state: StateView, deletion: DeletionEntity, delet
   restorableUntil: restorableUntil(state, deletion),
 });
 
-/** Rejects with `missing` if the item is not deleted or its restore window has passed. */
+/**
+ * Returns the soft-deleted row. Rejects with the problem code `missing` if the row is not deleted or its restore
+ * window has passed.
+ */
 export function requireRestorable<Row extends VersionedRow>(
   state: StateView,
   table: TableDefinition<Row, string>,
   id: string,
   { at, missing }: { readonly at: string; readonly missing: ProblemCode },
 ): Deleted<Row> {
-  const found = findDeleted(state, table, id) ?? reject(missing);
-  if (restorableUntil(state, found.deletion) <= at) reject(missing, 'It could be brought back for a day.');
-  return found;
+  const deleted = findDeleted(state, table, id) ?? reject(missing);
+  if (restorableUntil(state, deleted.deletion) <= at) reject(missing, 'It could be brought back for a day.');
+  return deleted;
 }
 
 interface SoftDeleteTarget {
@@ -107,7 +110,7 @@ export function softDelete(
   state.of(deletions).put({ id, kind, name, withId, deletedAt, deletedBy, restorableUntil: until, modIndex });
 }
 
-/** Rejects with `missing` if the item is not deleted or can still be restored. */
+/** Returns the deletion. Rejects with the problem code `missing` if the row is not deleted or can still be restored. */
 export function requireRestoreWindowPassed(
   state: StateView,
   { name: kind }: Pick<TableDefinition, 'name'>,

@@ -17,14 +17,14 @@ const handlers = { onUnreachable: noop } as unknown as TransportHandlers;
 /** A node with a cluster secret, but without CLUSTER_PEERS or CLUSTER_JOIN. */
 async function aNode(nodeId: string) {
   const address = `127.0.0.1:${await freePort()}`;
-  const environment = parseSettings({
+  const settings = parseSettings({
     NODE_ID: nodeId,
     RAFT_LISTEN: address,
     CLUSTER_SECRET: 'a secret of more than sixteen characters',
   });
-  const network = new PeerNetwork(environment, logger, new Certificates(environment, logger));
+  const network = new PeerNetwork(settings, logger, new Certificates(settings, logger));
   await network.start();
-  return { environment, network, address };
+  return { environment: settings, network, address };
 }
 
 describe('LogBootstrap without data, peers or a cluster to join', () => {
@@ -79,10 +79,10 @@ describe('LogBootstrap without data, peers or a cluster to join', () => {
       const connected = new Promise<unknown>((resolve) => one.network.onPeer(resolve));
       two.network.transport?.setPeers(new Map([['node-1', one.address]]));
       await connected;
-      const found = bootstrap.find(join(directory.path, 'log'), startup.signal);
+      const initialLog = bootstrap.find(join(directory.path, 'log'), startup.signal);
       await reported;
       startup.abort();
-      await expect(found).rejects.toThrow();
+      await expect(initialLog).rejects.toThrow();
     } finally {
       await two.network.stop();
     }

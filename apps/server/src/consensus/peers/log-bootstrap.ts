@@ -19,7 +19,10 @@ import type { Settings } from '../../common/settings/settings';
 import { Readiness } from '../../common/readiness';
 import { PeerNetwork } from './peer-network';
 
-/** Longer than the two-second interval at which members redial a lost peer. */
+/**
+ * How long a node without data listens for members of an existing cluster. Longer than the two-second interval at
+ * which members redial a lost peer.
+ */
 const listenMs = 3_000;
 
 /** The advice for an operator when members of another cluster connect to a node that has no data. */
@@ -53,31 +56,34 @@ export class LogBootstrap {
     );
   }
 
-  /** Returns undefined if the log already exists. Rejects with FormationError if this node must not join. */
+  /**
+   * Returns the initial contents of the log, or undefined if the log already exists. Rejects with FormationError if
+   * this node must not join.
+   */
   async find(logDirectory: string, signal: AbortSignal): Promise<InitialLog | undefined> {
     const { nodeId, clusterPeers } = this.settings;
     if (logExists(logDirectory)) return undefined;
     const transport = this.network.transport;
     if (!transport) return singleNodeLog(nodeId);
-    const [formation, joining] = [this.#formation(), this.#joining()];
+    const [formation, joiner] = [this.#createFormation(), this.#createJoiner()];
     if (formation && clusterPeers) {
       this.#registerHandlers(formation, Object.values(formationMethods));
       this.#reportWaiting('waiting for the peers in CLUSTER_PEERS');
       return formation.run(transport, signal);
     }
-    if (!joining) return this.#startAlone(signal);
-    this.#registerHandlers(joining, [waitingMethod, invitedMethod]);
+    if (!joiner) return this.#startAlone(signal);
+    this.#registerHandlers(joiner, [waitingMethod, invitedMethod]);
     this.#reportWaiting('waiting to be added to the cluster');
-    return joining.run(transport, signal);
+    return joiner.run(transport, signal);
   }
 
   /**
-   * Call this once the log is open. It discards the promises made during formation, and tells late peers that the
-   * cluster already exists.
+   * Call this once the log is open. It discards the state saved during cluster formation, and tells late peers that
+   * the cluster already exists.
    */
   onLogOpened(status: () => LogStatus): void {
-    this.#formation()?.finish();
-    this.#joining()?.finish();
+    this.#createFormation()?.finish();
+    this.#createJoiner()?.finish();
     this.network.on(formationMethods.status, () => describeFormed(status()));
     for (const method of [formationMethods.prepare, waitingMethod, invitedMethod])
       this.network.on(method, () => {
@@ -108,12 +114,12 @@ export class LogBootstrap {
     return new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason as Error)));
   }
 
-  #formation(): Formation | undefined {
+  #createFormation(): Formation | undefined {
     const { nodeId, clusterPeers: peers, dataDir: directory } = this.settings;
     return peers ? new Formation({ nodeId, peers, directory, log: this.#reportWaiting }) : undefined;
   }
 
-  #joining(): ClusterJoiner | undefined {
+  #createJoiner(): ClusterJoiner | undefined {
     const { clusterJoin: join, clusterRole: role, dataDir: directory } = this.settings;
     const { nodeId, raftAddress, apiAddress } = this.network.identity;
     if (join === null) return undefined;
@@ -121,7 +127,10 @@ export class LogBootstrap {
   }
 }
 
-/** Without the member list, this node cannot tell a peer whether it may still join. */
+/**
+ * Builds the status response of a formed cluster. Throws while the member list is unknown, because a peer needs that
+ * list to decide whether it may still join.
+ */
 function describeFormed({ clusterId, members }: LogStatus): object {
   if (members.length === 0) throw new PeerError('not-ready', 'this node does not know the members yet');
   return { state: 'formed', clusterId, members: members.map(({ member }) => member) };

@@ -9,24 +9,24 @@ type AddressSettings = Pick<
 >;
 
 /** Returns the identity of a node that does not belong to a cluster yet. */
-export function identityOf(environment: AddressSettings): PeerIdentity {
+export function identityOf(settings: AddressSettings): PeerIdentity {
   return {
-    nodeId: environment.nodeId,
+    nodeId: settings.nodeId,
     incarnation: '',
     clusterId: null,
-    raftAddress: ownRaftAddress(environment),
-    apiAddress: ownApiAddress(environment),
+    raftAddress: ownRaftAddress(settings),
+    apiAddress: ownApiAddress(settings),
     version: release,
     clusterVersion: newestClusterVersion,
   };
 }
 
 /** If the node listens on all interfaces, clients can use the same host name as its peers. */
-export function ownApiAddress(environment: AddressSettings): string {
-  const { apiAdvertise, host, port, tlsCert } = environment;
+export function ownApiAddress(settings: AddressSettings): string {
+  const { apiAdvertise, host, port, tlsCert } = settings;
   const scheme = tlsCert === null ? 'http' : 'https';
   if (apiAdvertise !== null) return apiAdvertise;
   if (host !== '0.0.0.0' && host !== '::') return `${scheme}://${host.includes(':') ? `[${host}]` : host}:${port}`;
-  const address = ownRaftAddress(environment);
+  const address = ownRaftAddress(settings);
   return `${scheme}://${address.slice(0, address.lastIndexOf(':'))}:${port}`;
 }

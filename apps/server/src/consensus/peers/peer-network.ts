@@ -30,7 +30,7 @@ export class PeerNetwork {
   readonly #listeners: ((peer: PeerIdentity) => void)[] = [];
   #foreignPeerListener: (peer: PeerIdentity) => void = () => undefined;
   #identity: PeerIdentity;
-  #log: TransportHandlers | undefined;
+  #logHandlers: TransportHandlers | undefined;
   #databasePeers: DatabasePeers | undefined;
 
   constructor(
@@ -56,9 +56,9 @@ export class PeerNetwork {
   async start(): Promise<void> {
     try {
       await this.transport?.start({
-        onMessage: (message, from) => this.#log?.onMessage(message, from),
+        onMessage: (message, from) => this.#logHandlers?.onMessage(message, from),
         onRequest: (method, body, from) => this.answer(method, body, from),
-        onUnreachable: (nodeId) => this.#log?.onUnreachable(nodeId),
+        onUnreachable: (nodeId) => this.#logHandlers?.onUnreachable(nodeId),
         onPeer: (peer) => this.announcePeer(peer),
         onForeignPeer: (peer) => this.#foreignPeerListener(peer),
       });
@@ -73,7 +73,7 @@ export class PeerNetwork {
     const { clusterId, incarnation } = identity;
     this.#identity = { ...this.#identity, clusterId, incarnation };
     this.transport?.setIdentity(this.#identity);
-    this.#log = handlers;
+    this.#logHandlers = handlers;
   }
 
   /** Like `serve`, for a log in a shared database. */
@@ -133,8 +133,8 @@ export class PeerNetwork {
   async answer(method: string, body: Uint8Array, from: PeerIdentity): Promise<Uint8Array> {
     const handler = this.#methods.get(method);
     if (handler) return encodeJson((await handler(decodeJson(body), from)) ?? {});
-    if (!this.#log) throw new PeerError('not-ready', `${this.#identity.nodeId} is starting`);
-    return this.#log.onRequest(method, body, from);
+    if (!this.#logHandlers) throw new PeerError('not-ready', `${this.#identity.nodeId} is starting`);
+    return this.#logHandlers.onRequest(method, body, from);
   }
 
   #createTransport(): TcpTransport | undefined {

@@ -4,7 +4,7 @@ import { writeBatch } from './batch';
 import type { PendingGroup } from './queue';
 
 /** Returns the number of event loop turns that had passed when each statement was sent. */
-async function turnsAt(bytes: number): Promise<ReadonlyMap<string, number>> {
+async function measureTurnsPerStatement(bytes: number): Promise<ReadonlyMap<string, number>> {
   let [turns, isDone] = [0, false];
   const sent = new Map<string, number>();
   const session = {
@@ -33,13 +33,13 @@ async function turnsAt(bytes: number): Promise<ReadonlyMap<string, number>> {
 
 describe('writeBatch', () => {
   it('sends a small batch in one event loop turn', async () => {
-    const sent = await turnsAt(1_000_000);
+    const sent = await measureTurnsPerStatement(1_000_000);
     expect(sent.size).toBe(5);
     expect(new Set(sent.values()).size).toBe(1);
   });
 
   it('yields to the event loop between tables in a large batch', async () => {
-    const sent = await turnsAt(10_000_000);
+    const sent = await measureTurnsPerStatement(10_000_000);
     expect(sent.size).toBe(5);
     expect(sent.get('other')).toBeGreaterThan(sent.get('one') ?? Infinity);
   });

@@ -6,7 +6,7 @@ import { estimateBytes } from './pending';
 import type { PendingGroup, PendingRow } from './queue';
 import type { PersisterTable, BulkStatement } from './table';
 
-/** The database is not at the index where this node left it, so another process has written to it. Never retried. */
+/** The database is not at the index where this node left it, so another process has written to it. This error is never retried. */
 export class ForeignWriteError extends Error {
   constructor(expected: number) {
     super(
@@ -24,22 +24,22 @@ const partBytes = 1024 ** 2;
 
 /** Yields deletions first, then writes. Multiple changes to a current row collapse into the last one. */
 function* rowStatements(groups: readonly PendingGroup[], isLarge: boolean): Generator<BulkStatement> {
-  const last = new Map<PersisterTable, Map<string, PendingRow>>();
+  const latestChanges = new Map<PersisterTable, Map<string, PendingRow>>();
   const history = new Map<PersisterTable, object[]>();
   for (const pending of groups.flatMap((group) => group.rows)) {
     const { table, key } = pending;
     if (table.kind === 'history') getOrCreate(history, table, () => []).push(pending.row);
-    else getOrCreate(last, table, () => new Map<string, PendingRow>()).set(key, pending);
+    else getOrCreate(latestChanges, table, () => new Map<string, PendingRow>()).set(key, pending);
   }
-  const written: (readonly [PersisterTable, readonly object[]])[] = [];
-  for (const [table, rows] of last) {
+  const upserts: (readonly [PersisterTable, readonly object[]])[] = [];
+  for (const [table, rows] of latestChanges) {
     const [removed, upserted] = [true, false].map((deleted) =>
       [...rows.values()].filter((pending) => pending.deleted === deleted).map(({ row }) => row),
     ) as [object[], object[]];
     if (removed.length > 0) yield table.delete(removed);
-    if (upserted.length > 0) written.push([table, upserted]);
+    if (upserted.length > 0) upserts.push([table, upserted]);
   }
-  for (const [table, rows] of [...written, ...history])
+  for (const [table, rows] of [...upserts, ...history])
     for (const part of isLarge ? splitRows(table, rows) : [rows]) yield table.write(part);
 }
 
@@ -81,14 +81,14 @@ interface BatchOptions {
 function* transactionStatements(
   groups: readonly PendingGroup[],
   { position, membership }: PendingGroup,
-  from: number,
+  expectedIndex: number,
   options: BatchOptions,
   isLarge: boolean,
 ): Generator<Statement> {
   const timeoutSetting = options.disableTimeout ? '; SET LOCAL statement_timeout = 0' : '';
   yield { text: `BEGIN; SET LOCAL synchronous_commit = ${options.durable ? 'on' : 'off'}${timeoutSetting}` };
   // Must come first: its row lock waits for any transaction that a lost connection left open.
-  yield { text: advanceMeta, values: metaValues(from, position, membership) };
+  yield { text: advanceMeta, values: metaValues(expectedIndex, position, membership) };
   yield* rowStatements(groups, isLarge);
   yield { text: 'DELETE FROM command_outcomes WHERE index <= $1', values: [position.index - options.windowLength] };
   yield* options.extraStatements ?? [];
@@ -101,16 +101,20 @@ function* transactionStatements(
 export async function writeBatch(
   session: DatabaseSession,
   groups: readonly PendingGroup[],
-  from: number,
+  expectedIndex: number,
   options: BatchOptions,
 ): Promise<void> {
-  const newest = groups[groups.length - 1];
-  if (!newest) return;
+  const lastGroup = groups[groups.length - 1];
+  if (!lastGroup) return;
   const isLarge = groups.reduce((sum, group) => sum + group.bytes, 0) > largeBatchBytes;
-  const outcomes = await send(session, transactionStatements(groups, newest, from, options, isLarge), isLarge);
+  const outcomes = await send(
+    session,
+    transactionStatements(groups, lastGroup, expectedIndex, options, isLarge),
+    isLarge,
+  );
   const metaUpdate = outcomes[1];
   // Check this first: if another process has written, that is the cause of any other failure.
-  if (metaUpdate?.status === 'fulfilled' && metaUpdate.value.rowCount !== 1) throw new ForeignWriteError(from);
+  if (metaUpdate?.status === 'fulfilled' && metaUpdate.value.rowCount !== 1) throw new ForeignWriteError(expectedIndex);
   for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   await commit(session);
 }
@@ -118,8 +122,8 @@ export async function writeBatch(
 /** Makes everything up to `index` survive a PostgreSQL crash: a synchronous commit also flushes all earlier commits. */
 export async function forceDurable(session: DatabaseSession, index: number): Promise<void> {
   await session.query('BEGIN; SET LOCAL synchronous_commit = on');
-  const touched = await session.query(touchMeta, [index]);
-  if (touched.rowCount !== 1) throw new ForeignWriteError(index);
+  const result = await session.query(touchMeta, [index]);
+  if (result.rowCount !== 1) throw new ForeignWriteError(index);
   await commit(session);
 }
 
@@ -128,8 +132,8 @@ async function commit(session: DatabaseSession): Promise<void> {
   if (command !== 'COMMIT') throw new Error(`the transaction ended in ${command}`);
 }
 
-function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, make: () => Value): Value {
+function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
   let value = map.get(key);
-  if (value === undefined) map.set(key, (value = make()));
+  if (value === undefined) map.set(key, (value = create()));
   return value;
 }

@@ -14,8 +14,8 @@ export const advanceMeta = `UPDATE raft_meta SET applied_index = $2, applied_ter
   audit_head_index = $6, audit_head_hash = $7, cluster_version = $8, membership = $9
   WHERE id = 1 AND applied_index = $1`;
 
-export const metaValues = (from: number, position: StatePosition, membership: string): readonly unknown[] => [
-  from,
+export const metaValues = (expectedIndex: number, position: StatePosition, membership: string): readonly unknown[] => [
+  expectedIndex,
   position.index,
   position.term,
   new Date(position.lastAtMs).toISOString(),
@@ -44,10 +44,10 @@ export async function readAppliedIndex(session: DatabaseSession): Promise<number
  * node has lost but the server still considers open.
  */
 export async function lockAppliedIndex(session: DatabaseSession): Promise<number | undefined> {
-  const found = await session.query<{ applied_index: string }>(
+  const result = await session.query<{ applied_index: string }>(
     'SELECT applied_index FROM raft_meta WHERE id = 1 FOR UPDATE',
   );
-  return found.rows[0] && Number(found.rows[0].applied_index);
+  return result.rows[0] && Number(result.rows[0].applied_index);
 }
 
 /** Makes this node the owner of the database. Returns false if it already has an owner. */
@@ -57,11 +57,11 @@ export async function insertMetaRow(
   position: StatePosition,
   membership: string,
 ): Promise<boolean> {
-  const inserted = await session.query(
+  const result = await session.query(
     `INSERT INTO raft_meta (id, cluster_id, node_id, incarnation, applied_index, applied_term, last_at, row_hash,
       audit_head_index, audit_head_hash, cluster_version, membership)
       VALUES (1, $10, $11, $12, $1::bigint + $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT DO NOTHING`,
     [...metaValues(0, position, membership), clusterId, nodeId, incarnation],
   );
-  return inserted.rowCount === 1;
+  return result.rowCount === 1;
 }

@@ -7,6 +7,7 @@ export interface PersisterLog {
 }
 
 export interface WrittenBatch {
+  /** The batch contains the entries after index `from`, up to and including `to`. */
   readonly from: number;
   readonly to: number;
   /** From `performance.now()`. */
@@ -25,12 +26,15 @@ export interface PersisterOptions {
   /** Size limits for one transaction. A transaction always contains at least one group of applied entries. */
   readonly maxBatchRows: number;
   readonly maxBatchBytes: number;
-  /** How long a batch may accumulate, unless a caller is waiting for its rows or it reaches `gatherEntries`. */
+  /**
+   * How long a batch may accumulate. It is sent earlier if a caller is waiting for its rows, or once it has
+   * `batchTargetEntries` entries.
+   */
   readonly gatherMs: number;
   readonly gatherEntries: number;
   /** The maximum time from a commit to the next synchronous commit. */
   readonly syncIntervalMs: number;
-  /** Backoff while the database is unavailable. The pause doubles on each attempt, and half of it is random jitter. */
+  /** Backoff while the database is unavailable. The delay doubles on each attempt, and half of it is random jitter. */
   readonly firstPauseMs: number;
   readonly longestPauseMs: number;
   /** How many times in a row a reachable server may reject the same batch before this node gives up. */
@@ -74,7 +78,7 @@ export const persisterDefaults = {
   onBatch: (): void => undefined,
   clock,
   random: () => Math.random(),
-} as const;
+} as const satisfies Partial<PersisterOptions>;
 
 export interface PersisterStatus {
   /** The index up to which rows are visible to other connections. It can decrease if PostgreSQL crashes. */

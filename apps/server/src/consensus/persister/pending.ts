@@ -31,8 +31,8 @@ export class PendingRows {
   /** Returns the reason why the database could not store these changes, or undefined. Used in a command's dry run. */
   findUnstorable(changes: readonly RowChange[]): string | undefined {
     for (const { table, after } of changes) {
-      const fault = after && findUnstorableValue(this.#table(table.name).layout, after);
-      if (fault !== undefined) return fault;
+      const reason = after && findUnstorableValue(this.#table(table.name).layout, after);
+      if (reason !== undefined) return reason;
     }
     return undefined;
   }
@@ -41,10 +41,10 @@ export class PendingRows {
     const table = this.#table(change.table.name);
     const row = change.after ?? change.before;
     if (!row) throw new Error(`a change to ${table.name} has no row`);
-    const fault = this.findUnstorable([change]);
-    if (fault !== undefined) {
+    const reason = this.findUnstorable([change]);
+    if (reason !== undefined) {
       throw new Error(
-        `the state contains a row that the database cannot store: ${fault}. The command should have been rejected.`,
+        `the state contains a row that the database cannot store: ${reason}. The command should have been rejected.`,
       );
     }
     // History rows are written only once and many are queued at a time, so they need no key.

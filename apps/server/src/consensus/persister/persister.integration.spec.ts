@@ -21,7 +21,7 @@ describe('Persister', () => {
     await database.drop();
   });
 
-  const basics = {
+  const baseRows = {
     put: [
       ['projects', aProjectRow('project-1')],
       ['projects', aProjectRow('project-2')],
@@ -38,7 +38,7 @@ describe('Persister', () => {
 
   it('writes the rows of every change, the history and the applied index', async () => {
     const node = await PersistedNode.boot(dataSource);
-    node.change(basics, {
+    node.change(baseRows, {
       put: [['configs', aConfigRow('project-1', 'a.b', { content: '{"k":"\\u0000 \\" \\\\ é 😀"}' })]],
       append: [['config_revisions', aRevisionRow('project-1', 'a.b', 1)]],
     });
@@ -60,7 +60,7 @@ describe('Persister', () => {
 
   it('handles two rows swapping a unique value, and a row being recreated, in one transaction', async () => {
     const node = await PersistedNode.boot(dataSource);
-    node.change(basics);
+    node.change(baseRows);
     await node.flush();
     node.change(
       { put: [['projects', aProjectRow('project-1', { name: 'between' })]] },
@@ -78,7 +78,7 @@ describe('Persister', () => {
 
   it('cascades a deletion but keeps rows that were moved to another parent first', async () => {
     const node = await PersistedNode.boot(dataSource);
-    node.change(basics, {
+    node.change(baseRows, {
       put: [
         ['configs', aConfigRow('project-1', 'a')],
         [
@@ -115,15 +115,15 @@ describe('Persister', () => {
     const node = await PersistedNode.boot(dataSource, { windowLength: 10 });
     for (let n = 0; n < 25; n++) node.change({});
     await node.flush();
-    const kept = await dataSource.query<{ index: string }[]>('SELECT index FROM command_outcomes ORDER BY index');
-    expect(kept.map(({ index }) => Number(index))).toEqual(Array.from({ length: 10 }, (_, n) => 16 + n));
+    const remaining = await dataSource.query<{ index: string }[]>('SELECT index FROM command_outcomes ORDER BY index');
+    expect(remaining.map(({ index }) => Number(index))).toEqual(Array.from({ length: 10 }, (_, n) => 16 + n));
     expect(node.machine.window.size).toBe(10);
     await node.persister.stop();
   });
 
   it('commits synchronously within the interval and reports the durable index', async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 30 });
-    const index = node.change(basics);
+    const index = node.change(baseRows);
     await eventually(() => node.durable.includes(index));
     expect(node.persister.status()).toMatchObject({
       flushedIndex: index,
@@ -138,7 +138,7 @@ describe('Persister', () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 3_600_000 });
     node.change({});
     await eventually(() => node.durable.length === 1);
-    node.change(basics);
+    node.change(baseRows);
     await node.flush();
     expect(node.persister.status()).toMatchObject({ durableIndex: 1, flushedIndex: 2, pendingEntries: 1 });
     node.persister.sync();
@@ -174,7 +174,7 @@ describe('Persister', () => {
 
   it('resumes without loss or duplicates when its connection is terminated repeatedly', async () => {
     const node = await PersistedNode.boot(dataSource, { gatherMs: 0 });
-    node.change(basics);
+    node.change(baseRows);
     for (let n = 0; n < 400; n++) {
       await node.persister.ready();
       node.change({
@@ -195,9 +195,9 @@ describe('Persister', () => {
 
   it("waits for a lost connection's transaction instead of writing concurrently", async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 3_600_000 });
-    node.change(basics);
+    node.change(baseRows);
     await node.flush();
-    const unlock = await lockRaftMeta(); // The lock above simulates the server side of a connection that the node has abandoned.
+    const unlock = await lockRaftMeta(); // The lock simulates the server side of a connection that the node has abandoned.
     await endPersisterSessions();
     node.change({ put: [['users', aUserRow('user-1')]] });
     await new Promise((resolve) => setTimeout(resolve, 100));
@@ -210,7 +210,7 @@ describe('Persister', () => {
 
   it('halts the node when another process changes the applied index', async () => {
     const node = await PersistedNode.boot(dataSource);
-    node.change(basics);
+    node.change(baseRows);
     await node.flush();
     await eventually(() => node.persister.status().durableIndex === 1);
     await dataSource.query('UPDATE raft_meta SET applied_index = 7');
@@ -223,7 +223,7 @@ describe('Persister', () => {
 
   it('halts the node when the database has lost rows that are no longer in memory', async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 1 });
-    const index = node.change(basics, {});
+    const index = node.change(baseRows, {});
     await eventually(() => node.durable.includes(index));
     await dataSource.query('UPDATE raft_meta SET applied_index = 1');
     await endPersisterSessions();
@@ -241,7 +241,7 @@ describe('Persister', () => {
 
   it('writes everything and commits synchronously when it stops', async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 3_600_000 });
-    const index = node.change(basics);
+    const index = node.change(baseRows);
     await node.persister.stop();
     expect(node.durable.at(-1)).toBe(index);
     const restarted = await PersistedNode.boot(dataSource, {}, node.entries);
@@ -252,7 +252,7 @@ describe('Persister', () => {
   it('stops within the timeout when the database hangs, and catches up from the log on the next start', async () => {
     const node = await PersistedNode.boot(dataSource, { stopTimeoutMs: 100 });
     const unlock = await lockRaftMeta();
-    node.change(basics);
+    node.change(baseRows);
     const started = performance.now();
     await node.persister.stop();
     expect(performance.now() - started).toBeLessThan(60_000); // This only detects a hang.

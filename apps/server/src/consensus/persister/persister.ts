@@ -29,29 +29,29 @@ export class Persister {
   readonly #options: PersisterOptions;
   readonly #rows: PendingRows;
   readonly #queue = new PersisterQueue();
-  readonly #flushed = new IndexWaiters();
-  readonly #alarm: Alarm;
+  readonly #flushWaiters = new IndexWaiters();
+  readonly #workAlarm: Alarm;
   /** Cuts short the wait for a batch to accumulate. */
   readonly #batchAlarm: Alarm;
   readonly #spaceFreed = new ConditionVariable();
-  readonly #stall: StallTimer;
+  readonly #stallTimer: StallTimer;
   #session: DatabaseSession | undefined;
   /**
    * True once the session has read the database's position. Other connections then see everything up to `sentIndex`.
    */
   #hasResumed = false;
-  #running: Promise<void> | undefined;
+  #writeLoop: Promise<void> | undefined;
   #durableIndex = 0;
   /** The previous process's asynchronous commits could still be lost, so the first commit is synchronous. */
   #lastSyncMs = -Infinity;
   /** When the current batch of unsent rows started to accumulate. */
-  #gatheringSinceMs = -Infinity;
-  #syncRequested = false;
+  #batchStartedAtMs = -Infinity;
+  #isSyncRequested = false;
   readonly #retries: PersisterRetries;
-  #batchRows: number;
+  #batchRowLimit: number;
   #lastError: string | null = null;
-  #stopping = false;
-  #aborted = false;
+  #isStopping = false;
+  #isAborted = false;
   #failure: Error | undefined;
 
   constructor(
@@ -60,18 +60,18 @@ export class Persister {
     options: Pick<PersisterOptions, RequiredOptions> & Partial<PersisterOptions>,
   ) {
     this.#options = { ...persisterDefaults, ...options };
-    this.#alarm = new Alarm(this.#options.clock);
+    this.#workAlarm = new Alarm(this.#options.clock);
     this.#batchAlarm = new Alarm(this.#options.clock);
-    this.#stall = new StallTimer(this.#options.clock);
+    this.#stallTimer = new StallTimer(this.#options.clock);
     this.#rows = new PendingRows(dataSource, tables);
     this.#retries = new PersisterRetries(this.#options);
-    this.#batchRows = this.#options.maxBatchRows;
+    this.#batchRowLimit = this.#options.maxBatchRows;
   }
 
   /** Starts writing from the position at which the state was restored from this database. */
   start(position: StatePosition): void {
     this.#queue.startAt(position.index);
-    this.#running = this.#run();
+    this.#writeLoop = this.#run();
   }
 
   /**
@@ -80,16 +80,16 @@ export class Persister {
    */
   enqueue(applied: readonly Applied[], position: StatePosition, membership: string): void {
     if (applied.length === 0) return;
-    const next = this.#queue.lastIndex + 1;
-    if (applied[0]?.index !== next || position.index !== next + applied.length - 1) {
+    const nextIndex = this.#queue.lastIndex + 1;
+    if (applied[0]?.index !== nextIndex || position.index !== nextIndex + applied.length - 1) {
       throw new Error(
-        `the persister received indexes ${applied[0]?.index} to ${position.index} instead of ${next} onward`,
+        `the persister received indexes ${applied[0]?.index} to ${position.index} instead of ${nextIndex} onward`,
       );
     }
-    if (this.#queue.unsentEntries === 0) this.#gatheringSinceMs = this.#options.clock.monotonic();
+    if (this.#queue.unsentEntries === 0) this.#batchStartedAtMs = this.#options.clock.monotonic();
     this.#queue.push({ position, membership, entries: applied.length, ...this.#rows.of(applied) });
-    this.#stall.begin();
-    this.#alarm.ring();
+    this.#stallTimer.begin();
+    this.#workAlarm.ring();
   }
 
   /**
@@ -104,8 +104,8 @@ export class Persister {
   ready(): Promise<void> {
     if (this.#failure) return Promise.reject(this.#failure);
     if (!this.#isFull()) return Promise.resolve();
-    this.#syncRequested = true;
-    this.#alarm.ring();
+    this.#isSyncRequested = true;
+    this.#workAlarm.ring();
     this.#batchAlarm.ring();
     return this.#spaceFreed.wait();
   }
@@ -115,12 +115,12 @@ export class Persister {
    * so could the reads behind them. The other half is reserved for entries that are already in the log.
    */
   get isBlocked(): boolean {
-    return this.#isFull(0.5) && this.#stall.ms > this.#options.blockedAfterMs;
+    return this.#isFull(0.5) && this.#stallTimer.ms > this.#options.blockedAfterMs;
   }
 
   /** How long the database has been unavailable or has accepted none of the queued rows. */
   get stalledMs(): number {
-    return this.#stall.ms;
+    return this.#stallTimer.ms;
   }
 
   /**
@@ -129,16 +129,16 @@ export class Persister {
    */
   waitForFlush(index: number, signal?: AbortSignal): Promise<void> {
     if (this.#failure) return Promise.reject(this.#failure);
-    if (this.#aborted) return Promise.reject(stoppedError());
+    if (this.#isAborted) return Promise.reject(stoppedError());
     if (this.#isConnected && index <= this.#queue.sentIndex) return Promise.resolve();
     this.#batchAlarm.ring();
-    return this.#flushed.wait(index, signal);
+    return this.#flushWaiters.wait(index, signal);
   }
 
   /** Requests a synchronous commit now, rather than at the end of the interval. */
   sync(): void {
-    this.#syncRequested = true;
-    this.#alarm.ring();
+    this.#isSyncRequested = true;
+    this.#workAlarm.ring();
     this.#batchAlarm.ring();
   }
 
@@ -154,16 +154,19 @@ export class Persister {
     };
   }
 
-  /** Writes the remaining rows and commits synchronously. Gives up after a timeout, because the log has them too. */
+  /**
+   * Writes the remaining rows and commits synchronously. Gives up after a timeout, which is safe because the log also
+   * contains the changes.
+   */
   async stop(): Promise<void> {
-    this.#stopping = true;
-    this.#alarm.ring();
+    this.#isStopping = true;
+    this.#workAlarm.ring();
     this.#batchAlarm.ring();
     this.#retries.skipPause();
-    await orTimeout(this.#running, this.#options.stopTimeoutMs, this.#options.clock);
-    this.#aborted = true;
+    await orTimeout(this.#writeLoop, this.#options.stopTimeoutMs, this.#options.clock);
+    this.#isAborted = true;
     this.#session?.close();
-    this.#alarm.ring();
+    this.#workAlarm.ring();
     this.#retries.skipPause();
     const { lastIndex } = this.#queue;
     if (!this.#failure && this.#durableIndex < lastIndex) {
@@ -171,12 +174,12 @@ export class Persister {
         `stopped with the database durable up to index ${this.#durableIndex} of ${lastIndex}; the rest is in the log`,
       );
     }
-    this.#flushed.fail(stoppedError());
+    this.#flushWaiters.fail(stoppedError());
     this.#spaceFreed.notifyAll();
   }
 
   async #run(): Promise<void> {
-    while (!this.#aborted && !this.#failure) {
+    while (!this.#isAborted && !this.#failure) {
       try {
         const session = await this.#connect();
         if (await this.#writeUntilStopped(session)) return;
@@ -189,11 +192,11 @@ export class Persister {
 
   /** Resolves with true once the persister is stopping and everything has been written. */
   async #writeUntilStopped(session: DatabaseSession): Promise<boolean> {
-    while (!this.#aborted) {
+    while (!this.#isAborted) {
       if (session.lost) throw session.lost;
-      await this.#gather();
+      await this.#waitForBatch();
       const msUntilSync = this.#msUntilSync();
-      const groups = this.#queue.next(this.#batchRows, this.#options.maxBatchBytes);
+      const groups = this.#queue.next(this.#batchRowLimit, this.#options.maxBatchBytes);
       const from = this.#queue.sentIndex;
       if (groups.length > 0) {
         const durable = msUntilSync === 0;
@@ -205,25 +208,27 @@ export class Persister {
       } else if (msUntilSync === 0) {
         await forceDurable(session, from);
         this.#onCommit(true);
-      } else if (this.#stopping) {
+      } else if (this.#isStopping) {
         return true;
       } else {
-        await this.#alarm.sleep(msUntilSync);
+        await this.#workAlarm.sleep(msUntilSync);
       }
     }
     return false;
   }
 
   /** Waits for a batch to accumulate, because round trips cost more than rows. */
-  async #gather(): Promise<void> {
+  async #waitForBatch(): Promise<void> {
     const { gatherMs, gatherEntries, clock } = this.#options;
-    const [unsent, pauseMs] = [this.#queue.unsentEntries, this.#gatheringSinceMs + gatherMs - clock.monotonic()];
-    if (pauseMs <= 0 || this.#flushed.size > 0 || this.#syncRequested || this.#stopping) return;
+    const [unsent, pauseMs] = [this.#queue.unsentEntries, this.#batchStartedAtMs + gatherMs - clock.monotonic()];
+    if (pauseMs <= 0 || this.#flushWaiters.size > 0 || this.#isSyncRequested || this.#isStopping) return;
     if (unsent > 0 && unsent < gatherEntries) await this.#batchAlarm.sleep(pauseMs);
   }
 
   async #connect(): Promise<DatabaseSession> {
-    const session = await DatabaseSession.open(this.dataSource, 'config-guardian persister', () => this.#alarm.ring());
+    const session = await DatabaseSession.open(this.dataSource, 'config-guardian persister', () =>
+      this.#workAlarm.ring(),
+    );
     this.#session = session;
     const index = await readAppliedIndex(session);
     if (index === undefined || index > this.#queue.lastIndex) throw new ForeignWriteError(this.#queue.sentIndex);
@@ -233,39 +238,39 @@ export class Persister {
           'node can rewrite from memory: this node will stop, and recovers from its log on restart',
       );
     }
-    const before = this.#queue.sentIndex;
-    if (!this.#queue.resumeAfter(index)) throw new ForeignWriteError(before);
-    if (index < before)
-      this.#options.log.warn(`the database lost entries ${index + 1} to ${before}; writing them again`);
+    const previousIndex = this.#queue.sentIndex;
+    if (!this.#queue.resumeAfter(index)) throw new ForeignWriteError(previousIndex);
+    if (index < previousIndex)
+      this.#options.log.warn(`the database lost entries ${index + 1} to ${previousIndex}; writing them again`);
     this.#hasResumed = true;
-    if (this.#queue.entries === 0) this.#stall.end(false);
-    this.#flushed.resolveUpTo(index);
+    if (this.#queue.entries === 0) this.#stallTimer.end(false);
+    this.#flushWaiters.resolveUpTo(index);
     return session;
   }
 
   #onCommit(durable: boolean): void {
     this.#retries.reset();
     this.#lastError = null;
-    this.#batchRows = Math.min(this.#options.maxBatchRows, this.#batchRows * 2);
+    this.#batchRowLimit = Math.min(this.#options.maxBatchRows, this.#batchRowLimit * 2);
     const index = this.#queue.sentIndex;
-    const now = (this.#gatheringSinceMs = this.#options.clock.monotonic());
+    const now = (this.#batchStartedAtMs = this.#options.clock.monotonic());
     if (durable) {
       this.#queue.dropSent();
       this.#durableIndex = index;
       this.#lastSyncMs = now;
-      this.#syncRequested = false;
+      this.#isSyncRequested = false;
       this.#options.onDurable(index);
     }
-    this.#stall.end(this.#queue.entries > 0);
-    this.#flushed.resolveUpTo(index);
-    if (this.#isFull()) this.#syncRequested = true;
+    this.#stallTimer.end(this.#queue.entries > 0);
+    this.#flushWaiters.resolveUpTo(index);
+    if (this.#isFull()) this.#isSyncRequested = true;
     else this.#spaceFreed.notifyAll();
   }
 
   /** Returns the milliseconds until a synchronous commit is due, or undefined if everything is already durable. */
   #msUntilSync(): number | undefined {
     if (this.#queue.unsentEntries === 0 && this.#durableIndex === this.#queue.sentIndex) return undefined;
-    if (this.#syncRequested || this.#stopping) return 0;
+    if (this.#isSyncRequested || this.#isStopping) return 0;
     return Math.max(0, this.#lastSyncMs + this.#options.syncIntervalMs - this.#options.clock.monotonic());
   }
 
@@ -280,10 +285,10 @@ export class Persister {
 
   async #recover(error: unknown): Promise<void> {
     this.#hasResumed = false;
-    this.#stall.begin();
+    this.#stallTimer.begin();
     this.#session?.close();
     this.#session = undefined;
-    if (this.#aborted) return;
+    if (this.#isAborted) return;
     const fatalError = this.#retries.recordFailure(error);
     if (fatalError) return this.#fail(fatalError);
     const text = errorText(error);
@@ -291,7 +296,7 @@ export class Persister {
       this.#options.log.warn(`database is unavailable, buffering applied changes in memory: ${text}`);
     this.#lastError = text;
     // After a timeout, a smaller batch may succeed.
-    this.#batchRows = Math.max(1, Math.floor(this.#batchRows / 2));
+    this.#batchRowLimit = Math.max(1, Math.floor(this.#batchRowLimit / 2));
     await this.#retries.pause();
   }
 
@@ -299,7 +304,7 @@ export class Persister {
     this.#failure = error;
     this.#lastError = errorText(error);
     this.#options.log.error(`this node has stopped writing to its database: ${this.#lastError}`);
-    this.#flushed.fail(error);
+    this.#flushWaiters.fail(error);
     this.#spaceFreed.notifyAll();
     this.#options.onFatal(error);
   }

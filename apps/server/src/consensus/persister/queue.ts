@@ -24,28 +24,28 @@ export interface PendingGroup {
  * committed asynchronously, and could be lost in a PostgreSQL crash, from those that have not been sent.
  */
 export class PersisterQueue {
-  /** The queue holds only changes after this index. */
-  #floor = 0;
+  /** The queue holds only changes after this index. Earlier changes are durable in the database. */
+  #baseIndex = 0;
   #groups: PendingGroup[] = [];
-  #sent = 0;
+  #sentGroupCount = 0;
   #entries = 0;
   #rows = 0;
   #bytes = 0;
 
   startAt(index: number): void {
-    this.#floor = index;
+    this.#baseIndex = index;
   }
 
   get floor(): number {
-    return this.#floor;
+    return this.#baseIndex;
   }
 
   get lastIndex(): number {
-    return this.#groups.at(-1)?.position.index ?? this.#floor;
+    return this.#groups.at(-1)?.position.index ?? this.#baseIndex;
   }
 
   get sentIndex(): number {
-    return this.#groups[this.#sent - 1]?.position.index ?? this.#floor;
+    return this.#groups[this.#sentGroupCount - 1]?.position.index ?? this.#baseIndex;
   }
 
   get unsentEntries(): number {
@@ -66,45 +66,45 @@ export class PersisterQueue {
 
   push(group: PendingGroup): void {
     this.#groups.push(group);
-    this.#count(group, 1);
+    this.#adjustTotals(group, 1);
   }
 
   /** Returns the next groups to send, within the limits. Returns at least one if any is unsent. */
   next(maxRows: number, maxBytes: number): readonly PendingGroup[] {
     let rows = 0;
     let bytes = 0;
-    let end = this.#sent;
+    let end = this.#sentGroupCount;
     for (let group = this.#groups[end]; group; group = this.#groups[++end]) {
       rows += group.rows.length;
       bytes += group.bytes;
-      if (end > this.#sent && (rows > maxRows || bytes > maxBytes)) break;
+      if (end > this.#sentGroupCount && (rows > maxRows || bytes > maxBytes)) break;
     }
-    return this.#groups.slice(this.#sent, end);
+    return this.#groups.slice(this.#sentGroupCount, end);
   }
 
   markSent(groups: readonly PendingGroup[]): void {
-    this.#sent += groups.length;
+    this.#sentGroupCount += groups.length;
   }
 
   /** Drops the sent groups. Call this once a synchronous commit covers them. */
   dropSent(): void {
-    const dropped = this.#groups.slice(0, this.#sent);
-    this.#floor = this.sentIndex;
-    this.#groups = this.#groups.slice(this.#sent);
-    this.#sent = 0;
-    for (const group of dropped) this.#count(group, -1);
+    const dropped = this.#groups.slice(0, this.#sentGroupCount);
+    this.#baseIndex = this.sentIndex;
+    this.#groups = this.#groups.slice(this.#sentGroupCount);
+    this.#sentGroupCount = 0;
+    for (const group of dropped) this.#adjustTotals(group, -1);
   }
 
   /** Resumes sending after `index`. Returns false if none of this node's transactions ended at that index. */
   resumeAfter(index: number): boolean {
-    const at = this.#groups.findIndex((group) => group.position.index > index);
-    const sent = at === -1 ? this.#groups.length : at;
-    if ((this.#groups[sent - 1]?.position.index ?? this.#floor) !== index) return false;
-    this.#sent = sent;
+    const firstUnsent = this.#groups.findIndex((group) => group.position.index > index);
+    const sentCount = firstUnsent === -1 ? this.#groups.length : firstUnsent;
+    if ((this.#groups[sentCount - 1]?.position.index ?? this.#baseIndex) !== index) return false;
+    this.#sentGroupCount = sentCount;
     return true;
   }
 
-  #count(group: PendingGroup, sign: 1 | -1): void {
+  #adjustTotals(group: PendingGroup, sign: 1 | -1): void {
     this.#entries += sign * group.entries;
     this.#rows += sign * group.rows.length;
     this.#bytes += sign * group.bytes;

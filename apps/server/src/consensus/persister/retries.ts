@@ -8,7 +8,7 @@ type RetryOptions = Pick<PersisterOptions, 'firstPauseMs' | 'longestPauseMs' | '
 /** The retry policy: wait indefinitely for an unavailable database, but give up on one that keeps rejecting a batch. */
 export class PersisterRetries {
   readonly #alarm: Alarm;
-  #pauseMs = 0;
+  #backoffMs = 0;
   #rejections = 0;
 
   constructor(private readonly options: RetryOptions) {
@@ -16,7 +16,7 @@ export class PersisterRetries {
   }
 
   reset(): void {
-    this.#pauseMs = 0;
+    this.#backoffMs = 0;
     this.#rejections = 0;
   }
 
@@ -31,8 +31,8 @@ export class PersisterRetries {
   /** Half of the pause is random jitter, so that nodes that lost a database together do not all reconnect at once. */
   async pause(): Promise<void> {
     const { firstPauseMs, longestPauseMs } = this.options;
-    this.#pauseMs = Math.min(longestPauseMs, Math.max(firstPauseMs, this.#pauseMs * 2));
-    await this.#alarm.sleep(this.#pauseMs * (0.5 + this.options.random() / 2));
+    this.#backoffMs = Math.min(longestPauseMs, Math.max(firstPauseMs, this.#backoffMs * 2));
+    await this.#alarm.sleep(this.#backoffMs * (0.5 + this.options.random() / 2));
   }
 
   /** Ends the current pause, or makes the next one return immediately. */

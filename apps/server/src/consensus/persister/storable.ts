@@ -3,7 +3,7 @@ import type { Envelope } from '../envelope';
 import type { LayoutColumn, TableLayout } from '../../database/table-layout';
 import { isTooLongToIndex, maxIndexedBytes } from '../state/table-definition';
 
-const maxIdentityLength = 1000;
+const maxEnvelopeFieldLength = 1000;
 
 /**
  * The last check before the log. PostgreSQL must be able to store every string in a command, or every node's persister
@@ -17,25 +17,25 @@ export function requireStorable(envelope: Envelope): void {
     envelope.actor ?? '',
     envelope.trace ?? '',
   ]) {
-    if (text.length > maxIdentityLength) throw new Error('an envelope field is too long');
-    requireText(text);
+    if (text.length > maxEnvelopeFieldLength) throw new Error('an envelope field is too long');
+    requireStorableString(text);
   }
-  walk(envelope.payload);
+  requireStorableValue(envelope.payload);
 }
 
-function walk(value: unknown): void {
-  if (typeof value === 'string') requireText(value);
-  else if (Array.isArray(value)) value.forEach(walk);
+function requireStorableValue(value: unknown): void {
+  if (typeof value === 'string') requireStorableString(value);
+  else if (Array.isArray(value)) value.forEach(requireStorableValue);
   else if (typeof value === 'object' && value !== null) {
     for (const [name, child] of Object.entries(value)) {
-      requireText(name);
-      walk(child);
+      requireStorableString(name);
+      requireStorableValue(child);
     }
   } else if (typeof value === 'number' && !Number.isFinite(value))
     throw new Error('the command contains a number that JSON cannot represent');
 }
 
-function requireText(text: string): void {
+function requireStorableString(text: string): void {
   if (text.includes('\0') || !text.isWellFormed()) throw new Error('the command contains a NUL or a lone surrogate');
 }
 
@@ -51,17 +51,17 @@ const timestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 export function findUnstorableValue(layout: TableLayout, row: object): string | undefined {
   const values = row as Readonly<Record<string, unknown>>;
   for (const column of layout.columns) {
-    const fault = faultOf(column, values[column.property]);
-    if (fault !== undefined) return `${layout.name}.${column.name} ${fault}`;
+    const problem = findValueProblem(column, values[column.property]);
+    if (problem !== undefined) return `${layout.name}.${column.name} ${problem}`;
   }
   return undefined;
 }
 
-function faultOf(column: LayoutColumn, value: unknown): string | undefined {
+function findValueProblem(column: LayoutColumn, value: unknown): string | undefined {
   if (value === null || value === undefined) return column.nullable ? undefined : 'is null';
   switch (column.type) {
     case 'text':
-      return typeof value === 'string' ? textFault(value, column.indexed) : 'is not a string';
+      return typeof value === 'string' ? findStringProblem(value, column.indexed) : 'is not a string';
     case 'integer':
       return Number.isInteger(value) && Math.abs(value as number) <= maxInteger ? undefined : 'is not a 32-bit integer';
     case 'bigint':
@@ -73,7 +73,7 @@ function faultOf(column: LayoutColumn, value: unknown): string | undefined {
   }
 }
 
-function textFault(text: string, indexed: boolean): string | undefined {
+function findStringProblem(text: string, indexed: boolean): string | undefined {
   if (text.includes('\u0000')) return 'contains NUL';
   if (!text.isWellFormed()) return 'contains a lone surrogate';
   return indexed && isTooLongToIndex(text) ? `is indexed and longer than ${maxIndexedBytes} bytes` : undefined;

@@ -27,12 +27,12 @@ export class PersisterTable {
     const names = columns.map((column) => quote(column.name)).join(', ');
     const updates = columns
       .filter((column) => !column.primary)
-      .map(({ name: n }) => `${quote(n)} = EXCLUDED.${quote(n)}`);
-    this.#insert = `INSERT INTO ${name} (${names}) SELECT * FROM unnest(${arraysOf(columns)})`;
+      .map((column) => `${quote(column.name)} = EXCLUDED.${quote(column.name)}`);
+    this.#insert = `INSERT INTO ${name} (${names}) SELECT * FROM unnest(${arrayPlaceholders(columns)})`;
     this.#upsert = `${this.#insert} ON CONFLICT (${key.map((column) => quote(column.name)).join(', ')}) DO UPDATE SET ${updates.join(', ')}`;
-    const matches = key.map((column, at) => `stored.${quote(column.name)} = gone.k${at}`).join(' AND ');
-    const aliases = key.map((_, at) => `k${at}`).join(', ');
-    this.#delete = `DELETE FROM ${name} AS stored USING unnest(${arraysOf(key)}) AS gone(${aliases}) WHERE ${matches}`;
+    const matches = key.map((column, position) => `stored.${quote(column.name)} = deleted.k${position}`).join(' AND ');
+    const aliases = key.map((_, position) => `k${position}`).join(', ');
+    this.#delete = `DELETE FROM ${name} AS stored USING unnest(${arrayPlaceholders(key)}) AS deleted(${aliases}) WHERE ${matches}`;
   }
 
   get name(): string {
@@ -44,7 +44,7 @@ export class PersisterTable {
    */
   write(rows: readonly object[]): BulkStatement {
     const text = this.kind === 'history' ? this.#insert : this.#upsert;
-    return { text, values: this.#columns.map((column) => arrayOf(column, rows)) };
+    return { text, values: this.#columns.map((column) => toArrayParameter(column, rows)) };
   }
 
   /** Skips rows that already exist. Used when the same history can arrive from two sources. */
@@ -53,17 +53,17 @@ export class PersisterTable {
   }
 
   delete(rows: readonly object[]): BulkStatement {
-    return { text: this.#delete, values: this.layout.key.map((column) => arrayOf(column, rows)) };
+    return { text: this.#delete, values: this.layout.key.map((column) => toArrayParameter(column, rows)) };
   }
 }
 
 const mayBeLong = ({ type, indexed }: LayoutColumn): boolean => type === 'text' && !indexed;
 
-const arraysOf = (columns: readonly LayoutColumn[]): string =>
-  columns.map(({ type }, at) => `$${at + 1}::${type}[]`).join(', ');
+const arrayPlaceholders = (columns: readonly LayoutColumn[]): string =>
+  columns.map(({ type }, position) => `$${position + 1}::${type}[]`).join(', ');
 
 /** Only strings need escaping. PostgreSQL parses all other values from their text form. */
-function arrayOf({ property, toDatabase, type }: LayoutColumn, rows: readonly object[]): string | Buffer {
+function toArrayParameter({ property, toDatabase, type }: LayoutColumn, rows: readonly object[]): string | Buffer {
   const elements = rows.map((row) => {
     const raw = (row as Readonly<Record<string, unknown>>)[property];
     const value = toDatabase ? toDatabase(raw) : raw;

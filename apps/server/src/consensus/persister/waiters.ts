@@ -17,25 +17,25 @@ export class ConditionVariable {
 
 /** Lets a single loop sleep until there is work or a timeout expires. */
 export class Alarm {
-  #rung = false;
+  #hasRung = false;
   #wake: (() => void) | undefined;
 
   constructor(private readonly clock: Pick<Clock, 'after'>) {}
 
   ring(): void {
-    this.#rung = true;
+    this.#hasRung = true;
     this.#wake?.();
   }
 
   async sleep(milliseconds: number | undefined): Promise<void> {
-    if (!this.#rung) {
+    if (!this.#hasRung) {
       await new Promise<void>((resolve) => {
         const cancel = milliseconds === undefined ? undefined : this.clock.after(milliseconds, resolve);
         this.#wake = () => (cancel?.(), resolve());
       });
     }
     this.#wake = undefined;
-    this.#rung = false;
+    this.#hasRung = false;
   }
 }
 

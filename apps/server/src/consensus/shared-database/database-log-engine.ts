@@ -48,9 +48,9 @@ export class DatabaseLogEngine implements LogEngine {
     private readonly logger: PinoLogger,
   ) {}
 
-  async open(dataSource: DataSource, parts: NodeParts): Promise<OpenedNode> {
+  async open(dataSource: DataSource, dependencies: NodeParts): Promise<OpenedNode> {
     const { onFatal, windowLength } = this.options;
-    const { exposedIndex, onBehind, hashCheckpoints, observed } = parts;
+    const { exposedIndex, onBehind, hashCheckpoints, observed } = dependencies;
     this.#resetPool ??= createPoolReset(dataSource);
     const opened: { state?: SharedState } = {};
     const log = await openDatabaseLog<Applied>({
@@ -68,7 +68,7 @@ export class DatabaseLogEngine implements LogEngine {
       onPeer: (peer) => this.network.announcePeer(peer),
       onWarning: (message) => this.logger.warn(message),
     });
-    // Must happen before the state is restored, because other replicas are recognized by this replica's cluster ID.
+    // Must happen before the state is restored, because this replica recognizes the others by comparing cluster IDs.
     this.network.serveShared(log);
     const state = await SharedState.restore(dataSource, this.registry, log.identity, {
       ...(windowLength !== undefined && { windowLength }),

@@ -92,7 +92,7 @@ describe('LeasedPersister', () => {
     await expectConsistent();
   });
 
-  it('resumes where the previous writer stopped, even in the middle of a step', async () => {
+  it('resumes where the previous writer stopped, even in the middle of a group', async () => {
     const [one, two] = both();
     one.lead(true);
     const [first, second, third] = entries(3) as [CommittedEntry, CommittedEntry, CommittedEntry];

@@ -25,8 +25,8 @@ export interface LeasedPersisterOptions extends Pick<
   readonly onBatch?: PersisterOptions['onBatch'];
 }
 
-/** Entries that were applied together. */
-interface Step {
+/** Entries that were applied together, and the state's position after them. */
+interface AppliedGroup {
   readonly applied: readonly Applied[];
   readonly position: StatePosition;
   readonly membership: string;
@@ -34,11 +34,11 @@ interface Step {
 }
 
 /** Shorter than the default, because history reads on other replicas wait for these batches. */
-const gatherMs = 50;
+const batchDelayMs = 50;
 const pollIntervalMs = 1_000;
 /** The poll interval while a caller is waiting for the tables. */
 const fastPollIntervalMs = 20;
-const retryMs = 100;
+const retryDelayMs = 100;
 
 /**
  * Writes the shared tables while this replica holds the lease. Every replica keeps its applied changes until the tables
@@ -50,20 +50,20 @@ const retryMs = 100;
 export class LeasedPersister {
   readonly #rows: PendingRows;
   readonly #alarm = new Alarm(persisterDefaults.clock);
-  readonly #flushed = new IndexWaiters();
+  readonly #flushWaiters = new IndexWaiters();
   readonly #spaceFreed = new ConditionVariable();
-  #steps: Step[] = [];
-  /** Steps after this index are kept. */
-  #floor = 0;
+  #groups: AppliedGroup[] = [];
+  /** The tables durably contain everything up to this index. Only later groups are kept in memory. */
+  #durableIndex = 0;
   #bytes = 0;
   /** The tables' position when they were last read or written. */
-  #seenIndex = 0;
+  #tablesIndex = 0;
   #writer: Persister | undefined;
   #abortWriter: ((reason: Error) => void) | undefined;
   /** The highest index that has been passed to the writer. */
   #enqueuedIndex = 0;
   #session: DatabaseSession | undefined;
-  #running: Promise<void> | undefined;
+  #loop: Promise<void> | undefined;
   #lastError: string | null = null;
   #isStopped = false;
 
@@ -77,18 +77,18 @@ export class LeasedPersister {
 
   /** Starts from the position at which the state was loaded. */
   start({ index }: StatePosition): void {
-    this.#floor = this.#seenIndex = index;
-    this.#running = this.#run();
+    this.#durableIndex = this.#tablesIndex = index;
+    this.#loop = this.#run();
   }
 
   enqueue(applied: readonly Applied[], position: StatePosition, membership: string): void {
     if (applied.length === 0) return;
-    // A writer measures the size and rejects unstorable rows itself.
+    // An active writer measures the size and rejects unstorable rows, so neither is repeated here.
     const bytes = this.#writer ? 0 : this.#rows.of(applied).bytes;
-    const step = { applied, position, membership, bytes };
-    this.#steps.push(step);
+    const group = { applied, position, membership, bytes };
+    this.#groups.push(group);
     this.#bytes += bytes;
-    this.#queueStep(step);
+    this.#passToWriter(group);
   }
 
   findUnstorable(changes: readonly RowChange[]): string | undefined {
@@ -126,20 +126,20 @@ export class LeasedPersister {
     const written = this.#writer?.waitForFlush(index);
     // If this fails, another replica may have taken the lease and written the changes.
     if (written && (await written.then(succeeded, failed))) return;
-    if (index <= this.#seenIndex) return;
+    if (index <= this.#tablesIndex) return;
     if (this.#isStopped) throw reloadingError();
     this.#alarm.ring();
-    await this.#flushed.wait(index);
+    await this.#flushWaiters.wait(index);
   }
 
   status(): PersisterStatus {
     const writerStatus = this.#writer?.status();
     if (writerStatus) return writerStatus;
     return {
-      flushedIndex: this.#seenIndex,
-      durableIndex: this.#floor,
-      pendingEntries: this.#steps.reduce((sum, { applied }) => sum + applied.length, 0),
-      pendingRows: this.#steps.reduce((sum, { applied }) => sum + applied.length, 0),
+      flushedIndex: this.#tablesIndex,
+      durableIndex: this.#durableIndex,
+      pendingEntries: this.#groups.reduce((sum, { applied }) => sum + applied.length, 0),
+      pendingRows: this.#groups.reduce((sum, { applied }) => sum + applied.length, 0),
       pendingBytes: this.#bytes,
       connected: this.#lastError === null,
       lastError: this.#lastError,
@@ -151,9 +151,9 @@ export class LeasedPersister {
     this.#alarm.ring();
     await this.#writer?.stop();
     this.#session?.close();
-    this.#flushed.fail(reloadingError());
+    this.#flushWaiters.fail(reloadingError());
     this.#spaceFreed.notifyAll();
-    await this.#running;
+    await this.#loop;
   }
 
   async #run(): Promise<void> {
@@ -168,7 +168,7 @@ export class LeasedPersister {
         if (!this.#isStopped && this.#lastError !== text)
           this.options.log.warn(`cannot reach the shared tables, buffering applied changes in memory: ${text}`);
         this.#lastError = text;
-        await this.#alarm.sleep(retryMs);
+        await this.#alarm.sleep(retryDelayMs);
       }
     }
   }
@@ -177,14 +177,14 @@ export class LeasedPersister {
   async #follow(): Promise<void> {
     const session = await this.#connect();
     this.#updatePosition(await readDurableIndex(session), true);
-    await this.#alarm.sleep(this.#flushed.size > 0 ? fastPollIntervalMs : pollIntervalMs);
+    await this.#alarm.sleep(this.#flushWaiters.size > 0 ? fastPollIntervalMs : pollIntervalMs);
   }
 
   /** Writes until this replica loses the lease or another replica writes. */
   async #write(): Promise<void> {
     const index = await readAppliedIndex(await this.#connect());
-    if (index === undefined || index < this.#floor)
-      return this.#fallBehind(`the tables have rolled back to index ${index}, below ${this.#floor}`);
+    if (index === undefined || index < this.#durableIndex)
+      return this.#requestReload(`the tables have rolled back to index ${index}, below ${this.#durableIndex}`);
     let failure: Error | undefined;
     const onWriterFailure = (error: Error): void => {
       failure ??= error;
@@ -193,7 +193,7 @@ export class LeasedPersister {
     };
     const writer = new Persister(this.dataSource, this.tables, {
       windowLength: this.options.windowLength,
-      gatherMs,
+      gatherMs: batchDelayMs,
       log: this.options.log,
       onDurable: (durable) => this.#updatePosition(durable, true),
       onBatch: (batch) => {
@@ -207,7 +207,7 @@ export class LeasedPersister {
     this.#writer = writer;
     this.#abortWriter = onWriterFailure;
     this.#enqueuedIndex = index;
-    for (const step of this.#steps) this.#queueStep(step);
+    for (const group of this.#groups) this.#passToWriter(group);
     while (!failure && !this.#isStopped && this.options.holdsLease()) await this.#alarm.sleep(pollIntervalMs);
     this.#writer = this.#abortWriter = undefined;
     // After a failure, do not wait for the writer, because its connection may hang. The next writer picks up anything
@@ -219,17 +219,18 @@ export class LeasedPersister {
 
   /** A write by another replica is not fatal: the next attempt reads the tables' new position. */
   async #afterFailure(failure: Error): Promise<void> {
-    if (failure instanceof ForeignWriteError || failure instanceof PrimaryChanged) return this.#alarm.sleep(retryMs);
+    if (failure instanceof ForeignWriteError || failure instanceof PrimaryChanged)
+      return this.#alarm.sleep(retryDelayMs);
     const index = await readAppliedIndex(await this.#connect());
-    if (index !== undefined && index >= this.#floor) this.options.onFatal(failure);
+    if (index !== undefined && index >= this.#durableIndex) this.options.onFatal(failure);
   }
 
-  #fallBehind(reason: string): void {
+  #requestReload(reason: string): void {
     this.#isStopped = true;
     this.options.onBehind(reason);
   }
 
-  #queueStep({ applied, position, membership }: Step): void {
+  #passToWriter({ applied, position, membership }: AppliedGroup): void {
     const first = applied[0]?.index ?? 0;
     const missing = applied.slice(Math.max(0, this.#enqueuedIndex + 1 - first));
     if (!this.#writer || missing.length === 0) return;
@@ -239,13 +240,13 @@ export class LeasedPersister {
 
   #updatePosition(index: number, isDurable: boolean): void {
     this.#lastError = null;
-    this.#seenIndex = index;
-    this.#flushed.resolveUpTo(index);
-    if (!isDurable || index <= this.#floor) return;
-    this.#floor = index;
-    const kept = this.#steps.filter(({ position }) => position.index > index);
-    this.#steps = kept;
-    this.#bytes = kept.reduce((sum, { bytes }) => sum + bytes, 0);
+    this.#tablesIndex = index;
+    this.#flushWaiters.resolveUpTo(index);
+    if (!isDurable || index <= this.#durableIndex) return;
+    this.#durableIndex = index;
+    const remainingGroups = this.#groups.filter(({ position }) => position.index > index);
+    this.#groups = remainingGroups;
+    this.#bytes = remainingGroups.reduce((sum, { bytes }) => sum + bytes, 0);
     if (!this.#isFull(1)) this.#spaceFreed.notifyAll();
     this.options.onDurable(index);
   }
@@ -263,13 +264,13 @@ export class LeasedPersister {
 
 const [succeeded, failed] = [() => true, () => false];
 
-/** The error for callers that are waiting for history. It is also used during shutdown. */
+/** The error for callers that are waiting for history while the state is reloaded or the node shuts down. */
 const reloadingError = (): Rejected =>
   new Rejected('not-ready', { detail: 'The state is being reloaded.', retryAfterSeconds: 1 });
 
 class PrimaryChanged extends Error {}
 
-/** A persister uses only the index of its initial position. */
+/** Placeholder values for a writer's initial position, of which the writer uses only the index. */
 const emptyPosition: StatePosition = {
   index: 0,
   term: 0,
@@ -280,11 +281,11 @@ const emptyPosition: StatePosition = {
 };
 
 /**
- * Reads the tables' position in a way that survives a failover. Emitting an empty message makes the commit wait for a
- * standby, which then has everything that was read.
+ * Reads the tables' position in a way that survives a failover. Emitting an empty WAL message makes the commit wait
+ * for a synchronous standby, so the standby has replicated the position by the time this returns.
  */
 async function readDurableIndex(session: DatabaseSession): Promise<number> {
-  const [, read, onWriterFailure] = await session.queryAll([
+  const [, read, commit] = await session.queryAll([
     { text: 'BEGIN; SET LOCAL synchronous_commit = on' },
     {
       text: `SELECT applied_index FROM raft_meta CROSS JOIN pg_logical_emit_message(true, 'config-guardian'::text, ''::text) AS message
@@ -292,7 +293,7 @@ async function readDurableIndex(session: DatabaseSession): Promise<number> {
     },
     { text: 'COMMIT' },
   ]);
-  for (const outcome of [read, onWriterFailure]) if (outcome?.status === 'rejected') throw outcome.reason;
+  for (const outcome of [read, commit]) if (outcome?.status === 'rejected') throw outcome.reason;
   const [row] = read?.status === 'fulfilled' ? (read.value.rows as { readonly applied_index: string }[]) : [];
   if (!row) throw new Error('the tables have no recorded position');
   return Number(row.applied_index);

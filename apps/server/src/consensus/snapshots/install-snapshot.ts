@@ -54,21 +54,23 @@ export async function installSnapshot(
   });
   try {
     await session.query('BEGIN; SET LOCAL synchronous_commit = on; SET LOCAL statement_timeout = 0');
-    const from = await lockAppliedIndex(session);
+    const previousIndex = await lockAppliedIndex(session);
     if (newOwner) await session.query('DELETE FROM raft_meta');
-    else if (from === undefined) throw new Error('the database has no owner yet');
+    else if (previousIndex === undefined) throw new Error('the database has no owner yet');
     for (const { name, kind } of registry.tables) {
       const isReplaced = kind === 'current' || name === 'command_outcomes' || newOwner !== undefined;
       if (isReplaced) await session.query(`DELETE FROM ${quote(name)}`);
     }
     const machine = new StateMachine(registry, windowLength === undefined ? {} : { windowLength });
-    const header = await loadFile(dataSource, session, registry, directory, machine);
+    const header = await loadSnapshotFiles(dataSource, session, registry, directory, machine);
     verifySnapshot(header, snapshot.index, machine);
     machine.restore(header, snapshot.membership);
     const isMetaUpdated = newOwner
       ? await insertMetaRow(session, newOwner, machine.position, snapshot.membership)
-      : (await session.query(advanceMeta, metaValues(from ?? 0, machine.position, snapshot.membership))).rowCount === 1;
-    if (!isMetaUpdated) throw new Error(`the database moved from index ${from} while a snapshot was being installed`);
+      : (await session.query(advanceMeta, metaValues(previousIndex ?? 0, machine.position, snapshot.membership)))
+          .rowCount === 1;
+    if (!isMetaUpdated)
+      throw new Error(`the database moved from index ${previousIndex} while a snapshot was being installed`);
     const { command } = await session.query('COMMIT');
     if (command !== 'COMMIT') throw new Error(`the transaction ended in ${command}`);
     return { machine, header };
@@ -77,7 +79,7 @@ export async function installSnapshot(
   }
 }
 
-async function loadFile(
+async function loadSnapshotFiles(
   dataSource: DataSource,
   session: DatabaseSession,
   registry: CommandRegistry,

@@ -5,8 +5,8 @@ import type { TableDefinition } from '../state/table-definition';
 import { rowTexts } from './snapshot-lines';
 
 /**
- * Limits for one part, which always has at least one row. They are low because serializing and sending a part blocks
- * the event loop, and with it all writes. A single value can be a mebibyte.
+ * Limits for one part of the history, which always has at least one row. They are low because serializing and sending
+ * a part blocks the event loop, and therefore all writes. A single value can be as large as a mebibyte.
  */
 const maxRows = 500;
 const maxBytes = 512 * 1024;
@@ -44,36 +44,36 @@ export async function readHistory(
   range: IndexRange,
   cursor: string | null,
 ): Promise<HistoryPart> {
-  const all = historyTables(tables);
+  const orderedTables = historyTables(tables);
   const { table: name, key } =
-    cursor === null ? { table: all[0]?.name ?? '', key: [] } : (JSON.parse(cursor) as Cursor);
-  const at = all.findIndex((table) => table.name === name);
-  const table = all[at];
+    cursor === null ? { table: orderedTables[0]?.name ?? '', key: [] } : (JSON.parse(cursor) as Cursor);
+  const tablePosition = orderedTables.findIndex((table) => table.name === name);
+  const table = orderedTables[tablePosition];
   if (!table) return { lines: '', next: null };
   const layout = layoutOf(dataSource, table.entity);
-  const select = <Row>(list: string, count: number): Promise<Row[]> =>
-    dataSource.query<Row[]>(...nextRows(layout, list, range, key, count));
+  const select = <Row>(selectColumns: string, count: number): Promise<Row[]> =>
+    dataSource.query<Row[]>(...buildPageQuery(layout, selectColumns, range, key, count));
   const sizes = await select<{ size: number }>(sizeOf(layout), maxRows);
   const rowCount = countThatFits(sizes);
-  const found = await select<Record<string, unknown>>(selectList(layout), rowCount);
-  const rows = found.map(rowReader(layout));
+  const records = await select<Record<string, unknown>>(selectList(layout), rowCount);
+  const rows = records.map(rowReader(layout));
   const lines = [...rowTexts(name, rows)].join('');
   if (rowCount < sizes.length || sizes.length === maxRows) {
     const last = rows.at(-1) as Readonly<Record<string, unknown>>;
     return { lines, next: JSON.stringify({ table: name, key: table.key.map((column) => String(last[column])) }) };
   }
-  const following = all[at + 1];
-  return { lines, next: following ? JSON.stringify({ table: following.name, key: [] }) : null };
+  const nextTable = orderedTables[tablePosition + 1];
+  return { lines, next: nextTable ? JSON.stringify({ table: nextTable.name, key: [] }) : null };
 }
 
 /** Returns how many rows fit in `maxBytes`, but at least one. */
 function countThatFits(sizes: readonly { readonly size: number }[]): number {
   let bytes = 0;
-  const tooMany = sizes.findIndex(({ size }, n) => {
+  const firstExcluded = sizes.findIndex(({ size }, n) => {
     bytes += size;
     return n > 0 && bytes > maxBytes;
   });
-  return tooMany < 0 ? sizes.length : tooMany;
+  return firstExcluded < 0 ? sizes.length : firstExcluded;
 }
 
 /** Builds the SQL for a row's size in bytes. PostgreSQL knows the length of a text value without reading it. */
@@ -83,9 +83,9 @@ const sizeOf = ({ columns }: TableLayout): string =>
     .map(({ name }) => `coalesce(octet_length(${quote(name)}), 0)`)
     .join(' + ')} AS size`;
 
-function nextRows(
+function buildPageQuery(
   layout: TableLayout,
-  list: string,
+  selectColumns: string,
   { after, upTo }: IndexRange,
   key: readonly string[],
   count: number,
@@ -94,14 +94,14 @@ function nextRows(
   const names = layout.key.map(({ name }) => quote(name)).join(', ');
   const values = layout.key.map(({ type }, n) => `$${n + 3}::${type}`).join(', ');
   const afterCursor = key.length > 0 ? `AND (${names}) > (${values})` : '';
-  const text = `SELECT ${list} FROM ${quote(layout.name)}
+  const text = `SELECT ${selectColumns} FROM ${quote(layout.name)}
       WHERE ${index} > $1 AND ${index} <= $2 ${afterCursor} ORDER BY ${names} LIMIT ${count}`;
   return [text, [after, upTo, ...key]];
 }
 
 /** Returns the column that holds the log index at which the row was written. */
 function indexColumn(columns: readonly LayoutColumn[]): LayoutColumn {
-  const found = columns.find(({ property }) => property === 'index' || property === 'modIndex');
-  if (!found) throw new Error('a history table has no log index column');
-  return found;
+  const column = columns.find(({ property }) => property === 'index' || property === 'modIndex');
+  if (!column) throw new Error('a history table has no log index column');
+  return column;
 }

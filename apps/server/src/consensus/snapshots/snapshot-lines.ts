@@ -17,7 +17,10 @@ export const toLine = (value: SnapshotHeader | SnapshotRow): string => `${JSON.s
 
 const chunkChars = 256 * 1024;
 
-/** Yields one line per row, in small chunks: a string is limited to half a gibibyte, and each chunk blocks writes. */
+/**
+ * Serializes rows as lines and yields them in small chunks, because V8 limits a string to half a gibibyte and building
+ * a chunk blocks the event loop.
+ */
 export function* rowTexts(table: string, rows: readonly object[]): Generator<string> {
   let text = '';
   for (const row of rows) {

@@ -44,7 +44,7 @@ describe('state snapshots', () => {
     for (const database of databases.splice(0)) await database.drop();
   });
 
-  const basics = {
+  const baseRows = {
     put: [
       ['projects', aProjectRow('project-1')],
       ['schemas', aSchemaRow('schema-1')],
@@ -76,7 +76,7 @@ describe('state snapshots', () => {
     }
   }
 
-  async function send(source: PersistedNode, to: PersistedNode): Promise<number> {
+  async function transferSnapshot(source: PersistedNode, to: PersistedNode): Promise<number> {
     const position = await takeSnapshot(source.dataSource, aRowRegistry().tables, 65_536, directory);
     // The requested range starts at an entry that the receiver already has, because it can rely only on what is
     // durable.
@@ -88,11 +88,11 @@ describe('state snapshots', () => {
     const leader = await aNode();
     const follower = await aNode();
     for (const node of [leader, follower]) {
-      node.change(basics, aVersion(1), { put: [['configs', aConfigRow('project-1', 'gone')]] });
+      node.change(baseRows, aVersion(1), { put: [['configs', aConfigRow('project-1', 'gone')]] });
     }
     leader.change({ remove: [['configs', 'project-1', 'gone']] }, aVersion(2), aVersion(3), aWebhook);
     for (const node of [leader, follower]) await node.flush();
-    const index = await send(leader, follower);
+    const index = await transferSnapshot(leader, follower);
     const later = leader.change(aVersion(4));
     await leader.flush();
     await follower.persister.stop();
@@ -131,7 +131,7 @@ describe('state snapshots', () => {
 
   it('sends the history in parts, with each row exactly once', async () => {
     const leader = await aNode();
-    leader.change(basics);
+    leader.change(baseRows);
     for (let first = 1; first <= 5_001; first += 500) {
       leader.change(...Array.from({ length: 500 }, (_, n) => aVersion(first + n)));
     }
@@ -149,7 +149,7 @@ describe('state snapshots', () => {
 
   it('reads each history row once and in bounded parts, even if rows are large', async () => {
     const leader = await aNode();
-    leader.change(basics);
+    leader.change(baseRows);
     const large = JSON.stringify('x'.repeat(900_000));
     for (let version = 1; version <= 24; version++) {
       leader.change({
@@ -158,27 +158,27 @@ describe('state snapshots', () => {
       });
       await leader.flush();
     }
-    const read: number[] = [];
+    const resultSizes: number[] = [];
     const query = leader.dataSource.query.bind(leader.dataSource);
     const spy = jest.spyOn(leader.dataSource, 'query').mockImplementation(async (...args) => {
       const rows: unknown = await query(...args);
-      read.push(JSON.stringify(rows).length);
+      resultSizes.push(JSON.stringify(rows).length);
       return rows;
     });
     expect(await fetchHistory(leader, 0, leader.index)).toBeGreaterThanOrEqual(6);
     spy.mockRestore();
-    expect(Math.max(...read)).toBeLessThan(5 * 1024 ** 2);
-    expect(read.reduce((sum, chars) => sum + chars, 0)).toBeLessThan(1.1 * 24 * large.length);
+    expect(Math.max(...resultSizes)).toBeLessThan(5 * 1024 ** 2);
+    expect(resultSizes.reduce((sum, chars) => sum + chars, 0)).toBeLessThan(1.1 * 24 * large.length);
     await leader.persister.stop();
   });
 
   it('installs a snapshot from a newer build whose rows have an additional empty column', async () => {
     const leader = await aNode();
     const follower = await aNode();
-    leader.change(basics, aVersion(1));
-    follower.change(basics);
+    leader.change(baseRows, aVersion(1));
+    follower.change(baseRows);
     for (const node of [leader, follower]) await node.flush();
-    const index = await send(leader, follower);
+    const index = await transferSnapshot(leader, follower);
     for (const node of [leader, follower]) await node.persister.stop();
     for (const name of ['current', 'history']) {
       const file = join(directory, name);
@@ -198,10 +198,10 @@ describe('state snapshots', () => {
   it('rejects a snapshot whose rows do not match its hash, and changes nothing', async () => {
     const leader = await aNode();
     const follower = await aNode();
-    leader.change(basics, aVersion(1));
-    follower.change(basics);
+    leader.change(baseRows, aVersion(1));
+    follower.change(baseRows);
     for (const node of [leader, follower]) await node.flush();
-    const index = await send(leader, follower);
+    const index = await transferSnapshot(leader, follower);
     await follower.persister.stop();
     const before = await databaseRows(follower.dataSource);
     const file = join(directory, 'current');
@@ -214,9 +214,9 @@ describe('state snapshots', () => {
 
   it('rejects a snapshot at a different index than the log expects', async () => {
     const leader = await aNode();
-    leader.change(basics);
+    leader.change(baseRows);
     await leader.flush();
-    const index = await send(leader, leader);
+    const index = await transferSnapshot(leader, leader);
     await leader.persister.stop();
     const install = installSnapshot(leader.dataSource, aRowRegistry(), directory, { index: index + 1, membership });
     await expect(install).rejects.toThrow(`the snapshot is at index ${index}, not ${index + 1}`);

@@ -30,7 +30,10 @@ export class HiddenRows {
     this.#hideable = new Set([...tables.keys()].filter((name) => this.#canBeHidden(name)));
   }
 
-  /** Almost always false, which lets readers skip all other checks. */
+  /**
+   * Returns true if the table may have hidden rows. This is almost always false, which lets readers skip all other
+   * checks.
+   */
   mayHide(table: string): boolean {
     return (this.#deletions?.size ?? 0) > 0 && this.#hideable.has(table);
   }

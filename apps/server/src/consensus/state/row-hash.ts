@@ -34,8 +34,8 @@ export class RowHash {
     if (cached !== undefined) return cached;
     let columns = this.#columns.get(table.name);
     if (!columns) {
-      const { first, later } = shapeOf(table);
-      this.#columns.set(table.name, (columns = { first: [...first].sort(), later }));
+      const { first: original, later: added } = shapeOf(table);
+      this.#columns.set(table.name, (columns = { first: [...original].sort(), later: added }));
     }
     const record = row as Readonly<Record<string, unknown>>;
     const values: unknown[] = [table.name];

@@ -22,10 +22,12 @@ export function shapeOf({ entity, firstColumns }: Table): RowShape {
   let shape = shapes.get(entity);
   if (!shape) {
     const columns = [...listColumns(entity)];
-    const first = firstColumns ?? columns;
-    const later = columns.filter((column) => !first.includes(column)).sort();
-    const empty = JSON.parse(JSON.stringify(Object.fromEntries(first.map((column) => [column, null])))) as object;
-    shapes.set(entity, (shape = { first, later, empty }));
+    const originalNames = firstColumns ?? columns;
+    const addedColumns = columns.filter((column) => !originalNames.includes(column)).sort();
+    const template = JSON.parse(
+      JSON.stringify(Object.fromEntries(originalNames.map((column) => [column, null]))),
+    ) as object;
+    shapes.set(entity, (shape = { first: originalNames, later: addedColumns, empty: template }));
   }
   return shape;
 }
@@ -45,11 +47,11 @@ function* listColumns(entity: EntityClass<object>): Generator<string> {
  * or alongside a build that does not know the newer columns.
  */
 export function shapeRow<Row extends object>(table: Table, row: Row): Row {
-  const { first, later, empty } = shapeOf(table);
+  const { first: originalNames, later: addedColumns, empty: template } = shapeOf(table);
   const values = row as Readonly<Record<string, unknown>>;
-  const result: Record<string, unknown> = { ...empty };
-  for (const column of first) result[column] = values[column];
-  for (const column of later) {
+  const result: Record<string, unknown> = { ...template };
+  for (const column of originalNames) result[column] = values[column];
+  for (const column of addedColumns) {
     const value = values[column];
     if (value !== null && value !== undefined) result[column] = value;
   }

@@ -9,8 +9,8 @@ export interface VisitedRow<Row> {
 }
 
 /**
- * Stores a table's rows in arrays, and indexes refer to rows by slot. An updated row keeps its slot, and an iteration
- * that does not need the rows never loads them from memory.
+ * Stores a table's rows in an array, so that indexes can refer to rows by slot. An updated row keeps its slot, and an
+ * iteration that does not need the rows never loads them from memory.
  */
 export class RowStore<Row> {
   readonly #rows: (Row | undefined)[] = [];
@@ -48,6 +48,7 @@ export class RowStore<Row> {
   }
 }
 
+/** Points at one slot at a time, so that an iteration allocates no object per row. */
 export class RowCursor<Row> implements VisitedRow<Row> {
   slot: Slot = 0;
 

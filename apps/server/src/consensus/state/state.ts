@@ -9,6 +9,7 @@ import type { ReferenceDefinition, TableDefinition, VersionedRow } from './table
 import { encodeKey } from './table-definition';
 import type { ListOptions, TableView } from './table-view';
 
+/** Read access to the replicated state. */
 export interface StateView {
   /** The highest version that all members of the cluster support. Rules that differ between builds depend on it. */
   readonly clusterVersion: number;

@@ -33,22 +33,22 @@ export const stamps = ['modIndex', 'createdAt', 'createdBy', 'updatedAt', 'updat
 type RequiredKeys<Row> = { [Name in keyof Row]-?: object extends Pick<Row, Name> ? never : Name }[keyof Row];
 
 /** Resolves to `Row`, or to an error type that names the added columns that are not optional. */
-type CheckedRow<Row, First extends string> = [Exclude<RequiredKeys<Row>, First>] extends [never]
+type CheckedRow<Row, Original extends string> = [Exclude<RequiredKeys<Row>, Original>] extends [never]
   ? Row
-  : { readonly 'a column that was added later must be optional': Exclude<RequiredKeys<Row>, First> };
+  : { readonly 'a column that was added later must be optional': Exclude<RequiredKeys<Row>, Original> };
 
 /** Defines a current table. Rows with equal index values are ordered by primary key. */
 export function defineTable<Row extends VersionedRow>() {
-  return <const First extends string, const Indexes extends string = never>(definition: {
+  return <const Original extends string, const Indexes extends string = never>(definition: {
     name: string;
-    entity: EntityClass<Row> & EntityClass<CheckedRow<Row, First>>;
+    entity: EntityClass<Row> & EntityClass<CheckedRow<Row, Original>>;
     /**
      * The columns that the table had when it was first released, in row order. **Never change this list after a
      * release**: state hashes and stored command results are built from it, and builds with different sets of columns
      * must agree on both. Do not list a column that is added later. Make it nullable and optional (`team?: string`), so
      * that it appears in a row, and affects a hash or a result, only when it has a value.
      */
-    firstColumns: readonly First[];
+    firstColumns: readonly Original[];
     key: readonly (keyof Row & string)[];
     /** Unique column combinations. Rows with a null in any of the columns are exempt. */
     unique?: Readonly<Record<string, readonly (keyof Row & string)[]>>;
@@ -113,7 +113,8 @@ export function encodeKey(values: readonly unknown[]): string {
 export function keyOf(row: object, columns: readonly string[]): string {
   const record = row as Readonly<Record<string, unknown>>;
   let key = String(record[columns[0] ?? ''] ?? null);
-  for (let at = 1; at < columns.length; at++) key += separator + String(record[columns[at] ?? ''] ?? null);
+  for (let position = 1; position < columns.length; position++)
+    key += separator + String(record[columns[position] ?? ''] ?? null);
   return key;
 }
 
@@ -123,7 +124,8 @@ export function hasNull(row: object, columns: readonly string[]): boolean {
 }
 
 /**
- * Estimates the cost of deleting a row: updating its indexes and hashing its strings. All builds must agree on this.
+ * Estimates the cost of deleting a row: updating its indexes and hashing its strings. The result determines how many
+ * rows a command deletes per batch, so all builds must compute the same value.
  */
 export function weightOf(row: object): number {
   let weight = 1_000;
@@ -131,6 +133,7 @@ export function weightOf(row: object): number {
   return weight;
 }
 
+/** Returns the prefix shared by all longer keys that start with this key. */
 export const prefixOf = (key: string): string => key + separator;
 
 /** Returns the next string in UTF-16 order. */

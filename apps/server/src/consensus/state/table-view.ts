@@ -9,7 +9,7 @@ export interface ListOptions {
 
 /** Read access to a table's current rows, excluding soft-deleted ones. */
 export interface TableView<Row extends object, Indexes extends string = string> {
-  /** Scans the whole table while any soft deletion exists. */
+  /** The number of rows. Reading it scans the whole table while any soft deletion exists. */
   readonly size: number;
   get(...key: readonly string[]): Row | undefined;
   /** Returns the row whose unique columns have these values. */

@@ -28,15 +28,19 @@ const aBook = (overrides: Partial<Book>): Book => ({
   ...overrides,
 });
 
-const short = fc.string({ unit: fc.constantFrom('a', 'b', '\uffff', '\u0001'), minLength: 1, maxLength: 2 });
+const shortString = fc.string({ unit: fc.constantFrom('a', 'b', '\uffff', '\u0001'), minLength: 1, maxLength: 2 });
 const change = fc.oneof(
-  { weight: 3, arbitrary: fc.record({ shelf: short, title: short, owner: short }) },
-  { weight: 1, arbitrary: fc.record({ shelf: short, title: short, owner: fc.constant(null) }) },
+  { weight: 3, arbitrary: fc.record({ shelf: shortString, title: shortString, owner: shortString }) },
+  { weight: 1, arbitrary: fc.record({ shelf: shortString, title: shortString, owner: fc.constant(null) }) },
 );
 
 describe('Table', () => {
   it('returns the same rows from an index as from a full scan', () => {
-    const walk = fc.record({ value: short, prefix: fc.option(short), after: fc.option(fc.tuple(short, short)) });
+    const walk = fc.record({
+      value: shortString,
+      prefix: fc.option(shortString),
+      after: fc.option(fc.tuple(shortString, shortString)),
+    });
     const property = fc.property(fc.array(change, { maxLength: 60 }), walk, (changes, { value, prefix, after }) => {
       const table = aTable();
       const rows = new Map<string, Book>();

@@ -34,15 +34,19 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   readonly #byKey = new Map<string, Slot>();
   readonly #keys = new BTree<string, Slot>(undefined, compareStrings);
   /** The `modIndex` of the row in each slot, or 0 for an empty slot. */
-  readonly #changedAt: number[] = [];
-  readonly #unique: readonly UniqueIndex[];
+  readonly #modIndexBySlot: number[] = [];
+  readonly #uniqueIndexes: readonly UniqueIndex[];
   readonly #indexes: ReadonlyMap<string, Index>;
-  readonly #indexed: readonly string[];
+  readonly #indexedColumns: readonly string[];
 
   constructor(readonly definition: TableDefinition<Row, string>) {
     const { key, unique, indexes } = definition;
-    this.#indexed = [...new Set([key, ...Object.values(unique), ...Object.values(indexes)].flat())];
-    this.#unique = Object.entries(definition.unique).map(([name, columns]) => ({ name, columns, slots: new Map() }));
+    this.#indexedColumns = [...new Set([key, ...Object.values(unique), ...Object.values(indexes)].flat())];
+    this.#uniqueIndexes = Object.entries(definition.unique).map(([name, columns]) => ({
+      name,
+      columns,
+      slots: new Map(),
+    }));
     this.#indexes = new Map(
       Object.entries(definition.indexes).map(([name, columns]) => [
         name,
@@ -56,13 +60,13 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   }
 
   get(key: string): Row | undefined {
-    return this.#at(this.#byKey.get(key));
+    return this.#rowAt(this.#byKey.get(key));
   }
 
   byUnique(name: string, value: string): Row | undefined {
-    const index = this.#unique.find((unique) => unique.name === name);
+    const index = this.#uniqueIndexes.find((unique) => unique.name === name);
     if (!index) throw new Error(`table ${this.definition.name} has no unique index ${name}`);
-    return this.#at(index.slots.get(value));
+    return this.#rowAt(index.slots.get(value));
   }
 
   /** Yields all rows in key order, starting after the key `after`. */
@@ -94,14 +98,14 @@ export class Table<Row extends VersionedRow = VersionedRow> {
    * number comparison, so 100,000 rows take a fraction of a millisecond.
    */
   *changedAfter(index: number): Generator<Row> {
-    for (let slot = 0; slot < this.#changedAt.length; slot++)
-      if ((this.#changedAt[slot] ?? 0) > index) yield this.#store.at(slot);
+    for (let slot = 0; slot < this.#modIndexBySlot.length; slot++)
+      if ((this.#modIndexBySlot[slot] ?? 0) > index) yield this.#store.at(slot);
   }
 
   /** Returns the name of a unique index in which another row already has this row's values. */
   findUniqueConflict(row: Row): string | undefined {
     const existingSlot = this.#byKey.get(this.keyOf(row));
-    return this.#unique.find(({ columns, slots }) => {
+    return this.#uniqueIndexes.find(({ columns, slots }) => {
       if (hasNull(row, columns)) return false;
       const other = slots.get(keyOf(row, columns));
       return other !== undefined && other !== existingSlot;
@@ -110,7 +114,7 @@ export class Table<Row extends VersionedRow = VersionedRow> {
 
   /** Returns the name of an indexed column whose value is too long for a PostgreSQL index. */
   findOversizedColumn(row: Row): string | undefined {
-    return this.#indexed.find((column) => {
+    return this.#indexedColumns.find((column) => {
       const value: unknown = row[column];
       return typeof value === 'string' && isTooLongToIndex(value);
     });
@@ -119,17 +123,17 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   set(row: Row): Row | undefined {
     const key = this.keyOf(row);
     const existingSlot = this.#byKey.get(key);
-    const before = this.#at(existingSlot);
+    const before = this.#rowAt(existingSlot);
     const slot = existingSlot ?? this.#add(key, row);
     if (existingSlot !== undefined) this.#store.replace(existingSlot, row);
-    this.#changedAt[slot] = row.modIndex;
-    for (const index of this.#unique) {
-      if (before !== undefined && equalIn(index.columns, before, row)) continue;
+    this.#modIndexBySlot[slot] = row.modIndex;
+    for (const index of this.#uniqueIndexes) {
+      if (before !== undefined && hasEqualValues(index.columns, before, row)) continue;
       if (before !== undefined) removeFromUnique(index, before, slot);
       if (!hasNull(row, index.columns)) index.slots.set(keyOf(row, index.columns), slot);
     }
     for (const { columns, slots } of this.#indexes.values()) {
-      if (before !== undefined && equalIn(columns, before, row)) continue;
+      if (before !== undefined && hasEqualValues(columns, before, row)) continue;
       if (before !== undefined) slots.delete(prefixOf(keyOf(before, columns)) + key);
       slots.set(prefixOf(keyOf(row, columns)) + key, slot);
     }
@@ -141,10 +145,10 @@ export class Table<Row extends VersionedRow = VersionedRow> {
     if (slot === undefined) return undefined;
     const row = this.#store.at(slot);
     this.#store.remove(slot);
-    this.#changedAt[slot] = 0;
+    this.#modIndexBySlot[slot] = 0;
     this.#byKey.delete(key);
     this.#keys.delete(key);
-    for (const index of this.#unique) removeFromUnique(index, row, slot);
+    for (const index of this.#uniqueIndexes) removeFromUnique(index, row, slot);
     for (const { columns, slots } of this.#indexes.values()) slots.delete(prefixOf(keyOf(row, columns)) + key);
     return row;
   }
@@ -160,7 +164,7 @@ export class Table<Row extends VersionedRow = VersionedRow> {
     return slot;
   }
 
-  #at(slot: Slot | undefined): Row | undefined {
+  #rowAt(slot: Slot | undefined): Row | undefined {
     return slot === undefined ? undefined : this.#store.at(slot);
   }
 
@@ -177,7 +181,7 @@ function removeFromUnique({ columns, slots }: UniqueIndex, row: object, slot: Sl
   if (slots.get(value) === slot) slots.delete(value);
 }
 
-function equalIn(columns: readonly string[], a: object, b: object): boolean {
+function hasEqualValues(columns: readonly string[], a: object, b: object): boolean {
   const [one, other] = [a as Readonly<Record<string, unknown>>, b as Readonly<Record<string, unknown>>];
   return columns.every((column) => one[column] === other[column]);
 }

@@ -6,7 +6,7 @@ import { Transaction } from './transaction';
 
 const mebibyte = 1024 ** 2;
 /** The size of V8's old generation, which only a major garbage collection frees. */
-const oldBytes = (): number =>
+const oldGenerationBytes = (): number =>
   getHeapSpaceStatistics().find((space) => space.space_name === 'old_space')?.space_used_size ?? Number.NaN;
 
 it('a finished transaction does not get promoted to the old generation', async () => {
@@ -25,9 +25,9 @@ it('a finished transaction does not get promoted to the old generation', async (
   };
   // Warm up first, so that V8's compiled code is not counted.
   await change(10_000);
-  const from = oldBytes();
+  const bytesBefore = oldGenerationBytes();
   await change(40_000);
   // Up to 24 MiB survives by chance. If everything that transactions reference were retained, it would be at least 52
   // MiB.
-  expect(oldBytes() - from).toBeLessThan(38 * mebibyte);
+  expect(oldGenerationBytes() - bytesBefore).toBeLessThan(38 * mebibyte);
 });

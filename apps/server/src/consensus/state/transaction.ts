@@ -96,12 +96,12 @@ class TransactionTable<Row extends object, Indexes extends string> implements Wr
 }
 
 /**
- * The changes of one command. They are visible to that command immediately and to nothing else, because `apply` is
- * synchronous and `discard` undoes them in reverse order. Changes are written through with an undo log rather than to a
- * shadow copy, so that reads inside `apply` use the same indexes as all other reads.
+ * The changes of one command. They are written directly to the tables, with an undo log, so that reads inside `apply`
+ * use the same indexes as all other reads. No other code can see uncommitted changes, because `apply` is synchronous
+ * and `discard` undoes them before it returns.
  */
 export class Transaction implements WritableState {
-  readonly #undo: (() => void)[] = [];
+  readonly #undoLog: (() => void)[] = [];
   readonly #changes = new Map<string, RowChange>();
   readonly #events: DomainEvent[] = [];
   readonly #tables = new Map<string, object>();
@@ -120,7 +120,7 @@ export class Transaction implements WritableState {
     const before = this.state.clusterVersion;
     if (version <= before) return;
     this.state.clusterVersion = version;
-    this.#undo.push(() => (this.state.clusterVersion = before));
+    this.#undoLog.push(() => (this.state.clusterVersion = before));
   }
 
   get events(): readonly DomainEvent[] {
@@ -202,22 +202,23 @@ export class Transaction implements WritableState {
     for (const { table, before, after } of this.changes) {
       if (table.kind === 'current') this.state.hash.change(table, before, after);
     }
-    this.#undo.length = 0;
+    this.#undoLog.length = 0;
   }
 
   discard(): void {
-    for (const undo of this.#undo.reverse()) undo();
-    this.#undo.length = 0;
+    for (const undo of this.#undoLog.reverse()) undo();
+    this.#undoLog.length = 0;
     this.#changes.clear();
     this.#events.length = 0;
   }
 
   #put<Row extends VersionedRow>(table: Table<Row>, input: Row): Row {
     const row = shapeRow(table.definition, input);
-    // The dry run catches this too, unless it rejected the command for a reason that no longer holds when the command
-    // is applied.
-    const tooLong = table.findOversizedColumn(row);
-    if (tooLong) reject('validation-failed', `The value of ${tooLong} is longer than ${maxIndexedBytes} bytes.`);
+    // The dry run normally catches an oversized value. It misses one if it rejected the command for another reason,
+    // which no longer holds when the command is applied.
+    const oversizedColumn = table.findOversizedColumn(row);
+    if (oversizedColumn)
+      reject('validation-failed', `The value of ${oversizedColumn} is longer than ${maxIndexedBytes} bytes.`);
     const conflict = table.findUniqueConflict(row);
     if (conflict) throw new Error(`the unique index ${conflict} of ${table.definition.name} already holds this value`);
     for (const reference of this.state.references) {
@@ -252,12 +253,12 @@ export class Transaction implements WritableState {
 
   #record(table: Table, key: string, before: VersionedRow | undefined, after: VersionedRow | undefined): void {
     const { definition } = table;
-    this.#undo.push(() => {
+    this.#undoLog.push(() => {
       if (before) table.set(before);
       else table.remove(key);
     });
     const id = `${definition.name}\u0000${key}`;
-    const first = this.#changes.get(id);
-    this.#changes.set(id, { table: definition, key, before: first ? first.before : before, after });
+    const earlierChange = this.#changes.get(id);
+    this.#changes.set(id, { table: definition, key, before: earlierChange ? earlierChange.before : before, after });
   }
 }

@@ -20,9 +20,9 @@ export class IssuedIndexes {
   /** The first index of this cluster's own log. Some lower indexes are foreign. */
   get firstOwnIndex(): number {
     const { state, position } = this.machine();
-    let from = 0;
-    for (const { nextIndex } of state.of(formerClusters).all()) from = Math.max(from, nextIndex);
-    return from || firstIndex(this.#startIndex, position.index);
+    let latestStart = 0;
+    for (const { nextIndex } of state.of(formerClusters).all()) latestStart = Math.max(latestStart, nextIndex);
+    return latestStart || firstIndex(this.#startIndex, position.index);
   }
 
   /**

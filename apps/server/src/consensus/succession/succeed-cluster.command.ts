@@ -7,7 +7,7 @@ export interface ClusterSuccession {
   /** The ID of the former cluster. */
   readonly clusterId: string;
   readonly succession: Succession;
-  /** The log index up to which its state was taken over. */
+  /** The log index up to which the former cluster's state was taken over. */
   readonly lastIndex: number;
 }
 

@@ -6,7 +6,7 @@ import { EmbeddedPostgresError, messageOf } from './embedded-postgres.error';
 import { binariesIn } from './postgres-binaries';
 import { majorVersion } from './postgres-cluster';
 
-const expected =
+const expectationHint =
   `Expected a PostgreSQL ${majorVersion} installation with bin/postgres and bin/initdb, such as ` +
   `/usr/lib/postgresql/${majorVersion}.`;
 
@@ -18,15 +18,18 @@ export async function resolveCustomBinaries(path: string): Promise<string> {
   const { postgres, initdb } = binariesIn(directory);
   const missing = [postgres, initdb].find((program) => !existsSync(program));
   if (missing !== undefined)
-    throw new EmbeddedPostgresError('missing-binaries', `POSTGRES_DIR: ${missing} does not exist. ${expected}`);
+    throw new EmbeddedPostgresError('missing-binaries', `POSTGRES_DIR: ${missing} does not exist. ${expectationHint}`);
   const { stdout } = await promisify(execFile)(postgres, ['--version']).catch((error: unknown) => {
     throw new EmbeddedPostgresError(
       'cannot-execute',
-      `POSTGRES_DIR: ${postgres} failed to run: ${messageOf(error)}. ${expected}`,
+      `POSTGRES_DIR: ${postgres} failed to run: ${messageOf(error)}. ${expectationHint}`,
       error,
     );
   });
   if (/\(PostgreSQL\) (\d+)/.exec(stdout)?.[1] !== majorVersion)
-    throw new EmbeddedPostgresError('missing-binaries', `POSTGRES_DIR: ${postgres} is ${stdout.trim()}. ${expected}`);
+    throw new EmbeddedPostgresError(
+      'missing-binaries',
+      `POSTGRES_DIR: ${postgres} is ${stdout.trim()}. ${expectationHint}`,
+    );
   return directory;
 }

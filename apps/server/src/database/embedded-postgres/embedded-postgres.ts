@@ -17,7 +17,10 @@ import { restoreReplaced, removeReplaced, upgradeCluster } from './upgrade-clust
 import type { CopyDatabase } from './upgrade-cluster';
 
 export interface EmbeddedPostgresOptions {
-  /** Holds the cluster, the server log and, unless the path would be too long, the socket. Created if missing. */
+  /**
+   * Holds PostgreSQL's data directory (its "cluster"), the server log and, unless the path would be too long, the
+   * socket. Created if missing.
+   */
   readonly dataDirectory: string;
   readonly log: EmbeddedPostgresLog;
   /** Overrides for server settings, as in `postgres -c name=value`. */
@@ -55,11 +58,11 @@ export const databaseName = superuser;
 
 /** Starts PostgreSQL on `dataDirectory`, whatever state it was left in. Throws `EmbeddedPostgresError`. */
 export async function startEmbeddedPostgres(options: EmbeddedPostgresOptions): Promise<EmbeddedPostgres> {
-  const installed = options.binariesDirectory ?? installedBinaries();
+  const installedDirectory = options.binariesDirectory ?? installedBinaries();
   const directory = await explainWriteErrors(options.dataDirectory, () => ensureDirectory(options.dataDirectory));
   const unlock = await explainWriteErrors(directory, () => lockDatabase(directory));
   try {
-    return await explainWriteErrors(directory, () => startLocked(directory, installed, options, unlock));
+    return await explainWriteErrors(directory, () => startLocked(directory, installedDirectory, options, unlock));
   } catch (error) {
     unlock();
     throw error;
@@ -81,13 +84,13 @@ async function lockDatabase(directory: string): Promise<() => void> {
 
 async function startLocked(
   directory: string,
-  installed: string,
+  installedDirectory: string,
   { log, settings, signal, copyDatabase }: EmbeddedPostgresOptions,
   unlock: () => void,
 ): Promise<EmbeddedPostgres> {
   const cluster = join(directory, 'cluster');
   await restoreReplaced(directory, cluster);
-  const server = await findRunnableServer(directory, cluster, installed);
+  const server = await findRunnableServer(directory, cluster, installedDirectory);
   const socket = await socketDirectory(directory, server.account);
   const clusterOptions = { sync: settings?.fsync !== 'off', signal };
   if (copyDatabase) await upgradeCluster(directory, cluster, server, { ...clusterOptions, copyDatabase, log, socket });
@@ -123,7 +126,7 @@ async function startLocked(
     'info',
     `embedded PostgreSQL is running as ${server.account.name} (process ${supervised.processId}) in ${directory}`,
   );
-  let released: Promise<void> | undefined;
+  let releasePromise: Promise<void> | undefined;
   return {
     connectionUrl: connectionUrl(connectionOptions),
     connectionOptions,
@@ -131,7 +134,7 @@ async function startLocked(
       return supervised.processId;
     },
     onExit: (callback) => supervised.onExit(callback),
-    stop: () => (released ??= release()),
+    stop: () => (releasePromise ??= release()),
   };
 }
 

@@ -68,14 +68,14 @@ export function binariesIn(directory: string): PostgresBinaries {
   return { directory, initdb: join(directory, 'bin', 'initdb'), postgres: join(directory, 'bin', 'postgres') };
 }
 
-const linkList = 'pg-symlinks.json';
+const symlinkListFile = 'pg-symlinks.json';
 
 /**
  * Whether the directory is an npm package. Other installations are complete as they are and cannot be relocated. A
  * directory without binaries counts as a package, so that the error suggests reinstalling with npm.
  */
 export function isNpmPackage(directory: string): boolean {
-  return existsSync(join(directory, linkList)) || !existsSync(binariesIn(directory).postgres);
+  return existsSync(join(directory, symlinkListFile)) || !existsSync(binariesIn(directory).postgres);
 }
 
 /**
@@ -84,7 +84,7 @@ export function isNpmPackage(directory: string): boolean {
  */
 export async function linkLibraries(directory: string): Promise<boolean> {
   try {
-    for (const { file, alias } of await libraryLinks(directory)) await linkOnce(file, alias);
+    for (const { file, alias } of await libraryLinks(directory)) await createLinkIfMissing(file, alias);
     return true;
   } catch (error) {
     if (['EACCES', 'EPERM', 'EROFS', 'ENOSPC'].includes(errorCode(error))) return false;
@@ -98,13 +98,13 @@ const copyPrefix = 'binaries-';
  * Copies the binaries for a server account that cannot run the installed ones. The copy is made atomically, once per
  * build.
  */
-export async function privateCopy(installed: string, parent: string): Promise<PostgresBinaries> {
-  const build = createHash('sha256').update(await readFile(binariesIn(installed).postgres));
-  const directory = join(parent, `${copyPrefix}${build.digest('hex').slice(0, 12)}`);
+export async function privateCopy(installedDirectory: string, parent: string): Promise<PostgresBinaries> {
+  const buildHash = createHash('sha256').update(await readFile(binariesIn(installedDirectory).postgres));
+  const directory = join(parent, `${copyPrefix}${buildHash.digest('hex').slice(0, 12)}`);
   if (!(await isPresent(directory))) {
     const staging = await mkdtemp(`${directory}.`);
     try {
-      await cp(installed, staging, { recursive: true, verbatimSymlinks: true, filter: isNeededToRun });
+      await cp(installedDirectory, staging, { recursive: true, verbatimSymlinks: true, filter: isNeededToRun });
       await makeAccessible(staging);
       await linkLibraries(staging);
       await rename(staging, directory);
@@ -137,7 +137,7 @@ function isNeededToRun(path: string): boolean {
 }
 
 async function libraryLinks(directory: string): Promise<{ file: string; alias: string }[]> {
-  const list = await readFile(join(directory, linkList), 'utf8').catch((error: unknown) => {
+  const list = await readFile(join(directory, symlinkListFile), 'utf8').catch((error: unknown) => {
     throw new EmbeddedPostgresError(
       'missing-binaries',
       `The PostgreSQL binaries in ${directory} are incomplete or cannot be read. Run npm ci again, ${externalDatabaseHint}.`,
@@ -146,11 +146,11 @@ async function libraryLinks(directory: string): Promise<{ file: string; alias: s
   });
   const links = JSON.parse(list) as { source: string; target: string }[];
   // The paths in the list are relative to the package root, one level up.
-  const inside = (path: string): string => join(directory, relative('native', path));
-  return links.map(({ source, target }) => ({ file: inside(source), alias: inside(target) }));
+  const toAbsolutePath = (path: string): string => join(directory, relative('native', path));
+  return links.map(({ source, target }) => ({ file: toAbsolutePath(source), alias: toAbsolutePath(target) }));
 }
 
-async function linkOnce(file: string, alias: string): Promise<void> {
+async function createLinkIfMissing(file: string, alias: string): Promise<void> {
   if (await isPresent(alias)) return;
   await symlink(relative(dirname(alias), file), alias).catch((error: unknown) => {
     if (errorCode(error) !== 'EEXIST') throw error; // Another process created it first.

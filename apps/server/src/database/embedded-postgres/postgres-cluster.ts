@@ -20,8 +20,9 @@ export interface ClusterOptions {
 const stagingPrefix = 'initialising-';
 
 /**
- * Creates the cluster if there is none. initdb runs in a staging directory that is renamed once it is complete and
- * synced, so an existing cluster is never partial. Leftovers from a killed initdb are deleted.
+ * Creates the PostgreSQL cluster (its data directory) if there is none. initdb runs in a staging directory that is
+ * renamed once it is complete and synced, so an existing cluster is never partial. Leftovers from a killed initdb are
+ * deleted.
  */
 export async function ensureCluster(
   directory: string,
@@ -46,7 +47,7 @@ async function removeStagingDirectories(directory: string): Promise<void> {
   }
 }
 
-/** Returns the major version that created the cluster, or undefined if there is no cluster. */
+/** Returns the PostgreSQL major version that created the data directory, or undefined if there is none. */
 export async function clusterVersion(cluster: string): Promise<string | undefined> {
   try {
     return (await readFile(join(cluster, 'PG_VERSION'), 'utf8')).trim();

@@ -16,8 +16,8 @@ export async function ensureDatabase(connection: ConnectionOptions): Promise<voi
   client.on('error', () => undefined); // The in-flight query rejects with the same error.
   await client.connect();
   try {
-    const found = await client.query('SELECT 1 FROM pg_database WHERE datname = $1', [connection.database]);
-    if (found.rowCount === 0) await client.query(`CREATE DATABASE ${client.escapeIdentifier(connection.database)}`);
+    const result = await client.query('SELECT 1 FROM pg_database WHERE datname = $1', [connection.database]);
+    if (result.rowCount === 0) await client.query(`CREATE DATABASE ${client.escapeIdentifier(connection.database)}`);
   } finally {
     await client.end();
   }

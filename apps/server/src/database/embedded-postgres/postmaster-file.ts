@@ -43,11 +43,11 @@ export async function stopOrphanedServer(
 ): Promise<void> {
   const startedAt = performance.now();
   const sentSignals = new Set<string>();
-  for (let first = true; ; first = false) {
+  for (let isFirstCheck = true; ; isFirstCheck = false) {
     const file = await readPostmasterFile(cluster);
     const remaining = postgresProcessesOf(cluster, file?.processId);
     if (remaining.length === 0) break;
-    if (first) report(`waiting for the previous PostgreSQL to exit (process ${remaining.join(', ')})`);
+    if (isFirstCheck) report(`waiting for the previous PostgreSQL to exit (process ${remaining.join(', ')})`);
     const waitedMs = performance.now() - startedAt;
     if (waitedMs > giveUpAfterMs) {
       throw new EmbeddedPostgresError(

@@ -19,7 +19,7 @@ export interface PostmasterExit {
  * down. It is double-forked, because the postmaster must have no children that it did not start, and it ignores the
  * signals that a service manager sends to the whole process group.
  */
-const serverUnderWatchdog = `
+const watchdogScript = `
 file=$1; shift
 exec 3<&0 </dev/null
 ( (
@@ -44,7 +44,7 @@ const immediateShutdownTimeoutMs = 10_000;
 export class Postmaster {
   readonly processId: number;
   readonly exited: Promise<PostmasterExit>;
-  private ended = false;
+  private hasExited = false;
 
   private constructor(
     private readonly child: ChildProcess,
@@ -53,8 +53,8 @@ export class Postmaster {
     this.processId = child.pid ?? -1;
     child.stdin?.on('error', () => undefined); // The watchdog has already exited.
     this.exited = new Promise((resolve) => {
-      child.once('error', () => this.end(resolve, { code: null, signal: null }));
-      child.once('exit', (code, signal) => this.end(resolve, { code, signal }));
+      child.once('error', () => this.handleExit(resolve, { code: null, signal: null }));
+      child.once('exit', (code, signal) => this.handleExit(resolve, { code, signal }));
     });
   }
 
@@ -65,7 +65,7 @@ export class Postmaster {
     log: ServerLog,
   ): Postmaster {
     const options = Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
-    const script = ['-c', serverUnderWatchdog, 'postgres', postmasterFilePath(cluster)];
+    const script = ['-c', watchdogScript, 'postgres', postmasterFilePath(cluster)];
     const [command, args] = commandOf(server.account, 'sh', [
       ...script,
       server.binaries.postgres,
@@ -91,12 +91,12 @@ export class Postmaster {
   }
 
   get isRunning(): boolean {
-    return !this.ended;
+    return !this.hasExited;
   }
 
   /** Resolves to true when the server accepts connections, or to false if it exits first. */
-  async ready(timeout: number, signal: AbortSignal): Promise<boolean> {
-    const began = performance.now();
+  async ready(timeoutMs: number, signal: AbortSignal): Promise<boolean> {
+    const startedAt = performance.now();
     while (this.isRunning) {
       const file = await readPostmasterFile(this.cluster);
       if (file?.processId === this.processId && file.ready) {
@@ -104,8 +104,8 @@ export class Postmaster {
         this.child.unref();
         return true;
       }
-      if (performance.now() - began > timeout) {
-        throw new EmbeddedPostgresError('start-failed', `PostgreSQL is not ready after ${timeout / 1000} s.`);
+      if (performance.now() - startedAt > timeoutMs) {
+        throw new EmbeddedPostgresError('start-failed', `PostgreSQL is not ready after ${timeoutMs / 1000} s.`);
       }
       await wait(15, undefined, { signal });
     }
@@ -118,7 +118,7 @@ export class Postmaster {
     return this.isRunning && file?.processId === this.processId && file.stopping;
   }
 
-  /** Requests a fast shutdown. */
+  /** Requests a fast shutdown, which closes all sessions. */
   endSessions(): void {
     this.child.kill('SIGINT');
   }
@@ -144,13 +144,13 @@ export class Postmaster {
   private async exitsWithin(milliseconds: number): Promise<boolean> {
     const timer = new AbortController();
     const timedOut = wait(milliseconds, false, { signal: timer.signal }).catch(() => false);
-    const ended = await Promise.race([this.exited.then(() => true), timedOut]);
+    const hasExited = await Promise.race([this.exited.then(() => true), timedOut]);
     timer.abort();
-    return ended;
+    return hasExited;
   }
 
-  private end(resolve: (exit: PostmasterExit) => void, exit: PostmasterExit): void {
-    this.ended = true;
+  private handleExit(resolve: (exit: PostmasterExit) => void, exit: PostmasterExit): void {
+    this.hasExited = true;
     this.child.stdin?.end('ended\n');
     resolve(exit);
   }

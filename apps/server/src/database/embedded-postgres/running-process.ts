@@ -9,17 +9,17 @@ export interface RunningProcess {
   readonly zombie: boolean;
 }
 
-const onLinux = process.platform === 'linux';
+const isLinux = process.platform === 'linux';
 
 export function runningProcess(processId: number): RunningProcess | undefined {
   try {
-    return onLinux ? fromProc(processId) : fromPs(processId);
+    return isLinux ? readFromProc(processId) : readFromPs(processId);
   } catch {
     return undefined;
   }
 }
 
-function fromProc(processId: number): RunningProcess | undefined {
+function readFromProc(processId: number): RunningProcess | undefined {
   const stat = readFileSync(`/proc/${processId}/stat`, 'latin1');
   // The command name is in parentheses and may itself contain parentheses and spaces.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
@@ -27,7 +27,7 @@ function fromProc(processId: number): RunningProcess | undefined {
   return { startTime: `${bootId()}/${fields[19]}`, zombie: state === 'Z' || state === 'X' };
 }
 
-function fromPs(processId: number): RunningProcess | undefined {
+function readFromPs(processId: number): RunningProcess | undefined {
   const line = execFileSync('ps', ['-o', 'state=,lstart=', '-p', String(processId)], { encoding: 'utf8' }).trim();
   return line === '' ? undefined : { startTime: line.slice(line.indexOf(' ')).trim(), zombie: line.startsWith('Z') };
 }
@@ -45,7 +45,7 @@ function bootId(): string {
  * directory. Outside Linux only `postmaster`, the PID from the cluster's pid file, can be checked.
  */
 export function postgresProcessesOf(cluster: string, postmaster: number | undefined): number[] {
-  if (!onLinux) return postmaster !== undefined && runsOnCluster(postmaster, cluster) ? [postmaster] : [];
+  if (!isLinux) return postmaster !== undefined && runsOnCluster(postmaster, cluster) ? [postmaster] : [];
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map(Number)

@@ -27,10 +27,10 @@ export interface RunnableServer {
 const currentUser: ServerAccount = { name: 'this user', prefix: [] };
 
 /**
- * Root to the host but `nobody` inside a user namespace: it can read root's files, yet PostgreSQL does not see it as
- * root.
+ * An account that is root on the host but `nobody` inside a user namespace. It can read root's files, yet PostgreSQL
+ * does not see it as root.
  */
-const inNamespace: ServerAccount = {
+const namespacedNobody: ServerAccount = {
   name: 'nobody in a user namespace',
   prefix: ['unshare', '-U', '--map-user=65534', '--map-group=65534', '--'],
 };
@@ -39,7 +39,7 @@ const inNamespace: ServerAccount = {
 export async function findRunnableServer(
   directory: string,
   cluster: string,
-  installed: string,
+  installedDirectory: string,
 ): Promise<RunnableServer> {
   const accounts = await candidateAccounts(cluster);
   const failures: string[] = [];
@@ -51,11 +51,11 @@ export async function findRunnableServer(
     }
     return undefined;
   };
-  const packaged = isNpmPackage(installed);
-  const isLinked = !packaged || (await linkLibraries(installed));
+  const isPackage = isNpmPackage(installedDirectory);
+  const isLinked = !isPackage || (await linkLibraries(installedDirectory));
   const runnable =
-    (isLinked ? await tryAll(binariesIn(installed)) : undefined) ??
-    (packaged ? await tryAll(await privateCopy(installed, directory)) : undefined);
+    (isLinked ? await tryAll(binariesIn(installedDirectory)) : undefined) ??
+    (isPackage ? await tryAll(await privateCopy(installedDirectory, directory)) : undefined);
   if (runnable !== undefined) return runnable;
   throw new EmbeddedPostgresError(
     'cannot-execute',
@@ -65,11 +65,11 @@ export async function findRunnableServer(
 }
 
 async function candidateAccounts(cluster: string): Promise<ServerAccount[]> {
-  if (process.geteuid?.() !== 0) return hasAccountEntry() ? [currentUser] : [inNamespace, currentUser];
+  if (process.geteuid?.() !== 0) return hasAccountEntry() ? [currentUser] : [namespacedNobody, currentUser];
   const owner = await ownerOf(cluster);
-  if (owner === undefined) return [nobody(), inNamespace];
+  if (owner === undefined) return [nobodyAccount(), namespacedNobody];
   // An existing cluster keeps its owner, so that starting once as root does not lock that user out.
-  return owner.uid === 0 ? [inNamespace, nobody()] : [{ name: `user ${owner.uid}`, prefix: [], ...owner }];
+  return owner.uid === 0 ? [namespacedNobody, nobodyAccount()] : [{ name: `user ${owner.uid}`, prefix: [], ...owner }];
 }
 
 async function ownerOf(path: string): Promise<{ uid: number; gid: number } | undefined> {
@@ -91,7 +91,7 @@ function hasAccountEntry(): boolean {
   }
 }
 
-function nobody(): ServerAccount {
+function nobodyAccount(): ServerAccount {
   const id = (flag: string): number => Number(execFileSync('id', [flag, 'nobody'], { encoding: 'utf8' }));
   try {
     return { name: 'nobody', prefix: [], uid: id('-u'), gid: id('-g') };
@@ -131,8 +131,8 @@ export function serverEnvironment(): NodeJS.ProcessEnv {
 }
 
 /**
- * Changes the owner of a directory tree. The root is changed last, so a root with the right owner implies a finished
- * tree.
+ * Changes the owner of a directory tree. The top directory is changed last, so if it has the right owner, the whole
+ * tree does.
  */
 export async function chownRecursively(path: string, account: ServerAccount): Promise<void> {
   const uid = account.uid ?? process.geteuid?.();

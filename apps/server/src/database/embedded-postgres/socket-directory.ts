@@ -11,7 +11,7 @@ export const socketPort = 5432; // Used only in the socket's file name.
 /** sockaddr_un holds 108 bytes on Linux and 104 on macOS, including the terminating NUL. */
 const maxSocketPathBytes = process.platform === 'darwin' ? 103 : 107;
 
-function fits(directory: string): boolean {
+function fitsSocketPath(directory: string): boolean {
   return Buffer.byteLength(join(directory, `.s.PGSQL.${socketPort}`)) <= maxSocketPathBytes;
 }
 
@@ -21,7 +21,9 @@ function fits(directory: string): boolean {
  */
 export async function socketDirectory(directory: string, account: ServerAccount): Promise<string> {
   const preferred = join(directory, 'socket');
-  const path = fits(preferred) ? await makeDirectory(preferred) : await shortDirectory(directory, account);
+  const path = fitsSocketPath(preferred)
+    ? await makeDirectory(preferred)
+    : await makeTemporaryDirectory(directory, account);
   await claimDirectory(path, account);
   return path;
 }
@@ -31,9 +33,9 @@ async function makeDirectory(path: string): Promise<string> {
   return path;
 }
 
-async function shortDirectory(directory: string, account: ServerAccount): Promise<string> {
+async function makeTemporaryDirectory(directory: string, account: ServerAccount): Promise<string> {
   const name = `config-guardian-${createHash('sha256').update(directory).digest('hex').slice(0, 16)}`;
-  const path = [tmpdir(), '/tmp'].map((parent) => join(parent, name)).find(fits) ?? join('/tmp', name);
+  const path = [tmpdir(), '/tmp'].map((parent) => join(parent, name)).find(fitsSocketPath) ?? join('/tmp', name);
   try {
     await mkdir(path, { mode: 0o700 });
     return path;
@@ -42,6 +44,6 @@ async function shortDirectory(directory: string, account: ServerAccount): Promis
   }
   // The name is predictable and /tmp is world-writable, so never use a directory owned by another user.
   const stats = await lstat(path);
-  const trusted = [process.geteuid?.(), account.uid].includes(stats.uid);
-  return stats.isDirectory() && trusted ? path : mkdtemp(`${path}-`);
+  const isTrustedOwner = [process.geteuid?.(), account.uid].includes(stats.uid);
+  return stats.isDirectory() && isTrustedOwner ? path : mkdtemp(`${path}-`);
 }

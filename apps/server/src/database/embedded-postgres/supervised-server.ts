@@ -12,11 +12,14 @@ const initialBackoffMs = 100;
 const maxBackoffMs = 10_000;
 const stableAfterMs = 5_000;
 const checkIntervalMs = 1_000;
-/** A node that received the same signal stops within 10 s, and keeps writing to the server until then. */
-const checksUntilStuck = 12;
+/**
+ * How many checks a server may spend shutting down before its sessions are closed. If the node received the same
+ * signal, the node stops within 10 s and needs the server until then.
+ */
+const maxChecksWhileStopping = 12;
 /** A killed server's last backends and shared memory may briefly outlive it. */
-const stillInUse = /lock file "[^"]*" already exists|shared memory block .* still in use/;
-const inUseRetries = 40;
+const stillInUsePattern = /lock file "[^"]*" already exists|shared memory block .* still in use/;
+const maxInUseAttempts = 40;
 
 /** Runs a cluster's server, and restarts it whenever it exits unexpectedly. */
 export class SupervisedServer {
@@ -56,17 +59,17 @@ export class SupervisedServer {
 
   private async supervise(first: Postmaster): Promise<void> {
     let postmaster: Postmaster | undefined = first;
-    let delay = initialBackoffMs;
+    let backoffMs = initialBackoffMs;
     while (!this.stopping.signal.aborted) {
       if (postmaster !== undefined) {
         const startedAt = performance.now();
         const exit = await this.watch(postmaster);
         if (this.stopping.signal.aborted) return;
-        if (performance.now() - startedAt > stableAfterMs) delay = initialBackoffMs;
+        if (performance.now() - startedAt > stableAfterMs) backoffMs = initialBackoffMs;
         this.reportExit(exit);
       }
-      if (!(await this.pause(delay))) return;
-      delay = Math.min(delay * 2, maxBackoffMs);
+      if (!(await this.pause(backoffMs))) return;
+      backoffMs = Math.min(backoffMs * 2, maxBackoffMs);
       postmaster = await this.relaunch();
     }
   }
@@ -79,7 +82,7 @@ export class SupervisedServer {
     let checksWhileStopping = 0;
     const endSessionsIfStuck = async (): Promise<void> => {
       checksWhileStopping = (await postmaster.isStopping()) ? checksWhileStopping + 1 : 0;
-      if (checksWhileStopping === checksUntilStuck) postmaster.endSessions();
+      if (checksWhileStopping === maxChecksWhileStopping) postmaster.endSessions();
     };
     const timer = setInterval(() => void endSessionsIfStuck(), checkIntervalMs);
     timer.unref();
@@ -91,8 +94,8 @@ export class SupervisedServer {
     for (const callback of this.callbacks) callback(exit);
   }
 
-  private async pause(delay: number): Promise<boolean> {
-    return wait(delay, true, { signal: this.stopping.signal, ref: false }).catch(() => false);
+  private async pause(backoffMs: number): Promise<boolean> {
+    return wait(backoffMs, true, { signal: this.stopping.signal, ref: false }).catch(() => false);
   }
 
   private async relaunch(): Promise<Postmaster | undefined> {
@@ -115,7 +118,8 @@ export class SupervisedServer {
       this.current = postmaster;
       if (await this.becomesReady(postmaster)) return postmaster;
       const output = await this.serverLog.since(logOffset);
-      if (!stillInUse.test(output) || attempt === inUseRetries) throw startFailure(await postmaster.exited, output);
+      if (!stillInUsePattern.test(output) || attempt === maxInUseAttempts)
+        throw startFailure(await postmaster.exited, output);
       await wait(250, undefined, { signal });
     }
   }

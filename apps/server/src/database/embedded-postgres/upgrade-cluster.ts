@@ -32,7 +32,7 @@ const replacedPrefix = 'replaced-';
 /**
  * PostgreSQL can only open clusters of its own major version, so an older cluster is started one last time with its
  * original binaries and copied into a new one. The old cluster stays in place until the copy is complete, verified and
- * synced, and is kept until the new one has started (`removeReplaced`). If the copy fails or is killed, the old cluster
+ * synced, and is kept until the new one has started (`removeOldCluster`). If the copy fails or is killed, the old cluster
  * is unchanged and the next start tries again.
  */
 export async function upgradeCluster(
@@ -44,7 +44,7 @@ export async function upgradeCluster(
   await removeStagingDirectories(directory, options.log, options.signal);
   const version = await clusterVersion(cluster);
   if (version === undefined || Number(version) >= Number(majorVersion)) return;
-  const older = await olderServer(directory, cluster, version, server.account);
+  const oldServer = await findOldServer(directory, cluster, version, server.account);
   const staging = join(directory, `${stagingPrefix}${process.pid}-${Date.now()}`);
   options.log('info', `upgrading the database from PostgreSQL ${version} to ${majorVersion}; this may take a while`);
   try {
@@ -52,7 +52,7 @@ export async function upgradeCluster(
     await claimDirectory(staging, server.account);
     await runInitdb(staging, server, options);
     const serverLog = new ServerLog(join(directory, 'postgres.log'), (message) => options.log('warn', message));
-    await copyCluster({ server: older, cluster }, { server, cluster: staging }, serverLog, options).finally(() =>
+    await copyCluster({ server: oldServer, cluster }, { server, cluster: staging }, serverLog, options).finally(() =>
       serverLog.close(),
     );
   } catch (error) {
@@ -79,9 +79,9 @@ export async function removeReplaced(directory: string): Promise<void> {
 
 /** Restores the old cluster if a start was killed between the two renames. */
 export async function restoreReplaced(directory: string, cluster: string): Promise<void> {
-  const replaced = (await readdir(directory)).find((name) => name.startsWith(replacedPrefix));
-  if (replaced !== undefined && (await clusterVersion(cluster)) === undefined)
-    await rename(join(directory, replaced), cluster);
+  const oldCluster = (await readdir(directory)).find((name) => name.startsWith(replacedPrefix));
+  if (oldCluster !== undefined && (await clusterVersion(cluster)) === undefined)
+    await rename(join(directory, oldCluster), cluster);
 }
 
 /** A server from an interrupted upgrade may still be running on its incomplete copy. */
@@ -98,18 +98,18 @@ async function removeStagingDirectories(
   }
 }
 
-async function olderServer(
+async function findOldServer(
   directory: string,
   cluster: string,
   version: string,
   account: ServerAccount,
 ): Promise<RunnableServer> {
-  const older = await findRunnableServer(directory, cluster, binariesOfMajor(version));
+  const oldServer = await findRunnableServer(directory, cluster, binariesOfMajor(version));
   // Both servers share one socket directory, which only one account can enter.
-  if (older.account.name === account.name) return older;
+  if (oldServer.account.name === account.name) return oldServer;
   throw new EmbeddedPostgresError(
     'cannot-execute',
-    `PostgreSQL ${version} would run as ${older.account.name}, but PostgreSQL ${majorVersion} as ${account.name}. ` +
+    `PostgreSQL ${version} would run as ${oldServer.account.name}, but PostgreSQL ${majorVersion} as ${account.name}. ` +
       `Run the node as a non-root user, ${externalDatabaseHint}.`,
   );
 }
@@ -120,14 +120,14 @@ interface ServerAndCluster {
 }
 
 async function copyCluster(
-  older: ServerAndCluster,
-  newer: ServerAndCluster,
+  source: ServerAndCluster,
+  target: ServerAndCluster,
   serverLog: ServerLog,
   { copyDatabase, socket, log, signal }: UpgradeOptions,
 ): Promise<void> {
   const supervise = ({ server, cluster }: ServerAndCluster, port: number): SupervisedServer =>
     new SupervisedServer(server, cluster, { ...serverSettings(socket), port: String(port) }, serverLog, log);
-  const [from, to] = [supervise(older, socketPort + 1), supervise(newer, socketPort)];
+  const [from, to] = [supervise(source, socketPort + 1), supervise(target, socketPort)];
   const stop = async (): Promise<void> => void (await Promise.all([from.stop(), to.stop()]));
   const onAbort = (): void => void stop();
   signal?.addEventListener('abort', onAbort);
