@@ -1,24 +1,29 @@
-import { Body, Controller, Get, HttpCode, Param, Post, Put, Query, UseInterceptors } from '@nestjs/common';
+import {
+  Body,
+  Controller,
+  Get,
+  HttpCode,
+  Param,
+  Post,
+  Put,
+  Query,
+  UseInterceptors,
+  type CallHandler,
+  type ExecutionContext,
+  type NestInterceptor,
+  Injectable,
+} from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { CreatedAt, LongRunning } from '../common/http/response.interceptor';
+import { type Observable, catchError } from 'rxjs';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
-import type { RequestContext } from '../common/http/request-context';
+import type { RequestContext, ContextRequest } from '../common/http/request-context';
+import { CreatedAt, LongRunning } from '../common/http/response.interceptor';
 import type { ProblemCode } from '../common/problems/problems';
+import { reject, Rejected } from '../common/problems/rejected';
 import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { anyUser } from '../users/users.permissions';
-import { ClosedChangeRequestInterceptor } from './closed-change-request.interceptor';
-import { approveChangeRequest } from './commands/approve-change-request.command';
-import { acknowledgeEmergency } from './commands/acknowledge-emergency.command';
-import { editChangeRequest } from './commands/edit-change-request.command';
-import { openChangeRequest } from './commands/open-change-request.command';
-import { rejectChangeRequest } from './commands/reject-change-request.command';
-import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
-import { ChangeRequestList } from './change-request-list';
-import { ChangeRequestPublisher } from './change-request-publisher';
-import { RequestDto, RequestWithChangesDto } from './change-request.dto';
-import { ChangeRequestReader } from './change-request-reader';
 import {
   ConfirmRequestDto,
   CreateRequestDto,
@@ -27,7 +32,41 @@ import {
   ListRequestsQuery,
   WithdrawRequestDto,
 } from './change-request-input.dto';
+import { ChangeRequestList } from './change-request-list';
+import { ChangeRequestPublisher } from './change-request-publisher';
+import { ChangeRequestReader } from './change-request-reader';
+import { RequestDto, RequestWithChangesDto } from './change-request.dto';
 import { ChangeRequestsService } from './change-requests.service';
+import { acknowledgeEmergency } from './commands/acknowledge-emergency.command';
+import { approveChangeRequest } from './commands/approve-change-request.command';
+import { editChangeRequest } from './commands/edit-change-request.command';
+import { openChangeRequest } from './commands/open-change-request.command';
+import { rejectChangeRequest } from './commands/reject-change-request.command';
+import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
+
+/**
+ * Closed change requests are not in the in-memory state. This turns `request-not-found` into `request-closed` for
+ * writes to one.
+ */
+@Injectable()
+class ClosedChangeRequestInterceptor implements NestInterceptor {
+  constructor(private readonly reader: ChangeRequestReader) {}
+
+  intercept(execution: ExecutionContext, next: CallHandler): Observable<unknown> {
+    const request = execution.switchToHttp().getRequest<ContextRequest>();
+    if (request.method === 'GET') return next.handle();
+    return next.handle().pipe(catchError((error: unknown) => this.#explain(error, request)));
+  }
+
+  async #explain(error: unknown, { params, context }: ContextRequest): Promise<never> {
+    const { requestId } = params;
+    if (!(error instanceof Rejected) || error.code !== 'request-not-found' || typeof requestId !== 'string')
+      throw error;
+    // Rejects as not found if the caller cannot see any of its projects.
+    const { state } = await this.reader.get(requestId, context);
+    return reject('request-closed', `The change request is already closed (${state}).`);
+  }
+}
 
 const changeRequestProblems: readonly ProblemCode[] = [
   ...(['cluster-upgrading', 'request-not-found', 'request-changed', 'request-closed', 'request-not-ready'] as const),

@@ -1,13 +1,22 @@
-import { Controller, HttpCode, Param, Post } from '@nestjs/common';
+import { Controller, HttpCode, Param, Post, type PipeTransform } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
 import { Reads } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
+import { indexPattern } from '../common/http/read-query';
 import type { RequestContext } from '../common/http/request-context';
+import { reject } from '../common/problems/rejected';
 import { AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { anyUser } from '../users/users.permissions';
-import { LogIndexPipe } from './log-index.pipe';
 import { UndoService } from './undo.service';
+
+/** Parses a log index from a path parameter. */
+class LogIndexPipe implements PipeTransform<string, number> {
+  transform(value: string): number {
+    if (indexPattern.test(value) && Number.isSafeInteger(Number(value))) return Number(value);
+    return reject('validation-failed', { errors: [{ parameter: 'index', message: 'must be an integer' }] });
+  }
+}
 
 @ApiTags('Changesets')
 @ApiBearerAuth()
