@@ -263,7 +263,7 @@ describe('scheduled and temporary changes', () => {
       shown = seen((await ada.cg('requests', 'show', id)).out);
       return shown.includes('  failed');
     });
-    expect(shown).toMatch(/\n {2}failed, .*Z: It has 0 of 1 approvals\.\n/);
+    expect(shown).toMatch(/\n {2}failed, .*Z: The change request has 0 of 1 required approvals\.\n/);
     expect(await bob.cg('approve', id, '--yes')).toMatchObject({ code: 0 });
     expect((await ada.cg('requests', 'show', id)).out).toContain(
       `\n  failed\n  To publish it now, run: cg publish ${id}\n`,

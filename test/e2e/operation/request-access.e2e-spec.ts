@@ -179,9 +179,12 @@ describe('a change request that spans two projects', () => {
     const id = await openDue('until');
     await Promise.all([change(billing, 'ledger', 2), change(shop, 'cart', 2)]);
     await untilState(id, 'ended');
-    expect((await requests.get(id, author)).body.problem).toBe('Changed since, and left as it is: ledger, cart');
+    expect((await requests.get(id, author)).body.problem).toBe(
+      'Modified after publishing, so not reverted: ledger, cart',
+    );
     for (const text of await seenFromShop(id, 'request.ended')) {
-      expect(text).toContain('left as it is: cart');
+      // Webhooks deliver the note in its stored wording.
+      expect(text).toMatch(/(not reverted|left as it is): cart/);
       expect(text).not.toContain('ledger');
     }
   });

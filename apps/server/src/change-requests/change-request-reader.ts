@@ -27,7 +27,7 @@ import { namedSchema } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
 import { ResponseBudget } from '../common/http/response-budget';
 import { openChangeRequest } from './commands/open-change-request.command';
-import { visibleNote, withVisibleProblem } from './event-notes';
+import { rewordEventNote, visibleNote, withVisibleProblem } from './event-notes';
 import { toChangeInput } from './change-request-contents';
 import { RequestItemEntity } from './request-item.entity';
 import type { ChangeRequestView } from './change-request-view';
@@ -153,7 +153,9 @@ export class ChangeRequestReader {
   #toEventViews(events: readonly RequestEventEntity[], projectIds: readonly string[], context: RequestContext) {
     const { state } = this.consensus;
     const byIndex = new Map(events.map((event) => [event.index, event]));
-    return Array.from(byIndex.values(), ({ index, type, at, actorId, note }) => {
+    return Array.from(byIndex.values(), (event) => {
+      const { index, type, at, actorId } = event;
+      const note = rewordEventNote(event);
       return { index, type, at, actorId, actorName: actorName(state, context, actorId, projectIds), note };
     });
   }

@@ -19,6 +19,7 @@ import { roleIn } from '../roles/role.rules';
 import { requireActor } from '../users/users.permissions';
 import { mayEdit, mayWithdraw } from './author-access.rules';
 import type { PublicChangeRequestState } from './change-request.dto';
+import { rewordProblem } from './event-notes';
 
 interface Person {
   readonly id: string;
@@ -80,7 +81,8 @@ export function toClosedView(
   changeRequest: ClosedRequestEntity,
   projectIds: readonly string[],
 ): ChangeRequestView {
-  const { state: closedState, problem } = changeRequest;
+  const closedState = changeRequest.state;
+  const problem = rewordProblem(changeRequest);
   const closedFields = { state: closedState, approvalsNeeded: 0, problem, isBehind: false, isSeen: true, actions: [] };
   return { ...commonFields(state, caller, changeRequest, projectIds), ...closedFields };
 }

@@ -2,6 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { ClosedRequestEntity } from './core/closed-request.entity';
 import type { RequestEventEntity } from './core/request-event.entity';
 import type { VisibleProjects } from '../changesets/visible-projects';
+import { inCurrentWording } from '../common/problems/released-messages';
 
 type EventWithNote = Pick<RequestEventEntity, 'requestId' | 'index' | 'note'> & { readonly type: string };
 
@@ -21,6 +22,8 @@ const itemError = /^\/items\/(\d+)/;
 const alreadyTemporary = /^(\S+) has a value that ends already/;
 /** Matches failures of the change request as a whole, such as missing approvals. */
 const generalFailure = /^(It|Its|The token) /;
+/** The recorded responses in `test/released` require this event note to keep its stored wording. */
+const missedSchedule = /^It was to be published at /;
 
 /**
  * Filters an event's note for a caller who can see only some projects. When a change request fails or expires, the
@@ -55,6 +58,24 @@ export function filterNote(note: string, items: readonly ItemName[], visible: Re
   const [, key] = alreadyTemporary.exec(note) ?? [];
   return (key === undefined ? generalFailure.test(note) : isVisibleKey(key)) ? note : redactedNote;
 }
+
+/**
+ * Returns an event's note in the current wording if the server wrote it. Call this after filtering, because
+ * `filterNote` matches the stored text.
+ */
+export function rewordEventNote({
+  type,
+  actorId,
+  note,
+}: Pick<RequestEventEntity, 'type' | 'actorId' | 'note'>): string | null {
+  // If a withdrawal has an actor, that user may have typed the note.
+  const isGenerated = type === 'failed' || type === 'ended' || (type === 'withdrawn' && actorId === null);
+  return note !== null && isGenerated && !missedSchedule.test(note) ? inCurrentWording(note) : note;
+}
+
+/** Like `rewordEventNote`, for a closed change request. The `problem` of a withdrawn one may be a user's note. */
+export const rewordProblem = ({ state, problem }: Pick<ClosedRequestEntity, 'state' | 'problem'>): string | null =>
+  problem === null || state === 'withdrawn' ? problem : inCurrentWording(problem);
 
 /** The `problem` of a closed change request is the note of its last event. */
 export async function withVisibleProblem(

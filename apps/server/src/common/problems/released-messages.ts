@@ -35,6 +35,7 @@ const currentWording: Readonly<Record<string, string>> = {
   'Its author may not change this any more.': 'The author no longer has the roles to make this change.',
   'It has % of % approvals.': 'The change request has % of % required approvals.',
   '% has a value that ends already, by request %.': '% already has a temporary change, from change request %.',
+  'Changed since, and left as it is: %': 'Modified after publishing, so not reverted: %',
   'Nobody approves their own request, administrators neither.':
     'You cannot approve your own change request, even as an administrator.',
   'It was no emergency, so there is nothing to confirm.':
