@@ -112,7 +112,7 @@ describe('a protected project', () => {
     ];
     expect(await bob.cg('reject', first, '--note', 'Too low.')).toMatchObject({ code: 0 });
     expect((await ada.cg('requests', 'show', first)).out).toMatch(
-      /\n {2}rejected: Rejected: Too low\.\n {2}rejected by .*Z: Too low\.\n/,
+      /\n {2}rejected: Too low\.\n {2}rejected by .*Z: Too low\.\n/,
     );
     expect(await ada.cg('withdraw', first)).toMatchObject({ code: 0, err: 'Withdrew Change web#/port.\n' });
     expect(await ada.cg('set', 'web#/port', '5', '--emergency', 'It is down.')).toMatchObject({ code: 0 });

@@ -94,13 +94,15 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
     projectLabels.set(id, await qualifiedName(api, await api.get<Project>(`/v1/projects/${id}`)));
   const { title, state, problem, isBehind, emergency, note, events } = request;
   const { publishAt, until, timeZone } = request;
+  // The server starts the reason for a rejection with "Rejected: ", which would repeat the state.
+  const reason = state === 'rejected' ? problem?.replace(/^Rejected: /, '') : problem;
   const lines = [
     `${title} (${shortId(request)})`,
     `  in ${[...projectLabels.values()].join(', ')}, by ${request.authors.map(nameOf).join(', ')}, ${request.createdAt}`,
     ...(note ? [`  ${note}`] : []),
     ...(publishAt === null ? [] : [`  from ${formatTime(publishAt, timeZone)}`]),
     ...(until === null ? [] : [`  until ${formatTime(until, timeZone)}`]),
-    `  ${state}${problem === null ? '' : `: ${problem}`}`,
+    `  ${state}${reason ? `: ${reason}` : ''}`,
     ...(emergency === null ? [] : [`  emergency change: ${emergency}`]),
     ...(isBehind ? [`  ${describeUpdateHint(request)}`] : []),
     ...(state === 'failed' && problem === null ? [`  To publish it now, run: cg publish ${shortId(request)}`] : []),
