@@ -8,12 +8,12 @@ import { nameProperty } from '../common/http/stamped.dto';
 import { ShownChangeDto } from '../configs/config-revisions.dto';
 import { UndoDto } from '../undo/undo.dto';
 
-const projectId = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
-const actorId = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
+const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
+const actorIdExample = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
 
 export class ActivityQuery extends PageQuery {
   @ApiPropertyOptional({
-    ...projectId,
+    ...projectIdExample,
     description: 'Only return changes in this project and in its environments where you have a role.',
   })
   @IsOptional()
@@ -30,7 +30,7 @@ export class ActivityQuery extends PageQuery {
   @IsTimestamp()
   readonly since?: string;
 
-  @ApiPropertyOptional({ ...actorId, description: 'Only return changes made by this user.' })
+  @ApiPropertyOptional({ ...actorIdExample, description: 'Only return changes made by this user.' })
   @IsOptional()
   @IsString()
   @MaxLength(200)
@@ -52,7 +52,7 @@ export class ActivityDto {
   @ApiProperty({
     type: String,
     nullable: true,
-    ...actorId,
+    ...actorIdExample,
     description: 'The ID of the author, or null for a change made by the system.',
   })
   readonly actorId: string | null;

@@ -55,12 +55,12 @@ export class ActivityService {
   async list(query: ActivityQuery, context: RequestContext): Promise<Page<ActivityDto>> {
     this.consensus.requireSupported(applyChangeset);
     const { limit, cursor, since, actorId } = query;
-    const before = cursor === undefined ? Infinity : parseCursorIndex(cursor);
-    const visible = visibleTo(this.consensus.state, context);
-    const projectIds = this.#resolveProjectIds(query, visible, context);
+    const beforeIndex = cursor === undefined ? Infinity : parseCursorIndex(cursor);
+    const visibleProjects = visibleTo(this.consensus.state, context);
+    const projectIds = this.#resolveProjectIds(query, visibleProjects, context);
     const after = since === undefined ? 0 : await this.pointsInTime.indexBefore(since, context);
     const { appliedIndex } = this.consensus;
-    const range = { after, below: Math.min(before, appliedIndex + 1) };
+    const range = { after, below: Math.min(beforeIndex, appliedIndex + 1) };
     const changes = await this.history.at(appliedIndex, context.deadline, async (transaction) =>
       loadAppliedChanges(
         transaction,
@@ -68,7 +68,7 @@ export class ActivityService {
       ),
     );
     const limits = { limit, maxBytes: this.settings.maxResponseBytes };
-    const dtos = await this.#toDtos(changes.map(toVisibleChange(visible, new Set(projectIds))), context);
+    const dtos = await this.#toDtos(changes.map(toVisibleChange(visibleProjects, new Set(projectIds))), context);
     return toPage(
       dtos,
       limits,
@@ -80,30 +80,31 @@ export class ActivityService {
   /** Returns the IDs of the projects to search. Deleted projects are excluded. */
   #resolveProjectIds(
     { projectId }: ActivityQuery,
-    visible: VisibleProjects,
+    visibleProjects: VisibleProjects,
     context: RequestContext,
   ): readonly string[] {
     const { state } = this.consensus;
-    if (projectId === undefined) return visible ? [...visible] : Array.from(state.of(projects).all(), ({ id }) => id);
+    if (projectId === undefined)
+      return visibleProjects ? [...visibleProjects] : Array.from(state.of(projects).all(), ({ id }) => id);
     requireMember(state, context, projectId);
     requireProject(state, projectId);
-    const environments = Array.from(environmentsOf(state, projectId), (settings) => settings.projectId);
-    return [projectId, ...environments.filter((id) => visible?.has(id) ?? true)];
+    const environments = Array.from(environmentsOf(state, projectId), (environment) => environment.projectId);
+    return [projectId, ...environments.filter((id) => visibleProjects?.has(id) ?? true)];
   }
 
   async #toDtos(changes: readonly VisibleChange[], context: RequestContext): Promise<readonly ActivityDto[]> {
     const dtos: ActivityDto[] = [];
-    const slices = new TimeSlicer();
-    for (const group of inBatches(changes, batchLimits, ({ previewItems }) => previewItems.length)) {
+    const slicer = new TimeSlicer();
+    for (const batch of inBatches(changes, batchLimits, ({ previewItems }) => previewItems.length)) {
       const versions = await this.versions.readAll(
-        group.flatMap(({ previewItems }) =>
+        batch.flatMap(({ previewItems }) =>
           previewItems.flatMap((item) => [item, { ...item, version: item.previousVersion }]),
         ),
       );
-      for (const change of group) {
+      for (const change of batch) {
         if (context.deadline.isExpired) reject('timeout');
         dtos.push(await this.#toDto(change, versions, context));
-        await slices.next();
+        await slicer.next();
       }
     }
     return dtos;
@@ -135,8 +136,8 @@ export class ActivityService {
       title,
       note,
       places: projectIds.map((projectId) => {
-        const { projectName = null, environment: settings = null } = findProjectLabel(state, projectId) ?? {};
-        return { projectId, projectName, environment: settings };
+        const { projectName = null, environment = null } = findProjectLabel(state, projectId) ?? {};
+        return { projectId, projectName, environment };
       }),
       configs: visibleItems.length,
       items: differences.items,
@@ -168,12 +169,12 @@ export class ActivityService {
 
 /** For a changeset that spans projects, items from the requested projects are listed first. */
 const toVisibleChange =
-  (visible: VisibleProjects, requestedProjectIds: ReadonlySet<string>) =>
+  (visibleProjects: VisibleProjects, requestedProjectIds: ReadonlySet<string>) =>
   (change: AppliedChange): VisibleChange => {
-    const visibleItems = change.items.filter(({ projectId }) => visible?.has(projectId) ?? true);
+    const visibleItems = change.items.filter(({ projectId }) => visibleProjects?.has(projectId) ?? true);
     const previewItems = visibleItems.filter(({ projectId }) => requestedProjectIds.has(projectId));
-    const others = visibleItems.filter(({ projectId }) => !requestedProjectIds.has(projectId));
-    return { ...change, visibleItems, previewItems: [...previewItems, ...others].slice(0, maxPreviewChanges) };
+    const otherItems = visibleItems.filter(({ projectId }) => !requestedProjectIds.has(projectId));
+    return { ...change, visibleItems, previewItems: [...previewItems, ...otherItems].slice(0, maxPreviewChanges) };
   };
 
 function parseCursorIndex(cursor: string): number {

@@ -20,33 +20,40 @@ export interface AppliedChange {
 }
 
 const joinAdjacentRevisions = `LEFT JOIN config_revisions AS before
-    ON before.project_id = made.project_id AND before.key = made.key AND before.version = made.version - 1
+    ON before.project_id = revision.project_id AND before.key = revision.key AND before.version = revision.version - 1
   LEFT JOIN config_revisions AS next
-    ON next.project_id = made.project_id AND next.key = made.key AND next.version = made.version + 1`;
+    ON next.project_id = revision.project_id AND next.key = revision.key AND next.version = revision.version + 1`;
 
-/** True if the next version equals the previous one. A deleted or missing config has NULL content. */
+/** True if the version after `revision` equals the version before it. A deleted or missing config has NULL content. */
 const isRestoredSql = `next.version IS NOT NULL
       AND next.content IS NOT DISTINCT FROM before.content AND (next.content IS NULL OR next.schema_id = before.schema_id)
-      AND (made.content IS DISTINCT FROM before.content OR made.schema_id <> before.schema_id)`;
+      AND (revision.content IS DISTINCT FROM before.content OR revision.schema_id <> before.schema_id)`;
 
-/** An entry other than a changeset changes either one config or all configs that reference a secret. */
-const revisionsSql = `SELECT made.project_id AS "projectId", made.key, made.operation, made.version, made.mod_index AS index, made.note,
-    made.created_at AS "createdAt", made.created_by AS "createdBy", records.subject_type = 'secret' AS "isOfSecret",
+/**
+ * Loads the revisions of log entries that are not changesets. Such an entry changes either one config or all configs
+ * that reference a rotated secret.
+ */
+const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, revision.operation, revision.version, revision.mod_index AS index, revision.note,
+    revision.created_at AS "createdAt", revision.created_by AS "createdBy", records.subject_type = 'secret' AS "isSecretRotation",
     ${isRestoredSql} AS "isUndone"
-  FROM unnest($1::text[], $2::bigint[]) AS wanted(project_id, mod_index)
-  JOIN config_revisions AS made USING (project_id, mod_index) JOIN audit_records AS records ON records.index = made.mod_index
+  FROM unnest($1::text[], $2::bigint[]) AS requested(project_id, mod_index)
+  JOIN config_revisions AS revision USING (project_id, mod_index) JOIN audit_records AS records ON records.index = revision.mod_index
   ${joinAdjacentRevisions}`;
 
-/** Finds changesets whose configs were all restored. Stops at the first config that was not. */
-const undoneChangesetsSql = `SELECT wanted.index FROM unnest($1::bigint[]) AS wanted(index) WHERE (
-    SELECT true FROM changeset_items AS items JOIN config_revisions AS made USING (project_id, key, version)
+/**
+ * Finds changesets in which every config was restored by its next version. The subquery stops at the first config that
+ * was not restored.
+ */
+const undoneChangesetsSql = `SELECT requested.index FROM unnest($1::bigint[]) AS requested(index) WHERE (
+    SELECT true FROM changeset_items AS items JOIN config_revisions AS revision USING (project_id, key, version)
       ${joinAdjacentRevisions}
-      WHERE items.index = wanted.index AND items.version IS DISTINCT FROM items.previous_version AND (${isRestoredSql}) IS NOT TRUE
+      WHERE items.index = requested.index AND items.version IS DISTINCT FROM items.previous_version AND (${isRestoredSql}) IS NOT TRUE
       LIMIT 1
   ) IS NULL`;
 
 type Revision = Pick<AppliedItem, 'projectId' | 'key' | 'operation' | 'version'> &
-  Pick<AppliedChange, 'createdBy' | 'note' | 'isOfSecret' | 'isUndone'> & {
+  Pick<AppliedChange, 'createdBy' | 'note' | 'isUndone'> & {
+    readonly isSecretRotation: boolean;
     readonly index: string;
     readonly createdAt: Date | string;
   };
@@ -58,9 +65,16 @@ async function loadSingleChanges(
   const parameters = [locations.map(({ projectId }) => projectId), locations.map(({ index }) => index)];
   const rows = locations.length === 0 ? [] : await transaction.query<Revision[]>(revisionsSql, parameters);
   const byIndex = new Map<number, AppliedChange & { readonly items: AppliedItem[] }>();
-  for (const { index: at, createdAt, createdBy, note, isOfSecret, isUndone, ...item } of rows) {
-    const index = Number(at);
-    const metadata = { index, createdAt: new Date(createdAt).toISOString(), createdBy, note, isOfSecret, isUndone };
+  for (const { index: indexText, createdAt, createdBy, note, isSecretRotation, isUndone, ...item } of rows) {
+    const index = Number(indexText);
+    const metadata: Omit<AppliedChange, 'changeset' | 'items'> = {
+      index,
+      createdAt: new Date(createdAt).toISOString(),
+      createdBy,
+      note,
+      isOfSecret: isSecretRotation,
+      isUndone,
+    };
     const change = byIndex.get(index) ?? { ...metadata, changeset: null, items: [] };
     change.items.push({ ...item, previousVersion: item.operation === 'create' ? null : item.version - 1 });
     byIndex.set(index, change);

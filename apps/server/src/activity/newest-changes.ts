@@ -14,7 +14,7 @@ const newestPerProjectSql = `SELECT project.id AS "projectId", newest.mod_index 
   ) AS newest`;
 
 /** Groups by log index, because one changeset can span several of the projects. */
-const newestOverallSql = `SELECT min("projectId") AS "projectId", index FROM (${newestPerProjectSql}) AS found
+const newestOverallSql = `SELECT min("projectId") AS "projectId", index FROM (${newestPerProjectSql}) AS candidates
   GROUP BY index ORDER BY index DESC LIMIT $4`;
 
 /**
@@ -61,9 +61,11 @@ export async function newestChanges(
   if (projectIds.length > limit) {
     // Narrow the search to the projects that were changed most recently.
     const latest = await find(newestPerProjectSql, projectIds, 1);
-    const oldest =
+    const oldestIndex =
       latest.filter(({ index }, position) => index !== latest[position - 1]?.index).at(limit - 1)?.index ?? 0;
-    candidateIds = latest.flatMap(({ projectId, index }) => (projectId !== null && index >= oldest ? [projectId] : []));
+    candidateIds = latest.flatMap(({ projectId, index }) =>
+      projectId !== null && index >= oldestIndex ? [projectId] : [],
+    );
   }
   return find(newestOverallSql, candidateIds, limit);
 }

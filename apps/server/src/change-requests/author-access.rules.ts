@@ -6,8 +6,9 @@ import { reject } from '../common/problems/rejected';
 import type { StateView } from '../consensus/state/state';
 import { requireAuthor } from './write-change-request.rules';
 
-// Being an author grants no role: an API token may have less access than its user. The released commands check only
-// authorship and cannot change, so the service applies these rules before proposing.
+// An API token may have less access than its user, so being the author of a change request is not enough to edit or
+// withdraw it. The released commands check only authorship and must not change, so the service applies these
+// additional rules before it proposes a command.
 
 const isAuthor = (changeRequest: ChangeRequestEntity, { actorId }: Caller): boolean =>
   actorId !== null && authorsOf(changeRequest).has(actorId);
@@ -31,7 +32,10 @@ export function requireMayEdit(state: StateView, caller: Caller, changeRequest: 
     reject('forbidden', 'Editing a change request needs the roles to make all of its changes, in all of its projects.');
 }
 
-/** The command itself rejects callers who are not authors. */
+/**
+ * Rejects an author whose restricted API token may not withdraw the change request. Callers who are not authors are
+ * checked by the command itself.
+ */
 export function requireTokenMayWithdraw(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): void {
   if (isAuthor(changeRequest, caller) && !mayWithdraw(state, caller, changeRequest))
     reject(
@@ -40,7 +44,10 @@ export function requireTokenMayWithdraw(state: StateView, caller: Caller, change
     );
 }
 
-/** Opening a change request withdraws the author's earlier ones from the same source. */
+/**
+ * Opening a change request withdraws the author's earlier ones from the same source, so the caller must be allowed to
+ * withdraw each of them.
+ */
 export function requireTokenMayReplace(
   state: StateView,
   caller: Caller,

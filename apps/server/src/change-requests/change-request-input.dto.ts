@@ -19,10 +19,10 @@ import { PageQuery } from '../common/http/page';
 import type { PublicChangeRequestState } from './change-request.dto';
 import { hash, timestampProperty, changeRequestStates } from './change-request.dto';
 
-const projectId = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
+const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 
 export class RequestedPromotionDto {
-  @ApiProperty({ ...projectId, description: 'The ID of the environment to promote to.' })
+  @ApiProperty({ ...projectIdExample, description: 'The ID of the environment to promote to.' })
   readonly projectId: string;
 
   @ApiPropertyOptional({

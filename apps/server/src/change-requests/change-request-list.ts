@@ -34,7 +34,10 @@ const closedByProjectSql = `SELECT DISTINCT newest.opened_index FROM unnest($1::
 const closedOverallSql = `SELECT opened_index FROM closed_requests
   WHERE opened_index < $1 AND ($3::text IS NULL OR state = $3) ORDER BY opened_index DESC LIMIT $2`;
 
-/** Finds the change requests that have an item whose config has changed since, ignoring secret rotations. */
+/**
+ * Finds the outdated change requests: those with a config that has changed since the item was written, ignoring secret
+ * rotations.
+ */
 const outdatedSql = `SELECT DISTINCT i.index FROM request_items i
   LEFT JOIN configs c ON c.project_id = i.project_id AND c.key = i.key
   LEFT JOIN config_tombstones t ON t.project_id = i.project_id AND t.key = i.key
@@ -70,25 +73,25 @@ export class ChangeRequestList {
     const { projectId, cursor, limit, waitingFor, state: requestedState } = query;
     const { state, appliedIndex } = this.consensus;
     if (projectId !== undefined) requireMember(state, context, projectId);
-    const visible = visibleTo(state, context);
-    const projects = projectId === undefined ? visible : new Set([projectId]);
+    const visibleProjects = visibleTo(state, context);
+    const projectFilter = projectId === undefined ? visibleProjects : new Set([projectId]);
     const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
-    const active = await this.#findActive(projects, before, requestedState);
+    const active = await this.#findActive(projectFilter, before, requestedState);
     const includesClosed = !waitingFor && (requestedState === undefined || closedStates.has(requestedState));
-    const found = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
-      const open = await this.#toActiveEntries(transaction, active, { query, visible }, context);
+    const matches = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
+      const open = await this.#toActiveEntries(transaction, active, { query, visible: visibleProjects }, context);
       return {
         open,
         closed: includesClosed
-          ? await readClosed(transaction, projects, visible, { before, limit, wanted: requestedState })
+          ? await readClosed(transaction, projectFilter, visibleProjects, { before, limit, requestedState })
           : [],
       };
     });
-    const rows: ListEntry[] = found.closed.map(([changeRequest, projectIds]) => {
-      const visibleIds = projectIds.filter((id) => visible?.has(id) ?? true);
+    const rows: ListEntry[] = matches.closed.map(([changeRequest, projectIds]) => {
+      const visibleIds = projectIds.filter((id) => visibleProjects?.has(id) ?? true);
       return { openedIndex: changeRequest.openedIndex, view: toClosedView(state, context, changeRequest, visibleIds) };
     });
-    rows.push(...found.open);
+    rows.push(...matches.open);
     rows.sort(newestFirst);
     const limits = { limit, maxBytes: this.settings.maxResponseBytes };
     return toPage(
@@ -101,31 +104,31 @@ export class ChangeRequestList {
 
   /** Returns the active change requests that could match the requested state, newest first. */
   async #findActive(
-    projects: VisibleProjects,
+    projectFilter: VisibleProjects,
     before: number,
     requestedState: PublicChangeRequestState | undefined,
   ): Promise<readonly ChangeRequestEntity[]> {
     const { state } = this.consensus;
-    const found = new Map<string, ChangeRequestEntity>();
+    const candidates = new Map<string, ChangeRequestEntity>();
     const add = (changeRequest: ChangeRequestEntity): void => {
       const couldMatch =
         requestedState === undefined ||
         changeRequest.state === (requestedState === 'approved' ? 'open' : requestedState);
-      if (couldMatch && changeRequest.openedIndex < before) found.set(changeRequest.id, changeRequest);
+      if (couldMatch && changeRequest.openedIndex < before) candidates.set(changeRequest.id, changeRequest);
     };
-    const slices = new TimeSlicer();
-    if (projects === null) for (const changeRequest of state.of(changeRequests).all()) add(changeRequest);
+    const slicer = new TimeSlicer();
+    if (projectFilter === null) for (const changeRequest of state.of(changeRequests).all()) add(changeRequest);
     else
-      for (const projectId of projects) {
+      for (const projectId of projectFilter) {
         for (const changeRequest of changeRequestsOf(state, projectId)) add(changeRequest);
-        await slices.next();
+        await slicer.next();
       }
-    return [...found.values()].sort(newestFirst);
+    return [...candidates.values()].sort(newestFirst);
   }
 
   /**
-   * Builds views until there is one more than the page size. It examines further change requests only if the filter
-   * rejects some.
+   * Builds the list entries that match the query. Works in growing batches and stops once it has more entries than fit
+   * on the page.
    */
   async #toActiveEntries(
     transaction: EntityManager,
@@ -138,10 +141,12 @@ export class ChangeRequestList {
   ): Promise<readonly ListEntry[]> {
     const now = new Date(this.consensus.now).toISOString();
     const entries: ListEntry[] = [];
-    const slices = new TimeSlicer();
+    const slicer = new TimeSlicer();
     for (let [from, size] = [0, limit + 1]; from < active.length && entries.length <= limit;) {
       const batch = active.slice(from, from + size);
-      const rows = await transaction.query<{ index: string }[]>(outdatedSql, [batch.map((one) => one.contentIndex)]);
+      const rows = await transaction.query<{ index: string }[]>(outdatedSql, [
+        batch.map((changeRequest) => changeRequest.contentIndex),
+      ]);
       const outdated = new Set(rows.map(({ index }) => Number(index)));
       for (const changeRequest of batch) {
         const isBehind = changeRequest.state !== 'published' && outdated.has(changeRequest.contentIndex);
@@ -150,7 +155,7 @@ export class ChangeRequestList {
           (requestedState === undefined || view.state === requestedState) &&
           (!waitingFor || needsActionFrom(context, view));
         if (matches) entries.push({ openedIndex: changeRequest.openedIndex, view });
-        await slices.next();
+        await slicer.next();
       }
       [from, size] = [from + size, Math.min(2 * size, maxBatchSize)];
     }
@@ -160,23 +165,23 @@ export class ChangeRequestList {
 
 async function readClosed(
   transaction: EntityManager,
-  projects: VisibleProjects,
-  visible: VisibleProjects,
+  projectFilter: VisibleProjects,
+  visibleProjects: VisibleProjects,
   {
     before,
     limit,
-    wanted: requestedState = null,
-  }: { before: number; limit: number; wanted: string | null | undefined },
+    requestedState = null,
+  }: { before: number; limit: number; requestedState: string | null | undefined },
 ): Promise<readonly (readonly [ClosedRequestEntity, readonly string[]])[]> {
-  const found = await (projects === null
+  const rows = await (projectFilter === null
     ? transaction.query<{ opened_index: string }[]>(closedOverallSql, [before, limit + 1, requestedState])
     : transaction.query<{ opened_index: string }[]>(closedByProjectSql, [
-        [...projects],
+        [...projectFilter],
         before,
         limit + 1,
         requestedState,
       ]));
-  const openedIndex = In(found.map((row) => Number(row.opened_index)));
+  const openedIndex = In(rows.map((row) => Number(row.opened_index)));
   const closed = await transaction.findBy(ClosedRequestEntity, { openedIndex });
   const events = await transaction.findBy(RequestEventEntity, { openedIndex });
   const entries: (readonly [ClosedRequestEntity, readonly string[]])[] = [];
@@ -185,7 +190,7 @@ async function readClosed(
       ({ requestId, index }) => requestId === changeRequest.id && index >= changeRequest.contentIndex,
     );
     const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
-    entries.push([await withVisibleProblem(transaction, changeRequest, visible), projectIds]);
+    entries.push([await withVisibleProblem(transaction, changeRequest, visibleProjects), projectIds]);
   }
   return entries;
 }

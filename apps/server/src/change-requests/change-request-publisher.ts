@@ -12,7 +12,7 @@ import { ChangeRequestContents, toChangeInput } from './change-request-contents'
 import type { ChangeRequestResponse } from './change-request-reader';
 import { ChangeRequestReader } from './change-request-reader';
 
-const dueTimeoutMs = 30_000;
+const scheduledPublishTimeoutMs = 30_000;
 
 /** Applies a change request as a changeset. `apply` checks that it is ready to be published. */
 @Injectable()
@@ -40,7 +40,7 @@ export class ChangeRequestPublisher {
     await this.#write(changeRequest, true, {
       requestId: `request-${changeRequest.id}`,
       trace: null,
-      deadline: Deadline.after(dueTimeoutMs),
+      deadline: Deadline.after(scheduledPublishTimeoutMs),
       idempotencyKey: null,
       ifMatch: null,
       ifNoneMatch: null,

@@ -50,6 +50,7 @@ export interface ChangeRequestResponse extends ChangeRequestView {
   readonly note: string | null;
   readonly items: readonly ItemView[];
   readonly events: readonly object[];
+  /** The IDs of further change requests, if the changes did not fit in one. */
   readonly others?: readonly string[];
 }
 
@@ -59,9 +60,10 @@ interface StoredHistory {
   readonly events: readonly RequestEventEntity[];
   readonly closed: ClosedRequestEntity | null;
   /** The revisions that the items replace. */
-  readonly replaced: readonly ConfigRevisionEntity[];
+  readonly replacedRevisions: readonly ConfigRevisionEntity[];
 }
 
+/** Loads one change request with its items and events, filtered to the projects that the caller can see. */
 @Injectable()
 export class ChangeRequestReader {
   constructor(
@@ -77,14 +79,15 @@ export class ChangeRequestReader {
     const { appliedIndex } = this.consensus;
     const active = this.consensus.state.of(changeRequests).get(id);
     if (active) requireChangeRequest(this.consensus.state, context, id);
-    const visible = visibleTo(this.consensus.state, context);
+    const visibleProjects = visibleTo(this.consensus.state, context);
     const stored = await this.history.at(appliedIndex, context.deadline, async (transaction) =>
-      withVisibleNotes(transaction, await loadHistory(transaction, id, active), visible),
+      withVisibleNotes(transaction, await loadHistory(transaction, id, active), visibleProjects),
     );
     const { state } = this.consensus;
     const contentIndex = (stored.closed ?? active)?.contentIndex ?? 0;
-    const isVisible = ({ projectId }: { readonly projectId: string }): boolean => visible?.has(projectId) ?? true;
-    // An edit may have removed projects, whose members must not see later activity.
+    const isVisible = ({ projectId }: { readonly projectId: string }): boolean =>
+      visibleProjects?.has(projectId) ?? true;
+    // An edit may have removed projects from the change request. Their members must not see later activity.
     const sinceLastEdit = stored.events.filter(({ index }) => index >= contentIndex);
     const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
     if (projectIds.length === 0) return reject('request-not-found');
@@ -97,14 +100,14 @@ export class ChangeRequestReader {
       : toActiveView(state, context, active ?? reject('request-not-found'), {
           now,
           isBehind: isPending && isBehind,
-          visible,
+          visible: visibleProjects,
         });
     const note = stored.events.find(({ index }) => index === contentIndex)?.note ?? null;
     return { ...view, note, items, events: this.#toEventViews(stored.events, projectIds, context) };
   }
 
   async #toItemViews(
-    { replaced }: StoredHistory,
+    { replacedRevisions }: StoredHistory,
     items: readonly RequestItemEntity[],
     isPending: boolean,
     context: RequestContext,
@@ -114,7 +117,7 @@ export class ChangeRequestReader {
     for (const item of items) {
       const { projectId, key, operation, expectedVersion, content, schemaId } = item;
       const { state } = this.consensus;
-      const before = replaced.find((row) => row.projectId === projectId && row.key === key);
+      const before = replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
       const changes = await this.configHistory.changes(before?.content ?? null, content, budget.remaining);
       budget.spend([changes, new JsonText(content ?? 'null')]);
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
@@ -169,38 +172,40 @@ async function loadHistory(
   const closed = active ? null : await transaction.findOneBy(ClosedRequestEntity, { id });
   const events = await transaction.find(RequestEventEntity, { where: { requestId: id }, order: { index: 'ASC' } });
   const changeRequest = closed ?? active;
-  if (!changeRequest) return { items: [], events: [], closed, replaced: [] };
+  if (!changeRequest) return { items: [], events: [], closed, replacedRevisions: [] };
   const where = { index: changeRequest.contentIndex };
   const items = await transaction.find(RequestItemEntity, { where, order: { place: 'ASC' } });
   if (changeRequest.emergency !== null)
-    return { events, closed, ...(await readEmergency(transaction, changeRequest.openedIndex, events)) };
+    return { events, closed, ...(await loadEmergencyItems(transaction, changeRequest.openedIndex, events)) };
   const revisionKeys = items.map(({ projectId, key, expectedVersion: version }) => ({ projectId, key, version }));
-  const replaced = revisionKeys.length === 0 ? [] : await transaction.findBy(ConfigRevisionEntity, revisionKeys);
-  return { items, events, closed, replaced };
+  const replacedRevisions =
+    revisionKeys.length === 0 ? [] : await transaction.findBy(ConfigRevisionEntity, revisionKeys);
+  return { items, events, closed, replacedRevisions };
 }
 
 async function withVisibleNotes(
   transaction: EntityManager,
   stored: StoredHistory,
-  visible: VisibleProjects,
+  visibleProjects: VisibleProjects,
 ): Promise<StoredHistory> {
-  if (visible === null) return stored;
+  if (visibleProjects === null) return stored;
   const events: RequestEventEntity[] = [];
   for (const event of stored.events)
-    if (visible.has(event.projectId)) events.push({ ...event, note: await visibleNote(transaction, event, visible) });
+    if (visibleProjects.has(event.projectId))
+      events.push({ ...event, note: await visibleNote(transaction, event, visibleProjects) });
   return {
     ...stored,
     events,
-    closed: stored.closed && (await withVisibleProblem(transaction, stored.closed, visible)),
+    closed: stored.closed && (await withVisibleProblem(transaction, stored.closed, visibleProjects)),
   };
 }
 
 /** An emergency change has no stored items, so they are reconstructed from the revisions that it created. */
-async function readEmergency(
+async function loadEmergencyItems(
   transaction: EntityManager,
   index: number,
   events: readonly RequestEventEntity[],
-): Promise<Pick<StoredHistory, 'items' | 'replaced'>> {
+): Promise<Pick<StoredHistory, 'items' | 'replacedRevisions'>> {
   const projectId = In([...new Set(events.map((event) => event.projectId))]);
   const revisions = await transaction.findBy(ConfigRevisionEntity, { projectId, modIndex: index });
   const items = revisions.map(({ version, ...row }, position) => {
@@ -215,6 +220,6 @@ async function readEmergency(
   }));
   return {
     items,
-    replaced: revisionKeys.length === 0 ? [] : await transaction.findBy(ConfigRevisionEntity, revisionKeys),
+    replacedRevisions: revisionKeys.length === 0 ? [] : await transaction.findBy(ConfigRevisionEntity, revisionKeys),
   };
 }

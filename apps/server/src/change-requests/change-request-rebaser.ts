@@ -22,20 +22,20 @@ export class ChangeRequestRebaser {
     private readonly textMerge: TextMerge,
   ) {}
 
-  /** Rejects with every value that another user has also changed, because those conflicts need a manual edit. */
+  /** If another user has changed the same values, rejects with a list of them, because conflicts need a manual edit. */
   async rebase(items: readonly RequestItemEntity[], context: RequestContext): Promise<readonly ChangeInput[]> {
     const errors = new ErrorList();
-    const updated: ChangeInput[] = [];
+    const rebasedItems: ChangeInput[] = [];
     for (const [position, item] of items.entries()) {
       const isBehind = !isUnchangedSince(this.consensus.state, item, item.expectedVersion);
       const change = isBehind ? await this.#rebaseItem(item, context) : toChangeInput(item);
       if (Array.isArray(change)) errors.addAll(change.map((error) => ({ ...error, pointer: `/items/${position}` })));
-      else if (change) updated.push(change as ChangeInput);
+      else if (change) rebasedItems.push(change as ChangeInput);
     }
     if (!errors.isEmpty) reject('version-conflict', { errors: errors.toArray() });
-    if (updated.length === 0)
+    if (rebasedItems.length === 0)
       reject('request-not-ready', 'All of its changes have already been made. Withdraw the change request.');
-    return updated;
+    return rebasedItems;
   }
 
   /** Returns undefined if the config already contains the item's change. */
@@ -49,14 +49,18 @@ export class ChangeRequestRebaser {
     const conflict = current ? 'has changed since, and this change request would delete it' : 'has been deleted since';
     if (!current || content === null) return [{ message: `${key} ${conflict}; edit the change request` }];
     const base = expectedVersion === 0 ? null : await this.#loadBaseContent(item, context);
-    const { content: merged, kept } = await this.textMerge.merge({ base, parent: current.content, current: content });
+    const { content: mergedContent, kept } = await this.textMerge.merge({
+      base,
+      parent: current.content,
+      current: content,
+    });
     if (kept.length > 0)
       return kept.map(({ pointer }) => ({
         message: `${shorten(key + pointer, 180)} was also changed by someone else; edit the change request`,
       }));
-    if (merged === null || merged === current.content) return undefined;
-    const position = { projectId, key, ...baseVersionField(item) };
-    return { ...position, operation: 'update', content: new JsonText(merged), expectedVersion: current.version };
+    if (mergedContent === null || mergedContent === current.content) return undefined;
+    const target = { projectId, key, ...baseVersionField(item) };
+    return { ...target, operation: 'update', content: new JsonText(mergedContent), expectedVersion: current.version };
   }
 
   async #loadBaseContent(

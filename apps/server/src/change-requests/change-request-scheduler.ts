@@ -38,7 +38,7 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
     this.tasks.register(this);
   }
 
-  /** Starts the work without waiting for it, because large contents would delay the leader's other tasks. */
+  /** Starts the work without awaiting it, because publishing large configs would delay the leader's other tasks. */
   async perform(): Promise<void> {
     if (this.#isRunning) return;
     this.#isRunning = true;
@@ -73,7 +73,7 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
     try {
       await (isExpiry ? this.expiry.expire(changeRequest) : this.publisher.publishDue(changeRequest));
     } catch (error) {
-      const problem = isExpiry ? undefined : permanentFailure(error);
+      const problem = isExpiry ? undefined : describePermanentFailure(error);
       if (problem === undefined) throw error;
       await this.#stop(changeRequest, 'failed', problem);
     }
@@ -104,7 +104,7 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
  * Returns the message of a permanent failure, or undefined if a retry may succeed, for example if the cluster is busy
  * or its clock is behind.
  */
-function permanentFailure(error: unknown): string | undefined {
+function describePermanentFailure(error: unknown): string | undefined {
   if (!(error instanceof Rejected) || error.code === 'schema-changed') return undefined;
   const { detail, errors, retryAfterSeconds } = error.detail;
   if (problems[error.code].status >= 500 || retryAfterSeconds !== undefined) return undefined;

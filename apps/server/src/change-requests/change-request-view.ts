@@ -26,6 +26,7 @@ interface Person {
   readonly name: string | null;
 }
 
+/** `update` rebases the change request, and `seen` acknowledges an emergency change. */
 export type ChangeRequestAction = 'approve' | 'reject' | 'edit' | 'withdraw' | 'update' | 'publish' | 'seen';
 
 /** A change request as returned in API lists. */
@@ -39,11 +40,14 @@ export interface ChangeRequestView {
   readonly approvals: readonly Person[];
   readonly approvalsNeeded: number;
   readonly publishAt: string | null;
+  /** When a temporary change expires. */
   readonly until: string | null;
   readonly timeZone: string | null;
   readonly emergency: string | null;
+  /** Why the change request cannot be published now, or why it was closed. */
   readonly problem: string | null;
   readonly isBehind: boolean;
+  /** False for an emergency change that has not been acknowledged yet. */
   readonly isSeen: boolean;
   readonly createdAt: string;
   readonly createdBy: string | null;
@@ -60,16 +64,17 @@ function commonFields(
   projectIds: readonly string[],
 ) {
   const { id, title, hash, publishAt, until, timeZone, emergency, createdAt, createdBy } = changeRequest;
-  const person = (userId: string): Person => ({ id: userId, name: actorName(state, caller, userId, projectIds) });
-  // `authors` accepts any e-mail address, so listing outsiders would reveal which addresses have accounts.
+  const toPerson = (userId: string): Person => ({ id: userId, name: actorName(state, caller, userId, projectIds) });
+  // Hide co-authors who have no role in the projects. The API accepts any email address as a co-author, so listing
+  // them would reveal which addresses have accounts.
   const isListed = (userId: string): boolean =>
     userId === createdBy ||
     userId === caller.actorId ||
     projectIds.some((projectId) => roleIn(state, projectId, userId) !== null) ||
     requireActor(state, caller).isAdmin;
   const people = {
-    authors: [...authorsOf(changeRequest)].filter(isListed).map(person),
-    approvals: approversOf(changeRequest).map(person),
+    authors: [...authorsOf(changeRequest)].filter(isListed).map(toPerson),
+    approvals: approversOf(changeRequest).map(toPerson),
   };
   const creation = { createdAt, createdBy, createdByName: actorName(state, caller, createdBy, projectIds) };
   return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, emergency, ...creation };
@@ -89,7 +94,7 @@ export function toClosedView(
 
 export interface ViewContext {
   readonly now: string;
-  /** Whether any of its configs has changed since it was written. */
+  /** Whether any of the configs has changed since the change request was written. */
   readonly isBehind: boolean;
   /** The projects that the caller can see. */
   readonly visible: VisibleProjects;
@@ -99,16 +104,21 @@ export function toActiveView(
   state: StateView,
   caller: Caller,
   changeRequest: ChangeRequestEntity,
-  { now, isBehind, visible }: ViewContext,
+  { now, isBehind, visible: visibleProjects }: ViewContext,
 ): ChangeRequestView {
   const requiredRoles = requiredRolesOf(state, changeRequest);
-  const projectIds = requiredRoles.flatMap(({ projectId }) => ((visible?.has(projectId) ?? true) ? projectId : []));
-  const needed = approvalsNeeded(state, requiredRoles);
+  const projectIds = requiredRoles.flatMap(({ projectId }) =>
+    (visibleProjects?.has(projectId) ?? true) ? projectId : [],
+  );
+  const requiredApprovals = approvalsNeeded(state, requiredRoles);
   // Approvers who have lost their role do not count.
   const approvers = validApprovals(state, changeRequest);
-  const isApproved = changeRequest.state === 'open' && approvers.length >= needed;
-  const blocker = findBlocker(state, changeRequest, { now, isBehind }, needed - approvers.length);
-  const status = { state: isApproved ? ('approved' as const) : changeRequest.state, approvalsNeeded: needed };
+  const isApproved = changeRequest.state === 'open' && approvers.length >= requiredApprovals;
+  const blocker = findBlocker(state, changeRequest, { now, isBehind }, requiredApprovals - approvers.length);
+  const status = {
+    state: isApproved ? ('approved' as const) : changeRequest.state,
+    approvalsNeeded: requiredApprovals,
+  };
   const actions = availableActions(state, caller, changeRequest, { isBehind, isReady: blocker === null });
   return {
     ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
@@ -125,7 +135,7 @@ function findBlocker(
   stateView: StateView,
   changeRequest: ChangeRequestEntity,
   { now, isBehind }: Pick<ViewContext, 'now' | 'isBehind'>,
-  missing: number,
+  missingApprovals: number,
 ): string | null {
   const { state, problem, publishAt, until } = changeRequest;
   if (state === 'published') return null;
@@ -133,7 +143,8 @@ function findBlocker(
   const authorProblem = findAuthorProblem(stateView, changeRequest);
   if (authorProblem !== undefined) return authorProblem;
   if (isBehind) return 'A config has changed since this change request was written. Update it before publishing.';
-  if (missing > 0) return missing === 1 ? 'One more approval is needed.' : `${missing} more approvals are needed.`;
+  if (missingApprovals > 0)
+    return missingApprovals === 1 ? 'One more approval is needed.' : `${missingApprovals} more approvals are needed.`;
   if (until !== null && until <= now) return 'The expiry time has passed. Choose a new one.';
   return publishAt !== null && publishAt > now ? `Scheduled for ${publishAt}.` : null;
 }

@@ -11,8 +11,8 @@ import { configContent, key, version } from '../configs/configs.dto';
 import { AnyJson } from '../schemas/any-json';
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schemas/named-schema';
 
-const projectId = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
-const userId = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
+const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
+const userIdExample = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
 export const timestampProperty = { type: String, format: 'date-time', example: '2026-01-31T09:00:00+01:00' };
 export const hash = {
   pattern: '^[0-9a-f]{64}$',
@@ -25,7 +25,7 @@ export const changeRequestStates = [
 export type PublicChangeRequestState = (typeof changeRequestStates)[number];
 
 export class PersonDto {
-  @ApiProperty(userId)
+  @ApiProperty(userIdExample)
   readonly id: string;
 
   @ApiProperty(nameProperty)
@@ -50,7 +50,7 @@ export class RequestDto {
 
   @ApiProperty({
     type: [String],
-    example: [projectId.example],
+    example: [projectIdExample.example],
     description: 'The affected projects that you can access.',
   })
   readonly projectIds: readonly string[];
@@ -104,7 +104,7 @@ export class RequestDto {
   @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z' })
   readonly createdAt: string;
 
-  @ApiProperty({ type: String, nullable: true, ...userId })
+  @ApiProperty({ type: String, nullable: true, ...userIdExample })
   readonly createdBy: string | null;
 
   @ApiProperty(nameProperty)
@@ -119,7 +119,7 @@ export class RequestDto {
 }
 
 export class RequestItemDto {
-  @ApiProperty(projectId)
+  @ApiProperty(projectIdExample)
   readonly projectId: string;
 
   @ApiProperty(key)
@@ -171,7 +171,7 @@ export class RequestEventDto {
   @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z' })
   readonly at: string;
 
-  @ApiProperty({ type: String, nullable: true, ...userId })
+  @ApiProperty({ type: String, nullable: true, ...userIdExample })
   readonly actorId: string | null;
 
   @ApiProperty(nameProperty)

@@ -45,8 +45,8 @@ import { rejectChangeRequest } from './commands/reject-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
 
 /**
- * Closed change requests are not in the in-memory state. This turns `request-not-found` into `request-closed` for
- * writes to one.
+ * Turns `request-not-found` into `request-closed` when a write targets a closed change request. Commands cannot tell
+ * the two apart, because closed change requests are not in the in-memory state.
  */
 @Injectable()
 class ClosedChangeRequestInterceptor implements NestInterceptor {
@@ -55,14 +55,14 @@ class ClosedChangeRequestInterceptor implements NestInterceptor {
   intercept(execution: ExecutionContext, next: CallHandler): Observable<unknown> {
     const request = execution.switchToHttp().getRequest<ContextRequest>();
     if (request.method === 'GET') return next.handle();
-    return next.handle().pipe(catchError((error: unknown) => this.#explain(error, request)));
+    return next.handle().pipe(catchError((error: unknown) => this.#rethrowAsClosed(error, request)));
   }
 
-  async #explain(error: unknown, { params, context }: ContextRequest): Promise<never> {
+  async #rethrowAsClosed(error: unknown, { params, context }: ContextRequest): Promise<never> {
     const { requestId } = params;
     if (!(error instanceof Rejected) || error.code !== 'request-not-found' || typeof requestId !== 'string')
       throw error;
-    // Rejects as not found if the caller cannot see any of its projects.
+    // This rejects with `request-not-found` if the caller cannot see any project of the change request.
     const { state } = await this.reader.get(requestId, context);
     return reject('request-closed', `The change request is already closed (${state}).`);
   }

@@ -30,6 +30,7 @@ import { parseMetadata, parsePromotion } from './parse-change-request';
 
 const maxEdits = 100;
 
+/** Opens, edits, rebases, reviews and withdraws change requests. */
 @Injectable()
 export class ChangeRequestsService {
   constructor(
@@ -89,9 +90,9 @@ export class ChangeRequestsService {
           errors: [{ pointer: '/items', message: 'is required to edit a change request' }],
         });
       // Carry over the base versions, so that an edited promotion is still a promotion.
-      const { items: before } = await this.contents.read(changeRequest, context.deadline);
+      const { items: previousItems } = await this.contents.read(changeRequest, context.deadline);
       const items = (await parseChangeInputs(dto.items)).map((item) => {
-        const previous = before.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
+        const previous = previousItems.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
         return previous ? { ...baseVersionField(previous), ...item } : item;
       });
       await this.#propose(editChangeRequest, { requestId: id, ...metadata }, items, context);
@@ -117,8 +118,8 @@ export class ChangeRequestsService {
       // Nothing to rebase, so keep the approvals.
       if (!isBehind) return this.reader.get(id, context);
       await this.#enforceEditLimit(id, context);
-      const people = { source, authors: authors === '' ? [] : authors.split(',') };
-      const metadata = { requestId: id, title, note, publishAt, until, timeZone, ...people };
+      const origin = { source, authors: authors === '' ? [] : authors.split(',') };
+      const metadata = { requestId: id, title, note, publishAt, until, timeZone, ...origin };
       await this.#propose(editChangeRequest, metadata, await this.rebaser.rebase(items, context), context);
     }
     return this.reader.get(id, context);
@@ -163,12 +164,12 @@ export class ChangeRequestsService {
     items: readonly ChangeInput[],
     context: RequestContext,
   ) {
-    const check = await this.writer.prepare(
+    const validateItems = await this.writer.prepare(
       items.map((item) => this.#pinVersion(item)),
       context,
     );
     const prepare = async () => {
-      const validated = await check();
+      const validated = await validateItems();
       // Checked last, because the change requests may have been edited while the contents were validated.
       const { state } = this.consensus;
       if (command === openChangeRequest) requireTokenMayReplace(state, context, metadata.source, items);

@@ -7,8 +7,8 @@ const accessErrorCodes: ReadonlySet<string> = new Set(['forbidden', 'request-not
 
 /**
  * Dry-runs a command to reject unauthorized callers before anything reaches the log. This covers checks that only
- * `apply` can make, such as authorship. Like a guard's, the rejection is not stored, so a retry can succeed after a
- * role change.
+ * `apply` can make, such as authorship. As with a rejection by a route guard, nothing is stored, so a retry can
+ * succeed after a role change.
  */
 export function precheckAccess<Payload extends object, Result extends CommandResult>(
   consensus: ConsensusService,

@@ -29,21 +29,21 @@ export class ProtectionDto {
   readonly emergency: EmergencyRole;
 }
 
-const approvals = { message: 'must be an integer from 1 to 5' };
-const hours = { message: 'must be an integer number of hours from 0 to 720' };
+const approvalsError = { message: 'must be an integer from 1 to 5' };
+const undoHoursError = { message: 'must be an integer number of hours from 0 to 720' };
 
 export class SetProtectionDto {
   @ApiProperty({ type: 'integer', minimum: 1, maximum: 5, example: 1 })
-  @IsInt(approvals)
-  @Min(1, approvals)
-  @Max(5, approvals)
+  @IsInt(approvalsError)
+  @Min(1, approvalsError)
+  @Max(5, approvalsError)
   readonly approvals: number;
 
   @ApiPropertyOptional({ type: 'integer', minimum: 0, maximum: 720, default: 24 })
   @ValidateIf((_dto, value) => value !== undefined)
-  @IsInt(hours)
-  @Min(0, hours)
-  @Max(720, hours)
+  @IsInt(undoHoursError)
+  @Min(0, undoHoursError)
+  @Max(720, undoHoursError)
   readonly undoHours?: number;
 
   @ApiPropertyOptional({ enum: emergencyRoles, default: 'admin' })

@@ -20,8 +20,8 @@ const expiryNote = 'The previous change was temporary and has expired.';
 
 interface RevertedItem {
   readonly item?: ChangesetItem;
-  /** True if a value was modified after publishing and is therefore not reverted. */
-  readonly isKept: boolean;
+  /** True if at least one value could not be reverted, for example because it was modified after publishing. */
+  readonly isPartlyUnreverted: boolean;
 }
 
 /** Reverts the values of an expired temporary change, except those that were modified since. */
@@ -30,18 +30,18 @@ export class TemporaryChangeExpiry {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: ChangesetHistory,
-    private readonly changes: ChangeValidator,
+    private readonly validator: ChangeValidator,
     private readonly textMerge: TextMerge,
   ) {}
 
   async expire({ id, title }: ChangeRequestEntity): Promise<void> {
     const changeset = await this.history.findUnfiltered(id, Deadline.after(timeoutMs));
     const items: ChangesetItem[] = [];
-    const kept: string[] = [];
+    const unrevertedKeys: string[] = [];
     for (const item of changeset.items) {
       const reverted = await this.#revertItem(item);
       if (reverted.item) items.push(reverted.item);
-      if (reverted.isKept) kept.push(item.key);
+      if (reverted.isPartlyUnreverted) unrevertedKeys.push(item.key);
     }
     const metadata = { title: shorten(`Expired: ${title}`, maxTitleLength), note: expiryNote, reverts: id };
     await this.consensus.executeAsSystem(expireChanges, {
@@ -49,7 +49,7 @@ export class TemporaryChangeExpiry {
       ...metadata,
       items,
       ends: id,
-      kept,
+      kept: unrevertedKeys,
     });
   }
 
@@ -59,27 +59,28 @@ export class TemporaryChangeExpiry {
       this.textMerge,
       changed,
     );
-    if (content === (current?.content ?? null)) return { isKept: hasConflicts };
+    if (content === (current?.content ?? null)) return { isPartlyUnreverted: hasConflicts };
     const { projectId, key } = changed;
     const target = { projectId, key, ifMatch: null, expectedVersion: current?.version ?? null };
     if (content === null)
-      return { isKept: hasConflicts, item: { operation: 'delete', ...target, ...baseVersionField } };
+      return { isPartlyUnreverted: hasConflicts, item: { operation: 'delete', ...target, ...baseVersionField } };
     try {
       const text = { value: new JsonText(content), text: content };
-      const validated = await this.changes.prepareCreate({ projectId, key }, schemaId, text);
+      const validated = await this.validator.prepareCreate({ projectId, key }, schemaId, text);
       if (!current)
         return {
-          isKept: hasConflicts,
+          isPartlyUnreverted: hasConflicts,
           item: { operation: 'create', ...validated, ...baseVersionField, expectedVersion: null },
         };
       return {
-        isKept: hasConflicts,
+        isPartlyUnreverted: hasConflicts,
         item: { operation: 'update', ...validated, ...target, ...baseVersionField, namesSchema: true },
       };
     } catch (error) {
-      // The old value no longer matches the schema, or the schema was deleted.
+      // Retry after a concurrent schema change. Any other rejection means that the old value no longer matches the
+      // schema or that the schema was deleted, so the config stays as it is.
       if (asItemRejection(error).code === 'schema-changed') throw error;
-      return { isKept: true };
+      return { isPartlyUnreverted: true };
     }
   }
 }

@@ -57,8 +57,8 @@ function requiredRolesFor(
 ): readonly [RequiredRole, ...RequiredRole[]] {
   const roles = new Map<string, RoleName>();
   for (const item of items) {
-    const [current, needed] = [roles.get(item.projectId), roleFor(state, item)];
-    roles.set(item.projectId, current && includesRole(current, needed) ? current : needed);
+    const [current, requiredRole] = [roles.get(item.projectId), roleFor(state, item)];
+    roles.set(item.projectId, current && includesRole(current, requiredRole) ? current : requiredRole);
   }
   const [first, ...others] = Array.from(roles, ([projectId, role]) => ({ projectId, role }));
   return first ? [first, ...others] : reject('validation-failed', 'A request changes at least one config.');
@@ -99,8 +99,8 @@ export function writeChangeRequest(
     state.of(changeRequestProjects).delete(row.projectId, id);
   for (const entry of others) state.of(changeRequestProjects).put({ ...entry, requestId: id, modIndex: index });
   setTimer(state, id, publishAt, context);
-  for (const [entry, item] of items.entries())
-    state.append(changeRequestItems, { index, place: entry, ...toItemRow(item) });
+  for (const [position, item] of items.entries())
+    state.append(changeRequestItems, { index, place: position, ...toItemRow(item) });
   return changeRequest;
 }
 
@@ -118,9 +118,9 @@ function toItemRow({ projectId, key, operation, expectedVersion, baseVersion, ..
 }
 
 function enforceChangeRequestLimit(state: StateView, projectId: string): void {
-  let current = 0;
-  for (const { emergency } of changeRequestsOf(state, projectId)) if (emergency === null) current += 1;
-  if (current >= maxChangeRequests)
+  let pendingCount = 0;
+  for (const { emergency } of changeRequestsOf(state, projectId)) if (emergency === null) pendingCount += 1;
+  if (pendingCount >= maxChangeRequests)
     reject('too-many-requests', `At most ${maxChangeRequests} requests wait in a project.`);
 }
 

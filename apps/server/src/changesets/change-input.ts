@@ -54,20 +54,23 @@ export async function parseChangeInputs(items: readonly unknown[]): Promise<read
   enforceChangesetLimits(items.length, 0);
   const errors: InputError[] = [];
   const positionByConfig = new Map<string, number>();
-  const slices = new TimeSlicer();
+  const slicer = new TimeSlicer();
   for (const [position, item] of items.entries()) {
     const pointer = `/items/${position}`;
     errors.push(...validateItem(item).map((error) => ({ ...error, pointer: `${pointer}${error.pointer ?? ''}` })));
     const { projectId, key } = (item ?? {}) as Partial<ConfigName>;
     const name = JSON.stringify([projectId, key]);
-    const other = positionByConfig.get(name);
-    const isNamed = typeof projectId === 'string' && typeof key === 'string';
-    if (isNamed && other === undefined) positionByConfig.set(name, position);
-    else if (isNamed && other !== undefined)
+    const firstPosition = positionByConfig.get(name);
+    const hasConfigName = typeof projectId === 'string' && typeof key === 'string';
+    if (hasConfigName && firstPosition === undefined) positionByConfig.set(name, position);
+    else if (hasConfigName && firstPosition !== undefined)
       errors.push(
-        ...[other, position].map((at) => ({ pointer: `/items/${at}`, message: duplicateMessage(other, position) })),
+        ...[firstPosition, position].map((at) => ({
+          pointer: `/items/${at}`,
+          message: duplicateMessage(firstPosition, position),
+        })),
       );
-    await slices.next();
+    await slicer.next();
   }
   const isVersionMissing = errors.every(
     ({ pointer, keyword }) => keyword === 'required' && pointer?.endsWith('/expectedVersion'),

@@ -16,7 +16,7 @@ const indexesSql = `SELECT index FROM changesets WHERE index > $1 AND index < $2
   UNION SELECT index FROM changeset_items WHERE index > $1 AND index < $2
   UNION SELECT index FROM refused_changesets WHERE index > $1 AND index < $2 ORDER BY index`;
 
-const projectsAt = `SELECT DISTINCT index, project_id AS "projectId" FROM changeset_items WHERE index = ANY ($1)
+const projectsByIndexSql = `SELECT DISTINCT index, project_id AS "projectId" FROM changeset_items WHERE index = ANY ($1)
   UNION SELECT index, project_id FROM refused_changesets WHERE index = ANY ($1) ORDER BY index, "projectId"`;
 
 const toNumbers = (rows: readonly { readonly index: string }[]): readonly number[] =>
@@ -60,29 +60,29 @@ export const changesetAuditHashes: HashedHistory = {
   },
 
   async projectsAt(transaction, state, actorId, indexes) {
-    const visible = visibleTo(state, { actorId });
+    const visibleProjects = visibleTo(state, { actorId });
     const projectsByIndex = new Map<number, readonly string[]>();
-    const rows = await transaction.query<{ index: string; projectId: string }[]>(projectsAt, [indexes]);
+    const rows = await transaction.query<{ index: string; projectId: string }[]>(projectsByIndexSql, [indexes]);
     for (const { index, projectId } of rows)
-      if (visible?.has(projectId) ?? true)
+      if (visibleProjects?.has(projectId) ?? true)
         projectsByIndex.set(Number(index), [...(projectsByIndex.get(Number(index)) ?? []), projectId]);
     return projectsByIndex;
   },
 
   listsOf(state, { projectId, actorId }) {
-    const visible = visibleTo(state, { actorId });
+    const visibleProjects = visibleTo(state, { actorId });
     return [
       { table: 'changeset_items', column: 'index', where: (bind) => `project_id = ${bind(projectId)}` },
       // Show a rejected changeset only to callers who can see all of its projects. Otherwise it would reveal that other
       // projects exist.
       {
-        table: 'refused_changesets AS own',
+        table: 'refused_changesets AS rejected',
         column: 'index',
         where: (bind) =>
           `project_id = ${bind(projectId)}${
-            visible
+            visibleProjects
               ? ` AND NOT EXISTS (SELECT FROM refused_changesets other
-                    WHERE other.index = own.index AND other.project_id <> ALL (${bind([...visible])}))`
+                    WHERE other.index = rejected.index AND other.project_id <> ALL (${bind([...visibleProjects])}))`
               : ''
           }`,
       },

@@ -91,7 +91,8 @@ const newestByProjectSql = `SELECT DISTINCT newest.index FROM unnest($1::text[])
 const newestOverallSql = 'SELECT index FROM changesets WHERE index < $1 ORDER BY index DESC LIMIT $2';
 
 /**
- * Reads raw rows. A page can have over ten thousand items, and building entities for them would block the event loop.
+ * Selects the items as raw rows. A page can have over ten thousand items, and building entities for them would block
+ * the event loop.
  */
 const itemsSql = `SELECT index, place, project_id AS "projectId", key, operation, version, previous_version AS "previousVersion"
   FROM changeset_items WHERE index = ANY ($1) AND ($2::text[] IS NULL OR project_id = ANY ($2))`;
@@ -112,24 +113,24 @@ export class ChangesetHistory {
    */
   async list(query: ListChangesetsQuery, context: RequestContext): Promise<Page<ChangesetResponse>> {
     const { limit, cursor, projectId } = query;
-    const visible = visibleTo(this.consensus.state, context);
+    const visibleProjects = visibleTo(this.consensus.state, context);
     if (projectId !== undefined) requireMember(this.consensus.state, context, projectId);
-    const projectIds = projectId === undefined ? visible : new Set([projectId]);
+    const projectIds = projectId === undefined ? visibleProjects : new Set([projectId]);
     const { appliedIndex } = this.consensus;
-    const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
-    const found = await this.history.at(before - 1, context.deadline, async (transaction) => {
+    const beforeIndex = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
+    const changesets = await this.history.at(beforeIndex - 1, context.deadline, async (transaction) => {
       const rows = await (projectIds === null
-        ? transaction.query<{ index: string }[]>(newestOverallSql, [before, limit + 1])
-        : transaction.query<{ index: string }[]>(newestByProjectSql, [[...projectIds], before, limit + 1]));
+        ? transaction.query<{ index: string }[]>(newestOverallSql, [beforeIndex, limit + 1])
+        : transaction.query<{ index: string }[]>(newestByProjectSql, [[...projectIds], beforeIndex, limit + 1]));
       return loadChangesets(
         transaction,
         rows.map(({ index }) => Number(index)),
-        visible,
+        visibleProjects,
       );
     });
     const limits = { limit, maxBytes: this.settings.maxResponseBytes };
     return toPage(
-      found,
+      changesets,
       limits,
       (changeset) => withAuthor(this.consensus.state, context, changeset),
       ({ index }) => [index],
@@ -175,26 +176,26 @@ export class ChangesetHistory {
     });
   }
 
-  /** Skips the access check. For internal use only. */
+  /** Skips the access check, so the result must never be returned to a user. */
   findUnfiltered(id: string, deadline: Deadline): Promise<FoundChangeset> {
     return this.#find(id, null, { deadline });
   }
 
   async #find(
     id: string,
-    visible: VisibleProjects,
+    visibleProjects: VisibleProjects,
     { deadline }: Pick<RequestContext, 'deadline'>,
   ): Promise<FoundChangeset> {
-    const found = await this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
+    const storedChangeset = await this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
       const row = await transaction.findOneBy(ChangesetEntity, { id });
       if (!row) return undefined;
       const [changeset] = await loadChangesets(transaction, [row.index], null);
       const revisions = await loadRevisions(transaction, row.index);
       return changeset && { ...changeset, items: changeset.items.map(withRevisions(revisions)) };
     });
-    const items = found?.items.filter(({ projectId }) => visible?.has(projectId) ?? true) ?? [];
-    if (!found || items.length === 0) return reject('changeset-not-found');
-    return { ...found, items, isPartial: items.length < found.items.length };
+    const items = storedChangeset?.items.filter(({ projectId }) => visibleProjects?.has(projectId) ?? true) ?? [];
+    if (!storedChangeset || items.length === 0) return reject('changeset-not-found');
+    return { ...storedChangeset, items, isPartial: items.length < storedChangeset.items.length };
   }
 }
 
@@ -202,12 +203,12 @@ export class ChangesetHistory {
 export async function loadChangesets(
   transaction: EntityManager,
   indexes: readonly number[],
-  visible: VisibleProjects,
+  visibleProjects: VisibleProjects,
 ): Promise<readonly StoredChangeset[]> {
   if (indexes.length === 0) return [];
   const rows = await transaction.findBy(ChangesetEntity, { index: In(indexes) });
   if (rows.length === 0) return [];
-  const items = await transaction.query<ItemRow[]>(itemsSql, [indexes, visible && [...visible]]);
+  const items = await transaction.query<ItemRow[]>(itemsSql, [indexes, visibleProjects && [...visibleProjects]]);
   const revertingChangesets = await transaction.findBy(ChangesetEntity, { reverts: In(rows.map(({ id }) => id)) });
   const itemsByIndex = new Map<number, AppliedItem[]>(indexes.map((index) => [index, []]));
   for (const { index, place: _place, ...item } of items.sort((a, b) => a.place - b.place))

@@ -7,11 +7,14 @@ export interface ApplyChangeset {
   readonly note: string | null;
   /** The ID of the changeset that this one reverts. */
   readonly reverts: string | null;
-  /** Other projects that the items were derived from. */
+  /** The IDs of other projects that the items were derived from. The caller needs the `viewer` role in each. */
   readonly reads?: readonly string[];
   /** At most one item per config. */
   readonly items: readonly ChangesetItem[];
-  /** Set when publishing the change request that has this changeset's ID: `now` by a user, `due` by the scheduler. */
+  /**
+   * Set if this changeset publishes a change request, which has the same ID. `now` means that a user published it, and
+   * `due` that the scheduler did.
+   */
   readonly request?: 'now' | 'due';
   /** The reason for bypassing approval in protected projects. */
   readonly emergency?: string;

@@ -34,7 +34,10 @@ export interface SeriesInput {
   readonly items: ChangeInputs;
   /** Returns the JSON Pointer of an item in the request body. Defaults to `/items/N`. */
   readonly pointerOf?: (item: ChangeInput, position: number) => string;
-  /** Overrides validation for an item that depends on something `prepare` has not created yet. */
+  /**
+   * Replaces the default validation for an item that depends on something that `prepare` has not created yet. Returns
+   * undefined for all other items.
+   */
   readonly attempt?: (item: ChangeInput) => Promise<SimulatedItem> | undefined;
   /** Called after all items pass validation and before the first one is written. */
   readonly prepare?: () => Promise<void>;
@@ -72,14 +75,14 @@ export class ChangesetSeries {
     const commands = new SeriesCommands(this.consensus, context);
     const responses = [...(await this.#loadResponses(commands.written, context))];
     if (commands.isFinished) return responses;
-    const lengths = batchLengths(await this.#validateAll(input, context, { isRequest: false }));
+    const lengths = batchLengths(await this.#validateAll(input, context, { isChangeRequest: false }));
     await input.prepare?.();
     let [batchCount, offset] = [0, 0];
     for await (const items of inBatches(input.items, lengths)) {
       const identity = commands.next(++batchCount === lengths.length);
       try {
         // Unflushed changes are held in memory, so wait for the database to catch up.
-        if (batchCount > 1) await this.consensus.waitForFlush(this.#deadline());
+        if (batchCount > 1) await this.consensus.waitForFlush(this.#newDeadline());
         context.deadline.markProposed();
         responses.push(await this.#writeOne({ ...input, items }, { ...this.#withFreshDeadline(context), ...identity }));
       } catch (error) {
@@ -103,10 +106,10 @@ export class ChangesetSeries {
     const results: DryRunItem[] = [];
     const sizes: number[] = [];
     for await (const [item, pointer] of withPointers(input)) {
-      const attempted = this.#attempt(input, item, context);
-      const result = await this.writer.dryRunOne(item, pointer, budget, this.#withFreshDeadline(context), attempted);
-      const isEmpty = result.item.changes.text === '[]';
-      results.push(isEmpty || budget.trySpend(result.item.changes) ? result.item : withoutValues(result.item));
+      const simulation = this.#simulate(input, item, context);
+      const result = await this.writer.dryRunOne(item, pointer, budget, this.#withFreshDeadline(context), simulation);
+      const hasNoChanges = result.item.changes.text === '[]';
+      results.push(hasNoChanges || budget.trySpend(result.item.changes) ? result.item : withoutValues(result.item));
       sizes.push(result.bytes);
     }
     const { title, note } = input;
@@ -125,7 +128,7 @@ export class ChangesetSeries {
    * are not errors here.
    */
   async *toBatches(input: SeriesInput, context: RequestContext): AsyncGenerator<readonly ChangeInput[], void> {
-    const lengths = batchLengths(await this.#validateAll(input, context, { isRequest: true }));
+    const lengths = batchLengths(await this.#validateAll(input, context, { isChangeRequest: true }));
     yield* inBatches(input.items, lengths);
   }
 
@@ -133,7 +136,7 @@ export class ChangesetSeries {
   async #validateAll(
     input: SeriesInput,
     context: RequestContext,
-    { isRequest: isChangeRequest }: { readonly isRequest: boolean },
+    { isChangeRequest }: { readonly isChangeRequest: boolean },
   ): Promise<readonly number[]> {
     const sizes: number[] = [];
     const errors = new ErrorList();
@@ -145,9 +148,9 @@ export class ChangesetSeries {
         enforceEmergencyLimit(this.consensus.state, context, item.projectId);
       projectIds.add(item.projectId);
       try {
-        const attempted = await this.#attempt(input, item, context);
-        if (attempted.rejection && !isChangeRequest) throw attempted.rejection;
-        sizes.push(attempted.bytes);
+        const simulation = await this.#simulate(input, item, context);
+        if (simulation.rejection && !isChangeRequest) throw simulation.rejection;
+        sizes.push(simulation.bytes);
       } catch (error) {
         const rejection = asItemRejection(error);
         firstRejection ??= rejection;
@@ -159,7 +162,7 @@ export class ChangesetSeries {
     return sizes;
   }
 
-  #attempt(input: SeriesInput, item: ChangeInput, context: RequestContext): Promise<SimulatedItem> {
+  #simulate(input: SeriesInput, item: ChangeInput, context: RequestContext): Promise<SimulatedItem> {
     return input.attempt?.(item) ?? this.writer.attempt(item, this.#withFreshDeadline(context), input.emergency);
   }
 
@@ -184,10 +187,10 @@ export class ChangesetSeries {
 
   /** Gives each step its own full request timeout. */
   #withFreshDeadline(context: RequestContext): RequestContext {
-    return { ...context, deadline: this.#deadline() };
+    return { ...context, deadline: this.#newDeadline() };
   }
 
-  #deadline(): Deadline {
+  #newDeadline(): Deadline {
     return Deadline.after(this.settings.requestTimeoutMs);
   }
 }
@@ -203,11 +206,11 @@ async function* withPointers({
   for await (const item of withYields(items)) yield [item, pointerOf(item, position++)];
 }
 
-const kinds = { create: 'added', update: 'changed', rollback: 'changed', delete: 'removed' } as const;
+const changeKindByOperation = { create: 'added', update: 'changed', rollback: 'changed', delete: 'removed' } as const;
 
 const withoutValues = (item: DryRunItem): DryRunItem => ({
   ...item,
-  changes: new JsonText(JSON.stringify([{ pointer: '', kind: kinds[item.operation], isCut: true }])),
+  changes: new JsonText(JSON.stringify([{ pointer: '', kind: changeKindByOperation[item.operation], isCut: true }])),
 });
 
 /** Rewrites error pointers from positions in one changeset to positions in the whole series. */

@@ -63,7 +63,7 @@ const maxAttempts = 20;
 export class ChangesetWriter {
   constructor(
     private readonly consensus: ConsensusService,
-    private readonly changes: ChangeValidator,
+    private readonly validator: ChangeValidator,
     private readonly history: ConfigHistory,
     @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
@@ -71,7 +71,7 @@ export class ChangesetWriter {
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
   async write(input: ChangesetInput, context: RequestContext): Promise<Executed<AppliedChangeset>> {
     const { items, emergency, request, ...metadata } = input;
-    const check = await this.prepare(items, context);
+    const validateItems = await this.prepare(items, context);
     const changesetId = request?.id ?? randomUUID();
     const emergencyField = emergency && this.#isProtected(items) ? { emergency } : {};
     const requestField = request ? { request: request.isDue ? ('due' as const) : ('now' as const) } : {};
@@ -80,7 +80,7 @@ export class ChangesetWriter {
       ...metadata,
       ...emergencyField,
       ...requestField,
-      items: await check(),
+      items: await validateItems(),
     });
     return validateAndPropose(this.consensus, applyChangeset, prepare, context);
   }
@@ -118,8 +118,8 @@ export class ChangesetWriter {
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     for (const [position, item] of items.entries()) {
       if (context.deadline.isExpired) reject('timeout');
-      const attempted = this.attempt(item, context, emergency);
-      const result = await this.dryRunOne(item, `/items/${position}`, budget, context, attempted);
+      const simulation = this.attempt(item, context, emergency);
+      const result = await this.dryRunOne(item, `/items/${position}`, budget, context, simulation);
       budget.spend(result.item.changes);
       enforceChangesetLimits(items.length, (bytes += result.bytes));
       results.push(result.item);
@@ -136,7 +136,7 @@ export class ChangesetWriter {
 
   #serializeContent(item: ChangeInput): SerializedContent | undefined {
     if (!('content' in item) || item.content === undefined) return undefined;
-    return this.changes.serialize(item.content);
+    return this.validator.serialize(item.content);
   }
 
   async #validateAll(
@@ -162,27 +162,27 @@ export class ChangesetWriter {
     const { operation } = item;
     requireValidBaseVersion(this.consensus.state, item);
     const precondition = { expectedVersion: item.expectedVersion ?? null, ifMatch: null };
-    const origin = baseVersionField(item);
+    const baseVersionFields = baseVersionField(item);
     switch (operation) {
       case 'create': {
-        const creation = await this.changes.prepareCreate(item, item.schemaId, content ?? missingContent());
-        return { operation, ...creation, expectedVersion: precondition.expectedVersion, ...origin };
+        const creation = await this.validator.prepareCreate(item, item.schemaId, content ?? throwMissingContent());
+        return { operation, ...creation, expectedVersion: precondition.expectedVersion, ...baseVersionFields };
       }
       case 'update':
         return {
           operation,
-          ...(await this.changes.prepareUpdate(item, content ?? missingContent(), item.schemaId, context)),
+          ...(await this.validator.prepareUpdate(item, content ?? throwMissingContent(), item.schemaId, context)),
           ...precondition,
-          ...origin,
+          ...baseVersionFields,
         };
       case 'rollback':
         return {
           operation,
-          ...(await this.changes.prepareRollback(item, item.targetVersion, context)),
+          ...(await this.validator.prepareRollback(item, item.targetVersion, context)),
           ...precondition,
         };
       case 'delete':
-        return { operation, projectId: item.projectId, key: item.key, ...precondition, ...origin };
+        return { operation, projectId: item.projectId, key: item.key, ...precondition, ...baseVersionFields };
     }
   }
 
@@ -194,7 +194,7 @@ export class ChangesetWriter {
     const { projectId, key, operation } = item;
     // Check the role first. Validation sees resolved secrets, so its errors would let a viewer guess their values.
     this.consensus.checkPermission(commandByOperation[operation].requires, context, { projectId });
-    for (let round = 1; ; round++) {
+    for (let attemptCount = 1; ; attemptCount++) {
       const { state } = this.consensus;
       const current = state.of(configs).get(projectId, key);
       try {
@@ -215,12 +215,16 @@ export class ChangesetWriter {
           ...(rejection && !isNoOp && { rejection }),
         };
       } catch (error) {
-        if (!(error instanceof Rejected) || error.code !== 'schema-changed' || round === maxAttempts) throw error;
+        if (!(error instanceof Rejected) || error.code !== 'schema-changed' || attemptCount === maxAttempts)
+          throw error;
       }
     }
   }
 
-  /** An emergency change needs no approval, but the caller must be allowed to make one. */
+  /**
+   * Returns the rejection of a dry run, if any. An emergency change is not rejected for lack of approval, but the
+   * caller must be allowed to make one.
+   */
   #toRejection(
     outcome: Outcome,
     { projectId }: ChangeInput,
@@ -237,15 +241,15 @@ export class ChangesetWriter {
   }
 
   /**
-   * Returns the item's diff or its errors, with error pointers prefixed by `pointer`. Errors are charged to the budget
-   * here; the caller charges the diff.
+   * Returns the item's diff or its errors, with error pointers prefixed by `pointer`. The size of the errors is
+   * deducted from the response budget here; the caller must deduct the size of the diff.
    */
   async dryRunOne(
     item: ChangeInput,
     pointer: string,
     budget: ResponseBudget,
     context: RequestContext,
-    attempted?: Promise<SimulatedItem>,
+    simulation?: Promise<SimulatedItem>,
   ): Promise<SizedDryRunItem> {
     const { projectId, key, operation } = item;
     const { state } = this.consensus;
@@ -262,7 +266,7 @@ export class ChangesetWriter {
         bytes,
         newSchema = schema,
         rejection,
-      } = await (attempted ?? this.attempt(item, context));
+      } = await (simulation ?? this.attempt(item, context));
       const changes = await this.history.changes(replaced, content, budget.remaining);
       const errors = rejection ? errorsAt(pointer, rejection) : [];
       return { bytes, item: { ...metadata, schema: newSchema, version, changes, errors } };
@@ -286,6 +290,6 @@ const toPrecondition = ({ projectId, key, operation, expectedVersion }: ChangeIn
   expectedVersion: expectedVersion ?? null,
 });
 
-const missingContent = (): never => {
+const throwMissingContent = (): never => {
   throw new Error('a create or update item has no content');
 };

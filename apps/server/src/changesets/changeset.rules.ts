@@ -41,9 +41,9 @@ export const lastVersionOf = (state: StateView, { projectId, key }: ConfigName):
   state.of(configs).get(projectId, key)?.version ?? state.of(configTombstones).get(projectId, key)?.lastVersion ?? 0;
 
 /**
- * Returns whether the item is a no-op: the config already has this content and schema. Two other things still need a
- * new version: a change of `baseVersion` in an environment, and a secret reference that was stored as plain text
- * because the project had no secrets at the time.
+ * Returns whether the item is a no-op: the config already has this content and schema. An item with the same content
+ * still needs a new version in two cases: it changes `baseVersion` in an environment, or it activates a secret
+ * reference that was stored as plain JSON because the project had no secrets at the time.
  */
 export function isNoOpItem(state: StateView, item: ChangesetItem): boolean {
   if (item.operation !== 'update' && item.operation !== 'rollback') return false;

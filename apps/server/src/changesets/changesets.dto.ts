@@ -31,13 +31,13 @@ import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schem
 import { exampleSchemaId } from '../schemas/schemas.dto';
 
 const operations: readonly RevisionOperation[] = ['create', 'update', 'rollback', 'delete'];
-const projectId = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
-const operation = { enum: operations, example: 'update' };
-const title = { ...nameSchema, example: 'Move the database' };
-const positiveInteger = { message: 'must be a positive integer' };
+const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
+const operationProperty = { enum: operations, example: 'update' };
+const titleProperty = { ...nameSchema, example: 'Move the database' };
+const positiveIntegerError = { message: 'must be a positive integer' };
 
 export class ChangesetItemRequestDto {
-  @ApiProperty(projectId)
+  @ApiProperty(projectIdExample)
   @IsString()
   @Length(1, 200)
   readonly projectId: string;
@@ -47,7 +47,7 @@ export class ChangesetItemRequestDto {
   @Matches(keyPattern, { message: 'must be a valid config key' })
   readonly key: string;
 
-  @ApiProperty(operation)
+  @ApiProperty(operationProperty)
   @IsIn(operations)
   readonly operation: RevisionOperation;
 
@@ -68,8 +68,8 @@ export class ChangesetItemRequestDto {
 
   @ApiPropertyOptional({ ...version, example: 1, description: 'The version to roll back to. Required for `rollback`.' })
   @IsOptional()
-  @IsInt(positiveInteger)
-  @Min(1, positiveInteger)
+  @IsInt(positiveIntegerError)
+  @Min(1, positiveIntegerError)
   @Max(maxVersion)
   readonly targetVersion?: number;
 
@@ -85,19 +85,19 @@ export class ChangesetItemRequestDto {
       'restore preview, or null for none. If omitted, the base version is unchanged.',
   })
   @IsOptional()
-  @IsInt(positiveInteger)
-  @Min(1, positiveInteger)
+  @IsInt(positiveIntegerError)
+  @Min(1, positiveIntegerError)
   @Max(maxVersion)
   readonly baseVersion?: number | null;
 }
 
-const dryRun = {
+const dryRunProperty = {
   description: 'If true, returns the diff and any errors without applying the changes.',
   default: false,
 };
 
 export class CreateChangesetDto {
-  @ApiProperty({ ...title, description: 'A short description of the changeset.' })
+  @ApiProperty({ ...titleProperty, description: 'A short description of the changeset.' })
   @IsName()
   readonly title: string;
 
@@ -107,7 +107,7 @@ export class CreateChangesetDto {
   @EmergencyProperty()
   readonly emergency?: string;
 
-  @ApiPropertyOptional(dryRun)
+  @ApiPropertyOptional(dryRunProperty)
   @IsOptional()
   @IsBoolean()
   readonly dryRun?: boolean;
@@ -130,7 +130,7 @@ export class RevertChangesetDto {
   @EmergencyProperty()
   readonly emergency?: string;
 
-  @ApiPropertyOptional(dryRun)
+  @ApiPropertyOptional(dryRunProperty)
   @IsOptional()
   @IsBoolean()
   readonly dryRun?: boolean;
@@ -145,13 +145,13 @@ export class ListChangesetsQuery extends PageQuery {
 }
 
 export class ChangesetItemDto {
-  @ApiProperty(projectId)
+  @ApiProperty(projectIdExample)
   readonly projectId: string;
 
   @ApiProperty(key)
   readonly key: string;
 
-  @ApiProperty(operation)
+  @ApiProperty(operationProperty)
   readonly operation: RevisionOperation;
 
   @ApiProperty({ ...version, description: 'The version of the config after this change.' })
@@ -166,8 +166,8 @@ export class ChangesetItemDto {
   readonly previousVersion: number | null;
 }
 
-class ChangesetHeadDto {
-  @ApiProperty(title)
+class ChangesetMetadataDto {
+  @ApiProperty(titleProperty)
   readonly title: string;
 
   @ApiProperty({
@@ -196,7 +196,7 @@ class ChangesetHeadDto {
   readonly createdByName: string | null;
 }
 
-class MadeChangesetDto extends ChangesetHeadDto {
+class AppliedChangesetDto extends ChangesetMetadataDto {
   @ApiProperty({ example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' })
   readonly id: string;
 
@@ -204,12 +204,12 @@ class MadeChangesetDto extends ChangesetHeadDto {
   readonly index: number;
 }
 
-export class ChangesetDto extends MadeChangesetDto {
+export class ChangesetDto extends AppliedChangesetDto {
   @ApiProperty({ type: [ChangesetItemDto], description: 'The items in projects that you can access.' })
   readonly items: readonly ChangesetItemDto[];
 }
 
-const changes = {
+const changesProperty = {
   type: [ChangeDto] as [typeof ChangeDto],
   description:
     'The diff, in the same format as a version comparison. For `create` and `delete`, the whole content is added or removed.',
@@ -222,23 +222,23 @@ class ChangedItemDto extends ChangesetItemDto {
   @ApiProperty(schemaProperty)
   readonly schema: NamedSchemaDto | null;
 
-  @ApiProperty(changes)
+  @ApiProperty(changesProperty)
   readonly changes: readonly ChangeDto[];
 }
 
-export class ChangesetWithChangesDto extends MadeChangesetDto {
+export class ChangesetWithChangesDto extends AppliedChangesetDto {
   @ApiProperty({ type: [ChangedItemDto], description: 'The items in projects that you can access.' })
   readonly items: readonly ChangedItemDto[];
 }
 
 export class DryRunItemDto {
-  @ApiProperty(projectId)
+  @ApiProperty(projectIdExample)
   readonly projectId: string;
 
   @ApiProperty(key)
   readonly key: string;
 
-  @ApiProperty(operation)
+  @ApiProperty(operationProperty)
   readonly operation: RevisionOperation;
 
   @ApiProperty({
@@ -274,7 +274,7 @@ export class DryRunItemDto {
   })
   readonly schema: NamedSchemaDto | null;
 
-  @ApiProperty(changes)
+  @ApiProperty(changesProperty)
   readonly changes: readonly ChangeDto[];
 
   @ApiPropertyOptional({
@@ -293,7 +293,7 @@ export class DryRunItemDto {
   readonly errors: readonly InputErrorDto[];
 }
 
-export class ChangesetDryRunDto extends ChangesetHeadDto {
+export class ChangesetDryRunDto extends ChangesetMetadataDto {
   @ApiProperty({ example: true, description: 'Whether the same request would currently succeed without `dryRun`.' })
   readonly valid: boolean;
 

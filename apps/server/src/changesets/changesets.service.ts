@@ -24,6 +24,7 @@ export type DryRunResponse = Omit<ChangesetResponse<DryRunItem>, 'id' | 'index'>
 
 const maxTitleLength = 200;
 
+/** Creates, reverts and reads changesets for the HTTP API. */
 @Injectable()
 export class ChangesetsService {
   constructor(
@@ -67,15 +68,15 @@ export class ChangesetsService {
       reverts: id,
       emergency: dto.emergency,
     };
-    const slices = new TimeSlicer();
-    const input: ChangeInput[] = [];
+    const slicer = new TimeSlicer();
+    const inverseItems: ChangeInput[] = [];
     for (const item of items) {
-      input.push(invertItem(item));
-      await slices.next();
+      inverseItems.push(invertItem(item));
+      await slicer.next();
     }
     const explain = (errors: readonly InputError[]) => explainAlreadyReverted(errors, changeset);
     try {
-      const response = await this.#applyOrDryRun({ ...metadata, items: input }, dto, context);
+      const response = await this.#applyOrDryRun({ ...metadata, items: inverseItems }, dto, context);
       if (!('valid' in response)) return response;
       return { ...response, items: response.items.map((item) => ({ ...item, errors: explain(item.errors) })) };
     } catch (error) {
@@ -105,7 +106,7 @@ export class ChangesetsService {
   }
 }
 
-/** Builds the inverse of an item. It only applies if the item is still the config's latest change. */
+/** Builds the item that undoes `item`. It can only be applied if `item` is still the config's latest change. */
 function invertItem(item: ItemWithRevisions): ChangeInput {
   const { projectId, key, operation, version, previousVersion, before, after, baseBefore } = item;
   const changesBaseVersion = (after?.baseVersion ?? null) !== baseBefore;

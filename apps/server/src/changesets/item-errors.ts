@@ -26,13 +26,13 @@ function errorsOf({ code, detail }: Rejected): readonly InputError[] {
 }
 
 /** Returns an item's errors, with pointers prefixed by the item's pointer in the request. */
-export function errorsAt(position: string, rejection: Rejected): readonly InputError[] {
-  return errorsOf(rejection).map(({ pointer = '', ...error }) => ({ pointer: `${position}${pointer}`, ...error }));
+export function errorsAt(itemPointer: string, rejection: Rejected): readonly InputError[] {
+  return errorsOf(rejection).map(({ pointer = '', ...error }) => ({ pointer: `${itemPointer}${pointer}`, ...error }));
 }
 
 /**
- * Merges the rejections into one with the first code. `schema-changed` takes precedence, because it triggers
- * revalidation of all items.
+ * Merges the rejections into one, which has the code of the first. `schema-changed` takes precedence, because it
+ * triggers revalidation of all items.
  */
 export function mergeRejections(rejected: readonly [RejectedItem, ...RejectedItem[]]): Rejected {
   const [first] = rejected;

@@ -14,7 +14,7 @@ export async function mapItems<Result>(
 ): Promise<readonly Result[]> {
   const results: Result[] = [];
   const rejected: RejectedItem[] = [];
-  const slices = new TimeSlicer();
+  const slicer = new TimeSlicer();
   for (const [position, item] of items.entries()) {
     if (deadline.isExpired) reject('timeout');
     try {
@@ -22,7 +22,7 @@ export async function mapItems<Result>(
     } catch (error) {
       rejected.push({ position, rejection: asItemRejection(error) });
     }
-    await slices.next();
+    await slicer.next();
   }
   throwIfAnyRejected(rejected);
   return results;

@@ -24,7 +24,10 @@ import type { ChangesetItem } from './changeset.rules';
 import { projectsOf } from './changeset.rules';
 import type { AppliedItem, ApplyChangeset } from './changeset-payload';
 
-/** A scheduled change that is later than this is not published automatically and must be rescheduled. */
+/**
+ * If the scheduler is more than this late for a scheduled change, it does not publish the change, and the author must
+ * reschedule it.
+ */
 const maxPublishDelayMs = 15 * 60_000;
 
 /** An item without its schema versions, which may change while the change request is open. */
@@ -63,10 +66,10 @@ export function authorizeChangeset(
 ): Authorization {
   const { changesetId: id, title, items, request, emergency: reason } = changeset;
   if (request) {
-    const published = requirePublishable(state, changeset, context);
+    const changeRequest = requirePublishable(state, changeset, context);
     return {
       context: { ...context, authorization: 'request' },
-      close: (applied) => recordPublished(state, published, applied, context),
+      close: (applied) => recordPublished(state, changeRequest, applied, context),
     };
   }
   const protections = projectsOf(items).flatMap((projectId) => protectionOf(state, projectId) ?? []);
@@ -103,22 +106,22 @@ function requirePublishable(
  * Returns why the author can no longer make the change, which blocks publishing regardless of approvals. Returns
  * undefined if the author still can.
  */
-export function findAuthorProblem(state: StateView, request: ChangeRequestEntity): string | undefined {
-  const { tokenId, createdBy } = request;
+export function findAuthorProblem(state: StateView, changeRequest: ChangeRequestEntity): string | undefined {
+  const { tokenId, createdBy } = changeRequest;
   if (tokenId !== null && !state.of(tokens).get(tokenId)) return 'The token that left it was revoked.';
   if (createdBy !== null && isSuspended(state, createdBy))
     return 'Its author is suspended until they sign in with SSO again.';
-  if (!hasRequiredRoles(state, { actorId: createdBy }, requiredRolesOf(state, request)))
+  if (!hasRequiredRoles(state, { actorId: createdBy }, requiredRolesOf(state, changeRequest)))
     return 'Its author may not change this any more.';
   return undefined;
 }
 
-/** Checks roles again, because the author or an approver may have lost theirs. */
-function requireAuthorAndApprovals(state: StateView, request: ChangeRequestEntity): void {
-  const requiredRoles = requiredRolesOf(state, request);
-  const problem = findAuthorProblem(state, request);
+/** Checks the roles again at publish time, because the author or an approver may have lost a role in the meantime. */
+function requireAuthorAndApprovals(state: StateView, changeRequest: ChangeRequestEntity): void {
+  const requiredRoles = requiredRolesOf(state, changeRequest);
+  const problem = findAuthorProblem(state, changeRequest);
   if (problem !== undefined) reject('request-not-ready', problem);
-  const [needed, received] = [approvalsNeeded(state, requiredRoles), validApprovals(state, request).length];
+  const [needed, received] = [approvalsNeeded(state, requiredRoles), validApprovals(state, changeRequest).length];
   if (received < needed) reject('approval-required', `It has ${received} of ${needed} approvals.`);
 }
 
@@ -130,40 +133,40 @@ function requireNoTemporaryChange(state: StateView, { projectId, key }: Changese
 
 function recordPublished(
   state: WritableState,
-  request: ChangeRequestEntity,
+  changeRequest: ChangeRequestEntity,
   applied: readonly AppliedItem[],
   context: ApplyContext,
 ): void {
-  const { id: requestId, until } = request;
+  const { id: requestId, until } = changeRequest;
   const { index: modIndex } = context;
-  recordEvent(state, request, requiredRolesOf(state, request), { type: 'published' }, context);
-  if (until === null) return closeChangeRequest(state, request, 'published', context);
+  recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'published' }, context);
+  if (until === null) return closeChangeRequest(state, changeRequest, 'published', context);
   for (const { projectId, key } of applied) state.of(temporaryChanges).put({ projectId, key, requestId, modIndex });
   setTimer(state, requestId, until, context);
-  state.of(changeRequests).put({ ...request, state: 'published', problem: null, modIndex });
+  state.of(changeRequests).put({ ...changeRequest, state: 'published', problem: null, modIndex });
 }
 
 /** Loads a published change request whose expiry time has passed. */
 export function requireExpired(state: StateView, id: string, { at }: ApplyContext): ChangeRequestEntity {
-  const request = state.of(changeRequests).get(id) ?? reject('request-not-found');
-  if (request.state !== 'published' || request.until === null || request.until > at)
+  const changeRequest = state.of(changeRequests).get(id) ?? reject('request-not-found');
+  if (changeRequest.state !== 'published' || changeRequest.until === null || changeRequest.until > at)
     reject('request-not-ready', 'Its values do not end now.');
-  return request;
+  return changeRequest;
 }
 
 /** If a temporary change is reverted early, closes its change request: nothing is left to expire. */
 export function closeIfReverted(state: WritableState, reverts: string | null, context: ApplyContext): void {
-  const request = reverts === null ? undefined : state.of(changeRequests).get(reverts);
-  if (request?.until && request.state === 'published') closeExpired(state, request, [], context);
+  const changeRequest = reverts === null ? undefined : state.of(changeRequests).get(reverts);
+  if (changeRequest?.until && changeRequest.state === 'published') closeExpired(state, changeRequest, [], context);
 }
 
 export function closeExpired(
   state: WritableState,
-  request: ChangeRequestEntity,
-  keptValues: readonly string[],
+  changeRequest: ChangeRequestEntity,
+  unrevertedKeys: readonly string[],
   context: ApplyContext,
 ): void {
-  const problem = keptValues.length === 0 ? null : `Changed since, and left as it is: ${keptValues.join(', ')}`;
-  recordEvent(state, request, requiredRolesOf(state, request), { type: 'ended', note: problem }, context);
-  closeChangeRequest(state, { ...request, problem }, 'ended', context);
+  const problem = unrevertedKeys.length === 0 ? null : `Changed since, and left as it is: ${unrevertedKeys.join(', ')}`;
+  recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'ended', note: problem }, context);
+  closeChangeRequest(state, { ...changeRequest, problem }, 'ended', context);
 }

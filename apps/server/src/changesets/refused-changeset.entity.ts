@@ -1,6 +1,7 @@
 import { Entity, Index, PrimaryColumn } from 'typeorm';
 import { safeInteger } from '../database/columns';
 
+/** Links the audit record of a rejected changeset to each of its projects. */
 @Entity({
   name: 'refused_changesets',
   comment: 'The projects of each changeset that the state machine rejected; append-only.',

@@ -23,13 +23,14 @@ export function batchLengths(sizes: readonly number[]): readonly number[] {
 }
 
 /**
- * Passes the items through, yielding to the event loop in between. Producing an item can take as long as validating it.
+ * Passes the items through and yields to the event loop between them, because producing an item can take as long as
+ * validating it.
  */
 export async function* withYields(items: ChangeInputs): AsyncGenerator<ChangeInput, void> {
-  const slices = new TimeSlicer();
+  const slicer = new TimeSlicer();
   for await (const item of items) {
     yield item;
-    await slices.next();
+    await slicer.next();
   }
 }
 

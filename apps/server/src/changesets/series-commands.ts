@@ -8,7 +8,7 @@ import type { ConsensusService } from '../consensus/consensus.service';
  */
 export class SeriesCommands {
   readonly #request: RequestContext;
-  #proposed = 0;
+  #commandCount = 0;
   /** IDs of the changesets written by earlier attempts of this request. */
   readonly written: readonly string[];
   /** Whether an earlier attempt completed the series. */
@@ -20,13 +20,13 @@ export class SeriesCommands {
     let isFinished = false;
     // Without an Idempotency-Key the request ID is unique, so there are no earlier attempts.
     while (request.idempotencyKey !== null && !isFinished) {
-      const last = consensus.findStoredOutcome(this.#identity(true));
-      const stored = last ?? consensus.findStoredOutcome(this.#identity(false));
+      const finalCommand = consensus.findStoredOutcome(this.#identity(true));
+      const stored = finalCommand ?? consensus.findStoredOutcome(this.#identity(false));
       if (!stored) break;
-      this.#proposed += 1;
+      this.#commandCount += 1;
       if (stored.outcome.status === 'rejected') continue;
       written.push((stored.outcome.result as { readonly id: string }).id);
-      isFinished = last !== undefined;
+      isFinished = finalCommand !== undefined;
     }
     this.written = written;
     this.isFinished = isFinished;
@@ -34,14 +34,14 @@ export class SeriesCommands {
 
   next(isLast: boolean): RequestIdentity {
     const identity = this.#identity(isLast);
-    this.#proposed += 1;
+    this.#commandCount += 1;
     return identity;
   }
 
   /** The last command gets a distinct ID, which marks the series as complete. */
   #identity(isLast: boolean): RequestIdentity {
     const { commandId: requestCommandId, idempotencyKey, fingerprint, plainHash, matchesStored } = this.#request;
-    const commandId = hash('sha256', JSON.stringify([requestCommandId, this.#proposed, isLast]), 'base64url');
+    const commandId = hash('sha256', JSON.stringify([requestCommandId, this.#commandCount, isLast]), 'base64url');
     if (idempotencyKey === null) return { commandId, fingerprint: commandId };
     return { commandId, fingerprint, ...(matchesStored && { plainHash, matchesStored }) };
   }

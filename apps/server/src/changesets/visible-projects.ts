@@ -6,6 +6,6 @@ import { visibleProjectIds } from '../roles/roles.permissions';
 export type VisibleProjects = ReadonlySet<string> | null;
 
 export function visibleTo(state: StateView, caller: Caller): VisibleProjects {
-  const visible = visibleProjectIds(state, caller);
-  return visible && new Set(visible);
+  const projectIds = visibleProjectIds(state, caller);
+  return projectIds && new Set(projectIds);
 }

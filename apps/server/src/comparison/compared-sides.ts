@@ -28,6 +28,7 @@ export interface SideContents {
   readonly baseOf: (config: HistoricalConfig) => string | null;
 }
 
+/** Loads one side of a comparison: a project or environment, now or at a point in time. */
 @Injectable()
 export class ComparedSides {
   constructor(
@@ -106,6 +107,7 @@ export class ComparedSides {
     if (baseVersion === null) return summary;
     if (parentId === null) return { ...summary, baseVersion };
     const promotion = { environmentId: projectId, parentId, fromId: parentId, keys: null };
+    // `isOlder` means that the config is behind base.
     const isOlder = (sourceVersionOf(state, promotion, key) ?? 0) > baseVersion;
     return {
       ...summary,
@@ -120,8 +122,9 @@ export class ComparedSides {
     contents: SideContents,
     budget: ResponseBudget,
   ): Promise<Pick<ComparedSideDto, 'ownValues' | 'ownValuesCombined'>> {
-    const textMerge = { base: contents.baseOf(config), current: contents.of(config) };
-    const { kept } = await this.textMerge.merge({ ...textMerge, maxBytes: budget.remaining });
+    const mergeInput = { base: contents.baseOf(config), current: contents.of(config) };
+    const { kept } = await this.textMerge.merge({ ...mergeInput, maxBytes: budget.remaining });
+    // `ownValues` is the API's name for overrides.
     const ownValues = kept.map(({ pointer }) => pointer);
     budget.spend(ownValues);
     const ownValuesCombined = kept[0]?.combines;

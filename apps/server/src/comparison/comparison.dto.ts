@@ -7,19 +7,19 @@ import { ChangeDto } from '../configs/config-revisions.dto';
 import { baseVersion, key, version } from '../configs/configs.dto';
 import { NamedSchemaDto } from '../schemas/named-schema';
 
-const example = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';
+const exampleProjectId = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';
 const sideFormat = 'a project or environment ID, optionally followed by `@` and a point in time (RFC 3339)';
 
 export class CompareQuery extends PageQuery {
   @ApiProperty({
-    example: `${example}@2026-01-31T12:00:00Z`,
+    example: `${exampleProjectId}@2026-01-31T12:00:00Z`,
     description: `The left side of the comparison: ${sideFormat}.`,
   })
   @IsString()
   @Length(1, 300)
   readonly left: string;
 
-  @ApiProperty({ example, description: `The right side of the comparison: ${sideFormat}.` })
+  @ApiProperty({ example: exampleProjectId, description: `The right side of the comparison: ${sideFormat}.` })
   @IsString()
   @Length(1, 300)
   readonly right: string;
@@ -76,7 +76,7 @@ export class ComparedSideDto {
   readonly ownValuesCombined?: number;
 }
 
-const side = { type: ComparedSideDto, nullable: true };
+const sideProperty = { type: ComparedSideDto, nullable: true };
 
 export class ComparedConfigDto {
   @ApiProperty(key)
@@ -88,10 +88,10 @@ export class ComparedConfigDto {
   })
   readonly differs: boolean;
 
-  @ApiProperty({ ...side, description: 'Null if the config does not exist on this side.' })
+  @ApiProperty({ ...sideProperty, description: 'Null if the config does not exist on this side.' })
   readonly left: ComparedSideDto | null;
 
-  @ApiProperty({ ...side, description: 'Null if the config does not exist on this side.' })
+  @ApiProperty({ ...sideProperty, description: 'Null if the config does not exist on this side.' })
   readonly right: ComparedSideDto | null;
 
   @ApiProperty({

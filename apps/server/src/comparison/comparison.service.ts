@@ -62,7 +62,7 @@ export class ComparisonService {
     { limit, differing = false, ...range }: CompareQuery & { readonly after: string | undefined },
     context: RequestContext,
   ): AsyncGenerator<SearchResult<ComparedConfig>, void> {
-    const slices = new TimeSlicer();
+    const slicer = new TimeSlicer();
     let { after } = range;
     for (let batchSize = limit + 1; ; batchSize = Math.min(2 * batchSize, maxKeysPerBatch)) {
       if (context.deadline.isExpired) reject('timeout');
@@ -70,24 +70,24 @@ export class ComparisonService {
       const range = { prefix: '', after };
       const keys = take(joinByKey(listKeysAt(state, left, range), listKeysAt(state, right, range)), batchSize);
       const pairs = await this.#loadPairs(left, right, differing ? keys.filter(mayDiffer) : keys, context);
-      for (const group of inBatches(pairs, batchLimits, (pair) => (pair.left?.bytes ?? 0) + (pair.right?.bytes ?? 0))) {
-        const [leftEntries, rightEntries] = [group.map((pair) => pair.left), group.map((pair) => pair.right)];
-        const onLeft = await this.sides.contentsOf(left, leftEntries);
-        const onRight = await this.sides.contentsOf(right, rightEntries);
-        for (const pair of group) {
+      for (const batch of inBatches(pairs, batchLimits, (pair) => (pair.left?.bytes ?? 0) + (pair.right?.bytes ?? 0))) {
+        const [leftEntries, rightEntries] = [batch.map((pair) => pair.left), batch.map((pair) => pair.right)];
+        const leftContents = await this.sides.contentsOf(left, leftEntries);
+        const rightContents = await this.sides.contentsOf(right, rightEntries);
+        for (const pair of batch) {
           const item = await this.#compare(
             pair,
-            { side: left, contents: onLeft },
-            { side: right, contents: onRight },
+            { side: left, contents: leftContents },
+            { side: right, contents: rightContents },
             context,
           );
           yield { key: pair.key, item: item.differs || !differing ? item : undefined };
-          await slices.next();
+          await slicer.next();
         }
       }
       if (keys.length < batchSize) return;
       after = keyOf(keys.at(-1));
-      await slices.next();
+      await slicer.next();
     }
   }
 
@@ -98,37 +98,46 @@ export class ComparisonService {
     keys: readonly KeyPair[],
     context: RequestContext,
   ): Promise<readonly ConfigPair[]> {
-    const [leftEntries, rightEntries] = [keys.flatMap(([one]) => one ?? []), keys.flatMap(([, other]) => other ?? [])];
-    const onLeft = await this.historicalConfigs.find(left, leftEntries, context);
-    const onRight = await this.historicalConfigs.find(right, rightEntries, context);
+    const [leftEntries, rightEntries] = [
+      keys.flatMap(([leftKey]) => leftKey ?? []),
+      keys.flatMap(([, rightKey]) => rightKey ?? []),
+    ];
+    const leftConfigs = await this.historicalConfigs.find(left, leftEntries, context);
+    const rightConfigs = await this.historicalConfigs.find(right, rightEntries, context);
     return keys.flatMap((keyPair) => {
       const key = keyOf(keyPair);
-      const pair = { key, left: onLeft.get(key), right: onRight.get(key) };
+      const pair = { key, left: leftConfigs.get(key), right: rightConfigs.get(key) };
       return pair.left || pair.right ? pair : [];
     });
   }
 
   async #compare(
     { key, left, right }: ConfigPair,
-    one: { readonly side: ComparedSide; readonly contents: SideContents },
-    other: { readonly side: ComparedSide; readonly contents: SideContents },
+    leftSource: { readonly side: ComparedSide; readonly contents: SideContents },
+    rightSource: { readonly side: ComparedSide; readonly contents: SideContents },
     context: RequestContext,
   ): Promise<ComparedConfig> {
-    const [before, after] = [one.contents.of(left), other.contents.of(right)];
+    const [before, after] = [leftSource.contents.of(left), rightSource.contents.of(right)];
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     const changes = await this.history.changes(before, after, budget.remaining);
     budget.spend(changes);
     const differs = changes.text !== '[]' || left?.schemaId !== right?.schemaId;
-    const toSideDto = (config: HistoricalConfig | undefined, { side, contents }: typeof one) =>
+    const toSideDto = (config: HistoricalConfig | undefined, { side, contents }: typeof leftSource) =>
       config ? this.sides.toDto(side, config, differs ? contents : undefined, budget, context) : null;
-    return { key, differs, left: await toSideDto(left, one), right: await toSideDto(right, other), changes };
+    return {
+      key,
+      differs,
+      left: await toSideDto(left, leftSource),
+      right: await toSideDto(right, rightSource),
+      changes,
+    };
   }
 }
 
 const keyOf = (keyPair: KeyPair | undefined): string => (keyPair?.[0] ?? keyPair?.[1])?.key ?? '';
 
 /** Returns false if the in-memory state already shows that both sides are equal. */
-function mayDiffer([one, other]: KeyPair): boolean {
-  if (!one || !other || !('config' in one) || !('config' in other)) return true;
-  return one.config.content !== other.config.content || one.config.schemaId !== other.config.schemaId;
+function mayDiffer([left, right]: KeyPair): boolean {
+  if (!left || !right || !('config' in left) || !('config' in right)) return true;
+  return left.config.content !== right.config.content || left.config.schemaId !== right.config.schemaId;
 }

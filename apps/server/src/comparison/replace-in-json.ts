@@ -21,24 +21,24 @@ export async function replaceInJson(
   { find, replace }: Replacement,
   maxLength: number,
 ): Promise<string | null | undefined> {
-  const isNumber = numberPattern.test(find) && numberPattern.test(replace);
+  const canReplaceNumbers = numberPattern.test(find) && numberPattern.test(replace);
   const escapedFind = JSON.stringify(find).slice(1, -1);
-  const slices = new TimeSlicer();
-  let [replaced, from, resultLength] = ['', 0, content.length];
+  const slicer = new TimeSlicer();
+  let [result, copiedUpTo, resultLength] = ['', 0, content.length];
   for (const { 0: token, index: start } of content.matchAll(tokenPattern)) {
-    if (slices.isOver) await slices.next();
+    if (slicer.isOver) await slicer.next();
     const end = start + token.length;
     const isString = token.startsWith('"');
-    if (isString ? !token.includes(escapedFind) : !isNumber || token !== find) continue;
+    if (isString ? !token.includes(escapedFind) : !canReplaceNumbers || token !== find) continue;
     const isReference = isString && content[end] === '}' && content.endsWith(secretRefPrefix, start);
     if (content[end] === ':' || isReference) continue;
     const parts = isString ? (JSON.parse(token) as string).split(find) : ['', ''];
     // Check the length before building the result, which can be a thousand times longer than the input.
     resultLength += (parts.length - 1) * (replace.length - find.length);
     if (resultLength > maxLength) return null;
-    replaced += content.slice(from, start) + (isString ? JSON.stringify(parts.join(replace)) : replace);
-    from = end;
+    result += content.slice(copiedUpTo, start) + (isString ? JSON.stringify(parts.join(replace)) : replace);
+    copiedUpTo = end;
   }
-  replaced += content.slice(from);
-  return replaced === content ? undefined : replaced;
+  result += content.slice(copiedUpTo);
+  return result === content ? undefined : result;
 }

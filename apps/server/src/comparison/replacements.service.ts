@@ -15,7 +15,7 @@ import { visibleProjects } from '../projects/visible-projects.rules';
 import { replaceInJson } from './replace-in-json';
 import type { ReplaceDto } from './replacements.dto';
 
-/** Candidate configs fetched per search. */
+/** The number of candidate configs fetched per search. */
 const searchBatchSize = 100;
 
 /** Computes the changes for a find-and-replace across configs. */
@@ -30,38 +30,41 @@ export class ReplacementsService {
   propose(dto: ReplaceDto, context: RequestContext): Promise<Proposal> {
     if (dto.find === dto.replace)
       reject('validation-failed', { errors: [{ pointer: '/replace', message: 'must be different from find' }] });
-    return this.proposals.propose(this.#changes(dto, this.#resolveProjectIds(dto, context), context), context);
+    return this.proposals.propose(this.#generateChanges(dto, this.#resolveProjectIds(dto, context), context), context);
   }
 
   #resolveProjectIds({ projectIds }: ReplaceDto, context: RequestContext): readonly string[] {
-    const visible = new Set(Array.from(visibleProjects(this.consensus.state, context, undefined), ({ id }) => id));
+    const visibleIds = new Set(Array.from(visibleProjects(this.consensus.state, context, undefined), ({ id }) => id));
     const errors = (projectIds ?? []).flatMap((id, position): readonly InputError[] =>
-      visible.has(id)
+      visibleIds.has(id)
         ? []
         : [{ pointer: `/projectIds/${position}`, message: 'must be the ID of a project where you have a role' }],
     );
     if (errors.length > 0) reject('project-not-found', { errors });
-    return [...new Set(projectIds ?? visible)];
+    return [...new Set(projectIds ?? visibleIds)];
   }
 
-  /** The search also matches keys, field names and different letter case, so some candidates produce no change. */
-  async *#changes(
+  /**
+   * Yields an update for each config that contains the text. The search also matches keys and field names and ignores
+   * case, so some of its results produce no change.
+   */
+  async *#generateChanges(
     dto: ReplaceDto,
     projectIds: readonly string[],
     { deadline }: RequestContext,
   ): AsyncGenerator<ChangeInput, void> {
-    const slices = new TimeSlicer();
+    const slicer = new TimeSlicer();
     for (const projectId of projectIds) {
       for (let after: string | undefined; ;) {
         const search = new ConfigSearch(() => this.consensus.state, { q: dto.find }, searchBatchSize, deadline);
         await search.scan({ projectId, prefix: '', after });
         for (const { key, version: expectedVersion, content } of search.found) {
-          const replaced = await replaceInJson(content, dto, this.settings.maxContentBytes);
-          if (replaced === null)
+          const newContent = await replaceInJson(content, dto, this.settings.maxContentBytes);
+          if (newContent === null)
             reject('payload-too-large', `${key} would exceed MAX_CONTENT_BYTES after the replacement.`);
-          if (replaced !== undefined)
-            yield { projectId, key, operation: 'update', content: new JsonText(replaced), expectedVersion };
-          await slices.next();
+          if (newContent !== undefined)
+            yield { projectId, key, operation: 'update', content: new JsonText(newContent), expectedVersion };
+          await slicer.next();
         }
         if (!search.isFull) break;
         after = search.found.at(-1)?.key;

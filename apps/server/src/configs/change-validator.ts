@@ -24,7 +24,10 @@ export interface ConfigName {
   readonly key: string;
 }
 
-/** A content (parsed or `JsonText`) with its canonical JSON, which is computed once and reused across revalidations. */
+/**
+ * A config's content (parsed or `JsonText`) with its canonical JSON, which is computed once and reused if validation
+ * is repeated.
+ */
 export interface SerializedContent {
   readonly value: JsonValue;
   readonly text: string;
@@ -48,10 +51,10 @@ export class ChangeValidator {
   /** Validates content against the config's schema without storing anything. */
   async validate({ projectId, key }: ConfigName, content: JsonValue): Promise<TruncatedResult> {
     const { schemaId } = requireConfig(this.consensus.state, projectId, key);
-    const verdict = await this.secrets.validateWithPlaceholders(projectId, this.checks.contentText(content), (text) =>
+    const result = await this.secrets.validateWithPlaceholders(projectId, this.checks.contentText(content), (text) =>
       this.checks.validate(schemaId, text),
     );
-    return truncateResult(verdict);
+    return truncateResult(result);
   }
 
   async prepareCreate({ projectId, key }: ConfigName, schemaId: string, content: SerializedContent) {
@@ -71,7 +74,7 @@ export class ChangeValidator {
     return { projectId, key, ...validated, namesSchema: requestedSchemaId !== undefined };
   }
 
-  /** In an environment, this also restores `baseVersion`. */
+  /** In an environment, a rollback also restores the `baseVersion` of the target version. */
   async prepareRollback(
     { projectId, key }: ConfigName,
     targetVersion: number,
@@ -95,10 +98,10 @@ export class ChangeValidator {
     schemaId: string,
     { value, text }: SerializedContent,
   ): Promise<ValidatedContent> {
-    const slices = new TimeSlicer();
+    const slicer = new TimeSlicer();
     const resolved = this.secrets.resolve(configName.projectId, text);
     if (!resolved) return { schemaId, content: text, closure: await this.checks.requireValid(schemaId, value) };
-    await slices.next();
+    await slicer.next();
     await enforceReferenceLimits(
       this.consensus.state,
       configName,

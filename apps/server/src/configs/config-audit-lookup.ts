@@ -2,7 +2,10 @@ import type { ConfigAuditSource } from '../audit/config-audit-source';
 import { projects } from '../projects/projects.table';
 import { configs, configTombstones } from './configs.table';
 
-/** Versions above this number are covered by a partial index that is sorted by log index. */
+/**
+ * Revisions with a higher version are covered by a partial index that is sorted by log index. Earlier ones are found
+ * through the primary key.
+ */
 const maxEarlyVersion = 1_000;
 
 /** Sorts by version because it is in the primary key. The order is the same as by log index. */
@@ -15,7 +18,10 @@ type Row = Readonly<Record<'mod_index', string>>;
 
 const toIndexes = (rows: readonly Row[]): readonly number[] => rows.map(({ mod_index: index }) => Number(index));
 
-/** Finds a config's audit records through its revisions: every change creates one, regardless of the command. */
+/**
+ * Finds a config's audit records through its revisions, because every change creates a revision, regardless of the
+ * command.
+ */
 export const configAuditLookup: ConfigAuditSource = {
   mayHaveRecords: (state, { projectId, key }) =>
     state.of(projects).get(projectId) === undefined ||

@@ -2,6 +2,10 @@ import { Column, Entity, ForeignKey, PrimaryColumn } from 'typeorm';
 import { safeInteger } from '../database/columns';
 import { ProjectEntity } from '../projects/project.entity';
 
+/**
+ * For a config in an environment, the version of the base project's config that it is based on. The row outlives the
+ * config.
+ */
 @Entity({
   name: 'config_bases',
   comment: 'The base version of each config in an environment; kept after the config is deleted.',

@@ -8,8 +8,8 @@ interface ConfigKey {
 }
 
 /**
- * The version of the base project's config that the content is based on. Null clears it and undefined keeps it. Only
- * changes to environments set it, so it never reaches a node that does not support it.
+ * The version of the base project's config that the content is based on. Null clears the base version, and undefined
+ * keeps it. The field is set only for environments, so it never reaches a node of a release without environments.
  */
 export interface BaseVersionField {
   readonly baseVersion?: number | null;

@@ -20,7 +20,10 @@ import { ConfigRevisionEntity } from './config-revision.entity';
 import type { DiffQuery, RevisionItemDto, RevisionsQuery } from './config-revisions.dto';
 import { lastChangeOf } from './config.rules';
 
-/** A page has up to 200 versions, and all of their contents are held in memory to diff them. */
+/**
+ * Larger contents are not diffed in a list, because a page has up to 200 versions and all of their contents are held
+ * in memory.
+ */
 const maxDiffContentBytes = 50_000;
 
 /** Reads the versions of a config, including a deleted one. They are stored only in PostgreSQL. */
@@ -43,13 +46,13 @@ export class ConfigHistory implements OnModuleDestroy {
     if (query.changes !== 'true') return page;
     const contents = await this.#loadSmallContents(projectId, key, page.items, context);
     const items = [];
-    const slices = new TimeSlicer();
+    const slicer = new TimeSlicer();
     for (const item of page.items) {
       items.push({
         ...item,
         ...(await this.#previewChanges(contents.get(item.version - 1), contents.get(item.version))),
       });
-      await slices.next();
+      await slicer.next();
     }
     if (query.content === 'false') return { ...page, items };
     // The page was sized without the diffs, so it may need trimming.

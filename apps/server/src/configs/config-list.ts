@@ -18,6 +18,7 @@ import { ConfigSearch, toListOptions } from './config-search';
 
 type ConfigItem = ConfigView & { readonly content?: JsonText };
 
+/** Lists and searches the configs of one project, from the in-memory state. */
 @Injectable()
 export class ConfigList {
   constructor(
@@ -28,15 +29,19 @@ export class ConfigList {
   async list(projectId: string, query: ListConfigsQuery, context: RequestContext): Promise<Page<ConfigItem>> {
     const { limit, cursor, prefix = '', q = '' } = query;
     const range = { projectId, prefix, after: cursor === undefined ? undefined : parseCursorKey(cursor) };
-    if (q === '') return this.#page(this.#rows(range), query, context);
-    return this.#page(await this.#search(range, q, limit, context.deadline), query, context);
+    if (q === '') return this.#toPage(this.#listRange(range), query, context);
+    return this.#toPage(await this.#search(range, q, limit, context.deadline), query, context);
   }
 
-  #rows(range: KeyRange): Iterable<ConfigEntity> {
+  #listRange(range: KeyRange): Iterable<ConfigEntity> {
     return this.consensus.state.of(configs).list('byProject', [range.projectId], toListOptions(range));
   }
 
-  #page(rows: Iterable<ConfigEntity>, { limit, include }: ListConfigsQuery, context: RequestContext): Page<ConfigItem> {
+  #toPage(
+    rows: Iterable<ConfigEntity>,
+    { limit, include }: ListConfigsQuery,
+    context: RequestContext,
+  ): Page<ConfigItem> {
     const { state } = this.consensus;
     const toItem = (config: ConfigEntity): ConfigItem => ({
       ...toConfigView(state, context, configSummary(config)),

@@ -56,7 +56,7 @@ export class DiffQuery extends ReadQuery {
   readonly to: number;
 }
 
-const revisionContent = {
+const revisionContentProperty = {
   ...configContent,
   description: 'The content of this version. Null for a deletion, or if the content itself is null.',
 };
@@ -74,7 +74,7 @@ export class RevisionDto {
   @ApiProperty({ enum: ['create', 'update', 'rollback', 'delete'] })
   readonly operation: RevisionOperation;
 
-  @AnyJson(revisionContent)
+  @AnyJson(revisionContentProperty)
   readonly content: JsonValue;
 
   @ApiProperty({ example: exampleSchemaId })
@@ -159,6 +159,7 @@ export class ChangeDto {
   readonly isCut?: boolean;
 }
 
+/** A change in a shortened diff preview. */
 export class ShownChangeDto extends OmitType(ChangeDto, ['isCut']) {
   @ApiProperty({
     example: false,
@@ -178,7 +179,7 @@ export class RevisionsQuery extends VersionsQuery {
 }
 
 export class RevisionItemDto extends OmitType(RevisionDto, ['content']) {
-  @AnyJson({ ...revisionContent, leftOutBy: 'content' })
+  @AnyJson({ ...revisionContentProperty, leftOutBy: 'content' })
   readonly content?: JsonValue;
 
   @ApiPropertyOptional({

@@ -25,13 +25,13 @@ import { WordMatcher } from './word-matcher';
 
 export type FoundConfig = ConfigView & { readonly matches?: readonly FoundValue[] };
 
-/** The subset of projects searched in one pass. */
+/** The subset of projects searched in one pass. A word search lists production environments first. */
 type SearchPass = 'all' | 'production' | 'others';
 
 /** Maximum number of content characters that are rescanned to build excerpts. */
 const maxExcerptScanChars = 4 * 1024 ** 2;
 
-/** The console highlights the same environments in red. */
+/** Guesses from the name whether an environment is production. The console highlights the same environments in red. */
 const isProduction = (project: Pick<ProjectEntity, 'name'>): boolean =>
   /prod|live|prd/i.test(parseProjectName(project).environment ?? '');
 
@@ -48,25 +48,25 @@ export class ConfigSearchService {
 
   async find(query: FindConfigsQuery, context: RequestContext): Promise<Page<FoundConfig>> {
     const { limit, cursor } = query;
-    const words = query.match === 'words' ? new WordMatcher(query.q, query.in) : undefined;
-    const search = new ConfigSearch(() => this.consensus.state, query, limit, context.deadline, words);
+    const wordMatcher = query.match === 'words' ? new WordMatcher(query.q, query.in) : undefined;
+    const search = new ConfigSearch(() => this.consensus.state, query, limit, context.deadline, wordMatcher);
     const searchProject = (projectId: string, after?: string): Promise<void> => {
-      words?.setProjectNames(this.#namesOf(projectId, context));
+      wordMatcher?.setProjectNames(this.#namesOf(projectId, context));
       return search.scan({ projectId, prefix: '', after });
     };
-    const position = cursor === undefined ? [] : decodeCursor(cursor, words ? 3 : 2);
-    const passes: readonly SearchPass[] = words ? ['production', 'others'] : ['all'];
-    let pass = position[2] === 'others' ? 1 : 0;
-    let [projectId] = position;
+    const cursorFields = cursor === undefined ? [] : decodeCursor(cursor, wordMatcher ? 3 : 2);
+    const passes: readonly SearchPass[] = wordMatcher ? ['production', 'others'] : ['all'];
+    let passIndex = cursorFields[2] === 'others' ? 1 : 0;
+    let [projectId] = cursorFields;
     // The caller may have lost access to this project since the previous page.
-    if (projectId !== undefined && this.#isVisible(context, projectId)) await searchProject(projectId, position[1]);
+    if (projectId !== undefined && this.#isVisible(context, projectId)) await searchProject(projectId, cursorFields[1]);
     while (!search.isFull) {
-      const next = this.#projectAfter(projectId, passes[pass] ?? 'all', context);
-      if (!next && ++pass === passes.length) break;
+      const next = this.#projectAfter(projectId, passes[passIndex] ?? 'all', context);
+      if (!next && ++passIndex === passes.length) break;
       projectId = next?.id;
       if (projectId !== undefined) await searchProject(projectId);
     }
-    const matches = words && (await this.#findMatchingValues(search.found, words, context));
+    const matches = wordMatcher && (await this.#findMatchingValues(search.found, wordMatcher, context));
     return toPage(
       search.found,
       { limit, maxBytes: this.settings.maxResponseBytes },
@@ -74,12 +74,12 @@ export class ConfigSearchService {
         ...toConfigView(this.consensus.state, context, configSummary(config)),
         ...(matches && { matches: matches.get(config) ?? [] }),
       }),
-      ({ projectId: id, key }) => [id, key, ...(words ? [this.#passOf(id)] : [])],
+      ({ projectId: id, key }) => [id, key, ...(wordMatcher ? [this.#passOf(id)] : [])],
     );
   }
 
-  #projectAfter(last: string | undefined, pass: SearchPass, caller: Caller): ProjectEntity | undefined {
-    for (const project of visibleProjects(this.consensus.state, caller, last))
+  #projectAfter(previousId: string | undefined, pass: SearchPass, caller: Caller): ProjectEntity | undefined {
+    for (const project of visibleProjects(this.consensus.state, caller, previousId))
       if (belongsToPass(pass, project)) return project;
     return undefined;
   }
@@ -100,19 +100,19 @@ export class ConfigSearchService {
   }
 
   async #findMatchingValues(
-    found: readonly ConfigEntity[],
-    words: WordMatcher,
+    configs: readonly ConfigEntity[],
+    wordMatcher: WordMatcher,
     context: RequestContext,
   ): Promise<ReadonlyMap<ConfigEntity, readonly FoundValue[]>> {
     const values = new Map<ConfigEntity, readonly FoundValue[]>();
-    const slices = new TimeSlicer();
+    const slicer = new TimeSlicer();
     let remainingChars = maxExcerptScanChars;
-    for (const config of found) {
-      const missing = words.missingIn([config.key, ...this.#namesOf(config.projectId, context)]);
-      if (missing.length > 0) remainingChars -= config.content.length;
+    for (const config of configs) {
+      const missingWords = wordMatcher.missingIn([config.key, ...this.#namesOf(config.projectId, context)]);
+      if (missingWords.length > 0) remainingChars -= config.content.length;
       if (remainingChars < 0) break;
-      values.set(config, await findMatchingValues(config.content, missing));
-      await slices.next();
+      values.set(config, await findMatchingValues(config.content, missingWords));
+      await slicer.next();
     }
     return values;
   }

@@ -16,7 +16,7 @@ export interface KeyRange {
   readonly after: string | undefined;
 }
 
-/** Characters searched between clock checks. This is a small fraction of a time slice. */
+/** The number of characters searched between clock checks. Searching them takes a small fraction of a time slice. */
 const effortPerClockCheck = 32_768;
 
 export const toListOptions = ({ projectId, prefix, after }: KeyRange) => ({
@@ -39,7 +39,7 @@ export class ConfigSearch {
   /** Holds up to `limit + 1` configs. The extra one signals that there is another page. */
   readonly found: ConfigEntity[] = [];
   readonly #matcher: ConfigMatcher;
-  readonly #slices = new TimeSlicer();
+  readonly #slicer = new TimeSlicer();
 
   constructor(
     private readonly state: () => StateView,
@@ -59,7 +59,7 @@ export class ConfigSearch {
     for (let after = range.after; ;) {
       if (this.deadline.isExpired) reject('timeout');
       const last = this.#scanSlice({ ...range, after });
-      await this.#slices.next();
+      await this.#slicer.next();
       if (last === undefined) return;
       after = last.key;
     }
@@ -72,7 +72,7 @@ export class ConfigSearch {
       if (this.#matcher.matches(entry)) this.found.push(entry.row);
       if (this.isFull) return undefined;
       if (this.#matcher.effort < nextCheck) continue;
-      if (this.#slices.isOver) return entry.row;
+      if (this.#slicer.isOver) return entry.row;
       nextCheck = this.#matcher.effort + effortPerClockCheck;
     }
     return undefined;
@@ -114,7 +114,7 @@ export class TextMatcher implements ConfigMatcher {
   matches(entry: VisitedRow<ConfigEntity>): boolean {
     this.#effort += visitCost;
     if (this.#grams.every((grams) => grams.length > 0)) {
-      const signature = entry.memo ?? this.#sign(entry);
+      const signature = entry.memo ?? this.#computeSignature(entry);
       if (!this.#grams.some((grams) => mayContain(signature, grams))) return false;
     }
     const { key, content } = entry.row;
@@ -122,7 +122,7 @@ export class TextMatcher implements ConfigMatcher {
     return this.#patterns.some((pattern) => pattern.test(key) || (this.scope !== 'key' && pattern.test(content)));
   }
 
-  #sign(entry: VisitedRow<ConfigEntity>): string {
+  #computeSignature(entry: VisitedRow<ConfigEntity>): string {
     const { key, content } = entry.row;
     this.#effort += signatureCostPerChar * (key.length + content.length);
     return (entry.memo = signatureOf(key, content));
@@ -130,8 +130,8 @@ export class TextMatcher implements ConfigMatcher {
 }
 
 /**
- * An accented letter can be composed or decomposed. Contents are stored as sent, so search for both forms. Only queries
- * with such letters cost more.
+ * An accented letter can be encoded composed or decomposed. Contents are stored without normalization, so both forms
+ * must be searched. This makes only queries with such letters slower.
  */
 const unicodeForms = (text: string): readonly string[] => [text, text.normalize('NFC'), text.normalize('NFD')];
 

@@ -2,6 +2,7 @@ import { Column, Entity, ForeignKey, PrimaryColumn } from 'typeorm';
 import { safeInteger } from '../database/columns';
 import { ProjectEntity } from '../projects/project.entity';
 
+/** Records the last version of a deleted config, so that a recreated config continues the version numbers. */
 @Entity({
   name: 'config_tombstones',
   comment: 'The last version of each deleted config. A recreated config continues from there.',

@@ -25,7 +25,7 @@ export type ProjectVersionLookup = (key: string, version: number | null) => Conf
 const mapKey = ({ projectId, key, version }: VersionRef): string => `${version} ${key} ${projectId}`;
 
 const revisionsSql = `SELECT project_id AS "projectId", key, version, content, schema_id AS "schemaId" FROM config_revisions
-  JOIN unnest($1::text[], $2::text[], $3::integer[]) AS wanted(project_id, key, version) USING (project_id, key, version)`;
+  JOIN unnest($1::text[], $2::text[], $3::integer[]) AS requested(project_id, key, version) USING (project_id, key, version)`;
 
 /** Reads config versions: current ones from memory, and older ones from PostgreSQL. */
 @Injectable()
@@ -45,27 +45,27 @@ export class ConfigVersions {
   }
 
   async readAll(requested: readonly VersionRef[]): Promise<VersionLookup> {
-    const found = new Map<string, ConfigVersion>();
-    const older = requested.filter((ref) => {
+    const versionsByKey = new Map<string, ConfigVersion>();
+    const historicalRefs = requested.filter((ref) => {
       if (ref.version === null) return false;
       const current = this.consensus.state.of(configs).get(ref.projectId, ref.key);
       if (current?.version !== ref.version) return true;
-      found.set(mapKey(ref), current);
+      versionsByKey.set(mapKey(ref), current);
       return false;
     });
-    if (older.length > 0) {
+    if (historicalRefs.length > 0) {
       const columns = [
-        older.map((entry) => entry.projectId),
-        older.map((entry) => entry.key),
-        older.map((entry) => entry.version),
+        historicalRefs.map((entry) => entry.projectId),
+        historicalRefs.map((entry) => entry.key),
+        historicalRefs.map((entry) => entry.version),
       ];
       const deadline = Deadline.after(this.settings.requestTimeoutMs);
       const rows = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
         transaction.query<(ConfigVersion & VersionRef)[]>(revisionsSql, columns),
       );
-      for (const row of rows) found.set(mapKey(row), row);
+      for (const row of rows) versionsByKey.set(mapKey(row), row);
     }
-    return (ref) => (ref.version === null ? null : (found.get(mapKey(ref)) ?? throwMissingVersion(ref)));
+    return (ref) => (ref.version === null ? null : (versionsByKey.get(mapKey(ref)) ?? throwMissingVersion(ref)));
   }
 }
 

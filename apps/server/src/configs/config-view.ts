@@ -4,7 +4,7 @@ import { actorName } from '../roles/actor-name.rules';
 import { schemaName } from '../schemas/named-schema';
 import type { ConfigSummary } from './config.rules';
 
-/** Looked up at read time. Renaming a schema or user changes these names, but not the config's ETag. */
+/** Display names that are looked up at read time. Renaming a schema or user changes them, but not the config's ETag. */
 export interface ConfigNames {
   readonly schemaName: string | null;
   readonly createdByName: string | null;

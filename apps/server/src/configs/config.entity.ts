@@ -45,6 +45,7 @@ export class ConfigEntity extends StampedEntity {
   })
   readonly secrets?: string | null;
 
+  /** The first version that had the current content, if all later versions were created by secret rotations. */
   @Column({
     name: 'same_since',
     type: 'integer',

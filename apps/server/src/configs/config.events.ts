@@ -35,7 +35,7 @@ export interface ConfigChange {
   readonly version: number;
   /** Canonical JSON, or null if the config was deleted. */
   readonly content: string | null;
-  /** Set if the config references secrets, so that they can be resolved for services. */
+  /** The whole config row, set only if the config references secrets, so that they can be resolved for services. */
   readonly referring?: ConfigEntity;
 }
 

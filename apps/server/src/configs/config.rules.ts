@@ -18,7 +18,7 @@ import type { ConfigRevisionEntity } from './config-revision.entity';
 import type { ConfigEntity } from './config.entity';
 import { configRevisions, configs, configTombstones } from './configs.table';
 
-/** A config without its content, which command results must not include. */
+/** A config without its content. Command results use this type, because they must not include the content. */
 export type ConfigSummary = Omit<ConfigEntity, 'content' | 'secrets' | 'sameSince'>;
 
 /** Content that was validated before proposing, with the schema versions used. */
@@ -64,16 +64,21 @@ export function requireStillValid(
 }
 
 /**
- * Returns whether the config still has the content of version `known`, meaning that any later versions are only secret
+ * Returns whether the config still has the content of `knownVersion`, meaning that any later versions are only secret
  * rotations.
  */
 export const hasSameContentAs = (
   { version, sameSince }: Pick<ConfigEntity, 'version' | 'sameSince'>,
-  known: number,
-): boolean => known === version || (typeof sameSince === 'number' && known >= sameSince && known < version);
+  knownVersion: number,
+): boolean =>
+  knownVersion === version || (typeof sameSince === 'number' && knownVersion >= sameSince && knownVersion < version);
 
+/**
+ * Checks the caller's expected version or ETag. Versions that were created only by a secret rotation do not cause a
+ * conflict.
+ */
 export const requireKnownVersion = (config: ConfigEntity, precondition: Precondition): void =>
-  checkPrecondition(config, precondition, (known) => hasSameContentAs(config, known));
+  checkPrecondition(config, precondition, (knownVersion) => hasSameContentAs(config, knownVersion));
 
 /** Stores validated content as the next version of an existing config. */
 export function putNextVersion(

@@ -32,8 +32,8 @@ export class ConfigsController {
   constructor(
     private readonly configs: ConfigsService,
     private readonly configList: ConfigList,
-    private readonly past: PointInTimeReadsService,
-    private readonly deleted: DeletedConfigs,
+    private readonly pointInTimeReads: PointInTimeReadsService,
+    private readonly deletedConfigs: DeletedConfigs,
   ) {}
 
   @Get()
@@ -49,8 +49,8 @@ export class ConfigsController {
   @Reads(PageOf(ConfigItemDto), { list: true, problems: ['project-not-found'] })
   list(@Param('projectId') projectId: string, @Query() query: ListConfigsQuery, @Ctx() context: RequestContext) {
     const { at, deleted } = query;
-    if (deleted) return this.deleted.list(projectId, query, context);
-    if (at !== undefined) return this.past.list(projectId, { ...query, at }, context);
+    if (deleted) return this.deletedConfigs.list(projectId, query, context);
+    if (at !== undefined) return this.pointInTimeReads.list(projectId, { ...query, at }, context);
     return this.configList.list(projectId, query, context);
   }
 
@@ -99,7 +99,9 @@ export class ConfigsController {
     @Query() { at }: ConfigQuery,
     @Ctx() context: RequestContext,
   ) {
-    return at === undefined ? this.configs.get(projectId, key, context) : this.past.get(projectId, key, at, context);
+    return at === undefined
+      ? this.configs.get(projectId, key, context)
+      : this.pointInTimeReads.get(projectId, key, at, context);
   }
 
   @Put(':key')

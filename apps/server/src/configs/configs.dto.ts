@@ -104,10 +104,10 @@ export class FindConfigsQuery extends PageQuery {
   readonly match?: 'words';
 }
 
-const at = { format: 'date-time', example: '2026-01-31T12:00:00Z' };
+const timestampProperty = { format: 'date-time', example: '2026-01-31T12:00:00Z' };
 
 export class ConfigQuery extends ReadQuery {
-  @ApiPropertyOptional({ ...at, description: 'Returns the config as it was at this time (RFC 3339).' })
+  @ApiPropertyOptional({ ...timestampProperty, description: 'Returns the config as it was at this time (RFC 3339).' })
   @IsOptional()
   @IsTimestamp()
   readonly at?: string;
@@ -115,7 +115,7 @@ export class ConfigQuery extends ReadQuery {
 
 export class ListConfigsQuery extends PageQuery {
   @ApiPropertyOptional({
-    ...at,
+    ...timestampProperty,
     description:
       'Returns the configs as they were at this time (RFC 3339), with current schema names. Cannot be combined with `q`.',
   })

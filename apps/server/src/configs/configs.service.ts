@@ -37,11 +37,12 @@ export type ConfigResponse = ConfigView & {
   readonly baseVersion?: number;
 } & ExpiryFields;
 
+/** Reads and writes single configs. A write is validated on this node and then proposed to the cluster. */
 @Injectable()
 export class ConfigsService {
   constructor(
     private readonly consensus: ConsensusService,
-    private readonly changes: ChangeValidator,
+    private readonly validator: ChangeValidator,
     private readonly history: ConfigHistory,
   ) {}
 
@@ -58,9 +59,9 @@ export class ConfigsService {
   }
 
   async create(projectId: string, dto: CreateConfigDto, context: RequestContext): Promise<ConfigResponse> {
-    const content = this.changes.serialize(dto.content);
+    const content = this.validator.serialize(dto.content);
     const prepare = async () => ({
-      ...(await this.changes.prepareCreate({ projectId, key: dto.key }, dto.schemaId, content)),
+      ...(await this.validator.prepareCreate({ projectId, key: dto.key }, dto.schemaId, content)),
       ...noteOf(dto),
       ...this.#emergencyFields(projectId, dto, context),
     });
@@ -78,15 +79,15 @@ export class ConfigsService {
   ): Promise<ConfigResponse> {
     const etag = this.#etag(projectId, key);
     const precondition = requirePrecondition(preconditionFrom(dto, query, context, etag), context);
-    const content = this.changes.serialize(dto.content);
+    const content = this.validator.serialize(dto.content);
     const prepare = async () => ({
-      ...(await this.changes.prepareUpdate({ projectId, key }, content, dto.schemaId, context)),
+      ...(await this.validator.prepareUpdate({ projectId, key }, content, dto.schemaId, context)),
       ...precondition,
       ...noteOf(dto),
       ...this.#emergencyFields(projectId, dto, context),
     });
-    const write = validateAndPropose(this.consensus, commandFor(updateConfig, dto), prepare, context);
-    const { result } = await this.#withEtagInRejection(projectId, key, context, write);
+    const pendingWrite = validateAndPropose(this.consensus, commandFor(updateConfig, dto), prepare, context);
+    const { result } = await this.#withEtagInRejection(projectId, key, context, pendingWrite);
     return { ...this.#toView(result, context), content: dto.content };
   }
 
@@ -100,15 +101,15 @@ export class ConfigsService {
     const etag = this.#etag(projectId, key);
     const precondition = requirePrecondition(preconditionFrom(dto, query, context, etag), context);
     const prepare = async () => ({
-      ...(await this.changes.prepareRollback({ projectId, key }, dto.targetVersion, context, dto)),
+      ...(await this.validator.prepareRollback({ projectId, key }, dto.targetVersion, context, dto)),
       ...precondition,
       ...noteOf(dto),
       ...this.#emergencyFields(projectId, dto, context),
     });
-    const write = dto.withSchema
+    const pendingWrite = dto.withSchema
       ? this.#rollbackWithSchema(dto, prepare, context)
       : validateAndPropose(this.consensus, commandFor(rollbackConfig, dto), prepare, context);
-    const { result } = await this.#withEtagInRejection(projectId, key, context, write);
+    const { result } = await this.#withEtagInRejection(projectId, key, context, pendingWrite);
     return { ...this.#toView(result, context), content: await this.#contentOf(result, context) };
   }
 
@@ -123,12 +124,12 @@ export class ConfigsService {
     const emergencyFields = this.#emergencyFields(projectId, body.emergency ? body : query, context);
     const precondition = preconditionFrom(body, query, context, this.#etag(projectId, key));
     const payload = { projectId, key, ...precondition, ...noteOf(noteFields), ...emergencyFields };
-    const write = this.consensus.execute(commandFor(deleteConfig, noteFields), payload, context);
-    await this.#withEtagInRejection(projectId, key, context, write);
+    const pendingWrite = this.consensus.execute(commandFor(deleteConfig, noteFields), payload, context);
+    await this.#withEtagInRejection(projectId, key, context, pendingWrite);
   }
 
   validate(projectId: string, key: string, content: JsonValue) {
-    return this.changes.validate({ projectId, key }, content);
+    return this.validator.validate({ projectId, key }, content);
   }
 
   /** `config.rollback` cannot change the schema, so this proposes an update that records `targetVersion`. */
@@ -143,8 +144,13 @@ export class ConfigsService {
     return toConfigView(this.consensus.state, context, config);
   }
 
-  #withEtagInRejection<T>(projectId: string, key: string, context: RequestContext, write: Promise<T>): Promise<T> {
-    return withEtagInRejection(context, () => this.#etag(projectId, key), write);
+  #withEtagInRejection<T>(
+    projectId: string,
+    key: string,
+    context: RequestContext,
+    pendingWrite: Promise<T>,
+  ): Promise<T> {
+    return withEtagInRejection(context, () => this.#etag(projectId, key), pendingWrite);
   }
 
   #emergencyFields(projectId: string, dto: { readonly emergency?: string }, context: RequestContext): EmergencyFields {
@@ -158,7 +164,10 @@ export class ConfigsService {
     return config && etagOf(config.modIndex);
   }
 
-  /** Returns the content of a version that was just written, from the history if it has already been replaced. */
+  /**
+   * Returns the content of a version that was just written. Reads it from the history if a newer version has already
+   * replaced it.
+   */
   async #contentOf({ projectId, key, version }: ConfigSummary, context: RequestContext): Promise<JsonText> {
     const current = this.consensus.state.of(configs).get(projectId, key);
     const text =

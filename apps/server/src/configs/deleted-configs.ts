@@ -64,8 +64,8 @@ export class DeletedConfigs {
     const { limit, cursor, prefix = '' } = query;
     const { state, appliedIndex } = this.consensus;
     const tombstones = [...state.of(configTombstones).list('byProject', [projectId], { prefix })].sort(newestFirst);
-    const last = cursor === undefined ? undefined : parseCursor(cursor);
-    const start = last ? tombstones.findIndex((one) => newestFirst(one, last) > 0) : 0;
+    const cursorPosition = cursor === undefined ? undefined : parseCursor(cursor);
+    const start = cursorPosition ? tombstones.findIndex((tombstone) => newestFirst(tombstone, cursorPosition) > 0) : 0;
     const pageTombstones = start === -1 ? [] : tombstones.slice(start, start + limit + 1);
     const parameters = [
       projectId,

@@ -1,7 +1,7 @@
 import { canonicalText, isJsonObject, getOwnField, parseStored, setOwnField } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 
-/** Keywords that either ignore field values or constrain each field independently. */
+/** JSON Schema keywords that either ignore field values or constrain each field independently. */
 const safeKeywords: ReadonlySet<string> = new Set([
   '$schema',
   '$id',
@@ -27,29 +27,31 @@ const safeKeywords: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * A reference to anything but a definition could point at the dropped rules, or resolve differently once they are gone.
+ * Matches a reference to anything but a definition. Such a reference could point at the dropped rules, or resolve
+ * differently once they are gone.
  */
-const unsafeReference = /"\$(?:dynamicRef|recursiveRef)":|"\$ref":(?!"#\/(?:\$defs|definitions)\/)/;
+const unsafeReferencePattern = /"\$(?:dynamicRef|recursiveRef)":|"\$ref":(?!"#\/(?:\$defs|definitions)\/)/;
 
 /**
- * Returns the schema `after` without its rules for the given fields. Stored configs are known to satisfy those rules if
- * they are the same as in `before` and nothing else in the schema constrains the fields. Returns undefined if that
- * cannot be proven.
+ * Returns the schema `after` without its rules for the given fields, so that a config can be validated without knowing
+ * the values of those fields. This is safe only if the rules are the same as in the schema `before`, which stored
+ * configs already satisfy, and nothing else in the schema constrains the fields. Returns undefined if that cannot be
+ * proven.
  */
-export function dropFieldRules(names: readonly string[], before: string, after: string): string | undefined {
-  const [old, next] = [parseStored(before), parseStored(after)];
-  if (!isJsonObject(old) || !isJsonObject(next) || unsafeReference.test(after)) return undefined;
-  if (![old, next].every((schema) => Object.keys(schema).every((keyword) => safeKeywords.has(keyword))))
+export function dropFieldRules(fieldNames: readonly string[], before: string, after: string): string | undefined {
+  const [oldSchema, newSchema] = [parseStored(before), parseStored(after)];
+  if (!isJsonObject(oldSchema) || !isJsonObject(newSchema) || unsafeReferencePattern.test(after)) return undefined;
+  if (![oldSchema, newSchema].every((schema) => Object.keys(schema).every((keyword) => safeKeywords.has(keyword))))
     return undefined;
-  if (old['$schema'] !== next['$schema']) return undefined;
-  const properties: Record<string, JsonValue> = { ...propertiesOf(next) };
-  for (const name of names) {
-    const rule = ruleFor(name, old);
-    if (rule !== ruleFor(name, next) || rule.includes('"$ref":')) return undefined;
+  if (oldSchema['$schema'] !== newSchema['$schema']) return undefined;
+  const properties: Record<string, JsonValue> = { ...propertiesOf(newSchema) };
+  for (const name of fieldNames) {
+    const rule = ruleFor(name, oldSchema);
+    if (rule !== ruleFor(name, newSchema) || rule.includes('"$ref":')) return undefined;
     // Draft 4 does not support `true` as a schema.
     setOwnField(properties, name, {});
   }
-  return canonicalText({ ...next, properties });
+  return canonicalText({ ...newSchema, properties });
 }
 
 function propertiesOf(schema: JsonObject): JsonObject {

@@ -39,8 +39,8 @@ export function roleFinder(state: StateView, caller: Caller): (projectId: string
 }
 
 /**
- * `isWider` reports whether the new schema accepts everything the old one did. If so, no config can break and all of
- * them may be validated.
+ * Determines which configs may be validated and named for this caller. `isWider` reports whether the new schema
+ * accepts everything that the old one did. If so, no config can break, so all of them may be validated.
  */
 export function impactVisibilityFor(
   state: StateView,

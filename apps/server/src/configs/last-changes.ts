@@ -13,10 +13,10 @@ import type { LastChangeDto } from './last-changes.dto';
  * Makes one index lookup per project or environment, regardless of the number of revisions, and keeps the newest per
  * project. Results stay in the requested order, because clients of earlier releases received them that way.
  */
-const newestPerProjectSql = `SELECT DISTINCT ON (project) project, project_id AS "placeId", key, version, operation,
+const newestPerProjectSql = `SELECT DISTINCT ON (project) project, project_id AS "sourceId", key, version, operation,
     created_at AS "createdAt", created_by AS "createdBy"
-  FROM unnest($1::text[], $2::integer[]) AS places(id, project), LATERAL (
-    SELECT * FROM config_revisions WHERE project_id = places.id ORDER BY mod_index DESC LIMIT 1
+  FROM unnest($1::text[], $2::integer[]) AS sources(id, project), LATERAL (
+    SELECT * FROM config_revisions WHERE project_id = sources.id ORDER BY mod_index DESC LIMIT 1
   ) AS newest
   ORDER BY project, mod_index DESC`;
 
@@ -24,7 +24,7 @@ interface LastChangeRow extends Pick<ConfigRevisionEntity, 'key' | 'version' | '
   /** The project's position in the request. */
   readonly project: number;
   /** The ID of the project or one of its environments. */
-  readonly placeId: string;
+  readonly sourceId: string;
   readonly createdAt: Date | string;
 }
 
@@ -47,10 +47,10 @@ export class LastChanges {
     context: RequestContext,
   ): Promise<readonly LastChangeDto[]> {
     const { state, appliedIndex } = this.consensus;
-    const visible = visibleProjectIds(state, context);
-    const visibleSet = visible && new Set(visible);
+    const accessibleIds = visibleProjectIds(state, context);
+    const accessibleIdSet = accessibleIds && new Set(accessibleIds);
     const isVisible = (id: string): boolean =>
-      (visibleSet?.has(id) ?? true) && state.of(projects).get(id) !== undefined;
+      (accessibleIdSet?.has(id) ?? true) && state.of(projects).get(id) !== undefined;
     const visibleIds = [...new Set(projectIds)].filter(isVisible);
     const sources = visibleIds.flatMap((projectId, project) => {
       const environments = withEnvironments
@@ -62,12 +62,12 @@ export class LastChanges {
     const rows = await this.history.at(appliedIndex, context.deadline, (transaction) =>
       transaction.query<LastChangeRow[]>(newestPerProjectSql, columns),
     );
-    return rows.map(({ project, placeId, ...row }) => ({
-      projectId: visibleIds[project] ?? placeId,
+    return rows.map(({ project, sourceId, ...row }) => ({
+      projectId: visibleIds[project] ?? sourceId,
       ...row,
-      ...(placeId !== visibleIds[project] && { environment: environmentOf(state, placeId)?.name }),
+      ...(sourceId !== visibleIds[project] && { environment: environmentOf(state, sourceId)?.name }),
       createdAt: new Date(row.createdAt).toISOString(),
-      createdByName: actorName(state, context, row.createdBy, [placeId]),
+      createdByName: actorName(state, context, row.createdBy, [sourceId]),
     }));
   }
 }

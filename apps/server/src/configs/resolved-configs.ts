@@ -37,19 +37,20 @@ export class ConfigResolver {
   ) {}
 
   /**
-   * If this node cannot decrypt a secret, its field is excluded from validation, provided that the schema change cannot
-   * affect it. Otherwise this rejects, naming the config only if the caller may see it.
+   * Groups the configs by the schema to validate them against. If this node cannot decrypt a secret, the field that
+   * holds it is excluded from validation, provided that the schema change cannot affect that field. Otherwise this
+   * rejects, naming the config only if the caller may see it.
    */
   *toValidationGroups(
     configs: readonly ConfigEntity[],
     schema: ChangedSchema,
-    audience: Pick<ImpactVisibility, 'mayBeNamed'>,
+    visibility: Pick<ImpactVisibility, 'mayBeNamed'>,
   ): Generator<ValidationGroup> {
     const fullyResolved: ResolvedConfig[] = [];
     for (const config of configs) {
       const resolved = this.secrets.tryResolve(config);
       if (resolved) fullyResolved.push({ config, content: resolved.content });
-      else yield this.#skipUndecryptable(config, schema) ?? this.#rejectUndecryptable(config, audience);
+      else yield this.#skipUndecryptable(config, schema) ?? this.#rejectUndecryptable(config, visibility);
     }
     yield { bundle: schema.bundle, configs: fullyResolved };
   }

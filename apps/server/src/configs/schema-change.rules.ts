@@ -25,8 +25,8 @@ export function schemasAffectedBy(state: StateView, schemaId: string): readonly 
 export function requireNoChangesSince(state: StateView, schemaId: string, checkedIndex: number): void {
   const affected = schemasAffectedBy(state, schemaId);
   for (const schema of affected) {
-    for (const involved of [schema, ...referencesOf(state, schema.id)]) {
-      if (involved.id !== schemaId && involved.modIndex > checkedIndex) reject('schema-changed');
+    for (const involvedSchema of [schema, ...referencesOf(state, schema.id)]) {
+      if (involvedSchema.id !== schemaId && involvedSchema.modIndex > checkedIndex) reject('schema-changed');
     }
   }
   const ids = new Set(affected.map(({ id }) => id));
@@ -75,12 +75,12 @@ function rejectIfInUse(
 }
 
 function describeUse(
-  visible: readonly ConfigEntity[],
+  visibleConfigs: readonly ConfigEntity[],
   count: number,
   nameConfig: (config: ConfigEntity) => string,
 ): string {
-  const names = listNames(visible.slice(0, maxListedNames).map(nameConfig), visible.length);
-  const hiddenCount = count - visible.length;
+  const names = listNames(visibleConfigs.slice(0, maxListedNames).map(nameConfig), visibleConfigs.length);
+  const hiddenCount = count - visibleConfigs.length;
   if (hiddenCount === 0) return `Configs use it: ${names}.`;
   const hiddenText = `${hiddenCount} in projects that you do not see`;
   return `Configs use it: ${names === '' ? hiddenText : `${names}, and ${hiddenText}`}.`;

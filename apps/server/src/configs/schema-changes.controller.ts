@@ -24,7 +24,7 @@ import { SchemaChangesService } from './schema-changes.service';
 @AllowApiTokens()
 @Controller('v1/schemas')
 export class SchemaChangesController {
-  constructor(private readonly changes: SchemaChangesService) {}
+  constructor(private readonly schemaChanges: SchemaChangesService) {}
 
   @Put(':schemaId')
   @Executes(updateSchema)
@@ -58,7 +58,7 @@ export class SchemaChangesController {
     @Query() query: ExpectedVersionQuery,
     @Ctx() context: RequestContext,
   ) {
-    return this.changes.update(schemaId, dto, query, context);
+    return this.schemaChanges.update(schemaId, dto, query, context);
   }
 
   @Delete(':schemaId')
@@ -84,8 +84,8 @@ export class SchemaChangesController {
     @Ctx() context: RequestContext,
   ) {
     return query.dryRun
-      ? this.changes.previewDeletion(schemaId, context)
-      : this.changes.delete(schemaId, body, query, context);
+      ? this.schemaChanges.previewDeletion(schemaId, context)
+      : this.schemaChanges.delete(schemaId, body, query, context);
   }
 
   @Post(':schemaId/restore')
@@ -109,7 +109,7 @@ export class SchemaChangesController {
     @OptionalBody(RestoreSchemaDto) { name }: { readonly name?: string },
     @Ctx() context: RequestContext,
   ) {
-    return this.changes.restore(schemaId, name, context);
+    return this.schemaChanges.restore(schemaId, name, context);
   }
 
   @Post(':schemaId/impact')
@@ -135,6 +135,6 @@ export class SchemaChangesController {
     ],
   })
   impact(@Param('schemaId') schemaId: string, @Body() dto: SchemaContentDto, @Ctx() context: RequestContext) {
-    return this.changes.impact(schemaId, dto.content, context);
+    return this.schemaChanges.impact(schemaId, dto.content, context);
   }
 }

@@ -39,22 +39,23 @@ import { SchemaImpact } from './schema-impact';
 import { requireNoChangesSince, requireUnused } from './schema-change.rules';
 
 /**
- * The first round validates all configs and the second those that changed meanwhile. Later rounds briefly pause writes.
+ * A schema update is validated in rounds, until no config has changed during a round. The first round validates all
+ * configs, and the second only those that changed in the meantime. Later rounds briefly pause writes to these configs.
  */
-const maxRoundsWithoutHold = 2;
+const maxRoundsWithoutPause = 2;
 
 interface ValidationRound {
   readonly inspected: InspectedSchema;
   readonly affected: readonly AffectedSchema[];
-  /** Detects deleted schemas, which leave no changed row behind. */
+  /** Compared between rounds to detect a deleted schema, which leaves no changed row behind. */
   readonly schemaCount: number;
   /** The log index at the start of the validation. */
   readonly index: number;
 }
 
 /**
- * Updates and deletes schemas. It lives here because these operations depend on configs, and `schemas/` must not import
- * `configs/`.
+ * Updates, deletes and restores schemas. This service is in `configs/` because these operations depend on configs, and
+ * `schemas/` must not import `configs/`.
  */
 @Injectable()
 export class SchemaChangesService {
@@ -62,7 +63,7 @@ export class SchemaChangesService {
     private readonly consensus: ConsensusService,
     private readonly checks: SchemaChecks,
     private readonly impacts: SchemaImpact,
-    private readonly held: SchemaHolds,
+    private readonly writePauses: SchemaHolds,
   ) {}
 
   async impact(
@@ -92,15 +93,15 @@ export class SchemaChangesService {
     const precondition = requirePrecondition(preconditionFrom(dto, query, context, this.#etag(schemaId)), context);
     const { name, description, projectId } = dto;
     const text = this.checks.schemaText(dto.content);
-    let checked: ValidationRound | undefined;
-    let round = 0;
+    let lastRound: ValidationRound | undefined;
+    let roundCount = 0;
     const prepare = async () => {
       const owner = this.#newOwner(schemaId, projectId, context);
-      if (++round > maxRoundsWithoutHold) await this.held.hold(schemaId);
-      checked = await this.#validateRound(schemaId, dto.content, checked, context);
+      if (++roundCount > maxRoundsWithoutPause) await this.writePauses.hold(schemaId);
+      lastRound = await this.#validateRound(schemaId, dto.content, lastRound, context);
       // Fail early, without a log entry, if `apply` would reject the command.
-      requireNoChangesSince(this.consensus.state, schemaId, checked.index);
-      const { draft, schemaUri, references, closure } = checked.inspected;
+      requireNoChangesSince(this.consensus.state, schemaId, lastRound.index);
+      const { draft, schemaUri, references, closure } = lastRound.inspected;
       return {
         schemaId,
         ...(name !== undefined && { name }),
@@ -110,17 +111,17 @@ export class SchemaChangesService {
         schemaUri,
         references,
         closure,
-        checkedIndex: checked.index,
+        checkedIndex: lastRound.index,
         ...owner,
         ...precondition,
         ...noteOf(dto),
       };
     };
     const write = validateAndPropose(this.consensus, commandFor(updateSchema, dto), prepare, context);
-    // If the release fails, the hold expires on its own.
-    write.catch(() => this.held.release(schemaId)).catch(() => undefined);
+    // Resume config writes if the update fails. If that fails too, the pause expires on its own.
+    write.catch(() => this.writePauses.release(schemaId)).catch(() => undefined);
     const { result } = await withEtagInRejection(context, () => this.#etag(schemaId), write);
-    const warnings = checked?.inspected.warnings ?? (await this.checks.warningsOf(dto.content));
+    const warnings = lastRound?.inspected.warnings ?? (await this.checks.warningsOf(dto.content));
     return { ...withOwner(this.consensus.state, result), content: dto.content, warnings };
   }
 
@@ -183,29 +184,30 @@ export class SchemaChangesService {
   async #validateRound(
     schemaId: string,
     content: JsonValue,
-    before: ValidationRound | undefined,
+    previousRound: ValidationRound | undefined,
     context: RequestContext,
   ) {
     const { state, appliedIndex: index } = this.consensus;
     const schema = requireSchema(state, schemaId);
     const schemaCount = state.of(schemas).size;
-    let checked = before;
-    if (!checked || checked.schemaCount !== schemaCount || isNonEmpty(state.of(schemas).changedAfter(checked.index))) {
+    let round = previousRound;
+    if (!round || round.schemaCount !== schemaCount || isNonEmpty(state.of(schemas).changedAfter(round.index))) {
       const inspected = await this.checks.requireStorable(content, schema);
       const affected = await this.impacts.findAffected(schema, this.checks.schemaText(content), inspected);
-      checked = { inspected, affected, schemaCount, index };
+      round = { inspected, affected, schemaCount, index };
     }
-    const { affected, inspected } = checked;
+    const { affected, inspected } = round;
     const { deadline } = context;
     const visibility = this.#visibilityFor(context, { content, inspected, affected });
-    const isIncremental = before !== undefined && fingerprintOf(before.affected) === fingerprintOf(affected);
+    const isIncremental =
+      previousRound !== undefined && fingerprintOf(previousRound.affected) === fingerprintOf(affected);
     rejectIfBreaking(
       await (isIncremental
-        ? this.impacts.checkChangedSince(affected, before.index, deadline, visibility)
+        ? this.impacts.checkChangedSince(affected, previousRound.index, deadline, visibility)
         : this.impacts.checkAll(affected, deadline, visibility)),
     );
-    // Configs written during this validation have a later index, so `apply` will request another round.
-    return { ...checked, index };
+    // Configs written during this validation have a later index, so `apply` rejects the update and another round runs.
+    return { ...round, index };
   }
 
   #visibilityFor(
@@ -217,10 +219,13 @@ export class SchemaChangesService {
     return impactVisibilityFor(state, context, ids, () => {
       // A schema may have been deleted concurrently.
       const stored = ids.flatMap((id) => state.withDeleted(schemas).get(id) ?? []);
-      const [held, ...dependents] = stored.map(withDraft);
-      const next = { draft: change.inspected.draft as Draft, content: change.content };
-      if (held === undefined || stored.length < ids.length) return false;
-      return isWiderSchema(held, next) && dependents.every((dependent) => isWiderSchema(dependent, dependent));
+      const [currentSchema, ...dependents] = stored.map(withDraft);
+      const proposedSchema = { draft: change.inspected.draft as Draft, content: change.content };
+      if (currentSchema === undefined || stored.length < ids.length) return false;
+      return (
+        isWiderSchema(currentSchema, proposedSchema) &&
+        dependents.every((dependent) => isWiderSchema(dependent, dependent))
+      );
     });
   }
 
@@ -251,11 +256,11 @@ const countConfigs = (count: number): string => (count === 1 ? '1 config' : `${c
 
 function describeBreaks(breaks: Impact['breaks'], count: number): readonly string[] {
   const truncationNote = breaks.length < count ? `; "breaks" lists the first ${breaks.length}` : '';
-  const [deleted] = breaks.flatMap(({ deletedProject }) => deletedProject ?? []);
-  const noteFields = `Configs of deleted projects, such as ${JSON.stringify(deleted)}, count for as long as those projects can be restored.`;
+  const [deletedProjectName] = breaks.flatMap(({ deletedProject }) => deletedProject ?? []);
+  const deletedProjectsNote = `Configs of deleted projects, such as ${JSON.stringify(deletedProjectName)}, count for as long as those projects can be restored.`;
   return [
     `${countConfigs(count)} would no longer be valid${truncationNote}.`,
-    ...(deleted === undefined ? [] : [noteFields]),
+    ...(deletedProjectName === undefined ? [] : [deletedProjectsNote]),
   ];
 }
 

@@ -58,8 +58,8 @@ const queueLimits = { running: 2, waiting: 16 };
 const maxBreaks = 100;
 const maxErrorsPerConfig = 10;
 /** The maximum number of configs, and of their characters, to validate before yielding to other requests. */
-const chunkRows = 256;
-const chunkCharacters = 1 << 20;
+const maxChunkConfigs = 256;
+const maxChunkCharacters = 1 << 20;
 
 /** Determines how a schema change would affect dependent schemas and configs. */
 @Injectable()
@@ -112,8 +112,8 @@ export class SchemaImpact {
   }
 
   /**
-   * Validates only the configs that changed after `since`. Bypasses the queue, because there are few of them and their
-   * writers may be paused.
+   * Validates only the configs that changed after the log index `since`. Bypasses the queue, because there are few
+   * such configs and writes to them may be paused.
    */
   async checkChangedSince(
     affected: readonly AffectedSchema[],
@@ -132,19 +132,19 @@ export class SchemaImpact {
   ): Promise<Impact> {
     const impact: MutableImpact = { breaks: [], brokenCount: 0, hidden: visibility.hidden, checked: 0 };
     for (const { schemaId, bundle } of affected) {
-      for (const all of this.#chunks(schemaId, since)) {
-        const chunk = all.filter(visibility.mayValidate);
-        // Sizing the chunk has resolved its secrets once already.
+      for (const fullChunk of this.#chunks(schemaId, since)) {
+        const chunk = fullChunk.filter(visibility.mayValidate);
+        // Building the chunk resolved its secrets to measure their size, which can be slow, so let other requests run.
         await setImmediate();
-        for (const part of this.#resolver.toValidationGroups(chunk, { schemaId, bundle }, visibility)) {
+        for (const group of this.#resolver.toValidationGroups(chunk, { schemaId, bundle }, visibility)) {
           let offset = 0;
-          while (offset < part.configs.length) {
+          while (offset < group.configs.length) {
             if (deadline.isExpired)
               reject(
                 'timeout',
                 `Only ${impact.checked} configs could be validated before the timeout. Nothing was changed.`,
               );
-            offset += await this.#validateBatch(part.bundle, part.configs.slice(offset), impact, visibility);
+            offset += await this.#validateBatch(group.bundle, group.configs.slice(offset), impact, visibility);
             await setImmediate();
           }
         }
@@ -160,14 +160,14 @@ export class SchemaImpact {
     impact: MutableImpact,
     { mayBeNamed }: ImpactVisibility,
   ): Promise<number> {
-    const verdicts = await this.validator.validateMany(
+    const results = await this.validator.validateMany(
       bundle,
       batch.map(({ content }) => content),
       impact.brokenCount < maxBreaks ? maxErrorsPerConfig : 0,
     );
-    for (const [position, { config }] of batch.slice(0, verdicts.length).entries()) {
+    for (const [position, { config }] of batch.slice(0, results.length).entries()) {
       const { projectId, key } = config;
-      const { valid = false, errors = [] } = verdicts[position] ?? {};
+      const { valid = false, errors = [] } = results[position] ?? {};
       if (valid) continue;
       if (!mayBeNamed(config)) impact.hidden += 1;
       else if (++impact.brokenCount <= maxBreaks)
@@ -178,8 +178,8 @@ export class SchemaImpact {
           ...this.#deletedProjectField(projectId),
         });
     }
-    impact.checked += verdicts.length;
-    return verdicts.length;
+    impact.checked += results.length;
+    return results.length;
   }
 
   #deletedProjectField(projectId: string): Pick<BrokenConfig, 'deletedProject'> {
@@ -210,7 +210,7 @@ export class SchemaImpact {
     for (const config of rows) {
       chunk.push(config);
       characters += (this.secrets.tryResolve(config) ?? config).content.length;
-      if (chunk.length < chunkRows && characters <= chunkCharacters) continue;
+      if (chunk.length < maxChunkConfigs && characters <= maxChunkCharacters) continue;
       yield chunk;
       [chunk, characters] = [[], 0];
     }
@@ -236,6 +236,6 @@ function toContentErrors(
   { content, secrets }: ConfigEntity,
   errors: readonly ValidationError[],
 ): readonly ValidationError[] {
-  const all = errors.map(inContent);
-  return secrets ? redactSecretErrors(content, all) : all;
+  const contentErrors = errors.map(inContent);
+  return secrets ? redactSecretErrors(content, contentErrors) : contentErrors;
 }

@@ -12,29 +12,29 @@ export interface FoundValue {
 const maxValues = 3;
 const maxExcerptLength = 200;
 /** Characters of context before the matching word. */
-const leadingContext = 60;
+const leadingContextChars = 60;
 
 /** Normalizes text so that case and the Unicode form of accents do not matter. */
 export const foldCase = (text: string): string => text.normalize('NFC').toLowerCase();
 
 /** Greedily picks a few values that together cover the search words, in either the value or its path. */
 export async function findMatchingValues(content: string, words: readonly string[]): Promise<readonly FoundValue[]> {
-  const found: FoundValue[] = [];
-  const slices = new TimeSlicer();
-  let missing = words.map(foldCase);
-  while (missing.length > 0 && found.length < maxValues) {
+  const values: FoundValue[] = [];
+  const slicer = new TimeSlicer();
+  let missingWords = words.map(foldCase);
+  while (missingWords.length > 0 && values.length < maxValues) {
     let [best, bestScore] = [undefined as FoundValue | undefined, 0];
     for (const leaf of leavesOf(content)) {
-      const leafScore = score(leaf, missing);
+      const leafScore = score(leaf, missingWords);
       if (leafScore > bestScore) [best, bestScore] = [leaf, leafScore];
-      if (slices.isOver) await slices.next();
+      if (slicer.isOver) await slicer.next();
     }
     if (!best) break;
     const { pointer, text } = best;
-    found.push({ pointer, text: excerpt(text, missing) });
-    missing = missing.filter((word) => !foldCase(`${pointer} ${text}`).includes(word));
+    values.push({ pointer, text: excerpt(text, missingWords) });
+    missingWords = missingWords.filter((word) => !foldCase(`${pointer} ${text}`).includes(word));
   }
-  return found;
+  return values;
 }
 
 /** A match in the value scores higher than a match in its path. */
@@ -58,7 +58,7 @@ function excerpt(text: string, words: readonly string[]): string {
   if (text.length <= maxExcerptLength) return text;
   const lower = text.toLowerCase();
   const offset = Math.min(...words.map((word) => lower.indexOf(word)).filter((position) => position >= 0), text.length);
-  const start = offset === text.length ? 0 : Math.max(0, offset - leadingContext);
+  const start = offset === text.length ? 0 : Math.max(0, offset - leadingContextChars);
   const end = start + maxExcerptLength;
   return `${start > 0 ? '…' : ''}${sliceWellFormed(text, start, end)}${end < text.length ? '…' : ''}`;
 }

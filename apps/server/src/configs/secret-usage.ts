@@ -8,11 +8,11 @@ import { TimeSlicer } from '../common/time-slicer';
 
 /** Limits the configs that reference one secret, because a rotation updates all of them in one log entry. */
 const maxReferences = 1_000;
-/** Concurrent writes can exceed `maxReferences`, and the secret must still be rotatable. */
+/** Higher than `maxReferences`, because concurrent writes can exceed that limit and the secret must still be rotatable. */
 const maxConfigsPerRotation = 2 * maxReferences;
-/** Limits the total characters of those configs, whose contents the rotation rewrites. */
+/** Limits the total characters of the configs that reference one secret, because a rotation rewrites their contents. */
 const maxReferencingChars = 16 * 1024 ** 2;
-/** Contents up to this size always fit, so most writes can skip scanning the other configs. */
+/** Contents up to this size cannot exceed the total limit, so most writes can skip scanning the other configs. */
 const smallContentChars = maxReferencingChars / maxReferences;
 /** Leaves room for the maximum number of small configs on top of the large ones, and for concurrent writes. */
 const maxCharsPerRotation = 4 * maxReferencingChars;
@@ -40,15 +40,15 @@ export async function enforceReferenceLimits(
   const isNew = (name: string): boolean => !Object.hasOwn(currentVersions, name);
   const isLarger = (name: string): boolean =>
     size > smallContentChars && (isNew(name) || size > (current?.content.length ?? 0));
-  const growing = names.filter((name) => isNew(name) || isLarger(name));
-  if (growing.length === 0) return;
-  for (const [name, { count, large }] of await measureUsage(state, { projectId, key }, growing)) {
+  const growingSecrets = names.filter((name) => isNew(name) || isLarger(name));
+  if (growingSecrets.length === 0) return;
+  for (const [name, { count, largeConfigChars }] of await measureUsage(state, { projectId, key }, growingSecrets)) {
     if (isNew(name) && count >= maxReferences)
-      reject('too-many-secrets', `${maxReferences} configs refer to the secret ${name} already: ${workaround}`);
-    if (isLarger(name) && large > 0 && large + size > maxReferencingChars)
+      reject('too-many-secrets', `${maxReferences} configs refer to the secret ${name} already: ${workaroundHint}`);
+    if (isLarger(name) && largeConfigChars > 0 && largeConfigChars + size > maxReferencingChars)
       reject(
         'too-many-secrets',
-        `The configs that refer to the secret ${name} would have ${large + size} characters, and a new value changes ${maxReferencingChars} together: ${workaround}`,
+        `The configs that refer to the secret ${name} would have ${largeConfigChars + size} characters, and a new value changes ${maxReferencingChars} together: ${workaroundHint}`,
       );
   }
 }
@@ -56,7 +56,7 @@ export async function enforceReferenceLimits(
 interface Usage {
   count: number;
   /** Total characters of the configs larger than `smallContentChars`. */
-  large: number;
+  largeConfigChars: number;
 }
 
 /** Computes the usage of all given secrets in one pass over the project's other configs. */
@@ -65,24 +65,24 @@ async function measureUsage(
   { projectId, key }: { readonly projectId: string; readonly key: string },
   names: readonly string[],
 ): Promise<ReadonlyMap<string, Usage>> {
-  const usages = new Map(names.map((name) => [name, { count: 0, large: 0 }]));
+  const usages = new Map(names.map((name) => [name, { count: 0, largeConfigChars: 0 }]));
   const others: ConfigEntity[] = [];
   for (const { row } of state.of(configs).walk('byProject', [projectId]))
     if (row.secrets && row.key !== key) others.push(row);
-  const slices = new TimeSlicer();
+  const slicer = new TimeSlicer();
   for (const config of others) {
     for (const name of Object.keys(secretVersionsOf(config))) {
       const usage = usages.get(name);
       if (!usage) continue;
       usage.count += 1;
-      if (config.content.length > smallContentChars) usage.large += config.content.length;
+      if (config.content.length > smallContentChars) usage.largeConfigChars += config.content.length;
     }
-    if (slices.isOver) await slices.next();
+    if (slicer.isOver) await slicer.next();
   }
   return usages;
 }
 
-const workaround = 'put its value under a second name too.';
+const workaroundHint = 'put its value under a second name too.';
 
 const totalChars = (referencing: readonly ConfigEntity[]): number =>
   referencing.reduce((sum, { content }) => sum + content.length, 0);

@@ -4,19 +4,19 @@ const maxBits = 65_536;
 const scratch = Buffer.alloc(maxBits / 8);
 
 /** Maps each UTF-16 code unit to its case-insensitive form (ECMA-262, Canonicalize). */
-const canonical = Uint16Array.from({ length: 65_536 }, (_, code) => {
+const caseFoldTable = Uint16Array.from({ length: 65_536 }, (_, code) => {
   const upper = String.fromCharCode(code).toUpperCase();
-  const keepsOwnForm = upper.length > 1 || (code >= 128 && upper.charCodeAt(0) < 128);
-  return keepsOwnForm ? code : upper.charCodeAt(0);
+  const isUnchanged = upper.length > 1 || (code >= 128 && upper.charCodeAt(0) < 128);
+  return isUnchanged ? code : upper.charCodeAt(0);
 });
 
 /** A case-insensitive trigram, represented by its bit position in the largest signature. */
 export type Gram = number;
 
 /**
- * Builds a bit set of the trigrams in a config's key and content. As in a Bloom filter, trigrams can share a bit, so it
- * can only rule a text out. It is stored as a Latin-1 string, the most compact form on the heap: 8 bytes to 8 KiB, plus
- * 24 bytes of overhead.
+ * Builds a bit set of the trigrams in a config's key and content. As in a Bloom filter, trigrams can share a bit, so a
+ * signature can prove only that a text is absent. The signature is stored as a Latin-1 string, the most compact form
+ * on the heap: 8 bytes to 8 KiB, plus 24 bytes of overhead.
  */
 export function signatureOf(key: string, content: string): string {
   let bits = minBits;
@@ -61,7 +61,7 @@ function addGrams(text: string, signature: Uint8Array, bits: number): void {
   let trigram = 0;
   for (let index = 0; index < text.length; index++) {
     // Seven bits per character, so that only the last three characters remain.
-    trigram = ((trigram << 7) ^ (canonical[text.charCodeAt(index)] ?? 0)) & 0x1fffff;
+    trigram = ((trigram << 7) ^ (caseFoldTable[text.charCodeAt(index)] ?? 0)) & 0x1fffff;
     if (index < 2) continue;
     const bit = Math.imul(trigram, 0x9e3779b1) >>> shift;
     signature[bit >>> 3] = (signature[bit >>> 3] ?? 0) | (1 << (bit & 7));

@@ -23,7 +23,7 @@ const splitWords = (text: string): readonly string[] => {
  */
 export class WordMatcher implements ConfigMatcher {
   readonly #words: readonly Word[];
-  #required: readonly Word[];
+  #requiredWords: readonly Word[];
 
   constructor(text: string, scope?: 'key') {
     const words = splitWords(text);
@@ -31,7 +31,7 @@ export class WordMatcher implements ConfigMatcher {
       text: word,
       matcher: new TextMatcher(word, scope),
     }));
-    this.#required = this.#words;
+    this.#requiredWords = this.#words;
   }
 
   get effort(): number {
@@ -41,11 +41,11 @@ export class WordMatcher implements ConfigMatcher {
   /** Call this with a project's names before matching its configs. */
   setProjectNames(names: readonly string[]): void {
     const remaining = this.#wordsNotIn(names);
-    this.#required = remaining.length > 0 ? remaining : this.#words;
+    this.#requiredWords = remaining.length > 0 ? remaining : this.#words;
   }
 
   matches(entry: VisitedRow<ConfigEntity>): boolean {
-    return this.#required.every(({ matcher }) => matcher.matches(entry));
+    return this.#requiredWords.every(({ matcher }) => matcher.matches(entry));
   }
 
   /** Returns the words that occur in none of these names. */

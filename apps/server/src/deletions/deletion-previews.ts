@@ -37,10 +37,10 @@ export class DeletionPreviews {
         `The project has these environments: ${listNames(environments.map((environment) => environment.name))}.`,
       );
     const counts = new Map<string, number>();
-    const slices = new TimeSlicer();
+    const slicer = new TimeSlicer();
     for (const id of [projectId, ...environments.map((environment) => environment.projectId)]) {
       counts.set(id, this.#countConfigs(id));
-      await slices.next();
+      await slicer.next();
     }
     return {
       name,

@@ -16,7 +16,7 @@ import { users } from '../users/users.table';
 import { removeWebhook } from '../webhooks/commands/remove-webhook.command';
 import { webhooks } from '../webhooks/webhooks.table';
 
-/** Limits each run, because the leader's other tasks wait for it. */
+/** Limits the purge steps per run, because the leader's other tasks wait for the run to finish. */
 const maxStepsPerRun = 20;
 
 /**
@@ -59,8 +59,8 @@ export class DeletionPurger implements LeaderTask, OnModuleInit {
   }
 
   /**
-   * Returns the oldest expired deletion, because it may reference newer ones. An environment comes before the project
-   * it was deleted with.
+   * Returns the oldest expired deletion. It must be purged first, because its row may reference rows that were deleted
+   * later. An environment comes before the project that it was deleted with.
    */
   #findExpired(): DeletionEntity | undefined {
     const { state, now } = this.consensus;

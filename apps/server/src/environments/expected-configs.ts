@@ -20,14 +20,15 @@ export async function parseExpectedConfigs(items: readonly unknown[]): Promise<r
   const errors = new ErrorList();
   const expected: ExpectedConfigDto[] = [];
   const positionByKey = new Map<string, number>();
-  const slices = new TimeSlicer();
+  const slicer = new TimeSlicer();
   for (const [position, item] of items.entries()) {
     if (errors.isFull) reject('validation-failed', { errors: errors.toUnfinishedArray() });
     const pointer = `/expected/${position}`;
     try {
       const config = pipe.transform(item, { type: 'body', metatype: ExpectedConfigDto }) as ExpectedConfigDto;
-      const other = positionByKey.get(config.key);
-      if (other !== undefined) errors.add({ pointer, message: `refers to the same config as /expected/${other}` });
+      const earlierPosition = positionByKey.get(config.key);
+      if (earlierPosition !== undefined)
+        errors.add({ pointer, message: `refers to the same config as /expected/${earlierPosition}` });
       positionByKey.set(config.key, position);
       expected.push(config);
     } catch (error) {
@@ -36,7 +37,7 @@ export async function parseExpectedConfigs(items: readonly unknown[]): Promise<r
         error.detail.errors.map((itemError) => ({ ...itemError, pointer: `${pointer}${itemError.pointer ?? ''}` })),
       );
     }
-    await slices.next();
+    await slicer.next();
   }
   if (!errors.isEmpty) reject('validation-failed', { errors: errors.toArray() });
   return expected;
@@ -54,19 +55,19 @@ export async function planExpected(
 ): Promise<readonly PlannedConfig[]> {
   const plan = new Map((await planPromotion(state, promotion)).map((planned) => [planned.key, planned]));
   const errors = new ErrorList();
-  const slices = new TimeSlicer();
-  const chosen: PlannedConfig[] = [];
+  const slicer = new TimeSlicer();
+  const selectedConfigs: PlannedConfig[] = [];
   for (const [position, config] of expected.entries()) {
     const { key, baseVersion, previousVersion } = config;
     const planned = plan.get(key);
     if (planned?.sourceVersion === baseVersion && isTargetUnchanged(planned.current, previousVersion))
-      chosen.push(planned);
+      selectedConfigs.push(planned);
     else if (planned || baseVersionOf(state, { projectId: promotion.environmentId, key }) !== baseVersion)
       errors.add({ pointer: `/expected/${position}`, ...describeConflict(state, promotion, config, planned) });
-    await slices.next();
+    await slicer.next();
   }
   if (!errors.isEmpty) reject('version-conflict', { errors: errors.toArray() });
-  return chosen;
+  return selectedConfigs;
 }
 
 /**
@@ -82,11 +83,13 @@ function describeConflict(
   { key, baseVersion, previousVersion }: ExpectedConfigDto,
   planned: PlannedConfig | undefined,
 ): Pick<InputError, 'message' | 'currentVersion'> {
-  const source = sourceVersionOf(state, promotion, key);
-  const current = planned?.current?.version ?? null;
+  const sourceVersion = sourceVersionOf(state, promotion, key);
+  const targetVersion = planned?.current?.version ?? null;
   const targetAction = previousVersion === null ? `create ${key}` : `replace version ${previousVersion} of ${key}`;
   const [action, actual] =
-    source === baseVersion ? [targetAction, current] : [`promote version ${baseVersion} of ${key}`, source];
+    sourceVersion === baseVersion
+      ? [targetAction, targetVersion]
+      : [`promote version ${baseVersion} of ${key}`, sourceVersion];
   if (actual === null) return { message: `Expected to ${action}, but that config does not exist.` };
   return { message: `Expected to ${action}, but the current version is ${actual}.`, currentVersion: actual };
 }

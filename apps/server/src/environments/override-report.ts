@@ -9,7 +9,9 @@ export type ConfigOverride = OverrideView & { readonly key: string; readonly isC
 
 /** Collects the overrides that a promotion keeps or removes, in as much detail as the response size limit allows. */
 export class OverrideReport {
+  /** The overrides that the environment keeps. */
   readonly kept: ConfigOverride[] = [];
+  /** Former overrides whose value now equals that of the base project. */
   readonly ended: ConfigOverride[] = [];
 
   constructor(private readonly budget: ResponseBudget) {}
@@ -21,8 +23,8 @@ export class OverrideReport {
   }
 
   /**
-   * Drops the values first, then the pointers, until the list fits. Every config with overrides keeps at least one
-   * entry.
+   * Shortens a config's overrides to fit the budget: first drops the values, then collapses the list into one entry.
+   * Every config with overrides keeps at least one entry.
    */
   async #fit(key: string, overrides: readonly OverrideText[]): Promise<readonly ConfigOverride[]> {
     if (overrides.length === 0) return [];

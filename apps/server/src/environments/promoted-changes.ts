@@ -9,7 +9,10 @@ import type { OverrideText } from './merge/merge-texts';
 import { TextMerge } from './merge/text-merge';
 import type { PlannedConfig } from './promotion-plan';
 
-/** The effect of a promotion on one config: at most one change, and the overrides that are kept or no longer differ. */
+/**
+ * The effect of a promotion on one config: at most one change, the overrides that remain (`kept`), and those that no
+ * longer differ from the base project (`ended`).
+ */
 export interface PromotedConfig {
   readonly key: string;
   readonly change: ChangeInput | null;
@@ -34,13 +37,13 @@ export class PromotedChanges {
     { environmentId, parentId }: { readonly environmentId: string; readonly parentId: string },
     maxOverrideBytes?: number,
   ): AsyncGenerator<PromotedConfig, void> {
-    for (const group of inBatches(plan, batchLimits, ({ current }) => current?.content.length ?? 0)) {
-      const neededVersions = group.flatMap(({ key, sourceVersion, baseVersion }) => [
+    for (const batch of inBatches(plan, batchLimits, ({ current }) => current?.content.length ?? 0)) {
+      const neededVersions = batch.flatMap(({ key, sourceVersion, baseVersion }) => [
         [key, sourceVersion] as const,
         ...(baseVersion === null ? [] : [[key, baseVersion] as const]),
       ]);
       const versions = await this.versions.read(parentId, neededVersions);
-      for (const planned of group) yield await this.#promote(planned, environmentId, versions, maxOverrideBytes);
+      for (const planned of batch) yield await this.#promote(planned, environmentId, versions, maxOverrideBytes);
       await setImmediate();
     }
   }
@@ -55,19 +58,19 @@ export class PromotedChanges {
     const source = versions(key, sourceVersion);
     const base = versions(key, planned.baseVersion);
     const [sourceContent, baseContent] = [source?.content ?? null, base?.content ?? null];
-    const untouched = { key, change: null, kept: [], ended: [] };
+    const noChange = { key, change: null, kept: [], ended: [] };
     const target = { projectId, key, baseVersion: sourceVersion };
     if (!current) {
-      const wasDeletedHere = baseContent !== null && !isNamed;
-      if (!source || sourceContent === null || wasDeletedHere) return untouched;
+      const wasDeletedInEnvironment = baseContent !== null && !isNamed;
+      if (!source || sourceContent === null || wasDeletedInEnvironment) return noChange;
       const { schemaId } = source;
       return {
-        ...untouched,
+        ...noChange,
         change: { operation: 'create', schemaId, content: new JsonText(sourceContent), ...target },
       };
     }
     if (sourceContent === baseContent && (sourceContent === null || source?.schemaId === base?.schemaId))
-      return untouched;
+      return noChange;
     const { content, kept, ended } = await this.textMerge.merge({
       base: baseContent,
       parent: sourceContent,
@@ -79,9 +82,10 @@ export class PromotedChanges {
     if (content === null) return { ...report, change: { operation: 'delete', expectedVersion, ...target } };
     // The config was deleted in the base project, but the environment keeps it because it has overrides.
     if (!source || sourceContent === null) return { ...report, change: null };
-    const followsSchema =
+    // Follow the base project to a new schema, unless the environment has chosen a different one.
+    const shouldSwitchSchema =
       baseContent !== null && current.schemaId === base?.schemaId && current.schemaId !== source.schemaId;
-    const schema = followsSchema ? { schemaId: source.schemaId } : {};
+    const schema = shouldSwitchSchema ? { schemaId: source.schemaId } : {};
     return {
       ...report,
       change: { operation: 'update', expectedVersion, content: new JsonText(content), ...schema, ...target },

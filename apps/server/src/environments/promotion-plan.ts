@@ -42,40 +42,41 @@ export function sourceVersionOf(state: StateView, { parentId, fromId }: Promotio
 }
 
 /**
- * Lists the configs to promote, sorted by key. All rows are read synchronously, so that no changeset in the base
- * project is split. They are then compared in time slices, because their number is unbounded.
+ * Lists the configs to promote, sorted by key. All rows are read synchronously, so that the plan never contains only
+ * part of a changeset in the base project. The rows are then compared in time slices, because their number is
+ * unbounded.
  */
 export async function planPromotion(state: StateView, promotion: PromotionInput): Promise<readonly PlannedConfig[]> {
   const { environmentId, parentId, fromId } = promotion;
-  const isNamed = promotion.keys !== null;
+  const isExplicitlyRequested = promotion.keys !== null;
   const isFromParent = fromId === parentId;
   const rows = {
-    living: isFromParent ? selectRows(state, configs, parentId, promotion) : [],
+    existing: isFromParent ? selectRows(state, configs, parentId, promotion) : [],
     deleted: isFromParent ? selectRows(state, configTombstones, parentId, promotion) : [],
     promoted: isFromParent ? [] : selectRows(state, configBases, fromId, promotion),
     bases: selectRows(state, configBases, environmentId, promotion),
     current: selectRows(state, configs, environmentId, promotion),
   };
-  const slices = new TimeSlicer();
+  const slicer = new TimeSlicer();
   const sources = new Map([
-    ...(await toEntries(rows.living, contentVersionOf, slices)),
-    ...(await toEntries(rows.deleted, ({ lastVersion }) => lastVersion, slices)),
-    ...(await toEntries(rows.promoted, ({ baseVersion }) => baseVersion, slices)),
+    ...(await toEntries(rows.existing, contentVersionOf, slicer)),
+    ...(await toEntries(rows.deleted, ({ lastVersion }) => lastVersion, slicer)),
+    ...(await toEntries(rows.promoted, ({ baseVersion }) => baseVersion, slicer)),
   ]);
-  await slices.next();
-  const bases = new Map(await toEntries(rows.bases, ({ baseVersion }) => baseVersion, slices));
-  const currentByKey = new Map(await toEntries(rows.current, (config) => config, slices));
+  await slicer.next();
+  const bases = new Map(await toEntries(rows.bases, ({ baseVersion }) => baseVersion, slicer));
+  const currentByKey = new Map(await toEntries(rows.current, (config) => config, slicer));
   // Include previously promoted keys, which may have been deleted since.
   const previouslyPromoted = isFromParent ? rows.bases : [];
-  const keys = isNamed
+  const keys = isExplicitlyRequested
     ? promotion.keys
-    : [...rows.living, ...rows.promoted, ...previouslyPromoted].map(({ key }) => key);
+    : [...rows.existing, ...rows.promoted, ...previouslyPromoted].map(({ key }) => key);
   const planned: PlannedConfig[] = [];
   for (const key of new Set([...keys].sort())) {
-    await slices.next();
+    await slicer.next();
     const [sourceVersion, baseVersion, current] = [sources.get(key), bases.get(key) ?? null, currentByKey.get(key)];
-    if (sourceVersion === undefined || (sourceVersion === baseVersion && (current || !isNamed))) continue;
-    planned.push({ key, sourceVersion, baseVersion, current, isNamed });
+    if (sourceVersion === undefined || (sourceVersion === baseVersion && (current || !isExplicitlyRequested))) continue;
+    planned.push({ key, sourceVersion, baseVersion, current, isNamed: isExplicitlyRequested });
   }
   return planned;
 }
@@ -94,12 +95,12 @@ const selectRows = <Row extends VersionedRow>(
 async function toEntries<Row extends { readonly key: string }, Value>(
   rows: readonly Row[],
   valueOf: (row: Row) => Value,
-  slices: TimeSlicer,
+  slicer: TimeSlicer,
 ): Promise<readonly (readonly [string, Value])[]> {
   const entries: (readonly [string, Value])[] = [];
   for (const row of rows) {
     entries.push([row.key, valueOf(row)]);
-    await slices.next();
+    await slicer.next();
   }
   return entries;
 }

@@ -21,7 +21,7 @@ import { key, version } from '../configs/configs.dto';
 import { AnyJson } from '../schemas/any-json';
 import { maxVersion } from '../schemas/expected-version';
 
-const positiveInteger = { message: 'must be a positive integer' };
+const positiveIntegerError = { message: 'must be a positive integer' };
 
 /** A subset of the fields of a dry run item. */
 export class ExpectedConfigDto {
@@ -31,8 +31,8 @@ export class ExpectedConfigDto {
   readonly key: string;
 
   @ApiProperty({ ...version, description: "The version of the base project's config to promote." })
-  @IsInt(positiveInteger)
-  @Min(1, positiveInteger)
+  @IsInt(positiveIntegerError)
+  @Min(1, positiveIntegerError)
   @Max(maxVersion)
   readonly baseVersion: number;
 
@@ -44,7 +44,7 @@ export class ExpectedConfigDto {
   })
   @ValidateIf((_dto, value) => value !== null)
   @IsInt({ message: 'must be a positive integer or null' })
-  @Min(1, positiveInteger)
+  @Min(1, positiveIntegerError)
   @Max(maxVersion)
   readonly previousVersion: number | null;
 }

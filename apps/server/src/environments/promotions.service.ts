@@ -44,7 +44,7 @@ export class PromotionsService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly series: ChangesetSeries,
-    private readonly changes: PromotedChanges,
+    private readonly promotedChanges: PromotedChanges,
     private readonly versions: ConfigVersions,
     private readonly textMerge: TextMerge,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
@@ -52,26 +52,26 @@ export class PromotionsService {
 
   async promote(projectId: string, dto: PromoteDto, context: RequestContext): Promise<PromotionResponse> {
     this.consensus.requireSupported(createEnvironment);
-    const finished = await this.series.findFinished(context);
-    if (finished) return { changesets: finished, kept: [], ended: [] };
+    const earlierChangesets = await this.series.findFinished(context);
+    if (earlierChangesets) return { changesets: earlierChangesets, kept: [], ended: [] };
     const expected = dto.expected && (await parseExpectedConfigs(dto.expected));
-    const promotion = await this.#resolve(projectId, dto, context);
+    const promotion = await this.#resolvePromotion(projectId, dto, context);
     const { state } = this.consensus;
     const plan = await (expected ? planExpected(state, promotion, expected) : planPromotion(state, promotion));
     // In a dry run, overrides and diffs share this budget. A real promotion iterates the plan twice, with a new budget
     // each time.
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     let report = new OverrideReport(budget);
-    const walk = (): AsyncGenerator<ChangeInput> => {
+    const iterateChanges = (): AsyncGenerator<ChangeInput> => {
       report = new OverrideReport(dto.dryRun ? budget : new ResponseBudget(this.settings.maxResponseBytes));
-      return this.#walk(plan, promotion, report);
+      return this.#generateChanges(plan, promotion, report);
     };
     const series = {
       title: 'Promotion',
       note: dto.note || null,
       emergency: dto.emergency,
       reads: [...new Set([promotion.parentId, promotion.fromId])],
-      items: { [Symbol.asyncIterator]: walk },
+      items: { [Symbol.asyncIterator]: iterateChanges },
       pointerOf: ({ key }: ChangeInput) => `/configs/${escapeToken(key)}`,
     };
     const changesets = dto.dryRun
@@ -98,12 +98,12 @@ export class PromotionsService {
     context: RequestContext,
   ): Promise<AsyncIterable<ChangeInput>> {
     const expectedItems = expected && (await parseExpectedConfigs(expected));
-    const promotion = await this.#resolve(projectId, dto, context);
+    const promotion = await this.#resolvePromotion(projectId, dto, context);
     const { state } = this.consensus;
     const plan = await (expectedItems
       ? planExpected(state, promotion, expectedItems)
       : planPromotion(state, promotion));
-    return { [Symbol.asyncIterator]: () => this.#walk(plan, promotion) };
+    return { [Symbol.asyncIterator]: () => this.#generateChanges(plan, promotion) };
   }
 
   /** Lists the differences between the config and its base version. */
@@ -126,12 +126,12 @@ export class PromotionsService {
     return environmentOf(this.consensus.state, projectId) ?? reject('not-an-environment');
   }
 
-  async *#walk(
+  async *#generateChanges(
     plan: readonly PlannedConfig[],
     promotion: PromotionInput,
     report?: OverrideReport,
   ): AsyncGenerator<ChangeInput, void> {
-    for await (const { key, change, kept, ended } of this.changes.compute(
+    for await (const { key, change, kept, ended } of this.promotedChanges.compute(
       plan,
       promotion,
       this.settings.maxResponseBytes,
@@ -141,7 +141,11 @@ export class PromotionsService {
     }
   }
 
-  async #resolve(environmentId: string, { from, keys }: PromoteDto, context: RequestContext): Promise<PromotionInput> {
+  async #resolvePromotion(
+    environmentId: string,
+    { from, keys }: PromoteDto,
+    context: RequestContext,
+  ): Promise<PromotionInput> {
     const environment = this.#requireEnvironment(environmentId);
     const { parentId } = environment;
     this.#requireViewer(parentId, context);
@@ -149,11 +153,11 @@ export class PromotionsService {
       from === undefined || from === parentId ? parentId : this.#resolveSibling(environment, from, context);
     const promotion = { environmentId, parentId, fromId, keys: keys ? [...new Set(keys)] : null };
     const errors = new ErrorList();
-    const slices = new TimeSlicer();
+    const slicer = new TimeSlicer();
     for (const [position, key] of (keys ?? []).entries()) {
       if (sourceVersionOf(this.consensus.state, promotion, key) === null)
         errors.add({ pointer: `/keys/${position}`, message: `there is no config ${key} to promote` });
-      await slices.next();
+      await slicer.next();
     }
     if (!errors.isEmpty) reject('config-not-found', { errors: errors.toArray() });
     return promotion;

@@ -11,8 +11,8 @@ import { apiKeyRegenerated } from './project.events';
 import { apiKeys } from './projects.table';
 
 /**
- * The first run scans all keys and each later run scans this many. The scan finds keys that arrived in a snapshot,
- * without an event.
+ * The first run scans all keys, and each later run scans this many. Scanning is needed to find keys that arrived in a
+ * snapshot, because those emit no event.
  */
 const keysPerRun = 500;
 
@@ -20,7 +20,8 @@ const keysPerRun = 500;
 @Injectable()
 export class ApiKeyExpiry implements LeaderTask, OnModuleInit {
   readonly name = 'expire replaced API keys';
-  readonly #projectIds = new Set<string>();
+  /** The projects that have a replaced key in its grace period. */
+  readonly #projectIdsToCheck = new Set<string>();
   readonly #walk = new TableWalk<ApiKeyEntity>(keysPerRun, ({ hash }) => hash);
   #hasScannedAll = false;
 
@@ -33,16 +34,16 @@ export class ApiKeyExpiry implements LeaderTask, OnModuleInit {
   onModuleInit(): void {
     this.tasks.register(this);
     this.events.on(apiKeyRegenerated, ({ payload: { project, previousKeyExpiresAt } }) => {
-      if (previousKeyExpiresAt !== null) this.#projectIds.add(project.id);
+      if (previousKeyExpiresAt !== null) this.#projectIdsToCheck.add(project.id);
     });
   }
 
   async perform(): Promise<void> {
     this.#scanKeys();
     const now = new Date(this.consensus.now).toISOString();
-    for (const projectId of [...this.#projectIds]) {
+    for (const projectId of [...this.#projectIdsToCheck]) {
       const expiryTimes = this.#expiryTimesOf(projectId);
-      if (expiryTimes.length === 0) this.#projectIds.delete(projectId);
+      if (expiryTimes.length === 0) this.#projectIdsToCheck.delete(projectId);
       else if (expiryTimes.some((expiresAt) => expiresAt <= now))
         await this.consensus.executeAsSystem(expireApiKeys, { projectId });
     }
@@ -57,7 +58,7 @@ export class ApiKeyExpiry implements LeaderTask, OnModuleInit {
   #scanKeys(): void {
     const keys = this.consensus.state.of(apiKeys);
     const batch = this.#hasScannedAll ? this.#walk.next(keys) : keys.all();
-    for (const { expiresAt, projectId } of batch) if (expiresAt !== null) this.#projectIds.add(projectId);
+    for (const { expiresAt, projectId } of batch) if (expiresAt !== null) this.#projectIdsToCheck.add(projectId);
     this.#hasScannedAll = true;
   }
 }

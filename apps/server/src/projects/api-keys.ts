@@ -21,7 +21,10 @@ export class ApiKeys {
     this.#failures = limits.create({ name: 'unknown-key', failures: maxFailuresPerMinute, windowSeconds: 60 });
   }
 
-  /** A key is valid while its row exists. Grace periods end through a log entry, not the local clock. */
+  /**
+   * Returns the ID of the key's project. A key is valid while its row exists, because grace periods are ended by a log
+   * entry and not by the local clock.
+   */
   projectOf(apiKey: string): string | undefined {
     return hasApiKeyLength(apiKey) ? this.projectOfHash(hashApiKey(apiKey)) : undefined;
   }

@@ -19,13 +19,13 @@ export interface DeletedProject {
 }
 
 export function findDeletedProject(state: StateView, projectId: string): DeletedProject | undefined {
-  const found = findDeleted(state, projects, projectId);
-  return found && toDeletedProject(found);
+  const deleted = findDeleted(state, projects, projectId);
+  return deleted && toDeletedProject(deleted);
 }
 
 /** Yields deleted projects in ID order, except environments that were deleted with their project. */
 export function* deletedProjects(state: StateView, after?: string): Generator<DeletedProject> {
-  for (const found of deletedRows(state, projects, after)) yield toDeletedProject(found);
+  for (const deleted of deletedRows(state, projects, after)) yield toDeletedProject(deleted);
 }
 
 export function toDeletedProject({ deletion, row }: Deleted<ProjectEntity>): DeletedProject {

@@ -3,7 +3,10 @@ import type { StateView } from '../consensus/state/state';
 import type { EnvironmentEntity } from './environment.entity';
 import { environments } from './projects.table';
 
-/** Limited because each environment has a copy of the base project's roles, and a revocation must visit all of them. */
+/**
+ * Environments per project are limited, because each has a copy of the base project's roles, and revoking a role must
+ * visit all of them.
+ */
 export const maxEnvironments = 50;
 
 /** Returns undefined if the project is not an environment. */
@@ -22,8 +25,8 @@ export const toStoredEnvironmentName = (parentId: string, name: string): string 
 const storedNamePattern = /^ ([^ ]+) (.*)$/su;
 
 /**
- * A project's name and base project, derived from its row alone, because the project may already be deleted when a
- * retried request is answered.
+ * A project's name and base project. They are derived from the project's row alone, because the project may already be
+ * deleted when the server responds to a retried request.
  */
 export interface ProjectIdentity {
   readonly name: string;

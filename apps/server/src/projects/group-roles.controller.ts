@@ -63,6 +63,7 @@ export class GroupRolesController {
     @Body() { role }: GroupRoleChangeDto,
     @Ctx() context: RequestContext,
   ) {
+    // `held` means that the group must already have a role.
     return this.#set({ projectId, group, role, when: 'held' }, context);
   }
 

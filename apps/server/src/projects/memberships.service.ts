@@ -33,11 +33,11 @@ export class MembershipsService {
   me(context: RequestContext): MeDto {
     const { state } = this.consensus;
     const user = requireActor(state, context);
-    const candidate = Array.from(projectsWithRole(state, user.id), (projectId) => ({
+    const candidates = Array.from(projectsWithRole(state, user.id), (projectId) => ({
       projectId,
       role: roleOf(state, context, projectId),
     }));
-    return { ...publicUser(user), roles: candidate.filter(hasRole).map(this.#withName) };
+    return { ...publicUser(user), roles: candidates.filter(hasRole).map(this.#withName) };
   }
 
   list(userId: string, { limit, cursor }: PageQuery): Page<ProjectRoleDto> {

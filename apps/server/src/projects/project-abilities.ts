@@ -1,9 +1,9 @@
 import type { RoleName } from '../roles/role.entity';
 
-const viewer = ['project.read', 'role.read', 'config.read', 'config.validate'] as const;
-const editor = [...viewer, 'config.update'] as const;
-const admin = [
-  ...editor,
+const viewerAbilities = ['project.read', 'role.read', 'config.read', 'config.validate'] as const;
+const editorAbilities = [...viewerAbilities, 'config.update'] as const;
+const adminAbilities = [
+  ...editorAbilities,
   'config.create',
   'config.change-schema',
   'config.rollback',
@@ -15,12 +15,16 @@ const admin = [
   'api-key.regenerate',
   'audit.read',
 ] as const;
-const systemAdmin = [...admin, 'project.delete'] as const;
+const systemAdminAbilities = [...adminAbilities, 'project.delete'] as const;
 
-export type Ability = (typeof systemAdmin)[number];
-export const abilities: readonly Ability[] = systemAdmin;
+export type Ability = (typeof systemAdminAbilities)[number];
+export const abilities: readonly Ability[] = systemAdminAbilities;
 
-const abilitiesByRole: Readonly<Record<RoleName, readonly Ability[]>> = { viewer, editor, admin };
+const abilitiesByRole: Readonly<Record<RoleName, readonly Ability[]>> = {
+  viewer: viewerAbilities,
+  editor: editorAbilities,
+  admin: adminAbilities,
+};
 
 const apiTokenAbilities: ReadonlySet<Ability> = new Set([
   ...(['project.read', 'config.read', 'config.validate', 'config.update', 'config.create'] as const),
@@ -33,6 +37,6 @@ export const abilitiesOfApiToken = (userAbilities: readonly Ability[], isEnviron
 
 /** Lists what a user may do in a project, so that clients can hide unavailable actions. */
 export const abilitiesOf = (role: RoleName | null, isAdmin: boolean, mayDelete = isAdmin): readonly Ability[] => {
-  if (isAdmin) return systemAdmin;
+  if (isAdmin) return systemAdminAbilities;
   return [...(role === null ? [] : abilitiesByRole[role]), ...(mayDelete ? (['project.delete'] as const) : [])];
 };

@@ -3,7 +3,7 @@ import type { ProjectEntity } from './project.entity';
 
 export const projectCreated = defineEvent('project.created')<{ readonly project: ProjectEntity }>();
 export const projectUpdated = defineEvent('project.updated')<{ readonly project: ProjectEntity }>();
-/** Also hides the project's configs, roles and keys, which emit no separate events. */
+/** Deleting a project also hides its configs, roles and keys, without separate events for them. */
 export const projectDeleted = defineEvent('project.deleted')<{ readonly projectId: string }>();
 /** A deleted project was restored with all of its data. */
 export const projectRestored = defineEvent('project.restored')<{ readonly projectId: string }>();

@@ -62,20 +62,23 @@ function latestExpiryFirst(a: ApiKeyEntity, b: ApiKeyEntity): number {
 }
 
 /**
- * Retires a project's keys when a new one is generated. Without a grace period, all of them are revoked immediately.
- * With one, the current key stays valid until `endsAt`, and earlier keys keep their expiry times.
+ * Retires a project's keys when a new one is generated. If `graceEndsAt` is null, all of them are revoked immediately.
+ * Otherwise the current key stays valid until then, and earlier keys keep their expiry times.
  */
 export function retireApiKeys(
   state: WritableState,
   projectId: string,
-  endsAt: string | null,
+  graceEndsAt: string | null,
   { at, index }: { readonly at: string; readonly index: number },
 ): void {
   const keys = state.of(apiKeys);
   const projectKeys = [...keys.list('byProject', [projectId])];
-  const current = projectKeys.filter(({ expiresAt }) => expiresAt === null);
-  const inGrace = projectKeys.filter(({ expiresAt }) => expiresAt !== null && expiresAt > at).sort(latestExpiryFirst);
-  const kept = endsAt === null ? [] : inGrace.slice(0, maxKeysInGrace - current.length);
-  for (const key of projectKeys) if (!kept.includes(key)) keys.delete(key.hash);
-  if (endsAt !== null) for (const key of current) keys.put({ ...key, expiresAt: endsAt, modIndex: index });
+  const currentKeys = projectKeys.filter(({ expiresAt }) => expiresAt === null);
+  const keysInGracePeriod = projectKeys
+    .filter(({ expiresAt }) => expiresAt !== null && expiresAt > at)
+    .sort(latestExpiryFirst);
+  const retainedKeys = graceEndsAt === null ? [] : keysInGracePeriod.slice(0, maxKeysInGrace - currentKeys.length);
+  for (const key of projectKeys) if (!retainedKeys.includes(key)) keys.delete(key.hash);
+  if (graceEndsAt !== null)
+    for (const key of currentKeys) keys.put({ ...key, expiresAt: graceEndsAt, modIndex: index });
 }

@@ -10,19 +10,24 @@ import { UserDto } from '../users/users.dto';
 import type { Ability } from './project-abilities';
 import { abilities } from './project-abilities';
 
-const projectId = '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22';
-const name = {
+const exampleProjectId = '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22';
+const nameProperty = {
   ...nameSchema,
   example: 'checkout',
   description: 'Must be unique. Leading and trailing whitespace is trimmed.',
 };
-const description = { type: String, nullable: true, maxLength: 2000, example: 'Settings of the checkout service' };
-const apiKey = {
+const descriptionProperty = {
+  type: String,
+  nullable: true,
+  maxLength: 2000,
+  example: 'Settings of the checkout service',
+};
+const apiKeyProperty = {
   pattern: '^cfg_[A-Za-z0-9_-]{43}$',
   example: 'cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt',
   description: 'The API key. It is returned only once, and not on a retry with the same Idempotency-Key.',
 };
-const myRole = {
+const myRoleProperty = {
   type: String,
   enum: [...roleNames, null],
   nullable: true,
@@ -31,11 +36,11 @@ const myRole = {
 };
 
 export class CreateProjectDto {
-  @ApiProperty(name)
+  @ApiProperty(nameProperty)
   @IsName()
   readonly name: string;
 
-  @ApiPropertyOptional(description)
+  @ApiPropertyOptional(descriptionProperty)
   @IsOptional()
   @IsString()
   @MaxLength(2000)
@@ -43,12 +48,12 @@ export class CreateProjectDto {
 }
 
 export class UpdateProjectDto {
-  @ApiPropertyOptional(name)
+  @ApiPropertyOptional(nameProperty)
   @ValidateIf((_dto, value) => value !== undefined)
   @IsName()
   readonly name?: string;
 
-  @ApiPropertyOptional(description)
+  @ApiPropertyOptional(descriptionProperty)
   @IsOptional()
   @IsString()
   @MaxLength(2000)
@@ -72,20 +77,20 @@ export class DeleteProjectQuery extends DryRunQuery {
 }
 
 export class RestoreProjectDto {
-  @ApiPropertyOptional({ ...name, description: 'A new name, in case the old one has been reused.' })
+  @ApiPropertyOptional({ ...nameProperty, description: 'A new name, in case the old one has been reused.' })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsName()
   readonly name?: string;
 }
 
 export class ProjectDto extends RestorableDto {
-  @ApiProperty({ example: projectId })
+  @ApiProperty({ example: exampleProjectId })
   readonly id: string;
 
   @ApiProperty({ example: 'checkout' })
   readonly name: string;
 
-  @ApiProperty(description)
+  @ApiProperty(descriptionProperty)
   readonly description: string | null;
 
   @ApiProperty({ example: 'QrSt', description: 'The last characters of the current API key.' })
@@ -102,12 +107,12 @@ export class ProjectDto extends RestorableDto {
   @ApiProperty({ type: String, nullable: true, example: null, description: 'For an environment, its name.' })
   readonly environment: string | null;
 
-  @ApiProperty(myRole)
+  @ApiProperty(myRoleProperty)
   readonly myRole: RoleName | null;
 }
 
 export class CreatedProjectDto extends ProjectDto {
-  @ApiPropertyOptional(apiKey)
+  @ApiPropertyOptional(apiKeyProperty)
   readonly apiKey?: string;
 }
 
@@ -128,7 +133,7 @@ export class RegenerateApiKeyDto {
 }
 
 export class RegeneratedApiKeyDto {
-  @ApiPropertyOptional(apiKey)
+  @ApiPropertyOptional(apiKeyProperty)
   readonly apiKey?: string;
 
   @ApiProperty({ example: 'QrSt' })
@@ -145,7 +150,7 @@ export class RegeneratedApiKeyDto {
 }
 
 export class ProjectPermissionsDto {
-  @ApiProperty(myRole)
+  @ApiProperty(myRoleProperty)
   readonly role: RoleName | null;
 
   @ApiProperty({
@@ -164,13 +169,13 @@ export class ProjectPermissionsDto {
 }
 
 export class ProjectRoleDto {
-  @ApiProperty({ example: projectId })
+  @ApiProperty({ example: exampleProjectId })
   readonly projectId: string;
 
   @ApiProperty({ example: 'checkout' })
   readonly projectName: string;
 
-  @ApiPropertyOptional({ example: projectId, description: 'For an environment, the ID of its base project.' })
+  @ApiPropertyOptional({ example: exampleProjectId, description: 'For an environment, the ID of its base project.' })
   readonly parentId?: string;
 
   @ApiProperty({ enum: roleNames, enumName: 'RoleName', example: 'editor' })

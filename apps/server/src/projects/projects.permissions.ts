@@ -42,12 +42,14 @@ export const projectPermissions: readonly PermissionRule[] = [
   {
     rule: systemAdminOfProject.rule,
     check: (state, caller, subject) => {
-      const projectId = projectOf(state, caller, subject);
+      const projectId = requireProjectId(state, caller, subject);
       if (isAdminOfBaseProject(state, caller, projectId)) return;
       const { actor } = requireMember(state, caller, projectId);
       if (actor.isAdmin) return rejectApiToken(state, caller, projectId);
-      const orParent = environmentOf(state, projectId) ? ', or the role admin in the project of the environment' : '';
-      reject('forbidden', `This needs a system administrator${orParent}.`);
+      const baseProjectHint = environmentOf(state, projectId)
+        ? ', or the role admin in the project of the environment'
+        : '';
+      reject('forbidden', `This needs a system administrator${baseProjectHint}.`);
     },
   },
 ];
@@ -90,11 +92,14 @@ export function checkProjectRole(
 ): void {
   const requiredRole = roleNames.find((role) => role === argument);
   if (!requiredRole) throw new Error(`there is no project role ${argument}`);
-  requireProjectRole(state, caller, projectOf(state, caller, subject), requiredRole);
+  requireProjectRole(state, caller, requireProjectId(state, caller, subject), requiredRole);
 }
 
-/** Checks the actor first, so that unauthenticated callers cannot discover which projects exist. */
-function projectOf(state: StateView, caller: Caller, { projectId }: PermissionSubject): string {
+/**
+ * Returns the ID of the subject's project. Checks the actor first, so that unauthenticated callers cannot discover
+ * which projects exist.
+ */
+function requireProjectId(state: StateView, caller: Caller, { projectId }: PermissionSubject): string {
   requireActor(state, caller);
   return requireProject(state, String(projectId)).id;
 }

@@ -47,7 +47,7 @@ export class ProjectsService {
     if (query.deleted) return this.#listDeleted(query, context);
     const { state } = this.consensus;
     return namedPage(query, this.settings.maxResponseBytes, {
-      rowsAfter: (after) => selectListed(visibleProjects(state, context, after), query.include),
+      rowsAfter: (after) => filterEnvironments(visibleProjects(state, context, after), query.include),
       nameOf: (project) => parseProjectName(project).name,
       searchableTexts: (project) => [parseProjectName(project).name, project.description],
       present: (project) => toProjectView(state, context, project),
@@ -56,12 +56,12 @@ export class ProjectsService {
 
   #listDeleted(query: ListProjectsQuery, context: RequestContext): Page<ProjectView> {
     const { state } = this.consensus;
-    const restorable = function* (after?: string) {
+    const restorableProjects = function* (after?: string) {
       for (const deleted of deletedProjects(state, after))
         if (mayRestore(state, context, deleted)) yield { ...deleted, id: deleted.project.id };
     };
     return namedPage(query, this.settings.maxResponseBytes, {
-      rowsAfter: restorable,
+      rowsAfter: restorableProjects,
       nameOf: ({ name }) => name,
       searchableTexts: ({ name, project }) => [name, project.description],
       present: ({ project, deletion }) => ({
@@ -160,7 +160,7 @@ export class ProjectsService {
 }
 
 /** Filters out environments unless they were requested. */
-function* selectListed(
+function* filterEnvironments(
   projects: Iterable<ProjectEntity>,
   include: 'environments' | undefined,
 ): Generator<ProjectEntity> {

@@ -14,7 +14,7 @@ export function* visibleProjects(
   caller: Caller,
   after: string | undefined,
 ): Generator<ProjectEntity> {
-  const visible = visibleProjectIds(state, caller, after);
-  if (visible === null) return yield* state.of(projects).all({ after });
-  for (const projectId of visible) yield requireProject(state, projectId);
+  const projectIds = visibleProjectIds(state, caller, after);
+  if (projectIds === null) return yield* state.of(projects).all({ after });
+  for (const projectId of projectIds) yield requireProject(state, projectId);
 }

@@ -6,7 +6,7 @@ import { secretNamePattern } from './core/secret.rules';
 
 export const secretName = { pattern: secretNamePattern.source, maxLength: 255, example: 'db-password' };
 
-const expectedVersion = {
+const expectedVersionProperty = {
   type: 'integer',
   minimum: 0,
   maximum: maxVersion,
@@ -24,7 +24,7 @@ export class PutSecretDto {
   @IsString({ message: 'must be a string' })
   readonly value: string;
 
-  @ApiPropertyOptional(expectedVersion)
+  @ApiPropertyOptional(expectedVersionProperty)
   @IsOptional()
   @IsInt(versionMessage)
   @Min(0, versionMessage)

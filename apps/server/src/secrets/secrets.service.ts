@@ -31,10 +31,16 @@ import type { PutSecretDto, SecretDto } from './secrets.dto';
 const maxValueBytes = 64 * 1024;
 
 interface SecretUsage {
+  /** The keys of configs that reference the secret. */
   readonly usedBy: string[];
+  /**
+   * The keys of configs whose reference is still plain content, because they were written before the project had
+   * secrets.
+   */
   readonly namedBy: string[];
 }
 
+/** Lists, sets, rotates and deletes the secrets of a project. */
 @Injectable()
 export class SecretsService {
   constructor(
@@ -87,8 +93,8 @@ export class SecretsService {
   async #requireConfigsStayValid({ projectId, name }: SecretName, value: string): Promise<void> {
     const { state } = this.consensus;
     const errors: InputError[] = [];
-    const broken: string[] = [];
-    const slices = new TimeSlicer();
+    const brokenConfigs: string[] = [];
+    const slicer = new TimeSlicer();
     for (const { key, schemaId, content } of findReferencingConfigs(state, projectId, name)) {
       try {
         const text = this.values.resolveText(state, projectId, content, { [name]: value });
@@ -98,14 +104,16 @@ export class SecretsService {
         if (error.code === 'payload-too-large') reject(error.code, `${key}: ${error.message}`);
         if (error.code !== 'content-invalid') throw error;
         const configErrors = error.detail.errors ?? [];
-        broken.push(`${key} (${[...new Set(configErrors.map(({ keyword = 'schema' }) => keyword))].join(', ')})`);
+        brokenConfigs.push(
+          `${key} (${[...new Set(configErrors.map(({ keyword = 'schema' }) => keyword))].join(', ')})`,
+        );
         if (errors.length < maxListedNames)
           errors.push(...configErrors.map(({ message }) => ({ pointer: '/value', message: `${key}: ${message}` })));
       }
-      await slices.next();
+      await slicer.next();
     }
-    if (broken.length === 0) return;
-    const detail = `This value would make the following configs invalid: ${listNames(broken)}.`;
+    if (brokenConfigs.length === 0) return;
+    const detail = `This value would make the following configs invalid: ${listNames(brokenConfigs)}.`;
     reject('content-invalid', { detail, errors: errors.slice(0, maxListedNames) });
   }
 
@@ -113,12 +121,12 @@ export class SecretsService {
   async #findUsage(projectId: string, rows: readonly SecretEntity[]): Promise<ReadonlyMap<string, SecretUsage>> {
     const usage = new Map<string, SecretUsage>(rows.map(({ name }) => [name, { usedBy: [], namedBy: [] }]));
     if (usage.size === 0) return usage;
-    const slices = new TimeSlicer();
+    const slicer = new TimeSlicer();
     for (const config of [...this.consensus.state.of(configs).list('byProject', [projectId])]) {
-      const used = secretVersionsOf(config);
+      const usedVersions = secretVersionsOf(config);
       for (const name of secretNamesIn(config.content))
-        usage.get(name)?.[Object.hasOwn(used, name) ? 'usedBy' : 'namedBy'].push(config.key);
-      if (slices.isOver) await slices.next();
+        usage.get(name)?.[Object.hasOwn(usedVersions, name) ? 'usedBy' : 'namedBy'].push(config.key);
+      if (slicer.isOver) await slicer.next();
     }
     return usage;
   }

@@ -45,17 +45,17 @@ export class RestorationsService {
   async propose(projectId: string, { at, keys }: RestoreDto, context: RequestContext): Promise<Proposal> {
     const pointInTime = await this.pointsInTime.find({ projectId }, at, { pointer: '/at' }, context);
     const project = { projectId, pointInTime };
-    const changed = keys
+    const changedKeyBatches = keys
       ? [this.#requestedKeys(projectId, pointInTime, [...new Set(keys)])]
       : this.#changedKeys(project, context);
-    return this.proposals.propose(this.#changes(project, changed, context), context);
+    return this.proposals.propose(this.#generateChanges(project, changedKeyBatches, context), context);
   }
 
   #requestedKeys(projectId: string, pointInTime: PointInTime, keys: readonly string[]): readonly ChangedKey[] {
     const { state } = this.consensus;
-    const errors = keys.flatMap((key, target) =>
+    const errors = keys.flatMap((key, position) =>
       lastVersionOf(state, { projectId, key }) === 0
-        ? [{ pointer: `/keys/${target}`, message: `config ${key} has never existed` }]
+        ? [{ pointer: `/keys/${position}`, message: `config ${key} has never existed` }]
         : [],
     );
     if (errors.length > 0) reject('config-not-found', { errors });
@@ -82,26 +82,26 @@ export class RestorationsService {
     }
   }
 
-  async *#changes(
+  async *#generateChanges(
     project: ProjectAtTime,
-    changed: Iterable<readonly ChangedKey[]>,
+    changedKeyBatches: Iterable<readonly ChangedKey[]>,
     context: RequestContext,
   ): AsyncGenerator<ChangeInput, void> {
     const { projectId } = project;
-    for (const keys of changed) {
-      const found = await this.historicalConfigs.find(
+    for (const keys of changedKeyBatches) {
+      const pastConfigsByKey = await this.historicalConfigs.find(
         project,
         keys.flatMap(({ past }) => past ?? []),
         context,
       );
-      for (const group of inBatches(keys, batchLimits, ({ key }) => found.get(key)?.bytes ?? 0)) {
-        const pastConfigs = group.flatMap(({ key }) => found.get(key) ?? []);
+      for (const batch of inBatches(keys, batchLimits, ({ key }) => pastConfigsByKey.get(key)?.bytes ?? 0)) {
+        const pastConfigs = batch.flatMap(({ key }) => pastConfigsByKey.get(key) ?? []);
         const contents = await this.versions.read(
           projectId,
           pastConfigs.map(({ key, version }) => [key, version]),
         );
-        for (const { key } of group) {
-          const past = found.get(key);
+        for (const { key } of batch) {
+          const past = pastConfigsByKey.get(key);
           const content = past && contents(key, past.version)?.content;
           const change = toRestoreChange(this.consensus.state, { projectId, key }, past, content ?? null);
           if (change) yield change;

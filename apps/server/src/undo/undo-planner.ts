@@ -19,6 +19,10 @@ export interface UndoPlan {
 
 type ChangedConfig = Pick<ItemWithRevisions, 'projectId' | 'key' | 'before' | 'after' | 'baseBefore'>;
 
+/**
+ * Undoes one change with a three-way merge: the change's result is the base, and the content before the change is
+ * merged into the current content.
+ */
 export async function planUndo(
   state: StateView,
   textMerge: Pick<TextMerge, 'merge'>,

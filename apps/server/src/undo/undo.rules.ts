@@ -12,7 +12,7 @@ import type { UndoDto } from './undo.dto';
 
 /**
  * Describes how the caller can undo these items, or returns null if the caller lacks the required roles. `now` is the
- * log's clock.
+ * current time of the replicated log.
  */
 export function describeUndo(
   state: StateView,

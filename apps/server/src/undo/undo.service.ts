@@ -45,7 +45,7 @@ export class UndoService {
 
   async propose(index: number, context: RequestContext): Promise<Proposal> {
     const items = await this.#loadItems(index, context);
-    return this.proposals.propose(this.#undoChanges(items), context);
+    return this.proposals.propose(this.#generateUndoChanges(items), context);
   }
 
   async #loadItems(index: number, context: RequestContext): Promise<readonly ItemWithRevisions[]> {
@@ -84,7 +84,7 @@ export class UndoService {
     return { projectId, key, operation, version, previousVersion: before?.version ?? null, before, after, baseBefore };
   }
 
-  async *#undoChanges(items: readonly ItemWithRevisions[]): AsyncGenerator<ChangeInput, void> {
+  async *#generateUndoChanges(items: readonly ItemWithRevisions[]): AsyncGenerator<ChangeInput, void> {
     for (const item of items) {
       const { projectId, key } = item;
       const {

@@ -12,7 +12,7 @@ import { anyUser } from '../../users/users.permissions';
 import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
 import { changeRequestAuditNote, resultOf, writeChangeRequest } from '../write-change-request.rules';
 
-/** Opens a change request. Its items go to the history; the in-memory state keeps only their hash. */
+/** Opens a change request. Its items are stored in a history table; the in-memory state keeps only their hash. */
 export const openChangeRequest = defineCommand<ChangeRequestInput, ChangeRequestResult>({
   type: 'request.open',
   version: 1,

@@ -9,7 +9,7 @@ export interface StopChangeRequest {
   readonly requestId: string;
   /** The hash of the version that could not be published, so that a concurrent edit is not stopped. */
   readonly hash: string;
-  /** A failed change request stays open for its author to fix. A withdrawn one is closed. */
+  /** The new state. A failed change request stays open for its author to fix. A withdrawn one is closed. */
   readonly as: 'failed' | 'withdrawn';
   readonly problem: string;
 }
@@ -20,16 +20,22 @@ export const stopChangeRequest = defineCommand<StopChangeRequest, ChangeRequestR
   version: 1,
   since: 3,
   requires: theSystem,
-  apply(state, { requestId, hash, as: next, problem }, context) {
+  apply(state, { requestId, hash, as: nextState, problem }, context) {
     const changeRequest = state.of(changeRequests).get(requestId) ?? reject('request-not-found');
     requireUnchangedHash(changeRequest, hash);
-    if (next === 'failed' && changeRequest.state === 'rejected')
+    if (nextState === 'failed' && changeRequest.state === 'rejected')
       reject('request-not-ready', 'It was rejected meanwhile.');
     const result = resultOf(state, changeRequest);
-    recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: next, note: problem }, context);
+    recordEvent(
+      state,
+      changeRequest,
+      requiredRolesOf(state, changeRequest),
+      { type: nextState, note: problem },
+      context,
+    );
     setTimer(state, requestId, null, context);
-    if (next === 'withdrawn') closeChangeRequest(state, { ...changeRequest, problem }, next, context);
-    else state.of(changeRequests).put({ ...changeRequest, state: next, problem, modIndex: context.index });
+    if (nextState === 'withdrawn') closeChangeRequest(state, { ...changeRequest, problem }, nextState, context);
+    else state.of(changeRequests).put({ ...changeRequest, state: nextState, problem, modIndex: context.index });
     return result;
   },
   audit: ({ requestId }, result) => changeRequestAuditNote('stop', requestId, result),

@@ -19,7 +19,7 @@ export interface WithdrawChangeRequest {
   readonly note: string | null;
 }
 
-/** Allowed for authors, and for admins of all its projects, because the author may have left. */
+/** Withdraws a change request. Allowed for its authors and, because they may have left, for admins of all its projects. */
 export const withdrawChangeRequest = defineCommand<WithdrawChangeRequest, ChangeRequestResult>({
   type: 'request.withdraw',
   version: 1,

@@ -24,7 +24,7 @@ import type { ChangeRequestEntity } from './change-request.entity';
 import type { ClosedState } from './closed-request.entity';
 import type { RequestEventType } from './request-event.entity';
 
-/** Per project, so that a runaway script cannot exhaust memory. */
+/** The limit on pending change requests per project, so that a runaway script cannot exhaust memory. */
 export const maxChangeRequests = 500;
 
 /** A project affected by a change request, and the role required in that project. */
@@ -60,8 +60,11 @@ export function* changeRequestsOf(state: StateView, projectId: string): Generato
   }
 }
 
-/** Per user and project, so that one runaway script cannot block other users' emergency changes. */
-const maxUnacknowledged = 500;
+/**
+ * The limit on unacknowledged emergency changes. It applies per user and project, so that one runaway script cannot
+ * block other users.
+ */
+const maxUnacknowledgedEmergencies = 500;
 
 /**
  * Bounds the unacknowledged emergencies held in memory. Runs before proposing, because the released commands have no
@@ -72,7 +75,7 @@ export function enforceEmergencyLimit(state: StateView, { actorId }: Caller, pro
   let count = 0;
   for (const { emergency, createdBy } of changeRequestsOf(state, projectId))
     if (emergency !== null && createdBy === actorId) count += 1;
-  if (count >= maxUnacknowledged)
+  if (count >= maxUnacknowledgedEmergencies)
     reject(
       'too-many-emergencies',
       `${count} of your emergency changes in this project are unacknowledged. Ask another editor to acknowledge some (cg approve ID), or to make this change.`,
@@ -128,7 +131,9 @@ export const validApprovals = (state: StateView, changeRequest: ChangeRequestEnt
 
 /** Fields present on a config whose current value is a temporary change. */
 export interface ExpiryFields {
+  /** When the temporary change expires. */
   readonly until?: string;
+  /** The ID of the change request that made the temporary change. */
   readonly untilBy?: string;
 }
 

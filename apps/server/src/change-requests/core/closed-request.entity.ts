@@ -1,6 +1,7 @@
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../../database/columns';
 
+/** `ended` means that a temporary change has expired or was reverted. */
 export type ClosedState = 'published' | 'ended' | 'withdrawn';
 
 @Entity({ name: 'closed_requests', comment: 'Change requests in a final state; append-only.' })

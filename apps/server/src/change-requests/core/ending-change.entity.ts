@@ -3,6 +3,10 @@ import { safeInteger } from '../../database/columns';
 import { ProjectEntity } from '../../projects/project.entity';
 import { ChangeRequestEntity } from './change-request.entity';
 
+/**
+ * Marks a config whose current value is a temporary change, and links it to the change request that holds the expiry
+ * time.
+ */
 @Entity({
   name: 'ending_changes',
   comment: 'Configs with an active temporary change, and the change request that made it.',

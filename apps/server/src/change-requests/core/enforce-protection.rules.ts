@@ -12,8 +12,8 @@ import { recordEvent } from './change-request.rules';
 import type { UndoableChangeEntity } from './undoable-change.entity';
 
 /**
- * Why a change to a protected project is allowed: an approved change request, an emergency, the expiry of a temporary
- * change, or the rotation of a referenced secret.
+ * Why a change to a protected project is allowed: an approved change request (`request`), an emergency (`emergency`),
+ * the expiry of a temporary change (`end`), or the rotation of a referenced secret (`secret`).
  */
 export type ChangeAuthorization = 'request' | 'emergency' | 'end' | 'secret';
 
@@ -105,7 +105,7 @@ export function recordEmergency(
 }
 
 const hourMs = 3_600_000;
-/** Expired rows pruned per write. More than one, so the backlog shrinks. */
+/** The number of expired undo records deleted per write. It is more than one, so that a backlog shrinks. */
 const maxPrunedPerWrite = 5;
 
 const hashValue = (value: ConfigValue): string =>

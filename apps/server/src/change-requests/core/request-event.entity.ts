@@ -1,6 +1,7 @@
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../../database/columns';
 
+/** `ended` is the expiry of a temporary change, and `seen` is the acknowledgement of an emergency change. */
 export const requestEventTypes = [
   ...(['opened', 'edited', 'approved', 'rejected', 'withdrawn', 'published', 'failed', 'ended'] as const),
   ...(['emergency', 'seen'] as const),

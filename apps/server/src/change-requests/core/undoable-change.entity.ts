@@ -9,6 +9,7 @@ import { ProjectEntity } from '../../projects/project.entity';
 @Unique('undoable_changes_config_unique', ['projectId', 'key'], { deferrable: 'INITIALLY DEFERRED' })
 @Index('undoable_changes_by_project', ['projectId'])
 export class UndoableChangeEntity {
+  /** When the undo window closes. */
   @PrimaryColumn({ ...timestamp })
   readonly until: string;
 

@@ -40,7 +40,7 @@ export const applyChangesetV1 = defineCommand<ApplyChangeset, AppliedChangeset>(
       : hashProjectIds(projectsOf(items));
     return { subject: { type: 'changeset', id }, summary: appendSummaryHash(description, hash) };
   },
-  /** These rows link the record to each project's audit log. */
+  /** Stores one row per project, so that the rejection appears in each project's audit log. */
   recordRejection(state, { items }, { index }) {
     for (const projectId of projectsOf(items)) state.append(rejectedChangesets, { index, projectId });
   },
@@ -65,15 +65,15 @@ export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
   audit(payload, result) {
     const { request, emergency } = payload;
     const record = applyChangesetV1.audit(payload, result);
-    const marked = request ? `publish request: ${record.summary}` : record.summary;
-    return { ...record, summary: emergency === undefined ? marked : `in an emergency (${emergency}): ${marked}` };
+    const summary = request ? `publish request: ${record.summary}` : record.summary;
+    return { ...record, summary: emergency === undefined ? summary : `in an emergency (${emergency}): ${summary}` };
   },
 });
 
 export interface ExpireChanges extends ApplyChangeset {
   /** The ID of the change request that has expired. */
   readonly ends: string;
-  /** Values that are left in place because they were modified after publishing. */
+  /** The keys of the configs that were not fully reverted, because they were modified after publishing. */
   readonly kept: readonly string[];
 }
 
@@ -84,9 +84,9 @@ export const expireChanges = defineCommand<ExpireChanges, AppliedChangeset>({
   since: 3,
   requires: theSystem,
   apply(state, payload, context) {
-    const request = requireExpired(state, payload.ends, context);
+    const changeRequest = requireExpired(state, payload.ends, context);
     const applied = applyAll(state, payload, { ...context, authorization: 'end' }, applyUnlessNoOp);
-    closeExpired(state, request, payload.kept, context);
+    closeExpired(state, changeRequest, payload.kept, context);
     return applied;
   },
 });
@@ -111,16 +111,16 @@ function applyAll(
       checkProjectRole(state, context, { ...item }, commandByOperation[item.operation].requires.argument),
     );
   tryEach(items, (item) => requireExpectedVersion(state, item));
-  const changes = new Map<string, ConfigEvent[]>();
+  const eventsByProject = new Map<string, ConfigEvent[]>();
   const applied: AppliedItem[] = [];
   tryEach(items, (item, position) => {
-    const events = changes.get(item.projectId) ?? [];
-    changes.set(item.projectId, events);
+    const events = eventsByProject.get(item.projectId) ?? [];
+    eventsByProject.set(item.projectId, events);
     applied.push(apply(collectEvents(state, events), item, note, context));
     state.append(changesetItems, { index, place: position, ...(applied.at(-1) as AppliedItem) });
   });
   state.append(changesets, { index, id: changesetId, title, note, reverts, createdAt: at, createdBy: actorId });
-  for (const [projectId, events] of changes)
+  for (const [projectId, events] of eventsByProject)
     if (events.length > 0) state.emit(configsChanged({ projectId, changes: events }));
   return { id: changesetId, index, at, items: applied };
 }
@@ -132,11 +132,11 @@ function applyItem(
   context: AuthorizedContext,
 ): AppliedItem {
   const { projectId, key, operation } = item;
-  const before = lastVersionOf(state, item);
+  const lastVersion = lastVersionOf(state, item);
   // With a spread followed by a property, V8 would create a new hidden class for every item.
   const command = Object.assign({}, item, { note });
   const { version } = commandByOperation[operation].apply(state, command as never, context);
-  return { projectId, key, operation, version, previousVersion: operation === 'create' ? null : before };
+  return { projectId, key, operation, version, previousVersion: operation === 'create' ? null : lastVersion };
 }
 
 /** Wraps the state to collect the events of single-config commands, which are then emitted as one event. */

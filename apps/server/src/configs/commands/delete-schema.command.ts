@@ -25,6 +25,7 @@ export const deleteSchema = defineCommand<DeleteSchema, SchemaDeletion>({
     const { id, name, version, projectId } = schema;
     requireUnused(state, id, context);
     requireUnreferenced(state, id);
+    // Free the name and URI, so that a new schema can use them.
     const releasedNames = { name: nameOfDeletedSchema(id), schemaUri: null, modIndex: context.index };
     state.of(schemas).put({ ...schema, ...releasedNames });
     softDelete(state, schemas, schema, context);

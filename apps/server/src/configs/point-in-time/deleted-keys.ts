@@ -1,7 +1,7 @@
 import type { ConfigEntity } from '../config.entity';
 
 /** Describes how complete the list of keys is. */
-interface Completeness {
+interface Coverage {
   /** The list covers deletions up to this log index. */
   readonly index: number;
   /** False if the list was truncated. */
@@ -9,8 +9,9 @@ interface Completeness {
 }
 
 /**
- * The sorted keys of a project that were deleted after a point in time. Only these keys can have belonged to an
- * earlier, since deleted config. For all other keys, the creation time in the state is enough.
+ * The sorted keys of a project that were deleted after a point in time. If a config was created after that time, its
+ * key can have belonged to an earlier config only if the key is in this list. For all other keys, no history lookup is
+ * needed.
  */
 export class DeletedKeys {
   readonly #keys: ReadonlySet<string>;
@@ -19,13 +20,16 @@ export class DeletedKeys {
 
   constructor(
     keys: readonly string[],
-    private readonly coverage: Completeness,
+    private readonly coverage: Coverage,
   ) {
     this.#keys = new Set(keys);
     this.#lastListedKey = coverage.isComplete ? undefined : keys.at(-1);
   }
 
-  /** A config that changed after the list was read may have been deleted and recreated in the meantime. */
+  /**
+   * Returns whether the key may have been deleted. A config that changed after the list was read counts too, because
+   * it may have been deleted and recreated in the meantime.
+   */
   mayInclude({ key, modIndex }: Pick<ConfigEntity, 'key' | 'modIndex'>): boolean {
     return (
       this.#keys.has(key) ||

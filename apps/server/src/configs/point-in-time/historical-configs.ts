@@ -22,7 +22,7 @@ interface Row extends Omit<HistoricalConfig, 'projectId' | 'modIndex' | 'created
   readonly updatedAt: Date | string;
 }
 
-/** A version shortly before the one being searched for. */
+/** A version of the key that is at most `scanWindow` versions before the one being searched for. */
 interface LowerBound {
   readonly key: string;
   readonly version: number;
@@ -37,32 +37,35 @@ const scanWindow = 32;
  * not exceed the newest version. The search stops fewer than `scanWindow` versions before the target.
  */
 const lowerBoundsSql = `
-  SELECT wanted.key, near.version FROM unnest($2::text[], $3::integer[]) AS wanted(key, step), LATERAL (
+  SELECT requested.key, near.version FROM unnest($2::text[], $3::integer[]) AS requested(key, step), LATERAL (
     WITH RECURSIVE halving(version, step) AS (
-      SELECT 0, wanted.step
+      SELECT 0, requested.step
       UNION ALL
       SELECT version + CASE WHEN $4 >= (
           SELECT mod_index FROM config_revisions
-            WHERE project_id = $1 AND key = wanted.key AND version = halving.version + halving.step
+            WHERE project_id = $1 AND key = requested.key AND version = halving.version + halving.step
         ) THEN step ELSE 0 END, step / 2
         FROM halving WHERE step >= ${scanWindow}
     )
     SELECT version FROM halving WHERE step < ${scanWindow}
   ) AS near`;
 
-/** The creator is looked up only if the in-memory state does not have it. */
+/**
+ * Loads each key's last revision at or before a log index. The revision that created the config is looked up only if
+ * the in-memory state does not have the creator.
+ */
 const revisionsAtIndexSql = `
-  SELECT wanted.key, revision.*, creation.* FROM unnest($2::text[], $3::integer[], $4::boolean[]) AS wanted(key, near, lived_before),
+  SELECT requested.key, revision.*, creation.* FROM unnest($2::text[], $3::integer[], $4::boolean[]) AS requested(key, lower_bound, needs_creator),
   LATERAL (
     SELECT operation, version, schema_id AS "schemaId", schema_version AS "schemaVersion", base_version AS "baseVersion",
         mod_index AS "modIndex", created_at AS "updatedAt", created_by AS "updatedBy", octet_length(content) AS bytes
       FROM config_revisions
-      WHERE project_id = $1 AND key = wanted.key AND version >= near AND version < near + ${scanWindow} AND mod_index <= $5
+      WHERE project_id = $1 AND key = requested.key AND version >= lower_bound AND version < lower_bound + ${scanWindow} AND mod_index <= $5
       ORDER BY version DESC LIMIT 1
   ) AS revision
   LEFT JOIN LATERAL (
     SELECT created_at AS "createdAt", created_by AS "createdBy" FROM config_revisions
-      WHERE wanted.lived_before AND project_id = $1 AND key = wanted.key AND version <= revision.version AND operation = 'create'
+      WHERE requested.needs_creator AND project_id = $1 AND key = requested.key AND version <= revision.version AND operation = 'create'
       ORDER BY version DESC LIMIT 1
   ) AS creation ON true
   WHERE revision.operation <> 'delete'`;
@@ -86,29 +89,29 @@ export class HistoricalConfigs {
     context: Pick<RequestContext, 'deadline'>,
   ): Promise<ReadonlyMap<string, HistoricalConfig>> {
     const { state } = this.consensus;
-    const found = new Map<string, HistoricalConfig>();
-    const needHistory: Exclude<HistoricalKey, { config: unknown }>[] = [];
+    const configsByKey = new Map<string, HistoricalConfig>();
+    const keysToLookUp: Exclude<HistoricalKey, { config: unknown }>[] = [];
     for (const entry of keys) {
-      if (!('config' in entry)) needHistory.push(entry);
+      if (!('config' in entry)) keysToLookUp.push(entry);
       else {
         const { config } = entry;
         const bytes = Buffer.byteLength(config.content);
-        found.set(entry.key, { ...configSummary(config), baseVersion: baseVersionOf(state, config), bytes });
+        configsByKey.set(entry.key, { ...configSummary(config), baseVersion: baseVersionOf(state, config), bytes });
       }
     }
-    if (!pointInTime || needHistory.length === 0) return found;
-    const changed = new Map(
-      needHistory.flatMap((entry) => ('changed' in entry ? [[entry.key, entry.changed] as const] : [])),
+    if (!pointInTime || keysToLookUp.length === 0) return configsByKey;
+    const currentByKey = new Map(
+      keysToLookUp.flatMap((entry) => ('changed' in entry ? [[entry.key, entry.changed] as const] : [])),
     );
     for (const { operation: _operation, createdAt, createdBy, ...row } of await this.#lookUp(
       projectId,
       pointInTime,
-      needHistory,
+      keysToLookUp,
       context,
     )) {
-      const current = changed.get(row.key);
+      const current = currentByKey.get(row.key);
       const creation = current ?? { createdAt: toIsoString(createdAt ?? row.updatedAt), createdBy };
-      found.set(row.key, {
+      configsByKey.set(row.key, {
         projectId,
         ...row,
         modIndex: Number(row.modIndex),
@@ -117,7 +120,7 @@ export class HistoricalConfigs {
         createdBy: creation.createdBy,
       });
     }
-    return found;
+    return configsByKey;
   }
 
   #lookUp(
@@ -133,9 +136,9 @@ export class HistoricalConfigs {
     const needsCreator = keys.map((entry) => !('changed' in entry));
     return this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
       const searchParameters = [projectId, longHistories.map(({ key }) => key), steps, index];
-      const found =
+      const lowerBoundRows =
         longHistories.length === 0 ? [] : await transaction.query<LowerBound[]>(lowerBoundsSql, searchParameters);
-      const lowerBounds = new Map(found.map(({ key, version }) => [key, version]));
+      const lowerBounds = new Map(lowerBoundRows.map(({ key, version }) => [key, version]));
       const columns = [keys.map(({ key }) => key), keys.map(({ key }) => lowerBounds.get(key) ?? 0), needsCreator];
       return transaction.query<Row[]>(revisionsAtIndexSql, [projectId, ...columns, index]);
     });

@@ -32,12 +32,12 @@ const nextOf = <Item>(items: Iterator<Item, unknown>): Item | undefined => {
 };
 
 export function take<Item>(items: Iterable<Item>, count: number): readonly Item[] {
-  const first: Item[] = [];
+  const prefix: Item[] = [];
   for (const item of items) {
-    first.push(item);
-    if (first.length === count) break;
+    prefix.push(item);
+    if (prefix.length === count) break;
   }
-  return first;
+  return prefix;
 }
 
 /** Performs a full outer join of two lists that are sorted by key. */
@@ -48,11 +48,11 @@ export function* joinByKey<Left extends Keyed, Right extends Keyed>(
   const [left, right] = [leftItems[Symbol.iterator](), rightItems[Symbol.iterator]()];
   let [leftItem, rightItem] = [nextOf(left), nextOf(right)];
   while (leftItem !== undefined || rightItem !== undefined) {
-    const takesLeft = leftItem !== undefined && (rightItem === undefined || leftItem.key <= rightItem.key);
-    const takesRight = rightItem !== undefined && (leftItem === undefined || rightItem.key <= leftItem.key);
-    yield [takesLeft ? leftItem : undefined, takesRight ? rightItem : undefined];
-    if (takesLeft) leftItem = nextOf(left);
-    if (takesRight) rightItem = nextOf(right);
+    const shouldAdvanceLeft = leftItem !== undefined && (rightItem === undefined || leftItem.key <= rightItem.key);
+    const shouldAdvanceRight = rightItem !== undefined && (leftItem === undefined || rightItem.key <= leftItem.key);
+    yield [shouldAdvanceLeft ? leftItem : undefined, shouldAdvanceRight ? rightItem : undefined];
+    if (shouldAdvanceLeft) leftItem = nextOf(left);
+    if (shouldAdvanceRight) rightItem = nextOf(right);
   }
 }
 
@@ -68,8 +68,8 @@ export function* listKeysAt(
   else if (requireProject(state, projectId).createdAt <= pointInTime.at) {
     const deleted = state.of(configTombstones).list('byProject', [projectId], options);
     for (const rows of joinByKey(existing, deleted)) {
-      const found = classifyKeyAt(pointInTime, ...rows);
-      if (found) yield found;
+      const historicalKey = classifyKeyAt(pointInTime, ...rows);
+      if (historicalKey) yield historicalKey;
     }
   }
 }

@@ -60,20 +60,21 @@ export class PointInTimeReadsService {
   async get(projectId: string, key: string, at: string, context: RequestContext): Promise<ConfigResponse> {
     const pointInTime = await this.pointsInTime.find({ projectId }, at, { parameter }, context);
     const { state } = this.consensus;
-    const found = classifyKeyAt(
+    const historicalKey = classifyKeyAt(
       pointInTime,
       state.of(configs).get(projectId, key),
       state.of(configTombstones).get(projectId, key),
     );
     const pastConfig =
-      found && (await this.historicalConfigs.find({ projectId, pointInTime }, [found], context)).get(key);
+      historicalKey &&
+      (await this.historicalConfigs.find({ projectId, pointInTime }, [historicalKey], context)).get(key);
     if (!pastConfig) return reject('config-not-found', `Config ${key} did not exist at ${pointInTime.at}.`);
-    const content = await this.#loadContents(projectId, [pastConfig]);
+    const contentOf = await this.#loadContents(projectId, [pastConfig]);
     const { baseVersion } = pastConfig;
     return {
       ...this.#toItem(pastConfig, context),
       ...(baseVersion !== null && { baseVersion }),
-      content: content(pastConfig),
+      content: contentOf(pastConfig),
     };
   }
 
@@ -86,11 +87,11 @@ export class PointInTimeReadsService {
     for (let batchSize = limit + 1; ; batchSize = Math.min(2 * batchSize, maxKeysPerBatch)) {
       if (context.deadline.isExpired) reject('timeout');
       const keys = take(listKeysAt(this.consensus.state, project, { prefix, after }), batchSize);
-      const found = await this.historicalConfigs.find(project, keys, context);
-      if (include === 'content') yield* this.#withContents(project, keys, found, context);
+      const configsByKey = await this.historicalConfigs.find(project, keys, context);
+      if (include === 'content') yield* this.#withContents(project, keys, configsByKey, context);
       else
         for (const { key } of keys) {
-          const config = found.get(key);
+          const config = configsByKey.get(key);
           yield { key, item: config && this.#toItem(config, context) };
         }
       if (keys.length < batchSize) return;
@@ -101,26 +102,26 @@ export class PointInTimeReadsService {
   async *#withContents(
     { projectId }: ProjectAtTime,
     keys: readonly HistoricalKey[],
-    found: ReadonlyMap<string, HistoricalConfig>,
+    configsByKey: ReadonlyMap<string, HistoricalConfig>,
     context: RequestContext,
   ): AsyncGenerator<SearchResult<ConfigItem>, void> {
-    for (const group of inBatches(keys, batchLimits, ({ key }) => found.get(key)?.bytes ?? 0)) {
-      const groupConfigs = group.flatMap(({ key }) => found.get(key) ?? []);
-      const content = await this.#loadContents(projectId, groupConfigs);
-      for (const { key } of group) {
-        const config = found.get(key);
-        yield { key, item: config && { ...this.#toItem(config, context), content: content(config) } };
+    for (const batch of inBatches(keys, batchLimits, ({ key }) => configsByKey.get(key)?.bytes ?? 0)) {
+      const batchConfigs = batch.flatMap(({ key }) => configsByKey.get(key) ?? []);
+      const contentOf = await this.#loadContents(projectId, batchConfigs);
+      for (const { key } of batch) {
+        const config = configsByKey.get(key);
+        yield { key, item: config && { ...this.#toItem(config, context), content: contentOf(config) } };
       }
     }
   }
 
   async #loadContents(
     projectId: string,
-    found: readonly HistoricalConfig[],
+    pastConfigs: readonly HistoricalConfig[],
   ): Promise<(config: HistoricalConfig) => JsonText> {
     const versions = await this.versions.read(
       projectId,
-      found.map(({ key, version }) => [key, version]),
+      pastConfigs.map(({ key, version }) => [key, version]),
     );
     return ({ key, version }) => new JsonText(versions(key, version)?.content ?? 'null');
   }

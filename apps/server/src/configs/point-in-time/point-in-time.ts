@@ -29,14 +29,15 @@ export interface PointInTimeRange {
 
 /** Relies on log timestamps never decreasing. */
 const lastIndexSql = 'SELECT index FROM audit_records WHERE at <= $1 ORDER BY at DESC, index DESC LIMIT 1';
-const pointInTimeSql = `SELECT moment.index, ARRAY(
+const pointInTimeSql = `SELECT point.index, ARRAY(
     SELECT DISTINCT key FROM config_revisions
-      WHERE project_id = $2 AND operation = 'delete' AND key > $3 AND mod_index > moment.index ORDER BY key LIMIT $4
-  ) AS deleted FROM (SELECT coalesce((${lastIndexSql}), 0) AS index) AS moment`;
+      WHERE project_id = $2 AND operation = 'delete' AND key > $3 AND mod_index > point.index ORDER BY key LIMIT $4
+  ) AS deleted FROM (SELECT coalesce((${lastIndexSql}), 0) AS index) AS point`;
 
 /** Enough for any page, unless most of the project's configs were deleted. */
 const maxDeletedKeys = 1_000;
 
+/** Translates a timestamp from a request into a position in the log. */
 @Injectable()
 export class PointInTimeResolver {
   constructor(
@@ -59,10 +60,10 @@ export class PointInTimeResolver {
     if (timestamp.epochMs > now) fail(`must not be in the future (the current time is ${new Date(now).toISOString()})`);
     const at = notAfter(timestamp);
     const { appliedIndex } = this.consensus;
-    const [found] = await this.history.at(appliedIndex, deadline, (transaction) =>
+    const [row] = await this.history.at(appliedIndex, deadline, (transaction) =>
       transaction.query<{ index: string; deleted: string[] }[]>(pointInTimeSql, [at, projectId, after, maxDeletedKeys]),
     );
-    const { index = 0, deleted = [] } = found ?? {};
+    const { index = 0, deleted = [] } = row ?? {};
     const coverage = { index: appliedIndex, isComplete: deleted.length < maxDeletedKeys };
     return { at, index: Number(index), deleted: new DeletedKeys(deleted, coverage) };
   }
@@ -73,8 +74,8 @@ export class PointInTimeResolver {
    */
   indexBefore(text: string, { deadline }: Pick<RequestContext, 'deadline'>): Promise<number> {
     const { epochMs, nanoseconds } = parseRfc3339(text) ?? { epochMs: 0, nanoseconds: 0 };
-    const last = nanoseconds > 0 ? epochMs : epochMs - 1;
-    return this.#lastIndexAt(notAfter({ epochMs: last, nanoseconds: 0 }), deadline);
+    const lastEpochMs = nanoseconds > 0 ? epochMs : epochMs - 1;
+    return this.#lastIndexAt(notAfter({ epochMs: lastEpochMs, nanoseconds: 0 }), deadline);
   }
 
   async #lastIndexAt(at: string, deadline: Deadline): Promise<number> {

@@ -3,7 +3,7 @@ import { mapInSlices } from '../../common/time-slicer';
 import type { MergedTexts, OverrideText } from './merge-texts';
 
 /**
- * A merge result on its way from the worker thread. The overrides travel as batches of JSON, because receiving 100,000
+ * A merge result as sent by the worker thread. The overrides are sent as batches of JSON, because receiving 100,000
  * objects in one message would block the main thread for 100 ms.
  */
 export interface MergeReply {

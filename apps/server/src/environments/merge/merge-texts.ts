@@ -4,7 +4,10 @@ import type { MaybeJson, Override } from '@config-guardian/values';
 /** Inputs of a three-way merge as canonical JSON. Null means that the config does not exist on that side. */
 export interface MergeRequest {
   readonly base: string | null;
-  /** If undefined, nothing is merged and only the overrides of `own` relative to `base` are listed. */
+  /**
+   * The base project's new content. If undefined, nothing is merged and only the overrides of `current` relative to
+   * `base` are listed.
+   */
   readonly parent?: string | null;
   readonly current: string | null;
   /**
@@ -28,7 +31,9 @@ export interface OverrideText {
 
 export interface MergedTexts {
   readonly content: string | null;
+  /** The overrides that the result keeps. */
   readonly kept: readonly OverrideText[];
+  /** Former overrides whose value now equals that of the base project. */
   readonly ended: readonly OverrideText[];
 }
 
@@ -36,7 +41,7 @@ export interface MergedTexts {
 const overheadBytes = 50;
 
 export function mergeTexts({ base, parent, current, maxBytes = 64 * 1024 }: MergeRequest): MergedTexts {
-  const limited = (overrides: readonly Override[], parentValue: string | null): readonly OverrideText[] =>
+  const limitOverrides = (overrides: readonly Override[], parentValue: string | null): readonly OverrideText[] =>
     serializeIfFits(overrides, maxBytes) ?? [
       {
         pointer: '',
@@ -46,12 +51,12 @@ export function mergeTexts({ base, parent, current, maxBytes = 64 * 1024 }: Merg
       },
     ];
   if (parent === undefined)
-    return { content: current, kept: limited(overridesIn(parse(base), parse(current)), base), ended: [] };
+    return { content: current, kept: limitOverrides(overridesIn(parse(base), parse(current)), base), ended: [] };
   const { content, kept, ended } = mergeDocuments(parse(base), parse(parent), parse(current));
   return {
     content: content === undefined ? null : jsonText(content),
-    kept: limited(kept, parent),
-    ended: limited(ended, parent),
+    kept: limitOverrides(kept, parent),
+    ended: limitOverrides(ended, parent),
   };
 }
 

@@ -25,8 +25,8 @@ export interface ProjectDeletion {
 }
 
 /**
- * `refusesEnvironments` preserves the behavior that released clients rely on: a project with environments is not
- * deleted.
+ * If `refusesEnvironments` is true, the command rejects a project that has environments instead of deleting them too.
+ * Released clients rely on that behavior.
  */
 export interface DeleteWholeProject extends DeleteProject {
   readonly refusesEnvironments?: boolean;
@@ -49,16 +49,18 @@ export const deleteProject = defineCommand<DeleteWholeProject, Result>({
     const project = requireProject(state, projectId);
     checkIfMatch(project, ifMatch);
     const environment = environmentOf(state, projectId);
-    const children = [...environmentsOf(state, projectId)];
-    if (refusesEnvironments && children.length > 0) rejectHasEnvironments(children);
-    requireUnprotected(state, [projectId, ...children.map((child) => child.projectId)]);
-    for (const { projectId: id } of children) softDeleteProject(state, requireProject(state, id), projectId, context);
+    const childEnvironments = [...environmentsOf(state, projectId)];
+    if (refusesEnvironments && childEnvironments.length > 0) rejectHasEnvironments(childEnvironments);
+    requireUnprotected(state, [projectId, ...childEnvironments.map((child) => child.projectId)]);
+    for (const { projectId: id } of childEnvironments)
+      softDeleteProject(state, requireProject(state, id), projectId, context);
+    // Free the name, so that a new project can use it.
     const releasedName = { name: nameWhileDeleted(projectId), modIndex: context.index };
     if (environment) state.of(environments).put({ ...environment, ...releasedName });
     state.of(projects).put({ ...project, ...releasedName });
     softDeleteProject(state, project, null, context);
     const { name, parentId } = parseProjectName(project);
-    return { parentId, name, environments: children.map((child) => child.name) };
+    return { parentId, name, environments: childEnvironments.map((child) => child.name) };
   },
   audit: ({ projectId }, result) => ({
     subject: { type: 'project', id: projectId, projectId: result?.parentId ?? projectId },
@@ -66,8 +68,8 @@ export const deleteProject = defineCommand<DeleteWholeProject, Result>({
   }),
 });
 
-function rejectHasEnvironments(children: readonly EnvironmentEntity[]): never {
-  const names = listNames(children.map(({ name }) => name));
+function rejectHasEnvironments(childEnvironments: readonly EnvironmentEntity[]): never {
+  const names = listNames(childEnvironments.map(({ name }) => name));
   return reject('project-has-environments', `Its environments: ${names}. \`include=environments\` deletes them too.`);
 }
 
@@ -81,9 +83,9 @@ function softDeleteProject(
   state.emit(projectDeleted({ projectId: id }));
 }
 
-function summaryOf({ parentId, name, environments: children }: ProjectDeletion): string {
+function summaryOf({ parentId, name, environments: environmentNames }: ProjectDeletion): string {
   if (parentId !== null) return `delete environment ${name}`;
-  return children.length === 0
+  return environmentNames.length === 0
     ? `delete project ${name}`
-    : `delete project ${name} with its environments ${listNames(children)}`;
+    : `delete project ${name} with its environments ${listNames(environmentNames)}`;
 }

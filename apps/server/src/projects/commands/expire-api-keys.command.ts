@@ -7,8 +7,8 @@ export interface ExpireApiKeys {
 }
 
 /**
- * Deletes a project's replaced API keys whose grace period has ended. As a command, this happens at the same log index
- * on every node.
+ * Deletes a project's replaced API keys whose grace period has ended. This is a command so that the keys stop working
+ * at the same log index on every node.
  */
 export const expireApiKeys = defineCommand<ExpireApiKeys, { readonly expired: number }>({
   type: 'api-key.expire',

@@ -9,7 +9,7 @@ export interface PurgeProjectPayload {
 
 /**
  * Deletes one batch of rows of a project that can no longer be restored. A project can have any number of configs, so
- * it is purged by many such commands, each taking a few milliseconds per node.
+ * it is purged by many such commands, each taking a few milliseconds per node. `isMore` is true if rows remain.
  */
 export const purgeProjectRows = defineCommand<PurgeProjectPayload, { readonly isMore: boolean }>({
   type: 'project.remove-part',
@@ -25,6 +25,6 @@ export const purgeProjectRows = defineCommand<PurgeProjectPayload, { readonly is
 
 /** Returns whether the project is deleted and its restore window has ended. */
 function isPastRestoreWindow(state: WritableState, projectId: string, at: string): boolean {
-  const found = findDeleted(state, projects, projectId);
-  return found !== undefined && restorableUntil(state, found.deletion) <= at;
+  const deleted = findDeleted(state, projects, projectId);
+  return deleted !== undefined && restorableUntil(state, deleted.deletion) <= at;
 }

@@ -21,8 +21,8 @@ export const removeProject = defineCommand<PurgeProjectPayload, Removal>({
       at,
       missing: 'project-not-found',
     });
-    const isParent = [...state.withDeleted(environments).list('byParent', [projectId])].length > 0;
-    if (isParent) reject('project-has-environments');
+    const hasEnvironments = [...state.withDeleted(environments).list('byParent', [projectId])].length > 0;
+    if (hasEnvironments) reject('project-has-environments');
     purgeRow(state, projects, projectId);
     const { name, parentId } = parseProjectName({ name: storedName });
     return { name, parentId };

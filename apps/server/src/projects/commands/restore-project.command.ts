@@ -32,8 +32,8 @@ export const restoreProject = defineCommand<RestoreProject, ProjectRow>({
   allowsApiTokens: true,
   apply(state, { projectId, name: requestedName }, context) {
     const { at, index: modIndex } = context;
-    const found = requireRestorable(state, projects, projectId, { at, missing: 'project-not-found' });
-    const { project, parentId, name: previousName } = toDeletedProject(found);
+    const deleted = requireRestorable(state, projects, projectId, { at, missing: 'project-not-found' });
+    const { project, parentId, name: previousName } = toDeletedProject(deleted);
     const name = requestedName ?? previousName;
     if (parentId !== null) requireRestorableEnvironment(state, parentId, name);
     else if (state.of(projects).find('name', name))

@@ -25,6 +25,7 @@ export interface SecretName {
 export interface PutSecret extends SecretName {
   /** The version that the value was encrypted for. */
   readonly version: number;
+  /** The encrypted value. */
   readonly sealed: string;
   /** The version to replace: 0 if the secret must not exist, null to skip the check. */
   readonly expectedVersion: number | null;
@@ -32,7 +33,7 @@ export interface PutSecret extends SecretName {
   readonly checkedIndex: number;
 }
 
-/** Per project, including the names of deleted secrets. */
+/** The limit per project, including the names of deleted secrets. */
 const maxSecretNames = 1_000;
 
 /**
@@ -48,6 +49,7 @@ export const putSecret = defineCommand<PutSecret, { readonly name: string; reado
   apply(state, { projectId, name, version, sealed, expectedVersion, checkedIndex }, context) {
     const current = state.of(secrets).get(projectId, name);
     requireVersion(current, expectedVersion);
+    // `schema-changed` makes the proposer retry, and encrypt the value for the next version.
     if (version !== (current?.version ?? 0) + 1) reject('schema-changed');
     if (!current && [...state.of(secrets).list('byProject', [projectId])].length >= maxSecretNames)
       reject('too-many-secrets', `A project has at most ${maxSecretNames} names of secrets, deleted ones included.`);

@@ -4,7 +4,10 @@ import { secrets } from './secrets.table';
 
 export type SecretIdentity = Pick<SecretEntity, 'projectId' | 'name' | 'version'>;
 
-/** Binds a ciphertext to its secret, so that it cannot be decrypted under another name or version. */
+/**
+ * Returns the associated data for encrypting a secret, so that the ciphertext cannot be decrypted under another
+ * project, name or version.
+ */
 export const purposeOf = ({ projectId, name, version }: SecretIdentity): string =>
   JSON.stringify(['secret', projectId, name, version]);
 

@@ -15,10 +15,11 @@ const scanIntervalMs = 5_000;
 const batchSize = 20;
 
 interface ScanResult {
-  /** Already re-encrypted with the newest key. */
+  /** The secrets to store, already re-encrypted with the newest key. */
   readonly items: ReencryptSecrets['items'][number][];
   /** The names of keys that this node does not have. */
   readonly missingKeys: Set<string>;
+  /** The number of secrets scanned. */
   count: number;
 }
 

@@ -18,13 +18,16 @@ export function secretNamesIn(content: string): readonly string[] {
   return [...new Set(referencesIn(content))].sort();
 }
 
-/** Yields the name of every reference, including duplicates. */
+/** Returns the name of every reference, including duplicates. */
 export const referencesIn = (content: string): readonly string[] =>
   splitAtReferences(content)
     .filter((_part, index) => index % 2 === 1)
     .map(unescapeName);
 
-/** Returns text and encoded names in turn. With thousands of references, this is faster than `replaceAll`. */
+/**
+ * Returns alternating plain text and JSON-escaped secret names. With thousands of references, this is faster than
+ * `replaceAll`.
+ */
 const splitAtReferences = (content: string): string[] => content.split(referencePattern);
 
 /** Replaces each reference in canonical JSON with its value. */

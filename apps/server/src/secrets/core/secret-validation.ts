@@ -29,11 +29,13 @@ export class SecretValidation {
   resolve(projectId: string, content: string): ResolvedContent | undefined {
     const { state } = this.consensus;
     if (!mayReferenceSecrets(content) || !secretsEnabled(state, projectId)) return undefined;
-    const missing = new ErrorList();
+    const missingSecretErrors = new ErrorList();
     const names = secretNamesIn(content);
-    missing.addAll(this.#missingSecrets(projectId, content, names));
-    if (!missing.isEmpty) {
-      const errors = missing.isFull ? missing.toUnfinishedArray() : missing.toArray();
+    missingSecretErrors.addAll(this.#missingSecretErrors(projectId, content, names));
+    if (!missingSecretErrors.isEmpty) {
+      const errors = missingSecretErrors.isFull
+        ? missingSecretErrors.toUnfinishedArray()
+        : missingSecretErrors.toArray();
       reject('content-invalid', { detail: describeErrors(errors), errors });
     }
     const versions = names.map((name) => [name, secretOf(state, projectId, name)?.version] as const);
@@ -56,8 +58,9 @@ export class SecretValidation {
     if (!mayReferenceSecrets(content) || !secretsEnabled(state, projectId)) return validate(new JsonText(content));
     const result = await validate(new JsonText(resolveReferences(content, () => 'a secret')));
     const secrets = secretsAt(content, result.errors);
-    const errors = this.#missingSecrets(projectId, content, secretNamesIn(content));
-    // A truncated pointer may also cover other values. Their errors do not change with a different placeholder.
+    const errors = this.#missingSecretErrors(projectId, content, secretNamesIn(content));
+    // A truncated pointer may refer to a secret or to another value. To tell them apart, validate again with a
+    // different placeholder: errors about other values stay the same.
     const isAmbiguous = ({ pointer }: ValidationError): boolean => secrets.has(pointer) && pointer.endsWith('…');
     const secondErrors = result.errors.some(isAmbiguous)
       ? (await validate(new JsonText(resolveReferences(content, () => 'secret')))).errors
@@ -70,7 +73,7 @@ export class SecretValidation {
   }
 
   /** Returns errors for references to nonexistent secrets, up to one more than a response can list. */
-  #missingSecrets(projectId: string, content: string, names: readonly string[]): ValidationError[] {
+  #missingSecretErrors(projectId: string, content: string, names: readonly string[]): ValidationError[] {
     const exists = (name: string): boolean => secretOf(this.consensus.state, projectId, name) !== undefined;
     // Finding pointers costs more than finding names, and most contents have no missing secrets.
     if (names.every(exists)) return [];
@@ -99,9 +102,9 @@ function secretsAt(content: string, errors: readonly InputError[]): ReadonlyMap<
 }
 
 /** Awaits the validation of resolved content and redacts secret values from its errors. */
-export async function withRedactedErrors<Result>(content: string, check: Promise<Result>): Promise<Result> {
+export async function withRedactedErrors<Result>(content: string, validation: Promise<Result>): Promise<Result> {
   try {
-    return await check;
+    return await validation;
   } catch (error) {
     if (!(error instanceof Rejected) || !error.detail.errors) throw error;
     const errors = redactSecretErrors(content, error.detail.errors);

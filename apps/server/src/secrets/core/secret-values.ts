@@ -23,7 +23,7 @@ interface ConfigWithSecrets extends SecretVersionsField {
   readonly content: string;
 }
 
-/** Large enough for the log entries of one batch. */
+/** Large enough to hold the secrets rotated by one batch of log entries. */
 const recentCacheBytes = 32 * 1024 ** 2;
 
 /** Encrypts secret values and resolves secret references in configs. Only services receive resolved configs. */
@@ -65,9 +65,9 @@ export class SecretValues {
       if (row.sealed !== null && this.tryDecrypt(row) === undefined) undecryptable.push(row);
     if (undecryptable.length === 0) return;
     for (const config of listConfigs()) {
-      const used = secretVersionsOf(config);
-      const needed = undecryptable.find(({ name }) => Object.hasOwn(used, name));
-      if (needed) this.#rejectUndecryptable(needed);
+      const usedVersions = secretVersionsOf(config);
+      const undecryptableSecret = undecryptable.find(({ name }) => Object.hasOwn(usedVersions, name));
+      if (undecryptableSecret) this.#rejectUndecryptable(undecryptableSecret);
     }
   }
 

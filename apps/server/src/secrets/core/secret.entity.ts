@@ -21,6 +21,7 @@ export class SecretEntity extends StampedEntity {
   @Column({ type: 'integer' })
   readonly version: number;
 
+  /** The encrypted value, or null if the secret was deleted. */
   @Column({ type: 'text', nullable: true, comment: 'The value, encrypted; null if it was deleted.' })
   readonly sealed: string | null;
 }

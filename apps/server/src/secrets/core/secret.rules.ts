@@ -15,11 +15,12 @@ export interface SecretVersionsField {
   readonly secrets?: string | null;
 }
 
-export const secretVersionsOf = ({ secrets: used }: SecretVersionsField): SecretVersions =>
-  used ? (JSON.parse(used) as SecretVersions) : {};
+export const secretVersionsOf = ({ secrets: versionsJson }: SecretVersionsField): SecretVersions =>
+  versionsJson ? (JSON.parse(versionsJson) as SecretVersions) : {};
 
 /**
- * Searches the text instead of parsing it, because a config can use a thousand secrets. Valid names need no escaping.
+ * Returns whether the config references the secret. Searches the JSON text instead of parsing it, because a config can
+ * use a thousand secrets. Valid names need no escaping.
  */
 export const usesSecret = (row: SecretVersionsField, name: string): boolean =>
   secretNamePattern.test(name) && (row.secrets?.includes(`"${name}":`) ?? false);
@@ -36,12 +37,12 @@ export function secretOf(state: StateView, projectId: string, name: string): Sec
  */
 export function secretsEnabled(state: StateView, projectId: string): boolean {
   const parentId = environmentOf(state, projectId)?.parentId ?? projectId;
-  if (hasAny(state, parentId)) return true;
-  for (const environment of environmentsOf(state, parentId)) if (hasAny(state, environment.projectId)) return true;
+  if (hasSecrets(state, parentId)) return true;
+  for (const environment of environmentsOf(state, parentId)) if (hasSecrets(state, environment.projectId)) return true;
   return false;
 }
 
-function hasAny(state: StateView, projectId: string): boolean {
+function hasSecrets(state: StateView, projectId: string): boolean {
   for (const _entry of state.of(secrets).walk('byProject', [projectId])) return true;
   return false;
 }
@@ -53,9 +54,10 @@ function hasAny(state: StateView, projectId: string): boolean {
 export function requireCurrentSecrets(
   state: StateView,
   projectId: string,
-  { content, secrets: used }: { readonly content: string; readonly secrets?: string },
+  { content, secrets: versionsJson }: { readonly content: string; readonly secrets?: string },
 ): void {
-  if (used === undefined && mayReferenceSecrets(content) && secretsEnabled(state, projectId)) reject('schema-changed');
-  for (const [name, version] of Object.entries(secretVersionsOf({ secrets: used ?? null })))
+  if (versionsJson === undefined && mayReferenceSecrets(content) && secretsEnabled(state, projectId))
+    reject('schema-changed');
+  for (const [name, version] of Object.entries(secretVersionsOf({ secrets: versionsJson ?? null })))
     if (secretOf(state, projectId, name)?.version !== version) reject('schema-changed');
 }

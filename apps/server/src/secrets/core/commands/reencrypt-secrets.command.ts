@@ -6,6 +6,7 @@ export interface ReencryptSecrets {
     readonly projectId: string;
     readonly name: string;
     readonly version: number;
+    /** The encrypted value. */
     readonly sealed: string;
   }[];
 }
