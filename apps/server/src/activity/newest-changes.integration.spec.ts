@@ -7,7 +7,7 @@ import { newestChanges } from './newest-changes';
 const changeCount = 60_000;
 const filter = { projectIds: ['project-1'], range: { after: 0, below: changeCount + 1 }, limit: 3, actorId: 'user-7' };
 
-describe('newestChanges', () => {
+describe('findNewestChanges', () => {
   let database: TestDatabase;
   let dataSource: DataSource;
 
@@ -31,8 +31,8 @@ describe('newestChanges', () => {
 
   it("finds a user's changes without scanning everyone else's", async () => {
     const query = jest.spyOn(dataSource.manager, 'query');
-    const found = await newestChanges(dataSource.manager, filter);
-    expect(found.map(({ index }) => index)).toEqual([59_957, 59_907, 59_857]);
+    const changes = await newestChanges(dataSource.manager, filter);
+    expect(changes.map(({ index }) => index)).toEqual([59_957, 59_907, 59_857]);
     const [text = '', values] = query.mock.calls[0] ?? [];
     query.mockRestore();
     const [explained] = await dataSource.query<{ 'QUERY PLAN': readonly [{ Plan: PlanNode }] }[]>(

@@ -7,8 +7,11 @@ import type { History } from '../consensus/history';
 import { ChangeRequestList } from './change-request-list';
 import { ListRequestsQuery } from './change-request-input.dto';
 
-/** Opens 30 change requests and approves the oldest. */
-function aList() {
+/**
+ * Opens 30 change requests and approves the oldest. Returns a function that fetches a page and counts the change
+ * requests examined.
+ */
+function createPageFetcher() {
   const world = new ChangeRequestMachine({ approvals: 1 });
   const requests = Array.from({ length: 30 }, (_, n) =>
     world.buildRequest(`request-${n}`, [world.change('a', String(n + 2))]),
@@ -30,30 +33,34 @@ function aList() {
   const overrides = { requireSupported: { value: () => undefined }, now: { value: Date.now() } };
   const consensus = Object.create(consensusOf(world.machine), overrides) as ConsensusService;
   const list = new ChangeRequestList(consensus, history as unknown as History, parseSettings({}));
-  const page = async (input: Partial<ListRequestsQuery>) => {
+  const fetchPage = async (input: Partial<ListRequestsQuery>) => {
     queriedIndexes.splice(0);
     const query = Object.assign(new ListRequestsQuery(), input);
     const { items, nextCursor } = await list.list(query, aContext('other'));
     return { ids: items.map(({ id }) => id), nextCursor, examined: queriedIndexes.flat().length };
   };
-  return page;
+  return fetchPage;
 }
 
 describe('ChangeRequestList', () => {
   it('examines only one change request more than the page size', async () => {
-    const page = aList();
-    const first = await page({ limit: 2 });
+    const fetchPage = createPageFetcher();
+    const first = await fetchPage({ limit: 2 });
     expect(first).toMatchObject({ ids: ['request-29', 'request-28'], examined: 3 });
-    const next = await page({ limit: 2, cursor: first.nextCursor ?? '' });
+    const next = await fetchPage({ limit: 2, cursor: first.nextCursor ?? '' });
     expect(next).toMatchObject({ ids: ['request-27', 'request-26'], examined: 3 });
-    expect(await page({ limit: 30 })).toMatchObject({ examined: 30, nextCursor: null });
+    expect(await fetchPage({ limit: 30 })).toMatchObject({ examined: 30, nextCursor: null });
   });
 
   it('scans as far as a filter requires, and skips change requests whose stored state cannot match', async () => {
-    const page = aList();
-    expect(await page({ limit: 2, state: 'approved' })).toEqual({ ids: ['request-0'], nextCursor: null, examined: 30 });
-    expect(await page({ limit: 2, state: 'failed' })).toEqual({ ids: [], nextCursor: null, examined: 0 });
-    expect(await page({ limit: 2, waitingFor: 'me' })).toMatchObject({
+    const fetchPage = createPageFetcher();
+    expect(await fetchPage({ limit: 2, state: 'approved' })).toEqual({
+      ids: ['request-0'],
+      nextCursor: null,
+      examined: 30,
+    });
+    expect(await fetchPage({ limit: 2, state: 'failed' })).toEqual({ ids: [], nextCursor: null, examined: 0 });
+    expect(await fetchPage({ limit: 2, waitingFor: 'me' })).toMatchObject({
       ids: ['request-29', 'request-28'],
       examined: 3,
     });

@@ -20,10 +20,10 @@ it('processes later change requests when an earlier one fails, and retries the f
   ]);
   const state = { of: (table: unknown) => tables.get(table) };
   const consensus = { now: Date.UTC(2026, 1), state } as unknown as ConsensusService;
-  const ended: string[] = [];
+  const expiredIds: string[] = [];
   let finish = (): void => undefined;
-  const end = async ({ id }: { readonly id: string }): Promise<void> => {
-    ended.push(id);
+  const expire = async ({ id }: { readonly id: string }): Promise<void> => {
+    expiredIds.push(id);
     if (id === 'second') finish();
     else throw new Error('concurrent modification');
   };
@@ -32,7 +32,7 @@ it('processes later change requests when an earlier one fails, and retries the f
     consensus,
     {} as LeaderTasks,
     {} as ChangeRequestPublisher,
-    { expire: end } as unknown as TemporaryChangeExpiry,
+    { expire } as unknown as TemporaryChangeExpiry,
     { warn } as unknown as PinoLogger,
   );
   for (const round of [1, 2]) {
@@ -40,7 +40,7 @@ it('processes later change requests when an earlier one fails, and retries the f
     await scheduler.perform();
     await finished;
     await new Promise(setImmediate);
-    expect(ended).toHaveLength(2 * round);
+    expect(expiredIds).toHaveLength(2 * round);
     expect(warn).toHaveBeenCalledTimes(round);
   }
 });

@@ -20,13 +20,13 @@ describe('a change request', () => {
 
   it("replaces only its author's open change requests from the same source", () => {
     const requests = new ChangeRequestMachine({ approvals: 1 });
-    const from = (id: string, source: string | null) =>
+    const requestFrom = (id: string, source: string | null) =>
       requests.buildRequest(id, [requests.change('a', id)], { source });
-    requests.open(from('1', 'main'));
-    requests.open(from('2', 'main'), 'other');
-    requests.open(from('3', 'release'));
-    requests.open(from('4', null));
-    requests.open(from('5', 'main'));
+    requests.open(requestFrom('1', 'main'));
+    requests.open(requestFrom('2', 'main'), 'other');
+    requests.open(requestFrom('3', 'release'));
+    requests.open(requestFrom('4', null));
+    requests.open(requestFrom('5', 'main'));
     const openIds = Array.from(requests.machine.state.of(changeRequests).all(), ({ id }) => id);
     expect(openIds.sort()).toEqual(['2', '3', '4', '5']);
   });

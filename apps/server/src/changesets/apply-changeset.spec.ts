@@ -14,14 +14,14 @@ import type { ApplyChangeset } from './changeset-payload';
 import { applyChangeset } from './commands/apply-changeset.command';
 
 const validated = { content: '2', schemaId: 's1', closure: [{ schemaId: 's1', version: 1 }] };
-const created = (projectId: string, key: string): ChangesetItem => ({
+const createItem = (projectId: string, key: string): ChangesetItem => ({
   ...validated,
   operation: 'create',
   projectId,
   key,
   expectedVersion: null,
 });
-const updated = (projectId: string, key: string, expectedVersion = 1): ChangesetItem => ({
+const updateItem = (projectId: string, key: string, expectedVersion = 1): ChangesetItem => ({
   ...validated,
   ...noPrecondition,
   operation: 'update',
@@ -30,7 +30,7 @@ const updated = (projectId: string, key: string, expectedVersion = 1): Changeset
   expectedVersion,
   namesSchema: false,
 });
-const deleted = (projectId: string, key: string): ChangesetItem => ({
+const deleteItem = (projectId: string, key: string): ChangesetItem => ({
   ...noPrecondition,
   operation: 'delete',
   projectId,
@@ -70,17 +70,17 @@ const rejectionOf = (machine: MachineWithLog, actor: string, ...items: Changeset
 describe('applyChangeset', () => {
   it('keeps the version and emits no event when the content is unchanged', () => {
     const machine = aMachine();
-    machine.append(applyChangeset, changeset(updated('p1', 'a')), root);
-    const again = changeset(updated('p1', 'a', 2), updated('p1', 'b'));
-    const applied = machine.append(applyChangeset, { ...again, changesetId: 'c2' }, root);
+    machine.append(applyChangeset, changeset(updateItem('p1', 'a')), root);
+    const secondChangeset = changeset(updateItem('p1', 'a', 2), updateItem('p1', 'b'));
+    const applied = machine.append(applyChangeset, { ...secondChangeset, changesetId: 'c2' }, root);
     expect(rowsOf(applied, changesetItems)).toMatchObject([
       { key: 'a', version: 2, previousVersion: 2 },
       { key: 'b', version: 2, previousVersion: 1 },
     ]);
     expect(rowsOf(applied, configRevisions)).toMatchObject([{ key: 'b', version: 2 }]);
-    const noOp = machine.append(applyChangeset, { ...changeset(updated('p1', 'a', 2)), changesetId: 'c3' }, root);
+    const noOp = machine.append(applyChangeset, { ...changeset(updateItem('p1', 'a', 2)), changesetId: 'c3' }, root);
     expect(noOp).toMatchObject({ outcome: { status: 'applied' }, events: [] });
-    const promoted = { ...updated('p1', 'a', 2), baseVersion: 1 } as ChangesetItem;
+    const promoted = { ...updateItem('p1', 'a', 2), baseVersion: 1 } as ChangesetItem;
     const rebased = machine.append(applyChangeset, { ...changeset(promoted), changesetId: 'c4' }, root);
     expect(rowsOf(rebased, configRevisions)).toMatchObject([{ key: 'a', version: 3, baseVersion: 1 }]);
   });
@@ -89,7 +89,7 @@ describe('applyChangeset', () => {
     const machine = aMachine();
     const applied = machine.append(
       applyChangeset,
-      changeset(updated('p1', 'a'), deleted('p2', 'c'), created('p2', 'd')),
+      changeset(updateItem('p1', 'a'), deleteItem('p2', 'c'), createItem('p2', 'd')),
       root,
     );
     const items = [
@@ -115,7 +115,7 @@ describe('applyChangeset', () => {
     const machine = aMachine();
     const { events } = machine.append(
       applyChangeset,
-      changeset(updated('p1', 'a'), deleted('p2', 'c'), updated('p1', 'b')),
+      changeset(updateItem('p1', 'a'), deleteItem('p2', 'c'), updateItem('p1', 'b')),
       root,
     );
     expect(events).toMatchObject([
@@ -126,16 +126,16 @@ describe('applyChangeset', () => {
 
   it('stores only its ID and index for retries', () => {
     const machine = aMachine();
-    const payload = changeset(updated('p1', 'a'));
+    const payload = changeset(updateItem('p1', 'a'));
     const { index } = machine.append(applyChangeset, payload, { ...root, id: 'once' });
-    const again = machine.append(applyChangeset, payload, { ...root, id: 'once' });
-    expect(again).toMatchObject({ duplicate: true, outcome: { status: 'applied', result: { id: 'c1', index } } });
-    expect(again.outcome).not.toHaveProperty('result.items');
+    const retry = machine.append(applyChangeset, payload, { ...root, id: 'once' });
+    expect(retry).toMatchObject({ duplicate: true, outcome: { status: 'applied', result: { id: 'c1', index } } });
+    expect(retry.outcome).not.toHaveProperty('result.items');
   });
 
   it('writes one audit record, with no project and a hash of its rows', () => {
     const machine = aMachine();
-    const payload = changeset(updated('p1', 'a'), updated('p2', 'c'));
+    const payload = changeset(updateItem('p1', 'a'), updateItem('p2', 'c'));
     const applied = machine.append(applyChangeset, payload, root);
     const [record] = rowsOf<AuditRecordEntity>(applied, auditRecords);
     expect(record).toMatchObject({ projectId: null, subjectType: 'changeset', subjectId: 'c1' });
@@ -146,7 +146,7 @@ describe('applyChangeset', () => {
 
   it('records the projects of a rejected changeset and hashes them in the audit record', () => {
     const machine = aMachine();
-    const stale = changeset(updated('p2', 'c', 9), updated('p1', 'a'), updated('p1', 'b'));
+    const stale = changeset(updateItem('p2', 'c', 9), updateItem('p1', 'a'), updateItem('p1', 'b'));
     const rejected = machine.append(applyChangeset, stale, root);
     const { index } = rejected;
     expect(rowsOf(rejected, rejectedChangesets)).toEqual(['p1', 'p2'].map((projectId) => ({ index, projectId })));
@@ -162,14 +162,16 @@ describe('applyChangeset', () => {
   });
 
   it('writes nothing when it needs revalidation', () => {
-    const item = { ...updated('p1', 'b'), closure: [{ schemaId: 's1', version: 9 }] } as ChangesetItem;
+    const item = { ...updateItem('p1', 'b'), closure: [{ schemaId: 's1', version: 9 }] } as ChangesetItem;
     expect(aMachine().append(applyChangeset, changeset(item), root).changes).toEqual([]);
   });
 
   it('reports every version conflict, including deleted configs', () => {
     const machine = aMachine();
     machine.run(deleteConfig, { projectId: 'p2', key: 'c', ...noPrecondition }, root);
-    expect(rejectionOf(machine, 'root', updated('p1', 'a', 3), updated('p1', 'b'), updated('p2', 'c'))).toEqual({
+    expect(
+      rejectionOf(machine, 'root', updateItem('p1', 'a', 3), updateItem('p1', 'b'), updateItem('p2', 'c')),
+    ).toEqual({
       code: 'version-conflict',
       errors: [
         { pointer: '/items/0', message: 'Expected version 3 of a, but the current version is 1.', currentVersion: 1 },
@@ -182,17 +184,29 @@ describe('applyChangeset', () => {
     [
       'the actor has no role in a project',
       'admin',
-      [updated('p1', 'a'), updated('p2', 'c')],
+      [updateItem('p1', 'a'), updateItem('p2', 'c')],
       'project-not-found',
       ['/items/1'],
     ],
-    ['an editor deletes a config', 'editor', [updated('p1', 'a'), deleted('p1', 'b')], 'forbidden', ['/items/1']],
-    ['keys already exist', 'root', [created('p1', 'a'), created('p2', 'c')], 'key-taken', ['/items/0', '/items/1']],
-    ['a config does not exist', 'root', [updated('p1', 'a'), deleted('p1', 'x')], 'config-not-found', ['/items/1']],
+    ['an editor deletes a config', 'editor', [updateItem('p1', 'a'), deleteItem('p1', 'b')], 'forbidden', ['/items/1']],
+    [
+      'keys already exist',
+      'root',
+      [createItem('p1', 'a'), createItem('p2', 'c')],
+      'key-taken',
+      ['/items/0', '/items/1'],
+    ],
+    [
+      'a config does not exist',
+      'root',
+      [updateItem('p1', 'a'), deleteItem('p1', 'x')],
+      'config-not-found',
+      ['/items/1'],
+    ],
     [
       'a schema has changed, which takes precedence over other errors',
       'root',
-      [created('p1', 'a'), { ...updated('p1', 'b'), closure: [{ schemaId: 's1', version: 9 }] } as ChangesetItem],
+      [createItem('p1', 'a'), { ...updateItem('p1', 'b'), closure: [{ schemaId: 's1', version: 9 }] } as ChangesetItem],
       'schema-changed',
       ['/items/0', '/items/1'],
     ],
@@ -204,7 +218,7 @@ describe('applyChangeset', () => {
   it('requires access to the source projects at apply time', () => {
     const machine = aMachine();
     const promotion = (expectedVersion: number): ApplyChangeset => ({
-      ...changeset(updated('p1', 'a', expectedVersion)),
+      ...changeset(updateItem('p1', 'a', expectedVersion)),
       reads: ['p2'],
     });
     const role = { projectId: 'p2', userId: 'editor' };
@@ -219,9 +233,9 @@ describe('applyChangeset', () => {
   it('recreates a deleted key only if the expected version matches the deletion', () => {
     const machine = aMachine();
     machine.run(deleteConfig, { projectId: 'p1', key: 'a', ...noPrecondition }, root);
-    const again = (expectedVersion: number): ChangesetItem =>
-      ({ ...created('p1', 'a'), expectedVersion }) as ChangesetItem;
-    expect(rejectionOf(machine, 'root', again(1)).errors).toMatchObject([{ currentVersion: 2 }]);
-    expect(machine.run(applyChangeset, changeset(again(2)), root).items).toMatchObject([{ version: 3 }]);
+    const recreateItem = (expectedVersion: number): ChangesetItem =>
+      ({ ...createItem('p1', 'a'), expectedVersion }) as ChangesetItem;
+    expect(rejectionOf(machine, 'root', recreateItem(1)).errors).toMatchObject([{ currentVersion: 2 }]);
+    expect(machine.run(applyChangeset, changeset(recreateItem(2)), root).items).toMatchObject([{ version: 3 }]);
   });
 });

@@ -34,7 +34,7 @@ const creation = (position: number, port: number | string = position): ChangeInp
 const creations = (count: number, from = 0) =>
   Array.from({ length: count }, (_, position) => creation(from + position + 1));
 const seriesOf = (items: SeriesInput['items']): SeriesInput => ({ title: 'Many', note: 'why', items });
-const lengths = (changesets: readonly Pick<ChangesetResponse, 'items'>[]) =>
+const itemCountsOf = (changesets: readonly Pick<ChangesetResponse, 'items'>[]) =>
   changesets.map(({ items }) => items.length);
 const projectKeys = async (): Promise<readonly string[]> => {
   const { body } = await world.http('get', `/v1/read/${project.apiKey}`).expect(200);
@@ -60,7 +60,7 @@ function withInterference(items: readonly ChangeInput[], position: number, inter
 describe('ChangesetSeries.write', () => {
   it('splits the items into changesets of at most 200', async () => {
     const written = await series.write(seriesOf(creations(450)), asAdmin());
-    expect(lengths(written)).toEqual([200, 200, 50]);
+    expect(itemCountsOf(written)).toEqual([200, 200, 50]);
     expect(await projectKeys()).toEqual(creations(450).map(({ key }) => key));
     for (const { id, index, ...response } of written) {
       const { body } = await world.asAdmin('get', `/v1/changesets/${id}`).expect(200);
@@ -73,10 +73,10 @@ describe('ChangesetSeries.write', () => {
     const anySchema = await world.aSchema({});
     const items = (content: string): ChangeInput[] =>
       Array.from({ length: 6 }, (_, n) => ({ ...creation(n + 1), schemaId: anySchema.id, content }) as ChangeInput);
-    expect(lengths(await series.write(seriesOf(items('x'.repeat(1_000_000))), asAdmin()))).toEqual([4, 2]);
+    expect(itemCountsOf(await series.write(seriesOf(items('x'.repeat(1_000_000))), asAdmin()))).toEqual([4, 2]);
     const removals = items('').map(({ projectId, key }) => ({ projectId, key, operation: 'delete' as const }));
     const removed = await series.write(seriesOf(removals), asAdmin());
-    expect(lengths(removed)).toEqual([4, 2]);
+    expect(itemCountsOf(removed)).toEqual([4, 2]);
     for (const { id } of removed) await world.asAdmin('post', `/v1/changesets/${id}/revert`).expect(201);
   });
 
@@ -129,7 +129,7 @@ describe('ChangesetSeries.write', () => {
 
     const rest = all.slice(200).filter(({ key }) => key !== keyOf(301));
     const responses = await series.write(seriesOf(rest), request);
-    expect(lengths(responses)).toEqual([200, 200, 49]);
+    expect(itemCountsOf(responses)).toEqual([200, 200, 49]);
     expect(responses[0]?.id).toBe((problem as { detail: { changesets: string[] } }).detail.changesets[0]);
     expect(await projectKeys()).toHaveLength(450);
     expect(await series.findFinished(request)).toEqual(responses);

@@ -19,18 +19,18 @@ describe('ChangesetWriter', () => {
 
     let now = performance.now();
     jest.spyOn(performance, 'now').mockImplementation(() => now);
-    const slowly = <Value>(value: Value): Value => {
+    const advanceClockAndReturn = <Value>(value: Value): Value => {
       now += 10;
       return value;
     };
-    const changes = {
-      serialize: (value: unknown) => slowly({ value, text: JSON.stringify(value) }),
+    const validator = {
+      serialize: (value: unknown) => advanceClockAndReturn({ value, text: JSON.stringify(value) }),
       prepareUpdate: async ({ projectId, key }: ConfigName, { text: content }: SerializedContent) => {
         const closure = [{ schemaId: 's1', version: 1 }];
-        return slowly({ projectId, key, content, schemaId: 's1', closure, namesSchema: false });
+        return advanceClockAndReturn({ projectId, key, content, schemaId: 's1', closure, namesSchema: false });
       },
     } as unknown as ChangeValidator;
-    const writer = new ChangesetWriter(aConsensus(machine).consensus, changes, {} as ConfigHistory, {} as Settings);
+    const writer = new ChangesetWriter(aConsensus(machine).consensus, validator, {} as ConfigHistory, {} as Settings);
 
     let [turns, isWritten] = [0, false];
     const ticker = (async () => {

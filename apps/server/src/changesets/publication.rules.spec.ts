@@ -12,7 +12,7 @@ import { hashChangeRequest } from './publication.rules';
 
 const minuteMs = 60_000;
 const noon = Date.UTC(2026, 0, 2, 12);
-const at = (ms: number): string => new Date(ms).toISOString();
+const toIsoString = (ms: number): string => new Date(ms).toISOString();
 
 /** Opens and approves a change request that sets config a to 2. */
 function openApproved(
@@ -42,7 +42,7 @@ describe('hashChangeRequest', () => {
       { baseVersion: null },
       { baseVersion: 1 },
     ].map(edited);
-    const times = { publishAt: at(noon), until: at(noon) };
+    const times = { publishAt: toIsoString(noon), until: toIsoString(noon) };
     variants.push({ ...request, title: 'x' }, { ...request, note: 'x' });
     variants.push({ ...request, publishAt: times.publishAt }, { ...request, until: times.until });
     variants.push({ ...request, items: [item, item] });
@@ -98,7 +98,7 @@ describe('publishing a change request', () => {
   it('is allowed from the scheduled time on, and for the scheduler at most 15 minutes late', () => {
     const publishLate = (lateMs: number, isDue: boolean): string => {
       const requests = new ChangeRequestMachine({ approvals: 1 });
-      const request = openApproved(requests, { publishAt: at(noon) });
+      const request = openApproved(requests, { publishAt: toIsoString(noon) });
       return formatOutcome(requests.publish(request, { isDue, at: noon + lateMs }));
     };
     expect(publishLate(-1, true)).toContain('It waits until');
@@ -110,7 +110,7 @@ describe('publishing a change request', () => {
 });
 
 describe('a temporary change', () => {
-  const sale = { until: at(noon) };
+  const expiresAtNoon = { until: toIsoString(noon) };
   const expire = (requests: ChangeRequestMachine, overrides: object, when = noon) => {
     const payload = { changesetId: 'end', title: 'End', note: null, reverts: 'r', items: [], ends: 'r', kept: [] };
     return formatOutcome(requests.machine.attempt(expireChanges, { ...payload, ...overrides }, { at: when }));
@@ -118,7 +118,7 @@ describe('a temporary change', () => {
 
   it('is reverted at its expiry time, even if the author has left', () => {
     const requests = new ChangeRequestMachine({ approvals: 1 });
-    requests.publish(openApproved(requests, sale));
+    requests.publish(openApproved(requests, expiresAtNoon));
     requests.machine.run(revokeRole, { projectId: 'p1', userId: 'editor', ifMatch: null }, root);
     const items = [requests.change('a', '1')];
     expect(expire(requests, { items }, noon - 1)).toContain('do not end now');
@@ -130,18 +130,20 @@ describe('a temporary change', () => {
 
   it('cannot be published after its expiry time or on top of another temporary change', () => {
     const requests = new ChangeRequestMachine({ approvals: 1 });
-    expect(formatOutcome(requests.publish(openApproved(requests, sale), { at: noon }))).toContain('has passed');
+    expect(formatOutcome(requests.publish(openApproved(requests, expiresAtNoon), { at: noon }))).toContain(
+      'has passed',
+    );
     const next = new ChangeRequestMachine({ approvals: 1 });
-    next.publish(openApproved(next, sale));
-    const again = next.buildRequest('again', [next.change('a', '3')], { until: at(noon + minuteMs) });
-    next.open(again);
-    next.approve(again);
-    expect(formatOutcome(next.publish(again))).toContain('a has a value that ends already, by request r');
+    next.publish(openApproved(next, expiresAtNoon));
+    const overlapping = next.buildRequest('again', [next.change('a', '3')], { until: toIsoString(noon + minuteMs) });
+    next.open(overlapping);
+    next.approve(overlapping);
+    expect(formatOutcome(next.publish(overlapping))).toContain('a has a value that ends already, by request r');
   });
 
   it('keeps and reports values that were modified before it expired', () => {
     const requests = new ChangeRequestMachine();
-    requests.publish(openApproved(requests, sale));
+    requests.publish(openApproved(requests, expiresAtNoon));
     const stale = requests.change('a', '1');
     const later = requests.buildRequest('own', [requests.change('a', '9')]);
     requests.open(later);

@@ -95,22 +95,25 @@ describe('updateConfig', () => {
     changeSchema(machine, 's1');
     expect(current(machine)?.schemaVersion).toBe(1);
     expect(machine.expectRejection(updateConfig, update(), { actor: 'editor' })).toBe('schema-changed');
-    const again = update({ closure: [{ schemaId: 's1', version: 2 }] });
-    expect(machine.run(updateConfig, again, { actor: 'editor' })).toMatchObject({ version: 2, schemaVersion: 2 });
+    const revalidated = update({ closure: [{ schemaId: 's1', version: 2 }] });
+    expect(machine.run(updateConfig, revalidated, { actor: 'editor' })).toMatchObject({ version: 2, schemaVersion: 2 });
     expect(current(machine)).toMatchObject({ content: '2', createdBy: 'root', updatedBy: 'editor' });
   });
 
   it('enforces both expectedVersion and If-Match', () => {
     const machine = aMachineWithConfig();
     const { modIndex = 0 } = current(machine) ?? {};
-    const rejected = (overrides: object) => machine.attempt(updateConfig, update(overrides), root);
-    expect(rejected({ expectedVersion: 2 })).toMatchObject({ code: 'version-conflict', detail: { currentVersion: 1 } });
-    expect(rejected({ expectedVersion: 2 })).not.toHaveProperty('detail.failedPrecondition');
-    expect(rejected({ expectedVersion: 1, ifMatch: modIndex - 1 })).toMatchObject({
+    const tryUpdate = (overrides: object) => machine.attempt(updateConfig, update(overrides), root);
+    expect(tryUpdate({ expectedVersion: 2 })).toMatchObject({
+      code: 'version-conflict',
+      detail: { currentVersion: 1 },
+    });
+    expect(tryUpdate({ expectedVersion: 2 })).not.toHaveProperty('detail.failedPrecondition');
+    expect(tryUpdate({ expectedVersion: 1, ifMatch: modIndex - 1 })).toMatchObject({
       code: 'version-conflict',
       detail: { currentVersion: 1, failedPrecondition: 'if-match' },
     });
-    expect(rejected({ expectedVersion: 1, ifMatch: modIndex })).toMatchObject({ status: 'applied' });
+    expect(tryUpdate({ expectedVersion: 1, ifMatch: modIndex })).toMatchObject({ status: 'applied' });
   });
 
   it('allows only a project admin to change the schema', () => {

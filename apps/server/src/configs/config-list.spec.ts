@@ -16,7 +16,7 @@ const count = 11_000;
 const keyOf = (index: number): string => `k${String(index).padStart(5, '0')}${index % 3000 === 2999 ? '-X' : ''}`;
 
 /** Creates the keys k00000, k00001, and so on, all with content 1. Every 3,000th key ends in -X. */
-function aMachineWithMany() {
+function aMachineWithManyConfigs() {
   const machine = aConfigMachine();
   addSchema(machine, 's');
   for (let index = 0; index < count; index++) addConfig(machine, 'p1', keyOf(index), 's');
@@ -25,14 +25,14 @@ function aMachineWithMany() {
 }
 
 describe('searching many configs', () => {
-  const machine = aMachineWithMany();
+  const machine = aMachineWithManyConfigs();
   const list = new ConfigList(consensusOf(machine), parseSettings({}));
   const search = async (query: object) => {
     const { items, nextCursor } = await list.list('p1', { limit: 50, q: '-x', ...query }, aContext());
     return { keys: items.map(({ key }) => key), nextCursor };
   };
 
-  /** On a real clock the search would finish within one time slice, so advance this one by 3 ms per reading. */
+  /** On a real clock the search would finish within one time slice, so advance the mocked clock by 3 ms per reading. */
   beforeEach(() => {
     let now = performance.now();
     jest.spyOn(performance, 'now').mockImplementation(() => (now += 3));

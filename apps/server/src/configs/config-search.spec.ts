@@ -7,7 +7,7 @@ import { TextMatcher } from './config-search';
 const config = (key: string, content: string): ConfigEntity => ({ key, content }) as ConfigEntity;
 
 /** Matches twice, first computing the signature and then using the cached one, and checks that the results agree. */
-function finds(text: string, row: ConfigEntity): boolean {
+function isMatch(text: string, row: ConfigEntity): boolean {
   const entry: VisitedRow<ConfigEntity> = { row, memo: undefined };
   const first = new TextMatcher(text).matches(entry);
   expect(new TextMatcher(text).matches(entry)).toBe(first);
@@ -25,7 +25,7 @@ describe('TextMatcher', () => {
     ['the letter K by the Kelvin sign', config('a', '"Ké"'), '\u212aÉ'],
     ['regex metacharacters literally', config('a', '"a.*b[c]"'), '.*B[C'],
   ])('finds %s', (_name, row, text) => {
-    expect(finds(text, row)).toBe(true);
+    expect(isMatch(text, row)).toBe(true);
     expect(matchesSearch(row, text)).toBe(true);
   });
 
@@ -41,21 +41,21 @@ describe('TextMatcher', () => {
     ['a composed accent by its decomposed form', '{"name":"Café"}', 'Cafe\u0301'],
     ['a decomposed accent by its composed form', '{"name":"Cafe\u0301"}', 'café'],
   ])('finds %s', (_name, content, text) => {
-    expect(finds(text, config('a', content))).toBe(true);
+    expect(isMatch(text, config('a', content))).toBe(true);
   });
 
   it('does not match a YAML-style query against another field or value', () => {
     for (const content of ['{"port":443}', '{"ports":80}', '{"port":[80]}'])
-      expect(finds('port: 80', config('a', content))).toBe(false);
+      expect(isMatch('port: 80', config('a', content))).toBe(false);
   });
 
   it('does not match across the boundary of key and content', () => {
-    expect(finds('key12', config('key', '12'))).toBe(false);
+    expect(isMatch('key12', config('key', '12'))).toBe(false);
   });
 
   it('does not match an ASCII letter against a non-ASCII case variant', () => {
-    expect(finds('mask', config('a', '"ma\u017fk"'))).toBe(false);
-    expect(finds('kelvin', config('a', '"\u212aelvin"'))).toBe(false);
+    expect(isMatch('mask', config('a', '"ma\u017fk"'))).toBe(false);
+    expect(isMatch('kelvin', config('a', '"\u212aelvin"'))).toBe(false);
   });
 
   it('agrees with a plain scan for contents of any size', () => {
@@ -68,7 +68,7 @@ describe('TextMatcher', () => {
     fc.assert(
       fc.property(text(5), content, text(6), (key, body, query) => {
         const row = config(key, body);
-        expect(finds(query, row)).toBe(matchesSearch(row, query));
+        expect(isMatch(query, row)).toBe(matchesSearch(row, query));
       }),
       { numRuns: 2_000 },
     );
@@ -114,7 +114,7 @@ describe('TextMatcher', () => {
     const before = search.effort;
     expect(configs.some((entry) => search.matches(entry))).toBe(false);
     const visitCost = 32 * configs.length;
-    const all = configs.reduce((sum, { row }) => sum + row.key.length + row.content.length, 0);
-    expect(search.effort - before - visitCost).toBeLessThan(all / 100);
+    const totalChars = configs.reduce((sum, { row }) => sum + row.key.length + row.content.length, 0);
+    expect(search.effort - before - visitCost).toBeLessThan(totalChars / 100);
   });
 });

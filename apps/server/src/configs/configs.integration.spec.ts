@@ -13,55 +13,55 @@ beforeAll(async () => {
 afterAll(() => world?.close());
 
 const configsUrl = (path = '') => `/v1/projects/${project.id}/configs${path}`;
-const add = (key: string, content: unknown = 1) => world.aConfig(project, anySchema, key, content);
-const keys = async (query: string): Promise<string[]> => {
+const addConfig = (key: string, content: unknown = 1) => world.aConfig(project, anySchema, key, content);
+const listKeys = async (query: string): Promise<string[]> => {
   const { body } = await world.asAdmin('get', configsUrl(`?${query}`)).expect(200);
   return (body.items as { key: string }[]).map(({ key }) => key);
 };
 
 describe('listing configs', () => {
   it('searches keys and contents, treating LIKE wildcards literally', async () => {
-    await add('find.alpha', { text: '100% of it_all', path: 'C:\\temp' });
-    await add('find.beta', { text: '100 of itxall' });
-    await add('find.gamma-ALPHA', { nested: ['Alpha Centauri'] });
-    await add('other.alpha');
-    expect(await keys('q=ALPHA&prefix=find.')).toEqual(['find.alpha', 'find.gamma-ALPHA']);
-    expect(await keys('q=alpha')).toEqual(['find.alpha', 'find.gamma-ALPHA', 'other.alpha']);
-    expect(await keys('q=Centauri')).toEqual(['find.gamma-ALPHA']);
-    expect(await keys(`q=${encodeURIComponent('100%')}`)).toEqual(['find.alpha']);
-    expect(await keys('q=it_all')).toEqual(['find.alpha']);
-    expect(await keys(`q=${encodeURIComponent('C:\\\\temp')}`)).toEqual(['find.alpha']);
-    expect(await keys(`q=${encodeURIComponent("'; DROP TABLE configs; --")}`)).toEqual([]);
-    expect(await keys('q=al&prefix=find.g')).toEqual(['find.gamma-ALPHA']);
-    expect(await keys('q=Ce')).toEqual(['find.gamma-ALPHA']);
+    await addConfig('find.alpha', { text: '100% of it_all', path: 'C:\\temp' });
+    await addConfig('find.beta', { text: '100 of itxall' });
+    await addConfig('find.gamma-ALPHA', { nested: ['Alpha Centauri'] });
+    await addConfig('other.alpha');
+    expect(await listKeys('q=ALPHA&prefix=find.')).toEqual(['find.alpha', 'find.gamma-ALPHA']);
+    expect(await listKeys('q=alpha')).toEqual(['find.alpha', 'find.gamma-ALPHA', 'other.alpha']);
+    expect(await listKeys('q=Centauri')).toEqual(['find.gamma-ALPHA']);
+    expect(await listKeys(`q=${encodeURIComponent('100%')}`)).toEqual(['find.alpha']);
+    expect(await listKeys('q=it_all')).toEqual(['find.alpha']);
+    expect(await listKeys(`q=${encodeURIComponent('C:\\\\temp')}`)).toEqual(['find.alpha']);
+    expect(await listKeys(`q=${encodeURIComponent("'; DROP TABLE configs; --")}`)).toEqual([]);
+    expect(await listKeys('q=al&prefix=find.g')).toEqual(['find.gamma-ALPHA']);
+    expect(await listKeys('q=Ce')).toEqual(['find.gamma-ALPHA']);
   });
 
   it('reflects creates, updates and deletes immediately', async () => {
-    const { version } = await add('fresh', 'needle in a haystack');
-    expect(await keys('q=needle')).toEqual(['fresh']);
+    const { version } = await addConfig('fresh', 'needle in a haystack');
+    expect(await listKeys('q=needle')).toEqual(['fresh']);
     await world.asAdmin('put', configsUrl('/fresh')).send({ content: 'nothing', expectedVersion: version }).expect(200);
-    expect(await keys('q=needle')).toEqual([]);
+    expect(await listKeys('q=needle')).toEqual([]);
     await world.asAdmin('delete', configsUrl('/fresh')).expect(204);
-    expect(await keys('q=nothing')).toEqual([]);
+    expect(await listKeys('q=nothing')).toEqual([]);
   });
 
   it.each(['prefix=page.', 'prefix=page.&q=same', 'prefix=page.&q=ag'])('paginates with %s', async (query) => {
-    if ((await keys('prefix=page.')).length === 0)
-      for (const suffix of ['a', 'B', 'c', 'D', 'e']) await add(`page.${suffix}`, 'the same');
-    const seen: string[] = [];
+    if ((await listKeys('prefix=page.')).length === 0)
+      for (const suffix of ['a', 'B', 'c', 'D', 'e']) await addConfig(`page.${suffix}`, 'the same');
+    const listedKeys: string[] = [];
     let cursor: string | null = '';
     while (cursor !== null) {
       const { body } = await world
         .asAdmin('get', configsUrl(`?${query}&limit=2${cursor && `&cursor=${cursor}`}`))
         .expect(200);
-      seen.push(...(body.items as { key: string }[]).map(({ key }) => key));
+      listedKeys.push(...(body.items as { key: string }[]).map(({ key }) => key));
       cursor = body.nextCursor as string | null;
     }
-    expect(seen).toEqual(['page.B', 'page.D', 'page.a', 'page.c', 'page.e']);
+    expect(listedKeys).toEqual(['page.B', 'page.D', 'page.a', 'page.c', 'page.e']);
   });
 
   it('includes contents on request and ends the page at the response size limit', async () => {
-    for (const suffix of ['a', 'b', 'c']) await add(`large.${suffix}`, suffix.repeat(30_000));
+    for (const suffix of ['a', 'b', 'c']) await addConfig(`large.${suffix}`, suffix.repeat(30_000));
     const first = await world.asAdmin('get', configsUrl('?prefix=large.&include=content')).expect(200);
     expect((first.body.items as { content: string }[]).map(({ content }) => content[0])).toEqual(['a', 'b']);
     const rest = await world
@@ -72,15 +72,15 @@ describe('listing configs', () => {
   });
 
   it('rejects a malformed cursor', async () => {
-    const wrong = Buffer.from(JSON.stringify(['\u0000'])).toString('base64url');
-    const { body } = await world.asAdmin('get', configsUrl(`?q=alpha&cursor=${wrong}`)).expect(400);
+    const malformedCursor = Buffer.from(JSON.stringify(['\u0000'])).toString('base64url');
+    const { body } = await world.asAdmin('get', configsUrl(`?q=alpha&cursor=${malformedCursor}`)).expect(400);
     expect(body).toMatchObject({ code: 'validation-failed', errors: [{ parameter: 'cursor' }] });
   });
 });
 
 describe('config history', () => {
   it('lists, gets and diffs versions, even after deletion', async () => {
-    await add('story', { port: 1 });
+    await addConfig('story', { port: 1 });
     await world
       .asAdmin('put', configsUrl('/story'))
       .send({ content: { port: 2, host: 'a' }, expectedVersion: 1 })
@@ -122,7 +122,7 @@ describe('config history', () => {
     await world.asAdmin('get', configsUrl('/never/revisions')).expect(404);
     await world.asAdmin('get', configsUrl('/story')).expect(404);
 
-    expect(await add('story', 'again')).toMatchObject({ version: 5 });
+    expect(await addConfig('story', 'again')).toMatchObject({ version: 5 });
     const rejected = await world
       .asAdmin('post', configsUrl('/story/rollback'))
       .send({ targetVersion: 4, expectedVersion: 5 })
@@ -131,7 +131,7 @@ describe('config history', () => {
   });
 
   it('ends a page at the response size limit', async () => {
-    await add('long', 'a'.repeat(30_000));
+    await addConfig('long', 'a'.repeat(30_000));
     for (const expectedVersion of [1, 2])
       await world
         .asAdmin('put', configsUrl('/long'))
@@ -146,7 +146,7 @@ describe('config history', () => {
   it('does not read contents with content=false, so the page is not cut short', async () => {
     const content = { description: 'c'.repeat(30_000) };
     const schema = await world.aSchema(content);
-    await add('listed', content);
+    await addConfig('listed', content);
     for (const expectedVersion of [1, 2, 3]) {
       const change = { content, expectedVersion };
       await world.asAdmin('put', configsUrl('/listed')).send(change).expect(200);
@@ -180,24 +180,24 @@ describe('config history', () => {
       { hosts: ['a'], port: 1 },
       { hosts: ['a', 'b'], port: 2 },
     ];
-    await add('told', first);
+    await addConfig('changing', first);
     const put = (content: unknown, expectedVersion: number) =>
-      world.asAdmin('put', configsUrl('/told')).send({ content, expectedVersion }).expect(200);
+      world.asAdmin('put', configsUrl('/changing')).send({ content, expectedVersion }).expect(200);
     await put(second, 1);
-    await world.asAdmin('delete', configsUrl('/told')).expect(204);
-    await add('told', Object.fromEntries(Array.from('abcdefg', (name) => [name, 1])));
+    await world.asAdmin('delete', configsUrl('/changing')).expect(204);
+    await addConfig('changing', Object.fromEntries(Array.from('abcdefg', (name) => [name, 1])));
     await put(Object.fromEntries(Array.from('abcdefg', (name) => [name, 2])), 4);
     await put('x'.repeat(40_000), 5);
     await put('y'.repeat(60_000), 6);
     const page = await world
-      .asAdmin('get', configsUrl('/told/revisions?content=false&changes=true&limit=6'))
+      .asAdmin('get', configsUrl('/changing/revisions?content=false&changes=true&limit=6'))
       .expect(200);
     const rest = await world
-      .asAdmin('get', configsUrl(`/told/revisions?content=false&changes=true&cursor=${page.body.nextCursor}`))
+      .asAdmin('get', configsUrl(`/changing/revisions?content=false&changes=true&cursor=${page.body.nextCursor}`))
       .expect(200);
-    const [tooLong, cut, many, recreated, deletion, changed, created] = [...page.body.items, ...rest.body.items];
+    const [tooLong, truncated, many, recreated, deletion, changed, created] = [...page.body.items, ...rest.body.items];
     expect(tooLong).not.toHaveProperty('changes');
-    expect(cut).toMatchObject({ changes: [{ pointer: '', isCut: true }], hasMoreChanges: false });
+    expect(truncated).toMatchObject({ changes: [{ pointer: '', isCut: true }], hasMoreChanges: false });
     expect(many).toMatchObject({ changes: { length: 5 }, hasMoreChanges: true });
     expect(many.changes[0]).toEqual({ pointer: '/a', kind: 'changed', before: 1, after: 2, isCut: false });
     expect(recreated).toMatchObject({ changes: [{ pointer: '', kind: 'added' }] });
@@ -210,7 +210,7 @@ describe('config history', () => {
       hasMoreChanges: false,
     });
     expect(created).toMatchObject({ version: 1, changes: [{ pointer: '', kind: 'added', after: first }] });
-    const { body } = await world.asAdmin('get', configsUrl('/told/revisions')).expect(200);
+    const { body } = await world.asAdmin('get', configsUrl('/changing/revisions')).expect(200);
     for (const item of body.items) expect(item).not.toHaveProperty('changes');
   });
 
@@ -242,7 +242,7 @@ describe('config history', () => {
 
 describe('preconditions', () => {
   it('are accepted in the body, the query and If-Match, and must all match', async () => {
-    const { modIndex } = await add('guarded');
+    const { modIndex } = await addConfig('guarded');
     const put = (body: object, query = '') =>
       world.asAdmin('put', configsUrl(`/guarded${query}`)).send({ content: 2, ...body });
     expect((await put({}).expect(428)).body).toMatchObject({ code: 'version-required' });

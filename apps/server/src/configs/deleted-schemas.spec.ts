@@ -68,8 +68,8 @@ describe('a deleted schema', () => {
       code: 'name-taken',
       detail: { detail: expect.stringContaining('give "name"') },
     });
-    const taken = { ...target('other'), ...other, schemaUri: uriOf('lamp'), checkedIndex: machine.index };
-    machine.run(updateSchema, taken, root);
+    const takeUriUpdate = { ...target('other'), ...other, schemaUri: uriOf('lamp'), checkedIndex: machine.index };
+    machine.run(updateSchema, takeUriUpdate, root);
     expect(tryRestore({ ...restorePayload(machine, 'lamp'), name: 'old' })).toMatchObject({
       code: 'schema-id-taken',
       detail: { detail: expect.stringContaining('"lamp" (other) now: change or delete') },
@@ -109,10 +109,10 @@ describe('a deleted schema', () => {
     machine.run(deleteSchema, target('lamp'), root);
     machine.run(deleteSchema, target('bulb'), root);
     expect(machine.expectRejection(removeSchema, { schemaId: 'lamp' })).toBe('schema-not-found');
-    const late = { at: Date.UTC(2026, 0, 3) };
-    expect(machine.expectRejection(restoreSchema, restorePayload(machine, 'bulb'), { ...root, ...late })).toBe(
-      'schema-not-found',
-    );
+    const afterRestoreWindow = { at: Date.UTC(2026, 0, 3) };
+    expect(
+      machine.expectRejection(restoreSchema, restorePayload(machine, 'bulb'), { ...root, ...afterRestoreWindow }),
+    ).toBe('schema-not-found');
     expect(machine.expectRejection(removeSchema, { schemaId: 'bulb' })).toBe('schema-in-use');
     for (const schemaId of ['lamp', 'bulb']) machine.run(removeSchema, { schemaId });
     const names = [schemas.name, schemaReferences.name, deletions.name];

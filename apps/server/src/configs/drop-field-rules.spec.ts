@@ -1,9 +1,9 @@
 import { dropFieldRules } from './drop-field-rules';
 
 const password = { type: 'string', minLength: 4 };
-const schema = (port: object, keywords: object = {}, secret: object = password) =>
+const schemaText = (port: object, keywords: object = {}, secret: object = password) =>
   JSON.stringify({ type: 'object', properties: { password: secret, port }, ...keywords });
-const reduced = (after: string, before = schema({})) => {
+const dropPasswordRule = (after: string, before = schemaText({})) => {
   const text = dropFieldRules(['password'], before, after);
   return text === undefined ? undefined : (JSON.parse(text) as unknown);
 };
@@ -12,7 +12,7 @@ describe('dropFieldRules', () => {
   it('drops the unchanged rule of a field', () => {
     const port = { $ref: '#/$defs/port' };
     const keywords = { required: ['port'], additionalProperties: false, $defs: { port: { type: 'integer' } } };
-    expect(reduced(schema(port, keywords))).toEqual({
+    expect(dropPasswordRule(schemaText(port, keywords))).toEqual({
       type: 'object',
       properties: { password: {}, port },
       ...keywords,
@@ -21,23 +21,23 @@ describe('dropFieldRules', () => {
 
   it('exempts a field that is covered by an unchanged additionalProperties', () => {
     const others = { additionalProperties: password };
-    expect(reduced(JSON.stringify(others))).toEqual({ ...others, properties: { password: {} } });
+    expect(dropPasswordRule(JSON.stringify(others))).toEqual({ ...others, properties: { password: {} } });
   });
 
   it.each([
-    ["the field's rule changed", schema({}, {}, { type: 'string', minLength: 5 })],
+    ["the field's rule changed", schemaText({}, {}, { type: 'string', minLength: 5 })],
     ["the field's rule was removed", JSON.stringify({ properties: { port: {} } })],
-    ['an allOf can constrain the field', schema({}, { allOf: [{ properties: { password: { maxLength: 5 } } }] })],
-    ['patternProperties can match the field', schema({}, { patternProperties: { word: { maxLength: 5 } } })],
-    ["a $ref points to the field's rule", schema({ $ref: '#/properties/password' })],
-    ['a $ref points to the root', schema({ $ref: '#' })],
-    ['the draft changed', schema({}, { $schema: 'http://json-schema.org/draft-04/schema#' })],
+    ['an allOf can constrain the field', schemaText({}, { allOf: [{ properties: { password: { maxLength: 5 } } }] })],
+    ['patternProperties can match the field', schemaText({}, { patternProperties: { word: { maxLength: 5 } } })],
+    ["a $ref points to the field's rule", schemaText({ $ref: '#/properties/password' })],
+    ['a $ref points to the root', schemaText({ $ref: '#' })],
+    ['the draft changed', schemaText({}, { $schema: 'http://json-schema.org/draft-04/schema#' })],
     ['the schema is a boolean', 'true'],
-  ])('returns undefined if %s', (_case, after) => expect(reduced(after)).toBeUndefined());
+  ])('returns undefined if %s', (_case, after) => expect(dropPasswordRule(after)).toBeUndefined());
 
   it("returns undefined if the field's rule or the old root is a $ref", () => {
-    const referring = schema({}, { $defs: { word: {} } }, { $ref: '#/$defs/word' });
-    expect(reduced(referring, referring)).toBeUndefined();
-    expect(reduced(schema({}), schema({}, { $ref: 'https://example.com/other' }))).toBeUndefined();
+    const schemaWithRef = schemaText({}, { $defs: { word: {} } }, { $ref: '#/$defs/word' });
+    expect(dropPasswordRule(schemaWithRef, schemaWithRef)).toBeUndefined();
+    expect(dropPasswordRule(schemaText({}), schemaText({}, { $ref: 'https://example.com/other' }))).toBeUndefined();
   });
 });

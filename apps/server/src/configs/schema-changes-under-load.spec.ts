@@ -19,18 +19,18 @@ import { configs } from './configs.table';
 
 afterAll(closeValidator);
 
-const turns = async (count: number): Promise<void> => {
+const waitTurns = async (count: number): Promise<void> => {
   for (let turn = 0; turn < count; turn++) await setImmediate();
 };
 
 /** Simulates a node whose proposals take `latency` event loop turns to apply, so that other writes can interleave. */
-const aNode = (machine: MachineWithLog, latency = 3) => services(machine, () => turns(latency));
+const aNode = (machine: MachineWithLog, latency = 3) => services(machine, () => waitTurns(latency));
 type Node = ReturnType<typeof aNode>;
 
-const change = ({ changes }: Node, schemaId: string, limit: number) =>
+const changeSchema = ({ changes }: Node, schemaId: string, limit: number) =>
   changes.update(schemaId, { content: maximum(limit) }, {}, aContext('root', { ifMatch: '*' }));
 
-const write = ({ configs: service }: Node, key: string, content: number) =>
+const writeConfig = ({ configs: service }: Node, key: string, content: number) =>
   service.update('p1', key, { content }, {}, aContext('editor', { ifMatch: '*' }));
 
 describe('a schema whose configs are written continuously', () => {
@@ -45,22 +45,22 @@ describe('a schema whose configs are written continuously', () => {
     let [isDone, written, writtenMeanwhile] = [false, 0, 0];
     const writers = Array.from({ length: 40 }, async (_, index) => {
       for (let round = 0; !isDone; round++) {
-        await write(index % 2 ? node : other, `c${(round * 40 + index) % count}`, round % 10);
+        await writeConfig(index % 2 ? node : other, `c${(round * 40 + index) % count}`, round % 10);
         written++;
       }
     });
-    const changing = change(node, schemaId, 9).finally(() => {
+    const changing = changeSchema(node, schemaId, 9).finally(() => {
       isDone = true;
       writtenMeanwhile = written;
     });
     const [changed] = await Promise.all([changing, ...writers]);
-    const verdicts = await Promise.all(
+    const results = await Promise.all(
       validateMany.mock.results.map(({ value }) => value as Promise<readonly unknown[]>),
     );
     validateMany.mockRestore();
     expect(changed).toMatchObject({ version: 2 });
     expect(writtenMeanwhile).toBeGreaterThan(0);
-    expect(verdicts.flat().length).toBeLessThanOrEqual(count + written);
+    expect(results.flat().length).toBeLessThanOrEqual(count + written);
     const proposals = machine.log.filter(({ data }) => data && Buffer.from(data).includes('"schema.update"'));
     expect(proposals.length).toBeLessThanOrEqual(4);
   });
@@ -68,8 +68,8 @@ describe('a schema whose configs are written continuously', () => {
   it('reports the contention if a node on an older release cannot pause writes', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     addConfig(machine, 'p1', 'app', schemaId, '5');
-    const node = services(machine, () => write(services(machine).quiet as Node, 'app', 4));
-    await expect(change(node, schemaId, 9)).rejects.toMatchObject({
+    const node = services(machine, () => writeConfig(services(machine).quiet as Node, 'app', 4));
+    await expect(changeSchema(node, schemaId, 9)).rejects.toMatchObject({
       code: 'schema-changed',
       message: expect.stringContaining('kept changing concurrently') as string,
     });
@@ -101,10 +101,12 @@ async function race(actions: readonly Action[]): Promise<void> {
   const nodes = [aNode(machine, 1), aNode(machine, 2), aNode(machine, 5)];
   await Promise.all(
     actions.map(async ({ node: index, after, limit, content }, number) => {
-      await turns(after);
+      await waitTurns(after);
       const node = nodes[index] ?? aNode(machine);
       const key = (['a', 'b', 'c'] as const)[number % 3] ?? 'a';
-      const code = await codeOf(limit === undefined ? write(node, key, content) : change(node, schemaId, limit));
+      const code = await codeOf(
+        limit === undefined ? writeConfig(node, key, content) : changeSchema(node, schemaId, limit),
+      );
       if (limit === undefined && code === 'done') written[key]++;
       else expect(code).toMatch(/^(done|content-invalid|schema-breaks-configs)$/);
       recordViolations();

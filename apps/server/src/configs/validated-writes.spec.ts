@@ -109,11 +109,11 @@ describe('a schema whose configs change between validation and apply', () => {
     const context = aContext('root', { ifMatch: '*' });
     const updated = await world.changes.update(schemaId, { content: maximum(8) }, {}, context);
     expect(updated).toMatchObject({ version: 2, content: maximum(8) });
-    const verdicts = await Promise.all(
+    const results = await Promise.all(
       validateMany.mock.results.map(({ value }) => value as Promise<readonly unknown[]>),
     );
     // 200 in the first round, plus the late config in the second. Its creation is the single `validate` call.
-    expect(verdicts.flat()).toHaveLength(201);
+    expect(results.flat()).toHaveLength(201);
     expect(validate).toHaveBeenCalledTimes(1);
     validate.mockRestore();
     validateMany.mockRestore();
@@ -229,8 +229,12 @@ describe('validating many configs against a new schema', () => {
     const { machine, schemaId } = await aMachineWithSchema();
     for (let index = 0; index < 1500; index++) addConfig(machine, 'p1', `c${index}`, schemaId, String(index % 10));
     const run = jest.spyOn(WorkerPool.prototype, 'run');
-    const world = services(machine).changes;
-    const { breaks, checked } = await world.impact(schemaId, { type: 'integer', maximum: 4, ...keywords }, aContext());
+    const schemaChanges = services(machine).changes;
+    const { breaks, checked } = await schemaChanges.impact(
+      schemaId,
+      { type: 'integer', maximum: 4, ...keywords },
+      aContext(),
+    );
     // The count includes the call that inspects the schema. Under load, a worker may return before finishing its batch.
     expect(run.mock.calls.length).toBeLessThan(150);
     run.mockRestore();
@@ -239,15 +243,15 @@ describe('validating many configs against a new schema', () => {
       expect([key, Number(key.slice(1)) % 10 > 4]).toEqual([key, true]);
       expect(errors).toMatchObject([{ pointer: '/content', keyword: 'maximum' }]);
     }
-    const compatible = await world.impact(schemaId, { type: 'integer', maximum: 9, ...keywords }, aContext());
+    const compatible = await schemaChanges.impact(schemaId, { type: 'integer', maximum: 9, ...keywords }, aContext());
     expect(compatible).toMatchObject({ breaks: [], checked: 1500 });
   });
 
   it('stops at the request deadline', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     for (let index = 0; index < 100; index++) addConfig(machine, 'p1', `c${index}`, schemaId, '5');
-    const late = aContext('root', { deadline: Deadline.after(0) });
-    expect(await codeOf(services(machine).changes.impact(schemaId, maximum(9), late))).toBe('timeout');
+    const expiredContext = aContext('root', { deadline: Deadline.after(0) });
+    expect(await codeOf(services(machine).changes.impact(schemaId, maximum(9), expiredContext))).toBe('timeout');
   });
 
   it('stops at the request deadline between slow validations', async () => {

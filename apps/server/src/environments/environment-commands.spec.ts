@@ -91,16 +91,16 @@ describe('an environment', () => {
 
   it('can be deleted by an admin of the base project, and is deleted with that project', () => {
     const machine = aMachineWithEnvironment();
-    const remove = (projectId: string) => ({ projectId, ifMatch: null });
-    expect(machine.expectRejection(deleteProject, remove('live'), { actor: 'edith' })).toBe('forbidden');
-    expect(machine.expectRejection(deleteProject, remove('live'), { actor: 'stan' })).toBe('project-not-found');
+    const deletionOf = (projectId: string) => ({ projectId, ifMatch: null });
+    expect(machine.expectRejection(deleteProject, deletionOf('live'), { actor: 'edith' })).toBe('forbidden');
+    expect(machine.expectRejection(deleteProject, deletionOf('live'), { actor: 'stan' })).toBe('project-not-found');
     machine.run(revokeRole, { projectId: 'live', userId: 'adam', ifMatch: null }, asRoot);
-    const { changes } = machine.append(deleteProject, remove('live'), asAdam);
+    const { changes } = machine.append(deleteProject, deletionOf('live'), asAdam);
     const record = changes.find(({ table }) => table.name === 'audit_records')?.after;
     expect(record).toMatchObject({ projectId: 'shop', summary: 'delete environment live' });
     expect(machine.state.of(environments).size).toBe(0);
     machine.run(createEnvironment, environment('next'), asAdam);
-    expect(machine.run(deleteProject, remove('shop'), asRoot)).toMatchObject({ environments: ['next'] });
+    expect(machine.run(deleteProject, deletionOf('shop'), asRoot)).toMatchObject({ environments: ['next'] });
     expect(machine.state.of(projects).size).toBe(0);
   });
 });

@@ -35,7 +35,7 @@ const step = fc.oneof(
       kind: fc.constant('set' as const),
       project: fc.constantFrom(...projects),
       key,
-      place: fc.constantFrom(...paths),
+      path: fc.constantFrom(...paths),
       value: fc.option(fc.integer({ min: 0, max: 2 }), { nil: undefined }),
     }),
   },
@@ -81,7 +81,7 @@ interface PromotionReport {
   readonly kept: readonly ReportedOverride[];
   readonly ended: readonly ReportedOverride[];
 }
-const parsed = (text: string | undefined): unknown => (text === undefined ? undefined : JSON.parse(text));
+const parseOptional = (text: string | undefined): unknown => (text === undefined ? undefined : JSON.parse(text));
 
 /** A reference implementation of promotion that works on individual values. */
 class Model {
@@ -98,29 +98,36 @@ class Model {
 
   /** Promotes one config and returns the overrides that should be reported. */
   promote(project: 'staging' | 'live', from: Project, key: string, isNamed: boolean): PromotionReport {
-    const nothing = { kept: [], ended: [] };
+    const emptyReport = { kept: [], ended: [] };
     const source =
       from === 'parent' ? this.versions('parent', key).length || null : (this.latest(from, key)?.base ?? null);
-    if (source === null) return nothing;
+    if (source === null) return emptyReport;
     const incoming = this.versions('parent', key)[source - 1]?.values ?? null;
     const current = this.latest(project, key);
     const before = current?.base ? (this.versions('parent', key)[current.base - 1]?.values ?? null) : null;
     const add = (values: Values | null): void => void this.versions(project, key).push({ values, base: source });
     if (!current?.values) {
       if (incoming && (before === null || isNamed)) add(incoming);
-      return nothing;
+      return emptyReport;
     }
     const { values } = current;
-    if (isSame(incoming, before)) return nothing;
-    const whole = { key, pointer: '', value: wholeOf(values), parentValue: wholeOf(incoming) };
+    if (isSame(incoming, before)) return emptyReport;
+    const wholeContentOverride = {
+      key,
+      pointer: '',
+      value: parsedContentOf(values),
+      parentValue: parsedContentOf(incoming),
+    };
     if (incoming === null) {
-      if (!isSame(values, before)) return { kept: [whole], ended: [] };
+      if (!isSame(values, before)) return { kept: [wholeContentOverride], ended: [] };
       add(null);
-      return nothing;
+      return emptyReport;
     }
     if (before === null) {
       add(values);
-      return isSame(values, incoming) ? { kept: [], ended: [whole] } : { kept: [whole], ended: [] };
+      return isSame(values, incoming)
+        ? { kept: [], ended: [wholeContentOverride] }
+        : { kept: [wholeContentOverride], ended: [] };
     }
     const merged = paths.map((path) => [path, values[path] === before[path] ? incoming[path] : values[path]]);
     add(Object.fromEntries(merged.filter(([, value]) => value !== undefined)) as Values);
@@ -140,7 +147,7 @@ class Model {
 
 const isSame = (one: Values | null, other: Values | null): boolean =>
   one === null || other === null ? one === other : paths.every((path) => one[path] === other[path]);
-const wholeOf = (values: Values | null): unknown => (values ? parsed(contentOf(values)) : undefined);
+const parsedContentOf = (values: Values | null): unknown => (values ? parseOptional(contentOf(values)) : undefined);
 const sortByPath = (report: readonly ReportedOverride[]): readonly ReportedOverride[] =>
   report.toSorted((a, b) => `${a.key}${a.pointer}`.localeCompare(`${b.key}${b.pointer}`));
 
@@ -168,9 +175,9 @@ class RealSystem {
       (row) => row.projectId === RealSystem.idOf(project) && row.key === key && row.version === version,
     );
 
-  change(expected: readonly ChangeInput[]): void {
+  change(inputs: readonly ChangeInput[]): void {
     const closure = [{ schemaId: 's', version: 1 }];
-    const items = expected.map(({ expectedVersion = null, ...item }) => ({
+    const items = inputs.map(({ expectedVersion = null, ...item }) => ({
       ...item,
       expectedVersion,
       ifMatch: null,
@@ -185,21 +192,21 @@ class RealSystem {
   }
 
   async promote(project: 'staging' | 'live', from: Project, keys: readonly string[] | null) {
-    const expected = { environmentId: project, parentId: 'p1', fromId: RealSystem.idOf(from), keys };
-    const plan = await planPromotion(this.machine.state, expected);
+    const promotion = { environmentId: project, parentId: 'p1', fromId: RealSystem.idOf(from), keys };
+    const plan = await planPromotion(this.machine.state, promotion);
     const read: ConfigVersions['read'] = async () => (key, version) =>
       version === null ? null : (this.revision('parent', key, version) ?? null);
     const merge = async (request: Parameters<typeof mergeTexts>[0]) => this.merge(request);
     const changes = new PromotedChanges({ read } as ConfigVersions, { merge } as never);
     const items: ChangeInput[] = [];
     const report: Record<keyof PromotionReport, ReportedOverride[]> = { kept: [], ended: [] };
-    for await (const { key, change, kept, ended } of changes.compute(plan, expected)) {
+    for await (const { key, change, kept, ended } of changes.compute(plan, promotion)) {
       if (change) items.push(change);
       const toReported = ({ pointer, value, parentValue }: OverrideText): ReportedOverride => ({
         key,
         pointer,
-        value: parsed(value),
-        parentValue: parsed(parentValue),
+        value: parseOptional(value),
+        parentValue: parseOptional(parentValue),
       });
       report.kept.push(...kept.map(toReported));
       report.ended.push(...ended.map(toReported));
@@ -221,31 +228,31 @@ async function perform(system: RealSystem, model: Model, action: Step): Promise<
       kept: sortByPath(expected.flatMap((report) => report.kept)),
       ended: sortByPath(expected.flatMap((report) => report.ended)),
     });
-    const again = await system.promote(project, from, key === null ? null : [key]);
-    expect(again).toMatchObject({ items: [], ended: [] });
+    const repeatedPromotion = await system.promote(project, from, key === null ? null : [key]);
+    expect(repeatedPromotion).toMatchObject({ items: [], ended: [] });
     return;
   }
   const { project, key, kind } = action;
   const [current, versions] = [model.latest(project, key), model.versions(project, key)];
-  const at = { projectId: RealSystem.idOf(project), key };
+  const configName = { projectId: RealSystem.idOf(project), key };
   const expectedVersion = versions.length;
   /** Compare the stored text: the same values in a different order are different content and create a version. */
-  const stored = system.machine.state.of(configs).get(at.projectId, key)?.content;
+  const stored = system.machine.state.of(configs).get(configName.projectId, key)?.content;
   if (kind === 'set') {
-    const values = { ...current?.values, [action.place]: action.value };
+    const values = { ...current?.values, [action.path]: action.value };
     const content = JSON.parse(contentOf(values)) as JsonValue;
-    if (current?.values) system.change([{ ...at, operation: 'update', content, expectedVersion }]);
-    else system.change([{ ...at, operation: 'create', schemaId: 's', content }]);
+    if (current?.values) system.change([{ ...configName, operation: 'update', content, expectedVersion }]);
+    else system.change([{ ...configName, operation: 'create', schemaId: 's', content }]);
     if (contentOf(values) !== stored) versions.push({ values, base: current?.base ?? null });
   } else if (current?.values && kind === 'delete') {
-    system.change([{ ...at, operation: 'delete', expectedVersion }]);
+    system.change([{ ...configName, operation: 'delete', expectedVersion }]);
     versions.push({ values: null, base: current.base });
   } else if (current?.values && kind === 'rollback') {
     const target = versions[versions.length - action.back];
     if (!target?.values) return;
     const targetVersion = versions.length - action.back + 1;
     const { content, baseVersion = null } = system.revision(project, key, targetVersion) ?? {};
-    const item = { ...at, operation: 'rollback', targetVersion, expectedVersion, baseVersion };
+    const item = { ...configName, operation: 'rollback', targetVersion, expectedVersion, baseVersion };
     system.change([{ ...item, content: JSON.parse(content ?? 'null') } as unknown as ChangeInput]);
     if (content !== stored || target.base !== current.base) versions.push(target);
   }

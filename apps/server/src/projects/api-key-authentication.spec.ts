@@ -9,7 +9,7 @@ import { regenerateApiKey } from './commands/regenerate-api-key.command';
 
 const { apiKey, hash } = mintApiKey('shop');
 
-function anAuthentication() {
+function createAuthenticator() {
   const machine = aMachineWithMembers();
   aProject(machine, 'bank', hash);
   const authentication = new ApiKeyAuthentication(
@@ -25,33 +25,33 @@ function anAuthentication() {
 
 describe('an API key', () => {
   it('has the documented format, a hint and a SHA-256 hash', () => {
-    const minted = mintApiKey('shop');
-    expect(minted.apiKey).toMatch(/^cfg_[A-Za-z0-9_-]{43}$/);
-    expect(minted.apiKey.endsWith(minted.hint)).toBe(true);
-    expect(minted.hint).toHaveLength(4);
-    expect(minted.hash).toBe(hashApiKey(minted.apiKey));
-    expect(minted.hash).toMatch(/^[0-9a-f]{64}$/);
-    expect(isApiKey(minted.apiKey)).toBe(true);
+    const generated = mintApiKey('shop');
+    expect(generated.apiKey).toMatch(/^cfg_[A-Za-z0-9_-]{43}$/);
+    expect(generated.apiKey.endsWith(generated.hint)).toBe(true);
+    expect(generated.hint).toHaveLength(4);
+    expect(generated.hash).toBe(hashApiKey(generated.apiKey));
+    expect(generated.hash).toMatch(/^[0-9a-f]{64}$/);
+    expect(isApiKey(generated.apiKey)).toBe(true);
   });
 
   it('authenticates as its project', async () => {
-    const { authenticate } = anAuthentication();
+    const { authenticate } = createAuthenticator();
     await expect(authenticate(apiKey)).resolves.toBe('bank');
   });
 
   it('is rejected if it is missing, malformed, unknown or just replaced', async () => {
-    const { machine, authenticate } = anAuthentication();
-    const unknown = { code: 'invalid-api-key' };
-    await expect(authenticate(undefined)).rejects.toMatchObject(unknown);
+    const { machine, authenticate } = createAuthenticator();
+    const invalidKeyError = { code: 'invalid-api-key' };
+    await expect(authenticate(undefined)).rejects.toMatchObject(invalidKeyError);
     for (const wrong of ['', 'cfg_', apiKey.slice(1), `${apiKey}a`, `${apiKey}\n`, hash, mintApiKey('shop').apiKey])
-      await expect(authenticate(wrong)).rejects.toMatchObject(unknown);
+      await expect(authenticate(wrong)).rejects.toMatchObject(invalidKeyError);
     const next = { projectId: 'bank', apiKeyHash: 'next', apiKeyHint: 'next', graceMs: 0, ifMatch: null };
     machine.run(regenerateApiKey, next, asRoot);
-    await expect(authenticate(apiKey)).rejects.toMatchObject(unknown);
+    await expect(authenticate(apiKey)).rejects.toMatchObject(invalidKeyError);
   });
 
   it('is rate-limited per address if invalid, but never if valid', async () => {
-    const { authenticate } = anAuthentication();
+    const { authenticate } = createAuthenticator();
     const attempt = (address: string) => authenticate('wrong', address).catch(({ code }) => code);
     const codes: string[] = [];
     for (let n = 0; n < 102; n += 1) codes.push(await attempt('203.0.113.7'));

@@ -6,7 +6,7 @@ import { ApiKeyExpiry } from './api-key-expiry';
 import { apiKeys } from './projects.table';
 
 const noon = Date.UTC(2026, 5, 1, 12);
-const replace = (graceMs: number) => ({
+const regeneratePayload = (graceMs: number) => ({
   projectId: 'shop',
   apiKeyHash: 'second',
   apiKeyHint: 'cond',
@@ -20,7 +20,7 @@ function aTask() {
   const task = new ApiKeyExpiry(consensus, { register: () => undefined } as unknown as LeaderTasks, events);
   task.onModuleInit();
   const validKeys = () => Array.from(machine.state.of(apiKeys).all(), ({ hash }) => hash).sort();
-  return { machine, consensus, task, good: validKeys };
+  return { machine, consensus, task, validKeys };
 }
 
 describe('ApiKeyExpiry', () => {
@@ -28,9 +28,9 @@ describe('ApiKeyExpiry', () => {
   afterEach(() => jest.useRealTimers());
 
   it('expires a replaced key exactly when its grace period ends', async () => {
-    const { machine, consensus, task, good: validKeys } = aTask();
+    const { machine, consensus, task, validKeys } = aTask();
     await task.perform();
-    await consensus.execute(regenerateApiKey, replace(1000), aContext({ actorId: 'adam' }));
+    await consensus.execute(regenerateApiKey, regeneratePayload(1000), aContext({ actorId: 'adam' }));
     const { index } = machine;
     jest.setSystemTime(noon + 999);
     await task.perform();
@@ -43,12 +43,12 @@ describe('ApiKeyExpiry', () => {
   });
 
   it('finds keys that were replaced before the node started or that arrived in a snapshot', async () => {
-    const { machine, task, good: validKeys } = aTask();
-    machine.run(regenerateApiKey, replace(1000), { ...asRoot, at: noon });
+    const { machine, task, validKeys } = aTask();
+    machine.run(regenerateApiKey, regeneratePayload(1000), { ...asRoot, at: noon });
     jest.setSystemTime(noon + 1000);
     await task.perform();
     expect(validKeys()).toEqual(['second']);
-    machine.run(regenerateApiKey, { ...replace(1000), apiKeyHash: 'third' }, { ...asRoot, at: noon + 1000 });
+    machine.run(regenerateApiKey, { ...regeneratePayload(1000), apiKeyHash: 'third' }, { ...asRoot, at: noon + 1000 });
     jest.setSystemTime(noon + 2000);
     await task.perform();
     expect(validKeys()).toEqual(['third']);

@@ -28,7 +28,7 @@ import { findDeletedProject } from './deleted-project.rules';
 import { maxEnvironments, parseProjectName } from './environment.rules';
 import { apiKeys, environments, projects } from './projects.table';
 
-const hour = 3_600_000;
+const hourMs = 3_600_000;
 const ada = { actor: 'ada' };
 const key = (id: string) => ({ apiKeyHash: `key of ${id}`, apiKeyHint: 'hint' });
 const project = (projectId: string, name = projectId) => ({ projectId, name, description: null, ...key(projectId) });
@@ -63,7 +63,7 @@ function aShop(): MachineWithLog {
     const webhook = { webhookId: `hook of ${projectId}`, url: 'https://example.com', description: null, secret: 's' };
     machine.run(createWebhook, { projectId, ...webhook, events: ['config.changed'] }, root);
     const token = { tokenId: `token of ${projectId}`, tokenHash: projectId, name: projectId, role: null };
-    machine.run(createToken, { userId: 'root', projectId, ...token, ttlMs: 90 * 24 * hour }, root);
+    machine.run(createToken, { userId: 'root', projectId, ...token, ttlMs: 90 * 24 * hourMs }, root);
   }
   return machine;
 }
@@ -71,12 +71,13 @@ function aShop(): MachineWithLog {
 type Rows = Readonly<Record<string, readonly VersionedRow[]>>;
 
 /** Returns the visible rows of every table, without the modification stamps that a restore changes. */
-function visible({ state }: MachineWithLog): Rows {
-  const without = ({ modIndex: _index, updatedAt: _at, updatedBy: _by, ...row }: VersionedRow) => row as VersionedRow;
+function visibleRows({ state }: MachineWithLog): Rows {
+  const withoutStamps = ({ modIndex: _index, updatedAt: _at, updatedBy: _by, ...row }: VersionedRow) =>
+    row as VersionedRow;
   return Object.fromEntries(
     [...state.tables]
       .filter(({ definition }) => definition.name !== deletions.name)
-      .map(({ definition }) => [definition.name, Array.from(state.of(definition).all(), without)]),
+      .map(({ definition }) => [definition.name, Array.from(state.of(definition).all(), withoutStamps)]),
   );
 }
 
@@ -91,10 +92,10 @@ const tablesWithShopRows = (rows: Rows): readonly string[] =>
 describe('a deleted project', () => {
   it('is hidden from every table immediately, with its environments, and is restored unchanged', () => {
     const machine = aShop();
-    const before = visible(machine);
+    const before = visibleRows(machine);
     expect(new Set(tablesWithShopRows(before)).size).toBeGreaterThan(7);
     const { changes, events } = machine.append(deleteProject, target('shop'), root);
-    expect(tablesWithShopRows(visible(machine))).toEqual([]);
+    expect(tablesWithShopRows(visibleRows(machine))).toEqual([]);
     expect(events).toMatchObject([
       { type: 'project.deleted', payload: { projectId: 'live' } },
       { type: 'project.deleted', payload: { projectId: 'shop' } },
@@ -102,7 +103,7 @@ describe('a deleted project', () => {
     // The number of changed rows does not depend on the number of configs.
     expect(changes.filter(({ table }) => table.kind === 'current')).toHaveLength(3);
     machine.run(restoreProject, { projectId: 'shop' }, root);
-    expect(visible(machine)).toEqual(before);
+    expect(visibleRows(machine)).toEqual(before);
     expect([...machine.state.of(deletions).all()]).toEqual([]);
   });
 
@@ -159,7 +160,7 @@ describe('a deleted project', () => {
   it('is restored without API keys that expired and roles that were revoked in the meantime', () => {
     const machine = aShop();
     const next = { apiKeyHash: 'next key', apiKeyHint: 'hint', ifMatch: null };
-    machine.run(regenerateApiKey, { projectId: 'live', ...next, graceMs: 2 * hour }, root);
+    machine.run(regenerateApiKey, { projectId: 'live', ...next, graceMs: 2 * hourMs }, root);
     machine.run(deleteProject, target('live'), root);
     machine.run(revokeRole, { projectId: 'shop', userId: 'ada', ifMatch: null }, root);
     machine.run(restoreProject, { projectId: 'live' }, { ...root, at: Date.UTC(2026, 0, 1, 3) });
@@ -228,7 +229,7 @@ describe('a deleted project', () => {
 });
 
 describe('a project past its restore window', () => {
-  const late = { at: Date.UTC(2026, 0, 2, 1) };
+  const afterRestoreWindow = { at: Date.UTC(2026, 0, 2, 1) };
 
   it('is purged in batches of a few hundred rows, environments first', () => {
     const machine = aShop();
@@ -236,7 +237,7 @@ describe('a project past its restore window', () => {
     machine.run(deleteProject, target('shop'), root);
     expect(machine.run(purgeProjectRows, { projectId: 'shop' })).toEqual({ isMore: false });
     expect(machine.expectRejection(removeProject, { projectId: 'shop' })).toBe('project-not-found');
-    expect(machine.expectRejection(restoreProject, { projectId: 'shop' }, { ...root, ...late })).toBe(
+    expect(machine.expectRejection(restoreProject, { projectId: 'shop' }, { ...root, ...afterRestoreWindow })).toBe(
       'project-not-found',
     );
     expect(machine.expectRejection(removeProject, { projectId: 'shop' })).toBe('project-has-environments');
@@ -259,7 +260,7 @@ describe('a project past its restore window', () => {
     const machine = aShop();
     machine.run(deleteProject, target('shop'), root);
     const succession = { clusterId: 'former', succession: 'restored', lastIndex: machine.index } as const;
-    machine.run(succeedCluster, succession, late);
+    machine.run(succeedCluster, succession, afterRestoreWindow);
     const deleted = findDeletedProject(machine.state, 'shop');
     expect(deleted && restorableUntil(machine.state, deleted.deletion)).toBe('2026-01-03T01:00:00.000Z');
     machine.run(restoreProject, { projectId: 'shop' }, root);

@@ -8,8 +8,8 @@ import { MembershipsService } from './memberships.service';
 import { ProjectsService } from './projects.service';
 import { deleteUser } from '../users/commands/delete-user.command';
 
-const environment = { maxResponseBytes: 1_000_000 } as Settings;
-const as = (actorId: string, idempotencyKey?: string) =>
+const settings = { maxResponseBytes: 1_000_000 } as Settings;
+const contextOf = (actorId: string, idempotencyKey?: string) =>
   aContext({ actorId, ...(idempotencyKey && { commandId: idempotencyKey, fingerprint: idempotencyKey }) });
 const page = (query: Partial<SearchQuery> = {}) => ({ limit: 50, ...query }) as SearchQuery & PageQuery;
 
@@ -18,9 +18,9 @@ function services() {
   const { consensus } = aConsensus(machine);
   return {
     machine,
-    projects: new ProjectsService(consensus, environment),
-    roles: new RolesService(consensus, environment),
-    memberships: new MembershipsService(consensus, environment),
+    projects: new ProjectsService(consensus, settings),
+    roles: new RolesService(consensus, settings),
+    memberships: new MembershipsService(consensus, settings),
   };
 }
 
@@ -33,7 +33,7 @@ describe('listing projects', () => {
       const ids: string[][] = [];
       let cursor: string | null = null;
       do {
-        const { items, nextCursor } = projects.list(page({ limit: 2, cursor: cursor ?? undefined }), as(actor));
+        const { items, nextCursor } = projects.list(page({ limit: 2, cursor: cursor ?? undefined }), contextOf(actor));
         ids.push(items.map(({ id }) => id));
         cursor = nextCursor;
       } while (cursor !== null);
@@ -47,13 +47,13 @@ describe('listing projects', () => {
   it("includes the caller's role and supports search by name and description", () => {
     const { machine, projects } = services();
     aProject(machine, 'bank');
-    expect(projects.list(page(), as('vic')).items).toMatchObject([{ id: 'shop', myRole: 'viewer' }]);
-    expect(projects.list(page({ q: 'SHOP' }), as('root')).items).toMatchObject([{ id: 'shop', myRole: null }]);
-    expect(projects.list(page({ q: 'nothing' }), as('root')).items).toEqual([]);
+    expect(projects.list(page(), contextOf('vic')).items).toMatchObject([{ id: 'shop', myRole: 'viewer' }]);
+    expect(projects.list(page({ q: 'SHOP' }), contextOf('root')).items).toMatchObject([{ id: 'shop', myRole: null }]);
+    expect(projects.list(page({ q: 'nothing' }), contextOf('root')).items).toEqual([]);
   });
 
   it('rejects a malformed cursor', () => {
-    expect(() => services().projects.list(page({ cursor: 'x' }), as('root'))).toThrow('validation-failed');
+    expect(() => services().projects.list(page({ cursor: 'x' }), contextOf('root'))).toThrow('validation-failed');
   });
 });
 
@@ -61,7 +61,7 @@ describe('ProjectsService', () => {
   it('returns the API key on creation, but not on a retry', async () => {
     const { projects } = services();
     const dto = { name: '  bank\t', description: 'money' };
-    const first = await projects.create(dto, as('root', 'once'));
+    const first = await projects.create(dto, contextOf('root', 'once'));
     const { apiKey, ...withoutKey } = first;
     expect(apiKey).toMatch(/^cfg_/);
     expect(withoutKey).toMatchObject({
@@ -70,21 +70,23 @@ describe('ProjectsService', () => {
       myRole: null,
       apiKeyHint: apiKey?.slice(-4),
     });
-    expect(await projects.create(dto, as('root', 'once'))).toEqual(withoutKey);
+    expect(await projects.create(dto, contextOf('root', 'once'))).toEqual(withoutKey);
   });
 
   it("returns the old key's expiry on regeneration, and omits the new key on a retry", async () => {
     const { projects } = services();
-    const first = await projects.regenerateApiKey('shop', { gracePeriodSeconds: 60 }, as('adam', 'once'));
+    const first = await projects.regenerateApiKey('shop', { gracePeriodSeconds: 60 }, contextOf('adam', 'once'));
     expect(first).toMatchObject({ apiKey: expect.stringMatching(/^cfg_/), previousKeyExpiresAt: expect.any(String) });
-    const again = await projects.regenerateApiKey('shop', { gracePeriodSeconds: 60 }, as('adam', 'once'));
+    const again = await projects.regenerateApiKey('shop', { gracePeriodSeconds: 60 }, contextOf('adam', 'once'));
     expect(again).toEqual({ apiKeyHint: first.apiKeyHint, previousKeyExpiresAt: first.previousKeyExpiresAt });
-    expect(await projects.regenerateApiKey('shop', {}, as('adam'))).toMatchObject({ previousKeyExpiresAt: null });
+    expect(await projects.regenerateApiKey('shop', {}, contextOf('adam'))).toMatchObject({
+      previousKeyExpiresAt: null,
+    });
   });
 
   it('returns more permissions for each higher role', () => {
     const { projects } = services();
-    const permissionsOf = (actor: string) => projects.permissions('shop', as(actor));
+    const permissionsOf = (actor: string) => projects.permissions('shop', contextOf(actor));
     expect(permissionsOf('vic')).toMatchObject({ role: 'viewer', isAdmin: false });
     expect(permissionsOf('root')).toMatchObject({ role: null, isAdmin: true });
     const [vic, edith, adam, root] = ['vic', 'edith', 'adam', 'root'].map((actor) => permissionsOf(actor).permissions);
@@ -111,21 +113,21 @@ describe('project members', () => {
   it('are added by either ID or case-insensitive email address, but not both', async () => {
     const { roles } = services();
     const validationError = { code: 'validation-failed' };
-    await expect(roles.grant('shop', { role: 'viewer' }, as('adam'))).rejects.toMatchObject(validationError);
+    await expect(roles.grant('shop', { role: 'viewer' }, contextOf('adam'))).rejects.toMatchObject(validationError);
     const both = { userId: 'stan', email: 'stan@example.com', role: 'viewer' } as const;
-    await expect(roles.grant('shop', both, as('adam'))).rejects.toMatchObject(validationError);
+    await expect(roles.grant('shop', both, contextOf('adam'))).rejects.toMatchObject(validationError);
     const unknown = { email: 'nobody@example.com', role: 'viewer' } as const;
-    await expect(roles.grant('shop', unknown, as('adam'))).rejects.toMatchObject({ code: 'user-not-found' });
-    const granted = await roles.grant('shop', { email: ' Stan@Example.com', role: 'viewer' }, as('adam'));
+    await expect(roles.grant('shop', unknown, contextOf('adam'))).rejects.toMatchObject({ code: 'user-not-found' });
+    const granted = await roles.grant('shop', { email: ' Stan@Example.com', role: 'viewer' }, contextOf('adam'));
     expect(granted).toMatchObject({ userId: 'stan', email: 'stan@example.com', role: 'viewer' });
   });
 
   it('are returned unchanged on a retry, even if the user has since been deleted', async () => {
     const { machine, roles } = services();
     const dto = { email: 'stan@example.com', role: 'viewer' } as const;
-    const first = await roles.grant('shop', dto, as('adam', 'once'));
+    const first = await roles.grant('shop', dto, contextOf('adam', 'once'));
     machine.run(deleteUser, { userId: 'stan', ifMatch: null }, asRoot);
-    expect(await roles.grant('shop', dto, as('adam', 'once'))).toEqual(first);
+    expect(await roles.grant('shop', dto, contextOf('adam', 'once'))).toEqual(first);
   });
 });
 
@@ -136,8 +138,12 @@ describe("a user's roles", () => {
     machine.run(grantRole, { projectId: 'bank', userId: 'vic', role: 'admin' }, asRoot);
     const bank = { projectId: 'bank', projectName: 'project bank', role: 'admin' };
     const shop = { projectId: 'shop', projectName: 'project shop', role: 'viewer' };
-    expect(memberships.me(as('vic'))).toMatchObject({ id: 'vic', email: 'vic@example.com', roles: [bank, shop] });
-    expect(memberships.me(as('vic'))).not.toHaveProperty('passwordHash');
+    expect(memberships.me(contextOf('vic'))).toMatchObject({
+      id: 'vic',
+      email: 'vic@example.com',
+      roles: [bank, shop],
+    });
+    expect(memberships.me(contextOf('vic'))).not.toHaveProperty('passwordHash');
     const first = memberships.list('vic', page({ limit: 1 }));
     expect(first.items).toEqual([bank]);
     expect(memberships.list('vic', page({ cursor: first.nextCursor ?? '' }))).toEqual({

@@ -12,7 +12,7 @@ import { apiKeys, projects } from './projects.table';
 const asAdam = { actor: 'adam' };
 const noon = Date.UTC(2026, 5, 1, 12);
 const bank = { projectId: 'bank', name: 'bank', description: null, apiKeyHash: 'bank-key', apiKeyHint: 'hint' };
-const replace = (apiKeyHash: string, graceMs = 0) => ({
+const regeneratePayload = (apiKeyHash: string, graceMs = 0) => ({
   projectId: 'shop',
   apiKeyHash,
   apiKeyHint: apiKeyHash.slice(-4),
@@ -70,7 +70,7 @@ describe('a project', () => {
     const stale = { projectId: 'shop', ifMatch: modIndex - 1 };
     expect(machine.expectRejection(updateProject, stale, asRoot)).toBe('version-conflict');
     expect(machine.expectRejection(deleteProject, stale, asRoot)).toBe('version-conflict');
-    expect(machine.expectRejection(regenerateApiKey, { ...replace('next'), ...stale }, asRoot)).toBe(
+    expect(machine.expectRejection(regenerateApiKey, { ...regeneratePayload('next'), ...stale }, asRoot)).toBe(
       'version-conflict',
     );
     machine.run(deleteProject, { projectId: 'shop', ifMatch: modIndex }, asRoot);
@@ -96,7 +96,7 @@ describe('a project', () => {
     expect(codeOf(machine.attempt(createProject, bank, { actor }))).toBe(create);
     const update = { projectId: 'shop', name: 'store', ifMatch: null };
     expect(codeOf(machine.attempt(updateProject, update, { actor }))).toBe(change);
-    expect(codeOf(machine.attempt(regenerateApiKey, replace('next'), { actor }))).toBe(change);
+    expect(codeOf(machine.attempt(regenerateApiKey, regeneratePayload('next'), { actor }))).toBe(change);
     expect(codeOf(machine.attempt(deleteProject, { projectId: 'shop', ifMatch: null }, { actor }))).toBe(remove);
   });
 });
@@ -104,8 +104,8 @@ describe('a project', () => {
 describe('an API key', () => {
   it('is revoked immediately, with all older keys, if there is no grace period', () => {
     const machine = aMachineWithMembers();
-    machine.run(regenerateApiKey, replace('second', 60_000), asAdam);
-    expect(machine.run(regenerateApiKey, replace('third'), asAdam)).toEqual({
+    machine.run(regenerateApiKey, regeneratePayload('second', 60_000), asAdam);
+    expect(machine.run(regenerateApiKey, regeneratePayload('third'), asAdam)).toEqual({
       apiKeyHint: 'hird',
       previousKeyExpiresAt: null,
     });
@@ -115,11 +115,11 @@ describe('an API key', () => {
 
   it("stays valid for its grace period, measured from the log entry's timestamp", () => {
     const machine = aMachineWithMembers();
-    expect(machine.run(regenerateApiKey, replace('second', 60_000), { ...asAdam, at: noon })).toEqual({
+    expect(machine.run(regenerateApiKey, regeneratePayload('second', 60_000), { ...asAdam, at: noon })).toEqual({
       apiKeyHint: 'cond',
       previousKeyExpiresAt: '2026-06-01T12:01:00.000Z',
     });
-    machine.run(regenerateApiKey, replace('third', 1000), { ...asAdam, at: noon });
+    machine.run(regenerateApiKey, regeneratePayload('third', 1000), { ...asAdam, at: noon });
     expect(keysOf(machine)).toEqual({
       'shop-key': '2026-06-01T12:01:00.000Z',
       second: '2026-06-01T12:00:01.000Z',
@@ -130,14 +130,14 @@ describe('an API key', () => {
   it('is revoked early if too many keys are in their grace period and it expires first', () => {
     const machine = aMachineWithMembers();
     for (let n = 1; n <= maxKeysInGrace + 1; n += 1)
-      machine.run(regenerateApiKey, replace(`k${n}`, n * 60_000), { ...asAdam, at: noon });
+      machine.run(regenerateApiKey, regeneratePayload(`k${n}`, n * 60_000), { ...asAdam, at: noon });
     const kept = Object.keys(keysOf(machine)).sort();
     expect(kept).toEqual(Array.from({ length: maxKeysInGrace + 1 }, (_, n) => `k${n + 1}`));
   });
 
   it("expires based on the log entry's timestamp, so that all nodes agree", () => {
     const machine = aMachineWithMembers();
-    machine.run(regenerateApiKey, replace('second', 60_000), { ...asAdam, at: noon });
+    machine.run(regenerateApiKey, regeneratePayload('second', 60_000), { ...asAdam, at: noon });
     const expire = { projectId: 'shop' };
     expect(machine.run(expireApiKeys, expire, { at: noon + 59_999 })).toEqual({ expired: 0 });
     const { outcome, events } = machine.append(expireApiKeys, expire, { at: noon + 60_000 });

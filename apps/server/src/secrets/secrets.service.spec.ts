@@ -19,12 +19,12 @@ const secret = { projectId: 'p1', name: 'db' };
 /** Creates a project and a schema for its configs. */
 async function aProject(schema: JsonValue) {
   const machine = aConfigMachine();
-  const everyVersion = { requireSupported: { value: () => undefined } };
-  const consensus = Object.create(consensusOf(machine), everyVersion) as ConsensusService;
-  const environment = parseSettings({});
-  const checks = new SchemaChecks(consensus, validator, new SchemaHolds(consensus, machine.events), environment);
+  const supportAllCommands = { requireSupported: { value: () => undefined } };
+  const consensus = Object.create(consensusOf(machine), supportAllCommands) as ConsensusService;
+  const settings = parseSettings({});
+  const checks = new SchemaChecks(consensus, validator, new SchemaHolds(consensus, machine.events), settings);
   const keys = { recheckRefusal: () => Promise.resolve() };
-  const secrets = new SecretsService(consensus, secretsOf(consensus, machine.events).values, keys, checks, environment);
+  const secrets = new SecretsService(consensus, secretsOf(consensus, machine.events).values, keys, checks, settings);
   const { schemas, configs, changes } = services(machine);
   const { id: schemaId } = await schemas.create(named('any', schema), aContext());
   const rejectionOf = (change: Promise<unknown>): Promise<Rejected> =>
@@ -39,21 +39,26 @@ async function aProject(schema: JsonValue) {
     create: (key: string, content: JsonValue) => configs.create('p1', { key, schemaId, content }, aContext()),
     validate: (key: string, content: JsonValue) => configs.validate('p1', key, content),
     impact: (content: JsonValue) => changes.impact(schemaId, content, aContext()),
-    refused: rejectionOf,
+    rejectionOf,
   };
 }
 
 /** Creates the schema change service of a node that has a different encryption key. */
 function schemaChangesWithOtherKey(machine: ReturnType<typeof aConfigMachine>): SchemaChangesService {
   const consensus = consensusOf(machine);
-  const held = new SchemaHolds(consensus, machine.events);
-  const checks = new SchemaChecks(consensus, validator, held, parseSettings({}));
+  const writePauses = new SchemaHolds(consensus, machine.events);
+  const checks = new SchemaChecks(consensus, validator, writePauses, parseSettings({}));
   const { values } = secretsOf(consensus, machine.events, `b:${'n'.repeat(32)}`);
-  return new SchemaChangesService(consensus, checks, new SchemaImpact(consensus, checks, validator, values), held);
+  return new SchemaChangesService(
+    consensus,
+    checks,
+    new SchemaImpact(consensus, checks, validator, values),
+    writePauses,
+  );
 }
 
 it.each([10, 240, 256, 300])('does not leak a secret in errors for a field name of %i characters', async (length) => {
-  const { put, create, refused: rejectionOf } = await aProject({ additionalProperties: { enum: ['allowed'] } });
+  const { put, create, rejectionOf } = await aProject({ additionalProperties: { enum: ['allowed'] } });
   await put('s3cret');
   const { code, message, detail } = await rejectionOf(create('app', { ['n'.repeat(length)]: db }));
   expect([code, detail.errors]).toEqual([
@@ -74,7 +79,7 @@ it('reports an error even if its truncated path equals that of a secret', async 
 });
 
 it('applies the content size limit after resolving secrets', async () => {
-  const { put, create, refused: rejectionOf } = await aProject({});
+  const { put, create, rejectionOf } = await aProject({});
   await put('x'.repeat(60_000));
   await create('fits', Array(17).fill(db));
   const tooLong = { code: 'payload-too-large', message: expect.stringContaining('MAX_CONTENT_BYTES allows 1048576') };
@@ -98,11 +103,7 @@ it('validates configs with large secrets in small batches', async () => {
 });
 
 it('names the configs and keywords that reject a new secret value', async () => {
-  const {
-    put,
-    create,
-    refused: rejectionOf,
-  } = await aProject({ additionalProperties: { minLength: 4, pattern: '^s' } });
+  const { put, create, rejectionOf } = await aProject({ additionalProperties: { minLength: 4, pattern: '^s' } });
   await put('s3cret');
   await create('app', { password: db });
   const { message, detail } = await rejectionOf(put('xyz'));
@@ -112,7 +113,7 @@ it('names the configs and keywords that reject a new secret value', async () => 
 
 it('blocks a schema change on a missing encryption key only if it affects the secret', async () => {
   const password = { minLength: 4 };
-  const { machine, schemaId, put, create, refused: rejectionOf } = await aProject({ properties: { password } });
+  const { machine, schemaId, put, create, rejectionOf } = await aProject({ properties: { password } });
   await put('s3cret');
   await create('app', { password: db, port: 80 });
   const otherNode = schemaChangesWithOtherKey(machine);
@@ -127,7 +128,7 @@ it('blocks a schema change on a missing encryption key only if it affects the se
 });
 
 it('rejects a config that is invalid with a concurrently rotated secret', async () => {
-  const { machine, schemaId, put, refused: rejectionOf } = await aProject({ additionalProperties: { minLength: 4 } });
+  const { machine, schemaId, put, rejectionOf } = await aProject({ additionalProperties: { minLength: 4 } });
   await put('long enough');
   const { configs, rounds } = services(machine, (round) => (round === 1 ? put('xyz') : undefined));
   const input = { key: 'app', schemaId, content: { password: db } };

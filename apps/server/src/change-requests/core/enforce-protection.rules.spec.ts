@@ -133,7 +133,7 @@ describe('emergency changes', () => {
     fixture.protect({ emergency: 'editor' });
     expect(fixture.update('a', '3', {}, emergency('e3'))).toBe('applied');
     fixture.protect({ emergency: 'nobody' });
-    expect(fixture.update('a', '4', { actor: 'root' }, emergency('e4'))).toContain('ever');
+    expect(fixture.update('a', '4', { actor: 'root' }, emergency('e4'))).toContain('allows no change without approval');
   });
 
   it("are rejected for API tokens, even an admin's", () => {
@@ -150,7 +150,9 @@ describe('emergency changes', () => {
     fixture.protect({ emergency: 'nobody' }, 'p2');
     const items = [fixture.change('a', '2'), fixture.change('c', '2', 'p2')];
     const changeset = { changesetId: 'cs', title: 'Both', note: null, reverts: null, items, emergency: 'Now.' };
-    expect(formatOutcome(fixture.machine.attempt(applyChangeset, changeset, root))).toContain('ever');
+    expect(formatOutcome(fixture.machine.attempt(applyChangeset, changeset, root))).toContain(
+      'allows no change without approval',
+    );
     fixture.machine.run(removeProtection, { projectId: 'p2' }, root);
     expect(formatOutcome(fixture.machine.attempt(applyChangeset, changeset, root))).toBe('applied');
     const recorded = Array.from(fixture.machine.state.of(changeRequests).all(), ({ id, projectId }) => [id, projectId]);

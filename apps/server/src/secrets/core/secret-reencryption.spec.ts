@@ -13,7 +13,7 @@ import { secrets } from './secrets.table';
 const key = (kid: string): string => `${kid}:${kid.repeat(32)}`;
 
 /** Creates the given secrets, each encrypted with the named key. */
-function aVault(rows: readonly (readonly [projectId: string, name: string, kid: string])[]) {
+function aMachineWithSecrets(rows: readonly (readonly [projectId: string, name: string, kid: string])[]) {
   const machine = aConfigMachine();
   machine.state.clusterVersion = newestClusterVersion;
   const consensus = consensusOf(machine);
@@ -27,9 +27,9 @@ function aVault(rows: readonly (readonly [projectId: string, name: string, kid: 
   let now = 0;
   const leaderWith = (keys: string) => {
     const { values, keyring } = secretsOf(consensus, machine.events, keys);
-    const clocked = Object.create(consensus, { now: { get: () => (now += 60_000) } }) as ConsensusService;
+    const consensusWithClock = Object.create(consensus, { now: { get: () => (now += 60_000) } }) as ConsensusService;
     const tasks = { register: () => undefined } as unknown as LeaderTasks;
-    return new SecretReencryption(clocked, tasks, values, keyring, logger as unknown as PinoLogger);
+    return new SecretReencryption(consensusWithClock, tasks, values, keyring, logger as unknown as PinoLogger);
   };
   const kids = () => Array.from(machine.state.withDeleted(secrets).all(), ({ sealed }) => kidOf(sealed ?? ''));
   return { machine, leaderWith, kids, lines };
@@ -38,7 +38,7 @@ function aVault(rows: readonly (readonly [projectId: string, name: string, kid: 
 describe('SecretReencryption', () => {
   it('re-encrypts all secrets, including those of deleted projects, and logs when it is done', async () => {
     const many = Array.from({ length: 30 }, (_, n) => ['p1', `s${n}`, 'a'] as const);
-    const { machine, leaderWith, kids, lines } = aVault([...many, ['p2', 'db', 'a']]);
+    const { machine, leaderWith, kids, lines } = aMachineWithSecrets([...many, ['p2', 'db', 'a']]);
     machine.run(deleteProject, { projectId: 'p2', ifMatch: null }, root);
     const leader = leaderWith(`${key('b')},${key('a')}`);
     await leader.perform();
@@ -52,7 +52,7 @@ describe('SecretReencryption', () => {
   });
 
   it('skips secrets whose key is missing and logs that key', async () => {
-    const { leaderWith, kids, lines } = aVault([
+    const { leaderWith, kids, lines } = aMachineWithSecrets([
       ['p1', 'db', 'lost'],
       ['p1', 'mail', 'a'],
     ]);

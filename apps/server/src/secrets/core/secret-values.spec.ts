@@ -10,7 +10,7 @@ import { secrets } from './secrets.table';
 
 const secretName = { projectId: 'p1', name: 'db' };
 
-function aVault() {
+function aSecretsFixture() {
   const machine = aConfigMachine();
   const consensus = consensusOf(machine);
   const { values } = secretsOf(consensus, machine.events);
@@ -28,7 +28,7 @@ function aVault() {
 
 describe('SecretValues', () => {
   it('binds the ciphertext to the project, name and version', () => {
-    const { values, put, secret } = aVault();
+    const { values, put, secret } = aSecretsFixture();
     put(1, 'one');
     expect(JSON.stringify(secret())).not.toContain('one');
     expect(values.decrypt(secret())).toBe('one');
@@ -37,7 +37,7 @@ describe('SecretValues', () => {
   });
 
   it('resolves each config version with the secret version that it references', () => {
-    const { machine, values, put } = aVault();
+    const { machine, values, put } = aSecretsFixture();
     put(1, 'one');
     addSchema(machine, 'any', { content: 'true' });
     const config = { projectId: 'p1', key: 'app', schemaId: 'any', closure: [{ schemaId: 'any', version: 1 }] };
@@ -52,7 +52,7 @@ describe('SecretValues', () => {
   });
 
   it('resolves configs of deleted projects and config versions from before a rotation', () => {
-    const { machine, consensus, put } = aVault();
+    const { machine, consensus, put } = aSecretsFixture();
     put(1, 'one');
     addSchema(machine, 'any', { content: 'true' });
     const config = { projectId: 'p1', key: 'app', schemaId: 'any', closure: [{ schemaId: 'any', version: 1 }] };
@@ -67,26 +67,28 @@ describe('SecretValues', () => {
   });
 
   it('decrypts with any configured key and encrypts with the first', () => {
-    const { machine, consensus, put, secret } = aVault();
+    const { machine, consensus, put, secret } = aSecretsFixture();
     put(1, 'one');
-    const later = secretsOf(consensus, machine.events, `b:${'n'.repeat(32)},${secretsKeys}`).values;
-    expect(later.decrypt(secret())).toBe('one');
-    machine.run(reencryptSecrets, { items: [{ ...secretName, version: 1, sealed: later.encrypt(secret(), 'one') }] });
-    const last = secretsOf(consensus, machine.events, `b:${'n'.repeat(32)}`).values;
-    expect(last.decrypt(secret())).toBe('one');
-    const referring = () => [{}, { secrets: '{"db":1}' }];
-    expect(() => last.requireKeys('p1', referring)).not.toThrow();
+    const withBothKeys = secretsOf(consensus, machine.events, `b:${'n'.repeat(32)},${secretsKeys}`).values;
+    expect(withBothKeys.decrypt(secret())).toBe('one');
+    machine.run(reencryptSecrets, {
+      items: [{ ...secretName, version: 1, sealed: withBothKeys.encrypt(secret(), 'one') }],
+    });
+    const withNewKeyOnly = secretsOf(consensus, machine.events, `b:${'n'.repeat(32)}`).values;
+    expect(withNewKeyOnly.decrypt(secret())).toBe('one');
+    const listConfigs = () => [{}, { secrets: '{"db":1}' }];
+    expect(() => withNewKeyOnly.requireKeys('p1', listConfigs)).not.toThrow();
     const withoutNewKey = secretsOf(consensus, machine.events).values;
     const keyMissing = { code: 'secrets-key-missing', message: expect.stringContaining('encrypted with the key "b"') };
-    expect(() => withoutNewKey.requireKeys('p1', referring)).toThrow(expect.objectContaining(keyMissing));
+    expect(() => withoutNewKey.requireKeys('p1', listConfigs)).toThrow(expect.objectContaining(keyMissing));
     const mistyped = secretsOf(consensus, machine.events, `b:${'N'.repeat(32)}`).values;
-    expect(() => mistyped.requireKeys('p1', referring)).toThrow('has a different value in SECRETS_KEYS');
+    expect(() => mistyped.requireKeys('p1', listConfigs)).toThrow('has a different value in SECRETS_KEYS');
     // Configs that do not need the undecryptable secret are still served.
     expect(() => withoutNewKey.requireKeys('p1', () => [{}, { secrets: '{"mail":1}' }])).not.toThrow();
   });
 
   it('limits the number of secret names per project', () => {
-    const { machine } = aVault();
+    const { machine } = aSecretsFixture();
     const put = (name: string) => {
       const value = { name, version: 1, sealed: 'a~', expectedVersion: null, checkedIndex: machine.index };
       return machine.attempt(putSecret, { projectId: 'p1', ...value }, root);
@@ -96,20 +98,22 @@ describe('SecretValues', () => {
   });
 
   it('limits a secret to 1,000 referencing configs, and a rotation to 2,000', async () => {
-    const { machine, put, secret } = aVault();
+    const { machine, put, secret } = aSecretsFixture();
     put(1, 'one');
     addSchema(machine, 'any', { content: 'true' });
     const closure = [{ schemaId: 'any', version: 1 }];
     const template = { projectId: 'p1', schemaId: 'any', closure, content: '{"$secret":"db"}', secrets: '{"db":1}' };
     const add = (key: number) => machine.run(createConfig, { ...template, key: `app-${key}` }, root);
     for (let key = 0; key < 999; key += 1) add(key);
-    const one = { projectId: 'p1', key: 'one' };
-    await expect(enforceReferenceLimits(machine.state, one, ['db'], 20)).resolves.toBeUndefined();
+    const newConfig = { projectId: 'p1', key: 'one' };
+    await expect(enforceReferenceLimits(machine.state, newConfig, ['db'], 20)).resolves.toBeUndefined();
     add(999);
-    await expect(enforceReferenceLimits(machine.state, one, ['db'], 20)).rejects.toThrow(
+    await expect(enforceReferenceLimits(machine.state, newConfig, ['db'], 20)).rejects.toThrow(
       '1000 configs refer to the secret db already',
     );
-    await expect(enforceReferenceLimits(machine.state, { ...one, key: 'app-7' }, ['db'], 20)).resolves.toBeUndefined();
+    await expect(
+      enforceReferenceLimits(machine.state, { ...newConfig, key: 'app-7' }, ['db'], 20),
+    ).resolves.toBeUndefined();
     for (let key = 1_000; key < 2_000; key += 1) add(key);
     put(2, 'two');
     expect(machine.state.of(configs).get('p1', 'app-999')).toMatchObject({ version: 2, secrets: '{"db":2}' });
@@ -120,7 +124,7 @@ describe('SecretValues', () => {
   });
 
   it('limits a secret to 16 MiB of referencing configs, and a rotation to 64 MiB', async () => {
-    const { machine, put } = aVault();
+    const { machine, put } = aSecretsFixture();
     put(1, 'one');
     addSchema(machine, 'any', { content: 'true' });
     const closure = [{ schemaId: 'any', version: 1 }];
