@@ -45,7 +45,7 @@ export default [
       'coverage',
       'node_modules',
       'data',
-      'apps/console/src/api/api-types.ts',
+      'apps/*/src/api/api-types.ts',
       '**/*.cjs',
       '**/*.mjs',
       '**/*.spec.ts',

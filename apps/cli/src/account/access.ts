@@ -1,3 +1,4 @@
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Access } from '../api/api';
 import type { ApiResponse, Server } from '../api/send-request';
 import { sendRequest } from '../api/send-request';
@@ -7,11 +8,7 @@ import type { Session, SessionStore } from './session-store';
 /** Refresh a token this long before it expires, so that it does not expire while a request is in flight. */
 const refreshMarginMs = 30_000;
 
-export interface TokenPair {
-  readonly accessToken: string;
-  readonly refreshToken: string;
-  readonly expiresIn: number;
-}
+export type TokenPair = ApiSchemas['TokenPairDto'];
 
 export const toStoredTokens = ({ accessToken, refreshToken, expiresIn }: TokenPair) => ({
   accessToken,

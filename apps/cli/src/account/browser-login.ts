@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
+import type { ApiSchemas } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
 import type { Server } from '../api/send-request';
 import { sendRequest, ConnectionError } from '../api/send-request';
@@ -111,7 +112,7 @@ class LoginAttempt {
     const request = { method: 'POST', path: '/v1/auth/exchange', body, timeoutMs: 30_000 };
     const response = await sendRequest(this.server, request);
     if (response.status === 200) {
-      const tokens = JSON.parse(response.text) as TokenPair & { readonly user: { readonly email: string } };
+      const tokens = JSON.parse(response.text) as ApiSchemas['LoggedInDto'];
       return { email: tokens.user.email, tokens };
     }
     const failure = new ApiError(response, this.server.url);

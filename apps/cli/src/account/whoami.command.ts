@@ -1,11 +1,6 @@
 import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, withContext } from '../command-line/command';
-
-interface Me {
-  readonly email: string;
-  readonly isAdmin: boolean;
-  readonly roles: readonly { readonly projectName?: string; readonly projectId: string; readonly role: string }[];
-}
 
 export const whoamiCommand = (): Command =>
   defineCommand('whoami', 'Show the current user and server', [
@@ -14,7 +9,7 @@ export const whoamiCommand = (): Command =>
     'cg whoami -o json',
   ]).action(
     withContext(async ({ api, out, variables, logins, profile }) => {
-      const me = await api.get<Me>('/v1/auth/me');
+      const me = await api.get<ApiSchemas['MeDto']>('/v1/auth/me');
       const url = variables['CG_TOKEN'] ? variables['CG_URL'] : logins.get(profile)?.url;
       const suffix = me.isAdmin ? ' (system administrator)' : '';
       out.object({ ...me, url, profile }, `${me.email}${suffix} on ${url}`);

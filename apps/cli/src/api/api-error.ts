@@ -1,31 +1,14 @@
+import type { ApiSchemas } from './api-schemas';
 import type { ApiResponse } from './send-request';
 
 /** A validation error, located by a JSON Pointer into the request or by a parameter name. */
-export interface InputError {
-  readonly pointer?: string;
-  readonly parameter?: string;
-  /** The JSON Schema keyword that failed, such as `maximum`. */
-  readonly keyword?: string;
-  readonly message: string;
-  /** The name of a missing field or secret. */
-  readonly missing?: string;
-}
+export type InputError = ApiSchemas['InputErrorDto'];
 
 /** A config that would be invalid under a new schema. */
-export interface BrokenConfig {
-  readonly projectId: string;
-  readonly key: string;
-  readonly errors: readonly InputError[];
-}
+export type BrokenConfig = ApiSchemas['BrokenConfigDto'];
 
-interface Problem {
-  readonly code?: string;
-  readonly title?: string;
-  readonly detail?: string;
-  readonly errors?: readonly InputError[];
-  readonly currentVersion?: number;
-  readonly breaks?: readonly BrokenConfig[];
-}
+/** An error response (RFC 9457). Every field is optional, because the response may come from a proxy. */
+type Problem = Partial<Omit<ApiSchemas['ProblemDto'], 'breaks'>> & { readonly breaks?: readonly BrokenConfig[] };
 
 /** Problems with the content or with its base version. Retrying does not help. */
 const contentProblemCodes: ReadonlySet<string> = new Set([

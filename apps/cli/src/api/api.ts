@@ -4,6 +4,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { jsonText, parseStored } from '@config-guardian/values';
 import type { StreamBlock } from '../../../../libs/client/src/event-parser';
+import type { Page } from './api-schemas';
 import type { Progress } from '../command-line/progress';
 import { withWriteInFlight } from '../command-line/signals';
 import { readEvents } from './event-stream';
@@ -60,7 +61,7 @@ export class Api {
     const items: Item[] = [];
     let cursor: string | undefined;
     do {
-      const page = () => this.get<{ items: Item[]; nextCursor: string | null }>(path, { limit: 200, ...query, cursor });
+      const page = () => this.get<Page<Item>>(path, { limit: 200, ...query, cursor });
       const label = items.length === 0 ? 'Reading' : `Reading, ${items.length} so far`;
       const { items: pageItems, nextCursor } = await this.progress.during(label, page);
       for (const item of pageItems) items.push(item);

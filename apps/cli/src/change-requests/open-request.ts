@@ -1,5 +1,5 @@
-import type { JsonValue } from '@config-guardian/values';
 import { shorten } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import { confirm } from '../account/prompt';
 import type { InputError } from '../api/api-error';
 import { ApiError } from '../api/api-error';
@@ -14,15 +14,7 @@ import type { ChangeRequestDetails } from './request';
 import { shortId, showItems } from './request';
 
 /** A change to one config, as sent in a changeset or change request. */
-export interface ChangesetItem {
-  readonly projectId: string;
-  readonly key: string;
-  readonly operation: 'create' | 'update' | 'delete';
-  readonly content?: JsonValue;
-  readonly schemaId?: string;
-  readonly expectedVersion?: number;
-  readonly baseVersion?: number | null;
-}
+export type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
 
 interface RequestSummary {
   /** A short summary for lists of change requests. */
@@ -33,7 +25,7 @@ interface RequestSummary {
 /** The content of a new change request: either config changes or a promotion. */
 export interface RequestDraft extends RequestSummary {
   readonly items?: readonly ChangesetItem[];
-  readonly promotion?: object;
+  readonly promotion?: ApiSchemas['RequestedPromotionDto'];
   /** The email addresses of co-authors. */
   readonly authors?: readonly string[];
   /** An earlier change request with the same source is replaced. */

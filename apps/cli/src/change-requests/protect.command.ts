@@ -1,14 +1,11 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
 import { shellWord } from '../command-line/shell-word';
 import { findProject } from '../projects/find-project';
 
-interface Protection {
-  readonly approvals: number;
-  readonly undoHours: number;
-  readonly emergency: string;
-}
+type Protection = ApiSchemas['ProtectionDto'];
 
 interface Options {
   readonly approvals?: number;

@@ -1,6 +1,5 @@
-import type { Change } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
-import type { InputError } from '../api/api-error';
 import type { Output } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { SchemaChange } from '../configs/describe-changes';
@@ -9,67 +8,25 @@ import type { Project } from '../projects/find-project';
 import { qualifiedName } from '../projects/find-project';
 import { formatTime } from './time-arguments';
 
-interface Person {
-  readonly id: string;
-  readonly name: string | null;
-}
+type Person = ApiSchemas['PersonDto'];
 
 /** A change request as returned in lists. */
-export interface ChangeRequest {
-  readonly id: string;
-  readonly title: string;
-  readonly state: 'open' | 'approved' | 'rejected' | 'failed' | 'published' | 'ended' | 'withdrawn';
-  /** A hash of everything that an approval covers. */
-  readonly hash: string;
-  readonly projectIds: readonly string[];
-  readonly authors: readonly Person[];
-  readonly approvals: readonly Person[];
-  readonly approvalsNeeded: number;
-  readonly publishAt: string | null;
-  readonly until: string | null;
-  readonly timeZone: string | null;
-  readonly emergency: string | null;
-  /** Why it cannot be published now. */
-  readonly problem: string | null;
-  /** Whether one of its configs has changed since it was opened. */
-  readonly isBehind: boolean;
-  readonly createdAt: string;
-  readonly createdByName: string | null;
-  /** The actions that the current user can take. */
-  readonly actions: readonly string[];
-}
+export type ChangeRequest = ApiSchemas['RequestDto'];
 
-interface RequestItem extends SchemaChange {
-  readonly projectId: string;
-  readonly key: string;
-  readonly operation: 'create' | 'update' | 'rollback' | 'delete';
-  readonly changes: readonly Change[];
-  readonly errors: readonly InputError[];
-}
-
-interface RequestEvent {
-  readonly type: string;
-  readonly at: string;
-  readonly actorName: string | null;
-  readonly note: string | null;
-}
-
-export interface ChangeRequestDetails extends ChangeRequest {
-  readonly note: string | null;
-  readonly items: readonly RequestItem[];
-  readonly events: readonly RequestEvent[];
-  /** The IDs of the other change requests, if the change had to be split. */
-  readonly others?: readonly string[];
-}
+export type ChangeRequestDetails = ApiSchemas['RequestWithChangesDto'];
 
 /** An ID prefix that is long enough for use in commands. */
 export const shortId = ({ id }: Pick<ChangeRequest, 'id'>): string => id.slice(0, 8);
 
 const marks = { create: '+', update: '~', rollback: '~', delete: '-' } as const;
 
+/** The fields that the items of a change request and of a dry run have in common. */
+type ReviewedItem = Pick<ApiSchemas['RequestItemDto'], 'projectId' | 'key' | 'operation' | 'changes' | 'errors'> &
+  SchemaChange;
+
 /** Formats changes like `cg diff`, but never truncates a changed part, because reviewers approve what they see here. */
 export const describeItems = (
-  items: readonly RequestItem[],
+  items: readonly ReviewedItem[],
   projectLabelOf?: (projectId: string) => string,
 ): readonly string[] =>
   items

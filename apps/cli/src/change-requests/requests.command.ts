@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, withContext } from '../command-line/command';
 import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
@@ -48,7 +49,7 @@ const withListAction = (command: Command): Command =>
           state === undefined && !waiting
             ? await listPending(api, projectId)
             : await api.list<ChangeRequest>('/v1/requests', query);
-        const me = mine ? (await api.get<{ readonly id: string }>('/v1/auth/me')).id : undefined;
+        const me = mine ? (await api.get<ApiSchemas['MeDto']>('/v1/auth/me')).id : undefined;
         const items = me === undefined ? found : found.filter(({ authors }) => authors.some(({ id }) => id === me));
         if (items.length === 0)
           out.message(state === undefined ? 'No pending change requests.' : 'No matching change requests.');

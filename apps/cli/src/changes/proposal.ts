@@ -1,31 +1,16 @@
-import type { Change } from '@config-guardian/values';
 import { shorten } from '@config-guardian/values';
-import type { InputError } from '../api/api-error';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import { count } from '../command-line/output';
 import { stop } from '../command-line/command-error';
-import type { SchemaChange } from '../configs/describe-changes';
 import { loadProjectLabels } from '../projects/project-labels';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { opensChangeRequest } from '../change-requests/change-options';
-import type { ChangesetItem } from '../change-requests/open-request';
 import { approvalHint, changeOrRequest, isApprovalError } from '../change-requests/open-request';
 import { describeItems } from '../change-requests/request';
 
-interface Preview extends SchemaChange {
-  readonly projectId: string;
-  readonly key: string;
-  readonly operation: 'create' | 'update' | 'rollback' | 'delete';
-  readonly changes: readonly Change[];
-  readonly errors: readonly InputError[];
-}
-
 /** Changes that the server has computed but not applied. */
-export interface Proposal {
-  readonly items: readonly ChangesetItem[];
-  readonly preview: readonly Preview[];
-  readonly hasMore: boolean;
-}
+export type Proposal = ApiSchemas['ProposedChangesDto'];
 
 export interface ConfirmableOptions extends ChangeOptions {
   readonly yes?: true;
@@ -43,12 +28,12 @@ interface ProposalOptions {
 }
 
 /** The server's approval error advises API callers. `cg` prints its own hint, which names the flags. */
-const withoutApprovalErrors = (item: Preview): Preview => ({
+const withoutApprovalErrors = (item: ApiSchemas['DryRunItemDto']): ApiSchemas['DryRunItemDto'] => ({
   ...item,
   errors: item.errors.filter((error) => !isApprovalError(error)),
 });
 
-const isInvalid = ({ errors }: Preview): boolean => errors.some((error) => !isApprovalError(error));
+const isInvalid = ({ errors }: ApiSchemas['DryRunItemDto']): boolean => errors.some((error) => !isApprovalError(error));
 
 /** Previews the changes, then applies the valid ones or opens a change request for them. */
 export async function applyProposal(

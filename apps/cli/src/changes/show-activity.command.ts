@@ -1,5 +1,5 @@
-import type { Change } from '@config-guardian/values';
 import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api, Query } from '../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
 import { count } from '../command-line/output';
@@ -7,29 +7,7 @@ import { hangingIndent } from '../command-line/terminal-text';
 import { describeChanges } from '../configs/describe-changes';
 import { parsePastTime } from '../change-requests/time-arguments';
 
-interface Item {
-  readonly key: string;
-  readonly operation: 'create' | 'update' | 'rollback' | 'delete';
-  readonly changes: readonly (Change & { readonly isCut: boolean })[];
-}
-
-interface ProjectRef {
-  readonly projectName: string | null;
-  readonly environment: string | null;
-}
-
-interface Activity {
-  readonly index: number;
-  readonly at: string;
-  readonly actorName: string | null;
-  readonly title: string | null;
-  readonly note: string | null;
-  readonly places: readonly ProjectRef[];
-  readonly configs: number;
-  readonly items: readonly Item[];
-  readonly hasMore: boolean;
-  readonly isUndone: boolean;
-}
+type Activity = ApiSchemas['ActivityDto'];
 
 interface Options {
   readonly limit: number;
@@ -52,7 +30,7 @@ export const activityCommand = (): Command =>
         const query = {
           projectId: everywhere ? undefined : (await currentProject()).id,
           since: since && parsePastTime(since, { option: '--since', now: new Date() }).toISOString(),
-          actorId: mine && (await api.get<{ readonly id: string }>('/v1/auth/me')).id,
+          actorId: mine && (await api.get<ApiSchemas['MeDto']>('/v1/auth/me')).id,
         };
         const changes = await fetchLatest(api, query, limit);
         if (changes.length === 0) out.message('No changes found.');
@@ -65,7 +43,7 @@ async function fetchLatest(api: Api, query: Query, maxItems: number): Promise<re
   const found: Activity[] = [];
   for (let cursor: string | undefined; ;) {
     const limit = Math.min(200, maxItems - found.length);
-    const page = await api.get<{ items: readonly Activity[]; nextCursor: string | null }>('/v1/activity', {
+    const page = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', {
       ...query,
       limit,
       cursor,
@@ -76,7 +54,7 @@ async function fetchLatest(api: Api, query: Query, maxItems: number): Promise<re
   }
 }
 
-const formatProject = ({ projectName, environment }: ProjectRef): string =>
+const formatProject = ({ projectName, environment }: ApiSchemas['AuditPlaceDto']): string =>
   environment === null ? (projectName ?? '') : `${projectName}/${environment}`;
 
 const operationLabels = { create: 'create ', update: '', rollback: '', delete: 'delete ' } as const;

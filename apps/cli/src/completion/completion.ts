@@ -1,5 +1,6 @@
 import tab from '@bomb.sh/tab/commander';
 import type { Command } from 'commander';
+import type { Page } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import { createContext } from '../command-line/command';
 import { withExamples } from '../command-line/examples';
@@ -7,6 +8,7 @@ import { escapeControls } from '../command-line/terminal-text';
 import { listPending } from '../change-requests/find-request';
 import { shortId } from '../change-requests/request';
 
+/** The fields of any listed resource that can be offered as a completion. */
 interface Candidate {
   /** Absent for secrets, which only have a name. */
   readonly id?: string;
@@ -18,7 +20,7 @@ interface Candidate {
 type CandidateSource = (context: Context) => Promise<readonly Candidate[]>;
 
 const fetchFirstPage = async ({ api }: Context, path: string): Promise<readonly Candidate[]> =>
-  (await api.get<{ items: readonly Candidate[] }>(path, { limit: 200 })).items;
+  (await api.get<Page<Candidate>>(path, { limit: 200 })).items;
 
 const projectResources =
   (kind: 'configs' | 'secrets' | 'webhooks'): CandidateSource =>

@@ -1,22 +1,12 @@
-import type { Change } from '@config-guardian/values';
 import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, asOfOption, withContext } from '../command-line/command';
 import { exitCodes, stop } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import { qualifiedName, findRelative } from '../projects/find-project';
 import { describeChanges, describeSchemas } from './describe-changes';
 
-interface Side {
-  readonly version: number;
-  readonly schema: { readonly id: string | null; readonly name: string | null; readonly version: number };
-}
-
-interface ComparedConfig {
-  readonly key: string;
-  readonly left: Side | null;
-  readonly right: Side | null;
-  readonly changes: readonly Change[];
-}
+type ComparedConfig = ApiSchemas['ComparedConfigDto'];
 
 export const compareCommand = (): Command =>
   defineCommand(

@@ -1,5 +1,6 @@
 import { diffJson, jsonText } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import { shortText, shortTexts } from '../command-line/output';
 
 /**
@@ -20,16 +21,8 @@ function describeChange({ pointer, kind, before, after }: Change, isComplete: bo
 export const changesBetween = (before: JsonValue, after: JsonValue): readonly Change[] =>
   diffJson(before, after, { maxBytes: Infinity }).changes;
 
-interface NamedSchema {
-  readonly id: string | null;
-  readonly name: string | null;
-  readonly version: number;
-}
-
-export interface SchemaChange {
-  readonly previousSchema?: NamedSchema | null;
-  readonly schema?: NamedSchema | null;
-}
+/** The schema of a config before and after a change. Not every response includes them. */
+export type SchemaChange = Partial<Pick<ApiSchemas['DryRunItemDto'], 'previousSchema' | 'schema'>>;
 
 /** Returns a line if the schema or its version has changed. */
 export function describeSchemas({ previousSchema: before, schema: after }: SchemaChange): readonly string[] {

@@ -1,11 +1,9 @@
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { isId } from '../api/api';
 import { stop } from '../command-line/command-error';
 
-interface Schema {
-  readonly id: string;
-  readonly name: string;
-}
+type Schema = ApiSchemas['SchemaDto'];
 
 /** Resolves a schema name or ID to its ID. */
 export async function findSchema(api: Api, nameOrId: string): Promise<string> {
@@ -20,7 +18,7 @@ export async function findSchema(api: Api, nameOrId: string): Promise<string> {
 export const listSchemas = (api: Api): Promise<string> => describeSchemas(api, []);
 
 async function describeSchemas(api: Api, similar: readonly Schema[]): Promise<string> {
-  const { items } = await api.get<{ items: readonly Schema[] }>('/v1/schemas', { limit: 20 });
+  const { items } = await api.get<ApiSchemas['PageOfSchemaDto']>('/v1/schemas', { limit: 20 });
   const names = (similar.length > 0 ? similar : items).slice(0, 20).map(({ name }) => `"${name}"`);
   if (names.length === 0)
     return `No schemas exist yet. An administrator can add one with cg schema create or in the console at ${api.url}`;

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { jsonText } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../command-line/command';
 import { parseConfigPath, requireValueAt } from './config-path';
 import type { StoredConfig } from './stored-config';
@@ -28,7 +29,7 @@ export const getCommand = (): Command =>
         const project = await currentProject();
         const path = configUrlPath(project, configPath.key);
         const { content } = await (version !== undefined
-          ? api.get<StoredConfig>(`${path}/revisions/${version}`)
+          ? api.get<ApiSchemas['RevisionDto']>(`${path}/revisions/${version}`)
           : asOf === undefined
             ? requireConfig(api, project, configPath.key)
             : api.get<StoredConfig>(path, { at: asOf }));

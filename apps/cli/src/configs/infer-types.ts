@@ -1,11 +1,8 @@
 import { isJsonObject, getOwnField, parseStored, setOwnField, tokensOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { withTypesOf } from '../files/env-file';
-
-interface ValidationResult {
-  readonly errors: readonly { readonly pointer: string; readonly keyword: string }[];
-}
 
 /** Where the values will be written: the whole content or a part of it. */
 export interface Target {
@@ -34,7 +31,7 @@ export async function inferTypes(
   const typed: Record<string, JsonValue> = { ...withTypesOf(input, current ?? null) };
   for (;;) {
     const content = contentWith(typed);
-    const { errors } = await api.check<ValidationResult>(`/v1/schemas/${schemaId}/validate`, { content });
+    const { errors } = await api.check<ApiSchemas['VerdictDto']>(`/v1/schemas/${schemaId}/validate`, { content });
     let converted = 0;
     for (const { pointer, keyword } of errors) {
       const [, ...path] = tokensOf(pointer) ?? [];

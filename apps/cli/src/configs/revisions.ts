@@ -1,22 +1,14 @@
-import type { JsonValue } from '@config-guardian/values';
+import type { ApiSchemas, Page, WithOptional } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { Project } from '../projects/find-project';
 import { configUrlPath } from './stored-config';
 
-export interface Revision {
-  readonly version: number;
-  readonly operation: string;
-  readonly createdAt: string;
-  /** Older nodes do not send it. */
-  readonly createdByName?: string | null;
-  readonly schemaId: string;
-  readonly schemaName?: string | null;
-  readonly schemaVersion: number;
-  readonly note: string | null;
-  /** Present only if requested. Null for a deletion. */
-  readonly content?: JsonValue;
-}
+/**
+ * Older servers do not send `createdByName` and `schemaName`. `content` is present only if requested, and is null for a
+ * deletion.
+ */
+export type Revision = WithOptional<ApiSchemas['RevisionItemDto'], 'createdByName' | 'schemaName'>;
 
 interface RevisionQuery {
   /** The page size. */
@@ -35,7 +27,7 @@ export async function* listRevisions(
   do {
     const query = { content: content ? undefined : false, limit, cursor };
     const page = await api
-      .get<{ items: readonly Revision[]; nextCursor: string | null }>(`${configUrlPath(project, key)}/revisions`, query)
+      .get<Page<Revision>>(`${configUrlPath(project, key)}/revisions`, query)
       .catch((error: unknown) => {
         if (error instanceof ApiError && error.code === 'config-not-found') return { items: [], nextCursor: null };
         throw error;

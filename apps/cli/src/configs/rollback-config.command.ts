@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { isSameJsonValue } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import type { ConfirmableOptions, Proposal } from '../changes/proposal';
 import { applyProposal } from '../changes/proposal';
@@ -72,7 +73,7 @@ export const rollbackCommand = (): Command =>
         const targetVersion = requestedVersion ?? (await findPreviousVersion(api, project, current, withSchema));
         const { version: expectedVersion } = current;
         const item = async (): Promise<ChangesetItem> => {
-          const { content, schemaId } = await api.get<Revision>(
+          const { content, schemaId } = await api.get<ApiSchemas['RevisionDto']>(
             `${configUrlPath(project, key)}/revisions/${targetVersion}`,
           );
           const change = { projectId: project.id, key, operation: 'update', expectedVersion, content } as const;

@@ -1,21 +1,16 @@
-import type { Change } from '@config-guardian/values';
 import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
 import { stop } from '../command-line/command-error';
 import { requireKey } from './config-path';
 import { describeChanges, describeSchemas } from './describe-changes';
-import type { SchemaChange } from './describe-changes';
 import type { Revision } from './revisions';
 import { listRevisions } from './revisions';
 import { configUrlPath, requireConfig } from './stored-config';
 
 interface Options {
   readonly limit: number;
-}
-
-interface VersionDiff extends SchemaChange {
-  readonly changes: readonly Change[];
 }
 
 export const historyCommand = (): Command =>
@@ -64,7 +59,7 @@ async function compareVersions(
 ): Promise<void> {
   const project = await currentProject();
   const to = requestedTo ?? (await requireConfig(api, project, key)).version;
-  const diff = await api.get<VersionDiff>(`${configUrlPath(project, key)}/diff`, { from, to });
+  const diff = await api.get<ApiSchemas['DiffDto']>(`${configUrlPath(project, key)}/diff`, { from, to });
   const lines = [...describeSchemas(diff), ...describeChanges(diff.changes)];
   out.object(diff, lines);
   if (lines.length === 0) out.message(`Versions ${from} and ${to} of ${key} are identical.`);

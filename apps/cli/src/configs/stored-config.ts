@@ -1,4 +1,4 @@
-import type { JsonValue } from '@config-guardian/values';
+import type { ApiSchemas, Page, WithOptional } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import { shellWord } from '../command-line/shell-word';
@@ -6,22 +6,10 @@ import { stop } from '../command-line/command-error';
 import type { Project } from '../projects/find-project';
 import { qualifiedName } from '../projects/find-project';
 
-export interface ConfigItem {
-  readonly key: string;
-  readonly version: number;
-  readonly schemaId: string;
-  readonly modIndex: number;
-  readonly updatedAt: string;
-  /** Older nodes do not send it. */
-  readonly updatedByName?: string | null;
-  /** Present only when listing deleted configs. */
-  readonly deletedAt?: string;
-  readonly deletedByName?: string | null;
-}
+/** Older servers do not send `updatedByName`. */
+export type ConfigItem = WithOptional<ApiSchemas['ConfigItemDto'], 'updatedByName'>;
 
-export interface StoredConfig extends ConfigItem {
-  readonly content: JsonValue;
-}
+export type StoredConfig = WithOptional<ApiSchemas['ConfigDto'], 'updatedByName'>;
 
 export const configUrlPath = (project: Pick<Project, 'id'>, key: string): string =>
   `/v1/projects/${project.id}/configs/${encodeURIComponent(key)}`;
@@ -46,7 +34,10 @@ export async function requireConfig(api: Api, project: Project, key: string): Pr
 export async function describeDeletion(api: Api, project: Project, key: string): Promise<string | undefined> {
   const query = { content: false, limit: 1 };
   try {
-    const { items } = await api.get<{ items: readonly Deletion[] }>(`${configUrlPath(project, key)}/revisions`, query);
+    const { items } = await api.get<Page<WithOptional<ApiSchemas['RevisionItemDto'], 'createdByName'>>>(
+      `${configUrlPath(project, key)}/revisions`,
+      query,
+    );
     const projectLabel = shellWord(await qualifiedName(api, project));
     return (
       items[0] &&
@@ -56,11 +47,6 @@ export async function describeDeletion(api: Api, project: Project, key: string):
     if (error instanceof ApiError && error.code === 'config-not-found') return undefined;
     throw error;
   }
-}
-
-interface Deletion {
-  /** Older nodes do not send it. */
-  readonly createdByName?: string | null;
 }
 
 /** Reads the given configs with their content, or all configs if `keys` is empty. Fails if a key does not exist. */

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { jsonText, parseStored, findSecretReferences } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
+import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
 import { ConnectionError } from '../api/send-request';
 import { defineCommand, withContext } from '../command-line/command';
@@ -11,12 +12,8 @@ import { count } from '../command-line/output';
 import { requireKey } from './config-path';
 import { changesBetween, describeChanges } from './describe-changes';
 
-interface ConfigEvent {
-  readonly key: string;
-  readonly version: number;
-  /** Absent if the config was deleted. */
-  readonly content?: JsonValue;
-}
+/** `content` is absent if the config was deleted. */
+type ConfigEvent = WithOptional<ApiSchemas['ReadConfigDto'], 'content'>;
 
 const reconnectDelayMs = 1_000;
 
@@ -62,8 +59,7 @@ class WatchedConfigs {
   ) {}
 
   handleEvent(event: string, data: string): void {
-    if (event === 'resync')
-      this.#applySnapshot((parseStored(data) as unknown as { items: readonly ConfigEvent[] }).items);
+    if (event === 'resync') this.#applySnapshot((parseStored(data) as unknown as ApiSchemas['ReadSnapshotDto']).items);
     else
       for (const config of [parseStored(data)].flat() as unknown as readonly ConfigEvent[]) this.#printChange(config);
   }

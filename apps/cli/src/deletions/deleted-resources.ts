@@ -1,14 +1,12 @@
 import type { Api } from '../api/api';
+import type { ApiSchemas } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
 import type { Output } from '../command-line/output';
 import { stop } from '../command-line/command-error';
 import type { DeletionPreview } from './deletion-preview';
 
-export interface DeletedResource {
-  readonly id: string;
-  readonly deletedAt: string;
-  readonly restorableUntil: string;
-}
+/** The fields that every deleted project, schema, user or webhook has. */
+export type DeletedResource = Required<Pick<ApiSchemas['ProjectDto'], 'id' | 'deletedAt' | 'restorableUntil'>>;
 
 /** Describes how to list the deleted resources of one type. */
 export interface DeletedResourceType<Item extends DeletedResource> {

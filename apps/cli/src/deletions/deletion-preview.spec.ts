@@ -1,7 +1,7 @@
 import { describeUsage } from './deletion-preview';
 
 it('lists what is deleted with a project, and how many instances use it', () => {
-  const environments = [{ name: 'production', configs: 2, instances: 7 }];
+  const environments = [{ projectId: 'p', name: 'production', configs: 2, instances: 7 }];
   const preview = { name: 'shop', configs: 1, environments, instances: 8, restorableUntil: null };
   expect(describeUsage({ ...preview, unreachableNodes: ['node-2'] }, 'project')).toEqual([
     'It has 1 config.',
@@ -13,7 +13,7 @@ it('lists what is deleted with a project, and how many instances use it', () => 
 });
 
 it('reports that a config remains in the environments until the deletion is promoted', () => {
-  const environments = [{ name: 'production', configs: 1, instances: 7 }];
+  const environments = [{ projectId: 'p', name: 'production', configs: 1, instances: 7 }];
   const preview = { name: 'web', configs: 1, environments, instances: 8, restorableUntil: null };
   expect(describeUsage(preview, 'config')).toEqual([
     'In use by 1 running instance.',

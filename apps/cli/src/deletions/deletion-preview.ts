@@ -1,3 +1,4 @@
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import { count } from '../command-line/output';
@@ -5,14 +6,7 @@ import { stop } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 
 /** The server's preview of what a deletion would remove. */
-export interface DeletionPreview {
-  readonly name: string;
-  readonly configs: number;
-  readonly environments: readonly { readonly name: string; readonly configs: number; readonly instances: number }[];
-  readonly instances: number;
-  readonly unreachableNodes?: readonly string[];
-  readonly restorableUntil: string | null;
-}
+export type DeletionPreview = ApiSchemas['DeletionPreviewDto'];
 
 /** Returns undefined if the node runs an older release that does not support previews. */
 export async function previewDeletion(api: Api, path: string): Promise<DeletionPreview | undefined> {

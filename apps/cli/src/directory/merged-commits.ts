@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { shorten } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import type { Context } from '../command-line/command';
 import { stop } from '../command-line/command-error';
@@ -58,7 +59,7 @@ export async function findUnpublished(
   onStaleCheckout: (reason: string) => void = (reason) => stop('differs', `Nothing was changed. ${reason}`),
 ): Promise<EarlierRequest | undefined> {
   const query = { projectId, limit: maxRequests };
-  const { items } = await api.get<{ readonly items: readonly ChangeRequestDetails[] }>('/v1/requests', query);
+  const { items } = await api.get<ApiSchemas['PageOfRequestDto']>('/v1/requests', query);
   for (const { id, title } of items) {
     if (!title.startsWith(applyTitlePrefix)) continue;
     const request = await api.get<ChangeRequestDetails>(`/v1/requests/${id}`);

@@ -1,8 +1,8 @@
 import { isSameJsonValue } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
-import type { Revision } from '../configs/revisions';
 import { listRevisions } from '../configs/revisions';
 import type { StoredConfig } from '../configs/stored-config';
 import { configUrlPath } from '../configs/stored-config';
@@ -59,7 +59,8 @@ export class PulledMergeBase implements MergeBase {
   /** Returns undefined if the server has no such version. */
   async #fetchVersion(key: string, version: number): Promise<JsonValue | undefined> {
     try {
-      return (await this.api.get<Revision>(`${configUrlPath(this.project, key)}/revisions/${version}`)).content;
+      return (await this.api.get<ApiSchemas['RevisionDto']>(`${configUrlPath(this.project, key)}/revisions/${version}`))
+        .content;
     } catch (error) {
       if (error instanceof ApiError && error.status === 404) return undefined;
       throw error;

@@ -1,6 +1,7 @@
 import { jsonText, tokensOf } from '@config-guardian/values';
 import type { InputError } from '../api/api-error';
 import type { Api } from '../api/api';
+import type { ApiSchemas } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
 import { count } from '../command-line/output';
 import { stop } from '../command-line/command-error';
@@ -13,14 +14,12 @@ import { missingSecretHints } from '../secrets/missing-secrets';
 import type { SchemasFile } from './schemas-file';
 import type { Step } from './plan';
 
+/** The response to a changeset. Only the items of a dry run have `errors`. */
 export interface Changeset {
-  readonly items: readonly {
-    readonly key: string;
-    readonly version: number;
-    /** Only in a dry run. */
-    readonly errors?: readonly InputError[];
-  }[];
+  readonly items: readonly ChangesetResultItem[];
 }
+
+type ChangesetResultItem = ApiSchemas['ChangesetItemDto'] & Partial<Pick<ApiSchemas['DryRunItemDto'], 'errors'>>;
 
 /** The server's limits for one changeset (docs/guides/changesets.md). */
 const limits = { items: 200, bytes: 4_500_000 };
@@ -79,7 +78,7 @@ function requireSchemas(steps: readonly Step[], schemas: SchemasFile): void {
   ]);
 }
 
-export const sendChangeset = (api: Api, request: object): Promise<Changeset> =>
+export const sendChangeset = (api: Api, request: ApiSchemas['CreateChangesetDto']): Promise<Changeset> =>
   api.change('POST', '/v1/changesets', request);
 
 /**

@@ -1,16 +1,7 @@
-import type { JsonValue } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import { shortText, shortTexts } from '../command-line/output';
 
-export interface Override {
-  readonly key: string;
-  readonly pointer: string;
-  readonly value?: JsonValue;
-  readonly parentValue?: JsonValue;
-  /** The number of overrides that this entry replaces. */
-  readonly combines?: number;
-  /** The server has omitted the values. */
-  readonly isCut?: boolean;
-}
+export type Override = ApiSchemas['OverrideOfConfigDto'];
 
 const describeCount = (count: number): string =>
   count === 1 ? '1 override, not listed' : `${count} overrides, too many to list`;

@@ -1,15 +1,10 @@
 import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
 import { shellWord } from '../command-line/shell-word';
 import type { Project } from '../projects/find-project';
-import type { WithKey } from '../projects/show-key';
 import { showKey } from '../projects/show-key';
-
-interface Environment extends Project {
-  readonly apiKeyHint: string;
-  readonly myRole: string | null;
-}
 
 export const environmentsCommand = (): Command =>
   defineGroup('env', "Manage a project's environments, such as staging", [listCommand(), createCommand()]);
@@ -18,7 +13,7 @@ const listCommand = (): Command =>
   defineCommand('list', 'List the environments of a project', ['cg env list -p shop']).action(
     withContext(async (context) => {
       const { id, name } = await findBaseProject(context);
-      const items = await context.api.list<Environment>(`/v1/projects/${id}/environments`);
+      const items = await context.api.list<Project>(`/v1/projects/${id}/environments`);
       if (items.length === 0) context.out.message(`${name} has no environments.`);
       context.out.list(items, {
         NAME: (environment) => environment.name,
@@ -37,7 +32,9 @@ const createCommand = (): Command =>
       withContext(async (context, environmentName: string) => {
         const { id, name } = await findBaseProject(context);
         const path = `/v1/projects/${id}/environments`;
-        const created = await context.api.change<Project & WithKey>('POST', path, { name: environmentName });
+        const created = await context.api.change<ApiSchemas['CreatedProjectDto']>('POST', path, {
+          name: environmentName,
+        });
         await showKey(context.out, created, { id: created.id, projectLabel: `${name}/${environmentName}` });
         context.out.message(
           `Created ${name}/${environmentName}. It is empty. To copy the configs of ${name} into it, run: cg promote ${shellWord(environmentName)}`,

@@ -1,6 +1,5 @@
 import type { Command } from 'commander';
-import type { Change } from '@config-guardian/values';
-import type { InputError } from '../api/api-error';
+import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
 import { defineCommand, withContext } from '../command-line/command';
@@ -8,17 +7,14 @@ import { shellWord } from '../command-line/shell-word';
 import { stop } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-path';
-import type { SchemaChange } from '../configs/describe-changes';
 import { describeChanges, describeSchemas } from '../configs/describe-changes';
 import { describeInstances } from '../deletions/deletion-preview';
-import type { Instances } from '../programs/wait-for-version.command';
 import type { Project } from '../projects/find-project';
 import { findEnvironment } from '../projects/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { withChangeOptions } from '../change-requests/change-options';
 import { approvalHint, changeOrRequest, isApprovalError } from '../change-requests/open-request';
 import { missingSecretHints } from '../secrets/missing-secrets';
-import type { Override } from './describe-overrides';
 import { describeRemovedOverride, describeKeptOverride } from './describe-overrides';
 import { findBaseProject } from './environments.command';
 import { listEnvironments } from './sibling-environments';
@@ -28,20 +24,10 @@ interface Options extends ChangeOptions {
   readonly dryRun?: true;
 }
 
-interface Item extends SchemaChange {
-  readonly key: string;
-  readonly operation: string;
-  readonly version: number | null;
-  /** Only in a dry run. */
-  readonly changes?: readonly Change[];
-  readonly errors?: readonly InputError[];
-}
+/** Only the items of a dry run have `changes`, `errors` and schemas. */
+type PromotedItem = WithOptional<ApiSchemas['DryRunItemDto'], 'changes' | 'errors' | 'schema' | 'previousSchema'>;
 
-interface Promotion {
-  readonly changesets: readonly { readonly items: readonly Item[] }[];
-  readonly kept: readonly Override[];
-  readonly ended: readonly Override[];
-}
+type Promotion = ApiSchemas['PromotionDto'];
 
 export const promoteCommand = (): Command =>
   withChangeOptions(
@@ -66,7 +52,7 @@ export const promoteCommand = (): Command =>
         const environment = await findEnvironment(api, parent, name);
         const source = from === undefined ? undefined : await findEnvironment(api, parent, from);
         // Fetch this before promoting, so that the user is always told how many instances are affected.
-        const instances = await api.get<Pick<Instances, 'items'>>(`/v1/projects/${environment.id}/instances`);
+        const instances = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${environment.id}/instances`);
         const isUsed = instances.items.length > 0;
         const selection = { from: source?.id, ...(keys.length > 0 && { keys }) };
         const promote = (): Promise<Promotion> =>
@@ -82,7 +68,7 @@ export const promoteCommand = (): Command =>
           },
         );
         if (!promotion) return;
-        const items = promotion.changesets.flatMap((changeset) => changeset.items);
+        const items = promotion.changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items);
         out.object(promotion, items.flatMap(describeItem));
         for (const override of promotion.kept) out.message(describeKeptOverride(name, override));
         for (const override of promotion.ended) out.message(describeRemovedOverride(override));
@@ -123,7 +109,7 @@ async function suggestPromotingFrom(context: Context, parent: Project, environme
   );
 }
 
-const describeItem = (item: Item): readonly string[] =>
+const describeItem = (item: PromotedItem): readonly string[] =>
   hangingIndent(
     [
       `${item.operation} ${item.key}${item.version === null ? '' : ` ${item.version}`}`,

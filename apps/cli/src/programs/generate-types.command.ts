@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { defineCommand, withContext } from '../command-line/command';
 import { stop } from '../command-line/command-error';
@@ -44,7 +45,7 @@ async function fetchSchemas(api: Api, ids: Set<string>): Promise<readonly Stored
   const schemas: StoredSchema[] = [];
   // The loop also visits the IDs that it adds.
   for (const id of ids) {
-    const schema = await api.get<StoredSchema & { references: readonly { schemaId: string }[] }>(`/v1/schemas/${id}`);
+    const schema = await api.get<ApiSchemas['SchemaDto']>(`/v1/schemas/${id}`);
     for (const { schemaId } of schema.references) ids.add(schemaId);
     schemas.push(schema);
   }

@@ -4,12 +4,15 @@ import { listBlockers } from './wait-for-version.command';
 const createInstance = (instance: string, overrides: object = {}): Instances['items'][number] => ({
   app: 'shop',
   instance,
+  sdk: 'node/0.4.0',
+  node: 'node-1',
+  connectedSince: '2026-01-01T00:00:00.000Z',
   appliedIndex: 10,
   lost: false,
   ...overrides,
 });
 const blockers = (items: Instances['items'], overrides: Partial<Instances> = {}): readonly string[] =>
-  listBlockers({ items, unreachableNodes: [], startingNodes: [], ...overrides }, 10);
+  listBlockers({ items, index: 10, unreachableNodes: [], startingNodes: [], ...overrides }, 10);
 
 describe('listBlockers', () => {
   it('is empty only if every instance has reported the version', () => {

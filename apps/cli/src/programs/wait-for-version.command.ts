@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { Option } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../command-line/command';
 import { count } from '../command-line/output';
 import { stop } from '../command-line/command-error';
@@ -8,19 +9,7 @@ import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-path';
 import { configUrlPath, requireConfig } from '../configs/stored-config';
 
-export interface Instances {
-  readonly items: readonly {
-    readonly app: string;
-    readonly instance: string;
-    readonly appliedIndex: number;
-    readonly lost: boolean;
-    /** Older nodes do not send it. */
-    readonly refused?: boolean;
-  }[];
-  readonly unreachableNodes: readonly string[];
-  /** Nodes that have just started, to which instances may still reconnect. */
-  readonly startingNodes: readonly string[];
-}
+export type Instances = ApiSchemas['InstancesDto'];
 
 interface Options {
   readonly version?: number;
@@ -45,7 +34,7 @@ export const waitCommand = (): Command =>
       withContext(async ({ api, out, currentProject, progress }, key: string, { version, timeout }: Options) => {
         const project = await currentProject();
         const targetVersion = version ?? (await requireConfig(api, project, requireKey(key))).version;
-        const { modIndex } = await api.get<{ readonly modIndex: number }>(
+        const { modIndex } = await api.get<ApiSchemas['ConfigDto'] | ApiSchemas['RevisionDto']>(
           `${configUrlPath(project, key)}/revisions/${targetVersion}`,
         );
         const deadline = Date.now() + timeout;

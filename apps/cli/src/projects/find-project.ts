@@ -1,15 +1,10 @@
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { isId } from '../api/api';
 import { ApiError } from '../api/api-error';
 import { stop } from '../command-line/command-error';
 
-export interface Project {
-  readonly id: string;
-  /** For an environment, its name within the project. */
-  readonly name: string;
-  readonly parentId: string | null;
-  readonly environment: string | null;
-}
+export type Project = ApiSchemas['ProjectDto'];
 
 /**
  * Finds a project by name or ID, or an environment by `shop/production`. Without a name, returns the only project that
@@ -63,7 +58,7 @@ const findByName = async (api: Api, name: string): Promise<Project | undefined> 
   (await api.list<Project>('/v1/projects', { q: name })).find((project) => project.name === name);
 
 async function findOnlyProject(api: Api): Promise<Project> {
-  const { items } = await api.get<{ items: readonly Project[] }>('/v1/projects', { limit: 2 });
+  const { items } = await api.get<ApiSchemas['PageOfProjectDto']>('/v1/projects', { limit: 2 });
   const [only, other] = items;
   if (only && !other) return only;
   return stop(
@@ -73,7 +68,7 @@ async function findOnlyProject(api: Api): Promise<Project> {
 }
 
 async function describeProjects(api: Api): Promise<string> {
-  const { items } = await api.get<{ items: readonly Project[] }>('/v1/projects', { limit: 20 });
+  const { items } = await api.get<ApiSchemas['PageOfProjectDto']>('/v1/projects', { limit: 20 });
   return items.length === 0
     ? describeNoProjects(api)
     : `Available projects: ${items.map(({ name }) => name).join(', ')}.`;

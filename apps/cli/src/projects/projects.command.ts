@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { defineCommand, defineGroup, parseDurationMs, withContext } from '../command-line/command';
 import { stop } from '../command-line/command-error';
@@ -9,14 +10,7 @@ import { describeInstances, describeUnreachableNode, confirmDeletion } from '../
 import type { Instances } from '../programs/wait-for-version.command';
 import type { Project } from './find-project';
 import { qualifiedName, findProject } from './find-project';
-import type { WithKey } from './show-key';
 import { showKey } from './show-key';
-
-interface ListedProject extends Project {
-  readonly description: string | null;
-  readonly apiKeyHint: string;
-  readonly myRole: string | null;
-}
 
 const deletedProjects = (api: Api): DeletedResourceType<Project & DeletedResource> => ({
   noun: 'project',
@@ -40,7 +34,7 @@ const listCommand = (): Command =>
     .action(
       withContext(async ({ api, out }, { deleted }: { readonly deleted?: true }) => {
         if (deleted) return listDeleted(api, out, deletedProjects(api));
-        const items = await api.list<ListedProject>('/v1/projects');
+        const items = await api.list<Project>('/v1/projects');
         if (items.length === 0) out.message('You are not a member of any project.');
         out.list(items, {
           NAME: ({ name }) => name,
@@ -59,7 +53,10 @@ const createCommand = (): Command =>
     .option('--description <text>', 'Description of the project')
     .action(
       withContext(async ({ api, out }, name: string, { description }: { readonly description?: string }) => {
-        const created = await api.change<Project & WithKey>('POST', '/v1/projects', { name, description });
+        const created = await api.change<ApiSchemas['CreatedProjectDto']>('POST', '/v1/projects', {
+          name,
+          description,
+        });
         await showKey(out, created, { id: created.id, projectLabel: name });
         out.message(`Created project ${name}. Services use the API key to read its configs.`);
       }),
@@ -75,7 +72,7 @@ const renameCommand = (): Command =>
     .action(
       withContext(async ({ api, out }, projectName: string, name: string) => {
         const project = await findProject(api, projectName);
-        out.object(await api.change<object>('PATCH', projectPath(project), { name }), '');
+        out.object(await api.change<Project>('PATCH', projectPath(project), { name }), '');
         out.message(`Renamed ${projectName} to ${name}.`);
       }),
     );
@@ -101,7 +98,7 @@ const keyCommand = (): Command =>
           if (grace === undefined && !yes) await requireUnused(api, project, projectName);
           const graceSeconds = grace === undefined ? undefined : Math.ceil(grace / 1_000);
           const path = `${projectPath(project)}/api-key/regenerate`;
-          const rotated = await api.change<WithKey & { readonly previousKeyExpiresAt: string | null }>('POST', path, {
+          const rotated = await api.change<ApiSchemas['RegeneratedApiKeyDto']>('POST', path, {
             gracePeriodSeconds: graceSeconds,
           });
           await showKey(out, rotated, { id: project.id, projectLabel: projectName, graceSeconds, yes });

@@ -1,11 +1,7 @@
+import type { ApiSchemas } from '../api/api-schemas';
 import { showOnce } from '../command-line/new-secret';
 import type { Output } from '../command-line/output';
 import type { Project } from './find-project';
-
-export interface WithKey {
-  /** Absent in the response to a retried request. */
-  readonly apiKey?: string;
-}
 
 interface KeyContext {
   readonly id: Project['id'];
@@ -17,10 +13,13 @@ interface KeyContext {
   readonly yes?: true | undefined;
 }
 
-/** Prints a new API key, or explains how to get another one if it was lost. */
+/**
+ * Prints a new API key, or explains how to get another one if it was lost. The response to a retried request
+ * does not contain the key.
+ */
 export function showKey(
   out: Output,
-  response: WithKey,
+  response: ApiSchemas['CreatedProjectDto'] | ApiSchemas['RegeneratedApiKeyDto'],
   { id, projectLabel, graceSeconds, yes }: KeyContext,
 ): Promise<void> {
   // Repeat the grace period in the hint: without it, rotating again would also revoke the key that services still use.

@@ -1,5 +1,5 @@
-import type { JsonValue } from '@config-guardian/values';
 import type { Command } from 'commander';
+import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError, stripContentPrefix } from '../api/api-error';
 import type { Context } from '../command-line/command';
@@ -13,16 +13,8 @@ import { confirmDeletion } from '../deletions/deletion-preview';
 import type { Project } from '../projects/find-project';
 import { loadProjectLabels } from '../projects/project-labels';
 
-interface Schema {
-  readonly id: string;
-  readonly name: string;
-  readonly version: number;
-  readonly draft: string;
-  readonly updatedAt: string;
-  readonly content: JsonValue;
-  /** Older nodes do not send it. */
-  readonly projectId?: string | null;
-}
+/** Older servers do not send `projectId`. */
+type Schema = WithOptional<ApiSchemas['SchemaDto'], 'projectId'>;
 
 const deletedSchemas: DeletedResourceType<Schema & DeletedResource> = {
   noun: 'schema',

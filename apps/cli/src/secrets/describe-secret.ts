@@ -1,9 +1,9 @@
 import { findSecretReferences } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import { shellWord } from '../command-line/shell-word';
 import { requireConfig } from '../configs/stored-config';
 import { describeInstances } from '../deletions/deletion-preview';
-import type { Instances } from '../programs/wait-for-version.command';
 import type { Project } from '../projects/find-project';
 import type { Secret } from './secrets';
 import { formatReferencePath } from './secrets';
@@ -34,7 +34,7 @@ export async function reportSecretUsage(
     'Published a new version of ' +
       `${usedBy.length === 1 ? 'the config that references' : 'the configs that reference'} it: ${formatKeys(usedBy)}.`,
   );
-  const { items } = await api.get<Pick<Instances, 'items'>>(`/v1/projects/${project.id}/instances`);
+  const { items } = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${project.id}/instances`);
   const running = items.filter(({ lost }) => !lost).length;
   if (running > 0)
     out.message(

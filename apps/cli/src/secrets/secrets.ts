@@ -1,23 +1,13 @@
 import { findSecretReferences } from '@config-guardian/values';
 import type { SecretReferenceSite } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { StoredConfig } from '../configs/stored-config';
 import type { Project } from '../projects/find-project';
 
 /** A secret's metadata, without its value. */
-export interface Secret {
-  readonly name: string;
-  readonly version: number;
-  readonly updatedAt: string;
-  readonly updatedByName: string | null;
-  /** The keys of the configs that reference it. */
-  readonly usedBy: readonly string[];
-  /**
-   * The keys of configs that name it but predate the project's first secret. Services get their references unresolved.
-   */
-  readonly namedBy: readonly string[];
-}
+export type Secret = ApiSchemas['SecretDto'];
 
 export const secretsPath = ({ id }: Pick<Project, 'id'>): string => `/v1/projects/${id}/secrets`;
 

@@ -1,6 +1,6 @@
 import { unescapeToken } from '@config-guardian/values';
 
-/** A schema as returned by the API. */
+/** The fields of a stored schema that the type generator reads. */
 export interface StoredSchema {
   readonly id: string;
   readonly name: string;

@@ -1,13 +1,9 @@
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { isId } from '../api/api';
 import { stop } from '../command-line/command-error';
 
-export interface User {
-  readonly id: string;
-  readonly email: string;
-  readonly name: string | null;
-  readonly isAdmin: boolean;
-}
+export type User = ApiSchemas['UserDto'];
 
 /** Finds a user by email address or ID. Only system administrators can see all users. */
 export async function findUser(api: Api, emailOrId: string): Promise<User> {

@@ -1,5 +1,6 @@
 import { Argument } from 'commander';
 import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
@@ -10,11 +11,7 @@ import type { Project } from '../projects/find-project';
 
 export const roleNames = ['viewer', 'editor', 'admin'] as const;
 
-interface Role {
-  readonly userId: string;
-  readonly email: string;
-  readonly role: string;
-}
+type Role = ApiSchemas['RoleDto'];
 
 export const roleCommand = (): Command =>
   defineGroup('role', 'Manage project members and their roles', [listCommand(), giveCommand(), takeCommand()]);

@@ -1,5 +1,6 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../command-line/command';
 import { showOnce } from '../command-line/new-secret';
 import { stop } from '../command-line/command-error';
@@ -7,14 +8,7 @@ import { hangingIndent } from '../command-line/terminal-text';
 import { findUser } from './find-user';
 import { roleNames } from './roles.command';
 
-interface Token {
-  readonly id: string;
-  readonly name: string;
-  readonly projectId: string | null;
-  readonly role: string | null;
-  readonly expiresAt: string;
-  readonly lastUsedOn: string | null;
-}
+type Token = ApiSchemas['TokenDto'];
 
 interface Options {
   readonly user?: string;
@@ -35,7 +29,7 @@ const userOption = (): Option =>
   new Option('--user <email>', "Act on another user's tokens (system administrators only)");
 
 const tokensPath = async (api: Parameters<typeof findUser>[0], user: string | undefined): Promise<string> => {
-  const { id } = user === undefined ? await api.get<{ readonly id: string }>('/v1/auth/me') : await findUser(api, user);
+  const { id } = user === undefined ? await api.get<ApiSchemas['MeDto']>('/v1/auth/me') : await findUser(api, user);
   return `/v1/users/${id}/tokens`;
 };
 
@@ -68,11 +62,7 @@ const createCommand = (): Command =>
       withContext(async ({ api, out, currentProject }, name: string, { days, role, everywhere }: Options) => {
         const project = everywhere ? undefined : await currentProject();
         const body = { name, expiresInDays: days, projectId: project?.id, role };
-        const created = await api.change<Token & { readonly token?: string }>(
-          'POST',
-          await tokensPath(api, undefined),
-          body,
-        );
+        const created = await api.change<ApiSchemas['CreatedTokenDto']>('POST', await tokensPath(api, undefined), body);
         await showOnce(out, created, {
           secret: created.token,
           name: `the API token ${name}`,

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
 import { promptFor, readLine } from '../account/prompt';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
 import { shellWord } from '../command-line/shell-word';
@@ -90,7 +91,7 @@ const deleteCommand = (): Command =>
     .action(
       withContext(async ({ api, out, targetFlags }, email: string, { yes }: { readonly yes?: true }) => {
         const { id } = await findUser(api, email);
-        const tokens = yes ? [] : await api.list<{ readonly name: string }>(`/v1/users/${id}/tokens`);
+        const tokens = yes ? [] : await api.list<ApiSchemas['TokenDto']>(`/v1/users/${id}/tokens`);
         const names = tokens.map(({ name }) => name).join(', ');
         const what = `user ${email}${names && ` and permanently revoke their API tokens: ${names}`}`;
         const preview = await confirmDeletion(api, { path: `/v1/users/${id}`, description: what, kind: 'other', yes });

@@ -1,6 +1,7 @@
 import { webhookLabel } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Option } from 'commander';
+import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
 import { showOnce } from '../command-line/new-secret';
@@ -11,14 +12,8 @@ import { describeRestore, findDeleted, listDeleted } from '../deletions/deleted-
 import { confirmDeletion } from '../deletions/deletion-preview';
 import type { Project } from '../projects/find-project';
 
-interface Webhook {
-  readonly id: string;
-  readonly url: string;
-  readonly format?: string;
-  readonly events: readonly string[];
-  readonly enabled: boolean;
-  readonly failingSince: string | null;
-}
+/** Older servers do not send `format`. */
+type Webhook = WithOptional<ApiSchemas['WebhookDto'], 'format'>;
 
 export const webhookCommand = (): Command =>
   defineGroup('webhook', "Manage a project's webhooks", [
@@ -81,7 +76,7 @@ const createCommand = (): Command =>
         ) => {
           const project = await currentProject();
           const body = { url, events, format, includeEnvironments, description };
-          const created = await api.change<WithSecret>('POST', webhooksPath(project), body);
+          const created = await api.change<ApiSchemas['CreatedWebhookDto']>('POST', webhooksPath(project), body);
           await showSecret(out, created, targetFlags);
           out.message(`${webhookLabel(created)} will be notified of changes in ${project.name}.`);
         },
@@ -99,7 +94,7 @@ const secretCommand = (): Command =>
         const project = await currentProject();
         const { id } = await findWebhook(api, project, urlOrId);
         const path = `${webhooksPath(project)}/${id}/rotate-secret`;
-        const webhook = await api.change<WithSecret & { readonly previousSecretUntil: string | null }>('POST', path);
+        const webhook = await api.change<ApiSchemas['RotatedWebhookSecretDto']>('POST', path);
         await showSecret(out, webhook, targetFlags);
         const until = webhook.previousSecretUntil;
         out.message(
@@ -167,12 +162,7 @@ async function findWebhook(api: Api, project: Project, urlOrId: string): Promise
   return only;
 }
 
-interface WithSecret extends Webhook {
-  /** Absent in the response to a retried request. */
-  readonly secret?: string;
-}
-
-const showSecret = (out: Output, webhook: WithSecret, targetFlags: string): Promise<void> =>
+const showSecret = (out: Output, webhook: ApiSchemas['CreatedWebhookDto'], targetFlags: string): Promise<void> =>
   showOnce(out, webhook, {
     secret: webhook.secret,
     name: `the signing secret of webhook ${webhookLabel(webhook)}`,
