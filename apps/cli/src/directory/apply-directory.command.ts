@@ -1,21 +1,22 @@
 import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
+import type { Context } from '../command-line/command';
 import { defineCommand, withContext } from '../command-line/command';
 import type { Output } from '../command-line/output';
 import { count } from '../command-line/output';
 import { configUrlPath } from '../configs/stored-config';
 import { describeInstances, countBaseInstances, previewDeletion } from '../deletions/deletion-preview';
 import { remindToPromote } from '../environments/sibling-environments';
-import { FormatError } from '../files/file-format';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
-import type { RequestDraft } from '../change-requests/open-request';
+import type { ChangesetItem, RequestDraft } from '../change-requests/open-request';
 import { approvalHint, changeOrRequest } from '../change-requests/open-request';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { formatCommitNote } from './applied-commits';
-import type { Comparison } from './compare-directory';
+import type { Comparison, Difference } from './compare-directory';
 import { compareDirectory, listDifferences, describeDifferences, convertSteps } from './compare-directory';
 import { requireNoConflict } from './conflicts';
-import { parseDirectory, readDirectory, updateFile } from './local-configs';
+import { parseDirectory, readDirectory } from './local-configs';
 import {
   isAlreadyRequested,
   formatMergeNote,
@@ -25,6 +26,7 @@ import {
 } from './merged-commits';
 import { SchemasFile } from './schemas-file';
 import type { Step } from './plan';
+import { recordApplied, recordSent } from './record-apply';
 import { requireSafePrune } from './removed-files';
 import type { Changeset } from './send-changeset';
 import { toChangesetItems, sendChangeset, withFileLocations } from './send-changeset';
@@ -34,6 +36,19 @@ interface Options extends ChangeOptions {
   readonly base?: string;
   readonly dryRun?: true;
   readonly prune?: true;
+}
+
+/** The changes that one run of `cg apply` sends. */
+interface ApplyPlan {
+  readonly directory: string;
+  /** The keys from the command line. Empty means all keys. */
+  readonly keys: readonly string[];
+  readonly comparison: Comparison;
+  readonly steps: readonly Step[];
+  /** The steps in the format of the API, in the same order. */
+  readonly items: readonly ChangesetItem[];
+  /** The steps as diffs, for output. */
+  readonly differences: readonly Difference[];
 }
 
 export const applyCommand = (): Command =>
@@ -50,79 +65,125 @@ export const applyCommand = (): Command =>
     .option('--base <commit>', 'Compare against this commit instead of the last pull, for CI pipelines')
     .option('--dry-run', 'Show and validate the changes without applying them')
     .option('--prune', 'Delete configs whose files were removed')
-    .action(
-      withContext(async (context, directory: string, keys: readonly string[], options: Options) => {
-        const { api, out } = context;
-        const { base, dryRun, note, emergency, prune = false } = options;
-        const isRequest = opensChangeRequest(options);
-        const files = readDirectory(directory, keys);
-        const unread = findSkippedFiles(directory);
-        const hasExplicitKeys = keys.length > 0;
-        if (!hasExplicitKeys) warnAboutSkippedFiles(out, directory, unread);
-        const comparison = await compareDirectory(context, directory, files, {
-          keys,
-          base,
-          isDryRun: dryRun === true,
-          isRequest,
-        });
-        const { merge } = comparison;
-        const { name, id } = comparison.project;
-        const schemas = new SchemasFile(directory);
-        if (prune) await requireSafePrune(comparison, { directory, unread, hasExplicitKeys });
-        requireNoConflict(comparison, directory, prune);
-        const plannedSteps = selectSteps(comparison, prune, out);
-        for (const key of deletedKeys(plannedSteps)) {
-          const preview = await previewDeletion(api, configUrlPath(comparison.project, key));
-          const instanceCount = preview ? countBaseInstances(preview) : 0;
-          if (instanceCount > 0)
-            out.message(`${key} will be deleted from ${name}, but is in use by ${describeInstances(instanceCount)}.`);
-        }
-        const steps = await convertSteps(api, plannedSteps, schemas);
-        const items = await toChangesetItems(api, id, steps, schemas);
-        if (items.length === 0) {
-          if (!dryRun) recordApplied(comparison, [], { items: [] }, out);
-          out.object({ items }, '');
-          out.message(`Nothing to change in ${name}.`);
-          return dryRun ? undefined : withdrawEarlier(context, merge);
-        }
-        const differences = listDifferences({
-          ...comparison,
-          plan: { ...comparison.plan, steps, newer: [], conflicts: [] },
-        });
-        const title = `${applyTitlePrefix}${items.map(({ key }) => key).join(', ')}`.slice(0, 200);
-        const request = { title, note: merge ? formatCommitNote(merge.folder.head, note) : note, dryRun, items };
-        if (dryRun) {
-          const dryRunResult = await withFileLocations(steps, context.targetFlags, () => sendChangeset(api, request));
-          out.differences(differences, describeDifferences(differences));
-          return out.message(`Dry run: the changes are valid for ${name}.${approvalHint(dryRunResult.items)}`);
-        }
-        if (isRequest && (await isAlreadyRequested(context, merge, options))) return;
-        const buildDraft = async (): Promise<RequestDraft> => ({
-          title,
-          items,
-          note: merge ? formatMergeNote(merge, note) : note,
-          ...(await describeOrigin(comparison, directory, keys)),
-        });
-        const changeset = await withFileLocations(steps, context.targetFlags, () =>
-          changeOrRequest(context, options, buildDraft, () => {
-            recordSent(comparison, steps);
-            return sendChangeset(api, { ...request, emergency });
-          }),
-        );
-        if (!changeset) return;
-        out.differences(changeset, describeDifferences(differences));
-        recordApplied(comparison, steps, changeset, out);
-        for (const { key, changes } of differences) warnAboutExposedValues(context, key, changes);
-        out.message(`Changed ${count(items.length, 'config')} in ${name}.`);
-        for (const key of deletedKeys(steps))
-          out.message(`Deleted ${key} from ${name}. To restore it, run: cg rollback ${key}${context.targetFlags}`);
-        await remindToPromote(
-          context,
-          comparison.project,
-          items.map(({ key }) => key),
-        );
-      }),
-    );
+    .action(withContext(applyDirectory));
+
+async function applyDirectory(
+  context: Context,
+  directory: string,
+  keys: readonly string[],
+  options: Options,
+): Promise<void> {
+  const plan = await planApply(context, directory, keys, options);
+  if (plan.items.length === 0) return reportNoChanges(context, plan, options);
+  if (options.dryRun) return previewApply(context, plan, options);
+  const changeset = await submitApply(context, plan, options);
+  if (!changeset) return;
+  context.out.differences(changeset, describeDifferences(plan.differences));
+  recordApplied(plan.comparison, plan.steps, changeset, context.out);
+  await reportApplied(context, plan);
+}
+
+/** Compares the files with the server and decides what to send. Fails on a conflict or an unsafe `--prune`. */
+async function planApply(
+  context: Context,
+  directory: string,
+  keys: readonly string[],
+  options: Options,
+): Promise<ApplyPlan> {
+  const { api, out } = context;
+  const { base, dryRun, prune = false } = options;
+  const isRequest = opensChangeRequest(options);
+  const files = readDirectory(directory, keys);
+  const unread = findSkippedFiles(directory);
+  const hasExplicitKeys = keys.length > 0;
+  if (!hasExplicitKeys) warnAboutSkippedFiles(out, directory, unread);
+  const comparison = await compareDirectory(context, directory, files, {
+    keys,
+    base,
+    isDryRun: dryRun === true,
+    isRequest,
+  });
+  const schemas = new SchemasFile(directory);
+  if (prune) await requireSafePrune(comparison, { directory, unread, hasExplicitKeys });
+  requireNoConflict(comparison, directory, prune);
+  const selectedSteps = selectSteps(comparison, prune, out);
+  await warnAboutDeletionsInUse(context, comparison, selectedSteps);
+  const steps = await convertSteps(api, selectedSteps, schemas);
+  const items = await toChangesetItems(api, comparison.project.id, steps, schemas);
+  const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps, newer: [], conflicts: [] } });
+  return { directory, keys, comparison, steps, items, differences };
+}
+
+async function reportNoChanges(context: Context, { comparison, items }: ApplyPlan, { dryRun }: Options): Promise<void> {
+  const { out } = context;
+  if (!dryRun) recordApplied(comparison, [], { items: [] }, out);
+  out.object({ items }, '');
+  out.message(`Nothing to change in ${comparison.project.name}.`);
+  if (!dryRun) await withdrawEarlier(context, comparison.merge);
+}
+
+/** Implements `--dry-run`: the server validates the changes, and nothing is written. */
+async function previewApply({ api, out, targetFlags }: Context, plan: ApplyPlan, options: Options): Promise<void> {
+  const body = toChangesetBody(plan, options);
+  const result = await withFileLocations(plan.steps, targetFlags, () => sendChangeset(api, body));
+  out.differences(plan.differences, describeDifferences(plan.differences));
+  out.message(`Dry run: the changes are valid for ${plan.comparison.project.name}.${approvalHint(result.items)}`);
+}
+
+/** Sends the changes. Returns the applied changeset, or undefined if the changes are in a change request instead. */
+async function submitApply(context: Context, plan: ApplyPlan, options: Options): Promise<Changeset | undefined> {
+  const { directory, keys, comparison, steps, items } = plan;
+  const { merge } = comparison;
+  const { note, emergency } = options;
+  const body = toChangesetBody(plan, options);
+  if (opensChangeRequest(options) && (await isAlreadyRequested(context, merge, options))) return undefined;
+  const buildDraft = async (): Promise<RequestDraft> => ({
+    title: body.title,
+    items,
+    note: merge ? formatMergeNote(merge, note) : note,
+    ...(await describeOrigin(comparison, directory, keys)),
+  });
+  return withFileLocations(steps, context.targetFlags, () =>
+    changeOrRequest(context, options, buildDraft, () => {
+      recordSent(comparison, steps);
+      return sendChangeset(context.api, { ...body, emergency });
+    }),
+  );
+}
+
+async function reportApplied(
+  context: Context,
+  { comparison: { project }, steps, items, differences }: ApplyPlan,
+): Promise<void> {
+  const { out, targetFlags } = context;
+  for (const { key, changes } of differences) warnAboutExposedValues(context, key, changes);
+  out.message(`Changed ${count(items.length, 'config')} in ${project.name}.`);
+  for (const key of deletedKeys(steps))
+    out.message(`Deleted ${key} from ${project.name}. To restore it, run: cg rollback ${key}${targetFlags}`);
+  const changedKeys = items.map(({ key }) => key);
+  await remindToPromote(context, project, changedKeys);
+}
+
+function toChangesetBody(
+  { comparison: { merge }, items }: ApplyPlan,
+  { note, dryRun }: Options,
+): ApiSchemas['CreateChangesetDto'] {
+  const title = `${applyTitlePrefix}${items.map(({ key }) => key).join(', ')}`.slice(0, 200);
+  return { title, note: merge ? formatCommitNote(merge.folder.head, note) : note, dryRun, items };
+}
+
+async function warnAboutDeletionsInUse(
+  { api, out }: Context,
+  { project }: Comparison,
+  steps: readonly Step[],
+): Promise<void> {
+  for (const key of deletedKeys(steps)) {
+    const preview = await previewDeletion(api, configUrlPath(project, key));
+    const instanceCount = preview ? countBaseInstances(preview) : 0;
+    if (instanceCount > 0)
+      out.message(`${key} will be deleted from ${project.name}, but is in use by ${describeInstances(instanceCount)}.`);
+  }
+}
 
 const deletedKeys = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : []));
@@ -136,70 +197,3 @@ function selectSteps({ plan, server }: Comparison, prune: boolean, out: Output):
     out.message(`The file for ${key} was removed. Use --prune to delete the config.`);
   return plan.steps.filter(({ kind }) => kind !== 'delete');
 }
-
-/**
- * Records what is about to be sent. If this run is interrupted before the response, the next one would otherwise
- * mistake the change for another user's.
- */
-function recordSent({ pulledVersions, files }: Comparison, steps: readonly Step[]): void {
-  if (!pulledVersions) return;
-  for (const step of steps) {
-    if (step.kind === 'delete') continue;
-    const { key, value } = step.local;
-    pulledVersions.recordSent(
-      key,
-      value,
-      step.kind === 'update' && step.isMerged ? (files.get(key)?.value ?? value) : value,
-    );
-  }
-  try {
-    pulledVersions.save();
-  } catch (error) {
-    // Saving is retried after the response, and any error is reported then.
-    if (!isFileError(error)) throw error;
-  }
-}
-
-/**
- * Records the new versions as the base of the next comparison. Also writes merged server changes to the files, or the
- * next run would revert them.
- */
-function recordApplied(
-  { plan, pulledVersions }: Comparison,
-  steps: readonly Step[],
-  changeset: Changeset,
-  out: Output,
-): void {
-  if (!pulledVersions || (steps.length === 0 && plan.same.every((stored) => pulledVersions.isCurrent(stored)))) return;
-  for (const stored of plan.same) pulledVersions.record(stored);
-  const versions = new Map(changeset.items.map(({ key, version }) => [key, version]));
-  for (const step of steps) {
-    if (step.kind === 'delete') {
-      pulledVersions.forget(step.stored.key);
-      continue;
-    }
-    const { key, value: content, path } = step.local;
-    const isWritten = tryWrite(out, `Could not merge the server's changes to ${key} into ${path}`, () => {
-      if (step.kind !== 'update' || !step.isMerged) return;
-      updateFile(step.local, content);
-      out.message(`Merged the server's changes to ${key} into ${path}.`);
-    });
-    if (isWritten) pulledVersions.record({ key, version: versions.get(key) ?? 0, content });
-  }
-  tryWrite(out, 'Could not record the base versions for the next run', () => pulledVersions.save());
-}
-
-/** Reports a file error without failing the command, because the server has already applied the change. */
-function tryWrite(out: Output, consequence: string, work: () => void): boolean {
-  try {
-    work();
-    return true;
-  } catch (error) {
-    if (!isFileError(error)) throw error;
-    out.message(`${consequence}: ${(error as Error).message}`);
-    return false;
-  }
-}
-
-const isFileError = (error: unknown): boolean =>
-  error instanceof FormatError || (error as NodeJS.ErrnoException).code !== undefined;
