@@ -1,24 +1,30 @@
 import { parseStored } from '@config-guardian/values';
-import type { Signal } from '../command-line/signals';
-import { withSignalHandler, isStopSignal } from '../command-line/signals';
+import { type Signal, withSignalHandler, isStopSignal } from '../command-line/signals';
 import { configVariables } from '../programs/config-variables';
 import { initWarning } from '../programs/init-process';
 import { describeUnsafeVariables } from '../programs/unsafe-variables';
 import { AgentLog } from './agent-log';
-import { Wakeup } from './wakeup';
-import type { WriteResult } from './file-sync';
-import { FileSync } from './file-sync';
-import type { Positions } from './watched-projects';
-import { WatchedProjects } from './watched-projects';
 import { Backoff, formatSeconds } from './backoff';
+import { type WriteResult, FileSync } from './file-sync';
 import type { openPort } from './port/open-port.later';
-import type { Action } from './reload/reloads';
-import { Reloads } from './reload/reloads';
-import { SignalAction } from './reload/signal-action';
 import type { CommandAction } from './reload/command-action.later';
+import { type Action, Reloads } from './reload/reloads';
+import { SignalAction } from './reload/signal-action';
 import type { Service, ServiceVariables } from './service.later';
 import type { AgentSettings } from './settings/agent-settings';
-import { Mutex } from './mutex';
+import { Wakeup } from './wakeup';
+import { type Positions, WatchedProjects } from './watched-projects';
+
+/** Runs asynchronous tasks one at a time, in order. */
+class Mutex {
+  #last: Promise<unknown> = Promise.resolve();
+
+  runExclusive<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#last.then(work);
+    this.#last = result.catch(() => undefined);
+    return result;
+  }
+}
 
 const [minBackoffMs, maxBackoffMs] = [1_000, 60_000];
 /** How often the agent checks for deleted files and for a restored connection. */

@@ -1,25 +1,51 @@
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { extname } from 'node:path';
+import { setOwnField, type JsonValue, tokensOf } from '@config-guardian/values';
 import type { Command } from 'commander';
-import { setOwnField } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
-import type { Output } from '../command-line/output';
 import { defineCommand, withContext } from '../command-line/command';
-import { dieBySignal, withSignalHandler, isStopSignal, toShellExitCode } from '../command-line/signals';
 import { stop } from '../command-line/command-error';
+import type { Output } from '../command-line/output';
+import { dieBySignal, withSignalHandler, isStopSignal, toShellExitCode } from '../command-line/signals';
+import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-path';
-import type { StoredConfig } from '../configs/stored-config';
-import { readConfigs } from '../configs/stored-config';
+import { type StoredConfig, readConfigs } from '../configs/stored-config';
 import { fileFormats, isExtension } from '../files/extensions';
 import { reasonOf } from '../files/system-error';
-import type { SecretReference } from '../secrets/secrets';
-import { formatReferencePath, usedSecrets } from '../secrets/secrets';
+import type { Project } from '../projects/find-project';
+import { type SecretReference, formatReferencePath, usedSecrets } from '../secrets/secrets';
 import { waitForExitCode, startProgram } from './child-program';
 import { configVariables } from './config-variables';
 import { initWarning } from './init-process';
 import type { ProcessTree } from './process-tree';
-import { requireSecretValues } from './require-secret-values';
 import { describeUnsafeVariables, withoutUnsafeVariables } from './unsafe-variables';
+
+/**
+ * Fails if the program would get an unresolved secret reference, because users cannot read secret values. A variable
+ * that the user has already set replaces the field of the same name.
+ */
+function requireSecretValues(secrets: readonly SecretReference[], { name }: Project, isMounted: boolean): void {
+  const variableOf = ({ pointer }: SecretReference): string | undefined => tokensOf(pointer)?.[0];
+  const missing = secrets.filter((secret) => {
+    if (isMounted) return true;
+    // Nested values do not become variables.
+    return (tokensOf(secret.pointer)?.length ?? 0) < 2 && process.env[variableOf(secret) ?? ''] === undefined;
+  });
+  const [first] = missing;
+  if (!first) return;
+  const variable = variableOf(first);
+  const [predicate, valuePhrase] =
+    missing.length === 1 ? ['is a secret', 'its value'] : ['are secrets', 'their values'];
+  stop(
+    'failed',
+    hangingIndent([
+      `${missing.map(formatReferencePath).join(', ')} ${predicate}. Only services can read ${valuePhrase}, using the API key of ${name}.`,
+      'To run a program with secrets resolved, use the agent: cg agent --safe-env --restart',
+      ...(variable === undefined || isMounted
+        ? ['Or select only configs without secrets.']
+        : [`To use your own value, set the variable ${variable} before running cg run.`]),
+    ]),
+  );
+}
 
 interface Options {
   readonly mount?: string;

@@ -1,18 +1,39 @@
 import { once } from 'node:events';
-import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { type IncomingMessage, type Server, type ServerResponse, createServer, STATUS_CODES } from 'node:http';
+import type { AddressInfo, Socket } from 'node:net';
 import { stop } from '../../command-line/command-error';
 import { reasonOf } from '../../files/system-error';
 import type { AgentValues } from '../agent-values';
-import { sendReply } from './reply';
 import { rejectWebPages } from './browser-guard';
-import type { ListenAddress } from './listen-address';
-import { formatAddress, isLoopback, parseListenAddress } from './listen-address';
-import { RequestError } from './request-error';
+import { type ListenAddress, formatAddress, isLoopback, parseListenAddress } from './listen-address';
+import { sendReply, commonHeaders } from './reply';
+import { RequestError, problemReply } from './request-error';
 import { errorReply, findRoute } from './routes';
 import { listenOnSocket } from './socket-file';
-import { handleClientErrors } from './client-errors';
+
+/** `_httpMessage` is the response that Node is currently sending on the connection, if any. */
+type HttpSocket = Socket & { readonly _httpMessage?: ServerResponse | null };
+
+/** Responds with problem details when Node cannot parse a request. Node's default response has no body. */
+function handleClientErrors(server: Server): void {
+  server.on('clientError', (error: NodeJS.ErrnoException, socket: HttpSocket) => {
+    // The client is gone, or the response would be interleaved with another one.
+    if (error.code === 'ECONNRESET' || !socket.writable || socket._httpMessage?.headersSent)
+      return void socket.destroy();
+    const { status = 400, type, body } = problemReply(toRequestError(error));
+    const headers = { ...commonHeaders, 'Content-Type': type, Connection: 'close' };
+    const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}`);
+    socket.end([`HTTP/1.1 ${status} ${STATUS_CODES[status]}`, ...lines, '', body].join('\r\n'));
+  });
+}
+
+function toRequestError({ code, message }: NodeJS.ErrnoException): RequestError {
+  if (code === 'HPE_HEADER_OVERFLOW')
+    return new RequestError(431, 'headers-too-large', 'The request headers are larger than 16,384 bytes.');
+  if (code === 'ERR_HTTP_REQUEST_TIMEOUT')
+    return new RequestError(408, 'request-timeout', 'The request was not completed within 10 seconds.');
+  return new RequestError(400, 'malformed-request', message.replace(/^Parse Error: /, 'Invalid HTTP request: '));
+}
 
 export interface PortSettings {
   /** `127.0.0.1:8016`, `[::1]:8016` or `unix:/run/cg/agent.sock`. Port 0 picks a free port. */
