@@ -5,12 +5,12 @@ import { runUnderInit } from './programs/init-process';
 import { run } from './run';
 
 disableDebuggerSignal();
-// Options may precede the command name, so search all arguments. An init process is harmless if the match is only an
-// argument.
+// `cg agent` and `cg run` start child processes, so they need an init process when they run as PID 1. Options may
+// precede the command name, so all arguments are searched. A false match is harmless.
 if (process.argv.includes('agent') || process.argv.includes('run')) runUnderInit();
 
 void run(process.argv.slice(2), async (args) =>
-  // The agent runs for months, so it does not load the other commands.
+  // The agent runs for months, so it saves memory by not loading the other commands.
   args[0] === 'agent'
     ? createRootCommand().addCommand(agentCommand())
     : (await import('./program.later.js')).createProgramWithCompletion(args),

@@ -42,7 +42,7 @@ import { typesCommand } from './programs/generate-types.command';
 import { runCommand } from './programs/run-program.command';
 import { waitCommand } from './programs/wait-for-version.command';
 
-const groups: Readonly<Record<string, readonly (() => Command)[]>> = {
+const commandsByHeading: Readonly<Record<string, readonly (() => Command)[]>> = {
   'Authentication:': [loginCommand, logoutCommand, whoamiCommand],
   'Reading configs:': [listCommand, getCommand, historyCommand, activityCommand, compareCommand, watchCommand],
   'Changing configs:': [
@@ -80,7 +80,7 @@ export function createProgram(): Command {
       'after',
       '\nExit codes: 0 success, 1 differences or invalid content, 2 error, 4 login required, 130 interrupted.',
     );
-  for (const [heading, commands] of Object.entries(groups)) {
+  for (const [heading, commands] of Object.entries(commandsByHeading)) {
     root.commandsGroup(heading);
     for (const command of commands) root.addCommand(command());
   }

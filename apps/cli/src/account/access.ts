@@ -16,9 +16,12 @@ export const toStoredTokens = ({ accessToken, refreshToken, expiresIn }: TokenPa
   expiresAt: Date.now() + expiresIn * 1_000,
 });
 
-/** Uses `CG_TOKEN` with `CG_URL`, or else the profile's session. A token is only sent to the server that issued it. */
-export function resolveAccess(variables: NodeJS.ProcessEnv, logins: SessionStore, profile: string): Access {
-  const { CG_URL: url, CG_TOKEN: token } = variables;
+/**
+ * Authenticates with `CG_TOKEN` and `CG_URL` if they are set, and otherwise with the profile's stored session. A token
+ * is only sent to the server that issued it.
+ */
+export function resolveAccess(env: NodeJS.ProcessEnv, sessions: SessionStore, profile: string): Access {
+  const { CG_URL: url, CG_TOKEN: token } = env;
   if (url && !/^https?:\/\/[^/]/i.test(url))
     stop('failed', 'CG_URL must start with http:// or https://, for example https://config.example.com.');
   if (token) {
@@ -29,9 +32,9 @@ export function resolveAccess(variables: NodeJS.ProcessEnv, logins: SessionStore
           '(cgt_...) instead.',
       );
     if (!url) stop('failed', 'CG_TOKEN requires CG_URL. Set it to the URL of the server that issued the token.');
-    return new TokenAccess(resolveServer(variables, url), token.trim());
+    return new TokenAccess(resolveServer(env, url), token.trim());
   }
-  const stored = logins.get(profile);
+  const stored = sessions.get(profile);
   const profileFlag = profile === 'default' ? '' : ` --profile ${profile}`;
   if (!stored)
     return stop('login-needed', `Log in first: cg login ${url ?? 'https://config.example.com'}${profileFlag}`);
@@ -40,14 +43,15 @@ export function resolveAccess(variables: NodeJS.ProcessEnv, logins: SessionStore
       'login-needed',
       `CG_URL is ${url}, but you are logged in to ${stored.url}. To use both, run: cg login ${url} --profile NAME`,
     );
-  return new SessionAccess(stored, logins, profile);
+  return new SessionAccess(stored, sessions, profile);
 }
 
-export function resolveServer(variables: NodeJS.ProcessEnv, url: string): Server {
-  const { CG_CA: ca, CG_CERT: cert, CG_CERT_KEY: key } = variables;
+export function resolveServer(env: NodeJS.ProcessEnv, url: string): Server {
+  const { CG_CA: ca, CG_CERT: cert, CG_CERT_KEY: key } = env;
   return { url, ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) };
 }
 
+/** Authenticates with the API token in `CG_TOKEN`, which cannot be renewed. */
 class TokenAccess implements Access {
   constructor(
     readonly server: Server,
@@ -63,28 +67,29 @@ class TokenAccess implements Access {
   }
 }
 
+/** Authenticates with a stored session, and refreshes its access token when needed. */
 class SessionAccess implements Access {
   constructor(
-    private login: Session,
-    private readonly logins: SessionStore,
+    private session: Session,
+    private readonly sessions: SessionStore,
     private readonly profile: string,
   ) {}
 
   get server(): Server {
-    return this.login;
+    return this.session;
   }
 
   async authorization(): Promise<string> {
-    if (this.login.expiresAt - refreshMarginMs < Date.now()) await this.renew();
-    return `Bearer ${this.login.accessToken}`;
+    if (this.session.expiresAt - refreshMarginMs < Date.now()) await this.renew();
+    return `Bearer ${this.session.accessToken}`;
   }
 
   async renew(): Promise<boolean> {
-    const usedToken = this.login.accessToken;
-    const renewed = await this.logins.change(this.profile, async (stored) => {
+    const usedToken = this.session.accessToken;
+    const renewed = await this.sessions.change(this.profile, async (stored) => {
       // Another process has already refreshed the session or logged out.
       if (!stored || stored.accessToken !== usedToken) return stored;
-      const response = await refresh(stored);
+      const response = await requestRefresh(stored);
       if (response.status === 200) return { ...stored, ...toStoredTokens(JSON.parse(response.text) as TokenPair) };
       if (response.status === 401) return undefined;
       return stop(
@@ -94,16 +99,16 @@ class SessionAccess implements Access {
     });
     const profileFlag = this.profile === 'default' ? '' : ` --profile ${this.profile}`;
     if (!renewed)
-      stop('login-needed', `Your session has expired. Log in again: cg login ${this.login.url}${profileFlag}`);
-    this.login = renewed;
+      stop('login-needed', `Your session has expired. Log in again: cg login ${this.session.url}${profileFlag}`);
+    this.session = renewed;
     return true;
   }
 }
 
-const refresh = (login: Session): Promise<ApiResponse> =>
-  sendRequest(login, {
+const requestRefresh = (session: Session): Promise<ApiResponse> =>
+  sendRequest(session, {
     method: 'POST',
     path: '/v1/auth/refresh',
-    body: JSON.stringify({ refreshToken: login.refreshToken }),
+    body: JSON.stringify({ refreshToken: session.refreshToken }),
     timeoutMs: 15_000,
   });

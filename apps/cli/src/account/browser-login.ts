@@ -18,7 +18,7 @@ export interface NewLogin {
 
 const approvalTimeoutMs = 5 * 60_000;
 const pollIntervalMs = 2_000;
-const unknownRoute = 'route-not-found';
+const routeNotFoundCode = 'route-not-found';
 
 /**
  * Logs in by having the user approve the login in the console. If this machine has no browser, the user opens the
@@ -48,10 +48,10 @@ export async function logInWithBrowser(
       () => undefined,
     );
     if (!listener) return logInWithCode();
-    const address = attempt.approvalUrl({ code: attempt.code, port: String(listener.port) });
-    out.message(['Approve this login in your browser. If no page opens, visit', address]);
+    const approvalUrl = attempt.approvalUrl({ code: attempt.code, port: String(listener.port) });
+    out.message(['Approve this login in your browser. If no page opens, visit', approvalUrl]);
     const fallBackToCode = async (): Promise<NewLogin> => {
-      await openBrowser(variables, address);
+      await openBrowser(variables, approvalUrl);
       out.message('Could not open a browser.');
       return logInWithCode();
     };
@@ -69,6 +69,10 @@ export async function logInWithBrowser(
   }
 }
 
+/**
+ * One browser login. The user approves `code` in the console, and this process then exchanges the matching secret for
+ * a session.
+ */
 class LoginAttempt {
   readonly #secret: string;
   readonly code: string;
@@ -88,19 +92,22 @@ class LoginAttempt {
       await this.#exchange();
       return true;
     } catch (error) {
-      if (error instanceof ApiError && error.code === unknownRoute) return false;
+      if (error instanceof ApiError && error.code === routeNotFoundCode) return false;
       throw error;
     }
   }
 
-  /** Returns undefined until the login is approved. Retries while the node is unavailable. */
+  /**
+   * Returns undefined until the login is approved. Retries while the node is unavailable. `answer` is the API's name
+   * for the one-time code that the browser passes to the loopback callback.
+   */
   async fetchLogin(signal: AbortSignal, answer?: string): Promise<NewLogin | undefined> {
     for (;;) {
       try {
         return await this.#exchange(answer);
       } catch (error) {
         // During a rolling upgrade, the load balancer may pick a node that does not have this route yet.
-        const isTransient = error instanceof ApiError && (error.isTemporary || error.code === unknownRoute);
+        const isTransient = error instanceof ApiError && (error.isTemporary || error.code === routeNotFoundCode);
         if (!isTransient && !(error instanceof ConnectionError)) throw error;
         await wait(pollIntervalMs, undefined, { signal });
       }

@@ -6,13 +6,14 @@ import { finished } from 'node:stream/promises';
 import { stop } from '../command-line/command-error';
 
 /**
- * Exchanges the callback's `answer` parameter for a session. Returns undefined if it belongs to another login attempt.
+ * Exchanges the one-time code from the callback's `answer` parameter for a session. Returns undefined if the code
+ * belongs to another login attempt.
  */
-type ExchangeAnswer<Login> = (answer: string) => Promise<Login | undefined>;
+type ExchangeCode<Login> = (callbackCode: string) => Promise<Login | undefined>;
 
 /** Listens on loopback for the browser's login callback until `signal` is aborted. */
 export async function listenForCallback<Login>(
-  exchange: ExchangeAnswer<Login>,
+  exchange: ExchangeCode<Login>,
   signal: AbortSignal,
 ): Promise<{ readonly port: number; readonly login: Promise<Login> }> {
   const server = createServer();
@@ -33,7 +34,7 @@ export async function listenForCallback<Login>(
 async function handleCallback<Login>(
   { method, url = '' }: IncomingMessage,
   response: ServerResponse,
-  exchange: ExchangeAnswer<Login>,
+  exchange: ExchangeCode<Login>,
 ): Promise<Login | undefined> {
   const [path, query] = url.split('?');
   const params = new URLSearchParams(method === 'GET' && path === '/' ? query : '');
@@ -41,10 +42,10 @@ async function handleCallback<Login>(
     await sendPage(response, 200, 'Login was denied. You can close this tab.');
     stop('failed', 'Login was denied in the browser.');
   }
-  const answer = params.get('answer');
-  if (answer === null) return void (await sendPage(response, 404, 'Not found.'));
+  const callbackCode = params.get('answer');
+  if (callbackCode === null) return void (await sendPage(response, 404, 'Not found.'));
   try {
-    const login = await exchange(answer);
+    const login = await exchange(callbackCode);
     if (login) await sendPage(response, 200, 'You are logged in. You can close this tab.');
     else
       await sendPage(

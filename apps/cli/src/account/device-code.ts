@@ -1,7 +1,8 @@
 import { createHash, randomBytes } from 'node:crypto';
 
 /**
- * A checksum that lets the console detect typos: one wrong digit or two swapped digits never produce another multiple.
+ * A valid code is a multiple of this prime, so that the console can detect typos: one wrong digit or two swapped
+ * digits never produce another multiple.
  */
 const checksumModulus = 251n;
 

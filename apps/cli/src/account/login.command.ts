@@ -62,11 +62,11 @@ export const loginCommand = (): Command =>
  * confusingly.
  */
 async function rejectConsoleUrl(server: Server): Promise<void> {
-  const [, node] = /^(\w+:\/\/[^/]+(?:\/.*)?)\/console(?:\/.*)?$/.exec(server.url) ?? [];
-  if (node === undefined) return;
+  const [, serverUrl] = /^(\w+:\/\/[^/]+(?:\/.*)?)\/console(?:\/.*)?$/.exec(server.url) ?? [];
+  if (serverUrl === undefined) return;
   const response = await sendRequest(server, { method: 'GET', path: '/ready', timeoutMs: 30_000 });
   if (response.status === 200 && !response.text.startsWith('{'))
-    stop('failed', `That is the console's URL. Use the server's URL instead: cg login ${node}`);
+    stop('failed', `That is the console's URL. Use the server's URL instead: cg login ${serverUrl}`);
 }
 
 async function logInWithPassword(server: Server, options: Options): Promise<NewLogin> {
@@ -80,7 +80,7 @@ async function logInWithPassword(server: Server, options: Options): Promise<NewL
   return { email, tokens: JSON.parse(response.text) as TokenPair };
 }
 
-/** The session is also used from other directories, where relative paths would not resolve. */
+/** Makes the TLS file paths absolute, because the session is also used from other working directories. */
 const withAbsolutePaths = ({ url, ...files }: Server): Server => ({
   url,
   ...Object.fromEntries(Object.entries(files).map(([name, path]) => [name, resolve(path)])),
@@ -90,10 +90,10 @@ const isLocalhost = (hostname: string): boolean => /^(?:localhost|127\..*|\[::1\
 
 /** Suggests the intended URL: http for localhost, https otherwise. */
 function guessUrl(input: string): string {
-  const rest = input.replace(/^\w*:?\/+/, '');
-  const url = URL.canParse(`http://${rest}`) ? new URL(`http://${rest}`) : undefined;
+  const withoutScheme = input.replace(/^\w*:?\/+/, '');
+  const url = URL.canParse(`http://${withoutScheme}`) ? new URL(`http://${withoutScheme}`) : undefined;
   if (!url) return 'https://config.example.com';
-  return `${isLocalhost(url.hostname) ? 'http' : 'https'}://${rest}`;
+  return `${isLocalhost(url.hostname) ? 'http' : 'https'}://${withoutScheme}`;
 }
 
 function isInsecure(url: string): boolean {

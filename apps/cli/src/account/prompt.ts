@@ -25,27 +25,27 @@ export async function promptFor(question: string, { option, isSecret }: PromptOp
       done();
     },
   });
-  const lines = createInterface({ input: process.stdin, output, terminal: true });
+  const readline = createInterface({ input: process.stdin, output, terminal: true });
   // The terminal echoes input until readline takes over, so print the prompt only after that.
   const prompt = `${escapeControls(question)}: `;
   if (isSecret) process.stderr.write(prompt);
   const cancellation = new AbortController();
-  lines.once('SIGINT', () => cancellation.abort('interrupted'));
+  readline.once('SIGINT', () => cancellation.abort('interrupted'));
   // Ctrl-D.
-  lines.once('close', () => cancellation.abort('failed'));
+  readline.once('close', () => cancellation.abort('failed'));
   const extraLines: string[] = [];
-  lines.on('line', (line) => void extraLines.push(line));
+  readline.on('line', (line) => void extraLines.push(line));
   try {
-    const answer = await lines.question(isSecret ? '' : prompt, { signal: cancellation.signal });
+    const answer = await readline.question(isSecret ? '' : prompt, { signal: cancellation.signal });
     if (!isSecret) return answer;
     // The input is hidden, so the user would not notice if a pasted multi-line key were cut after its first line.
     await wait(pasteWindowMs);
-    if (extraLines.length === 0 && lines.line === '') return answer;
+    if (extraLines.length === 0 && readline.line === '') return answer;
   } catch {
     return stop(cancellation.signal.reason === 'interrupted' ? 'interrupted' : 'failed', ['', 'Nothing was changed.']);
   } finally {
     if (isSecret) process.stderr.write('\n');
-    lines.close();
+    readline.close();
   }
   return stop(
     'failed',

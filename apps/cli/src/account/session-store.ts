@@ -36,21 +36,21 @@ export class SessionStore {
   }
 
   /**
-   * Replaces a session, or removes it if `next` returns undefined. Holds a lock across processes, because refresh
+   * Replaces a session, or removes it if `update` returns undefined. Holds a lock across processes, because refresh
    * tokens are single-use and reusing one revokes the session.
    */
   async change(
     profile: string,
-    next: (current: Session | undefined) => Promise<Session | undefined>,
+    update: (current: Session | undefined) => Promise<Session | undefined>,
   ): Promise<Session | undefined> {
     const release = await this.#lock();
     try {
       // Detect a full disk before the server rotates the refresh token. Otherwise the session would be lost.
       this.#write(this.#read());
-      const login = await next(this.get(profile));
-      const { [profile]: _, ...others } = this.#read();
-      this.#write(login ? { ...others, [profile]: login } : others);
-      return login;
+      const session = await update(this.get(profile));
+      const { [profile]: _, ...otherProfiles } = this.#read();
+      this.#write(session ? { ...otherProfiles, [profile]: session } : otherProfiles);
+      return session;
     } finally {
       await release().catch(() => undefined);
     }

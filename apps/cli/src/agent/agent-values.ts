@@ -6,7 +6,10 @@ export interface AgentValues {
    */
   get(key: string): { readonly text: string; readonly version: number | null } | undefined;
   keys(): readonly string[];
-  /** The worst `LiveConfigs.status` of all projects. It is `defaults` with index 0 until every project has loaded. */
+  /**
+   * The least healthy `LiveConfigs.status` among the projects. Until every project has loaded, the source is
+   * `defaults` and the index is 0.
+   */
   readonly status: {
     readonly source: 'live' | 'cache' | 'defaults';
     readonly index: number;

@@ -58,10 +58,13 @@ class Agent {
   readonly #files: FileSync;
   readonly #reloads: Reloads;
   readonly #service: Service | undefined;
-  /** Prevents file writes while a finished reload checks whether it was the last pending one. */
+  /** Keeps file writes from running while a finished reload checks whether more reloads are pending. */
   readonly #mutex = new Mutex();
-  /** Positions that are written but not yet reported as applied, each with the number of the reload it waits for. */
-  #written: readonly { readonly positions: Positions; readonly reload: number }[] = [];
+  /**
+   * Log positions whose values are written to the files but not yet reported to the server as applied. Each waits for
+   * the reload with the given sequence number.
+   */
+  #unreportedWrites: readonly { readonly positions: Positions; readonly reload: number }[] = [];
   #hasUpdates = false;
 
   constructor(
@@ -74,11 +77,13 @@ class Agent {
       this.#hasUpdates = true;
       this.#wakeup.notify();
     });
-    const variables = (): ServiceVariables => (restart ? this.#variables() : { variables: {}, withNul: [] });
+    const variables = (): ServiceVariables =>
+      restart ? this.#buildServiceVariables() : { variables: {}, withNul: [] };
     this.#service = service && modules.Service && new modules.Service(service, variables, stopTimeoutMs, log);
-    const actions = this.#actions();
+    const actions = this.#createActions();
     this.#files = new FileSync(settings, actions.length > 0, log);
-    const onDone = (number: number): Promise<void> => this.#mutex.runExclusive(async () => this.#onReloaded(number));
+    const onDone = (sequence: number): Promise<void> =>
+      this.#mutex.runExclusive(async () => this.#onReloaded(sequence));
     this.#reloads = new Reloads(actions, { log, spreadMs, random: Math.random, onDone });
   }
 
@@ -87,11 +92,11 @@ class Agent {
     return withSignalHandler(
       (received) => this.#handleSignal(received),
       async () => {
-        const { port: settings, service, commands } = this.settings;
+        const { port: portSettings, service, commands } = this.settings;
         const warning = initWarning();
         if (warning !== undefined && (service || commands.length > 0)) this.#log.warn(warning);
         // Open the port first, so that health probes get a response before the configs are loaded.
-        const port = settings && (await this.modules.openPort?.(settings, this.#projects));
+        const port = portSettings && (await this.modules.openPort?.(portSettings, this.#projects));
         if (port) this.#log.info(`Listening on ${port.address}.`);
         signal.addEventListener('abort', () => this.#wakeup.notify());
         void this.#service?.ended.then(() => this.#shutdown.abort());
@@ -156,26 +161,26 @@ class Agent {
     if (result.hasChanged || (hasUpdates && this.settings.restart && this.#service?.isOutdated()))
       this.#reloads.schedule();
     if (result.problems.length === 0 && !result.isKept) {
-      this.#written = [...this.#written, { positions, reload: this.#reloads.newest }];
+      this.#unreportedWrites = [...this.#unreportedWrites, { positions, reload: this.#reloads.newest }];
       this.#reportApplied();
     }
     return result;
   }
 
-  #onReloaded(number: number): void {
-    if (number === this.#reloads.newest) this.#files.clearPendingReload();
+  #onReloaded(sequence: number): void {
+    if (sequence === this.#reloads.newest) this.#files.clearPendingReload();
     this.#reportApplied();
   }
 
   /** Reports to the server only versions that the service really has: written, and reloaded if necessary. */
   #reportApplied(): void {
-    const applied = this.#written.filter(({ reload }) => this.#reloads.isDone(reload)).at(-1);
+    const applied = this.#unreportedWrites.filter(({ reload }) => this.#reloads.isDone(reload)).at(-1);
     if (!applied) return;
-    this.#written = this.#written.filter(({ reload }) => !this.#reloads.isDone(reload));
+    this.#unreportedWrites = this.#unreportedWrites.filter(({ reload }) => !this.#reloads.isDone(reload));
     this.#projects.sayApplied(applied.positions);
   }
 
-  #actions(): readonly Action[] {
+  #createActions(): readonly Action[] {
     const { signals, commands, reloadTimeoutMs, restart } = this.settings;
     const [service, { CommandAction: Command }] = [this.#service, this.modules];
     const isNeeded = (changedAt: number): boolean => !service?.hasStartedSince(changedAt);
@@ -186,7 +191,7 @@ class Agent {
     ];
   }
 
-  #variables(): ServiceVariables {
+  #buildServiceVariables(): ServiceVariables {
     const configs = this.#projects.keys().flatMap((key) => {
       const config = this.#projects.get(key);
       return config ? [{ key, content: parseStored(config.text) }] : [];

@@ -39,7 +39,7 @@ export class FileSync {
     return this.#outputs.every(({ exists }) => exists);
   }
 
-  /** Whether a written file has since been deleted. */
+  /** Whether a file that the agent wrote has since been deleted. */
   get anyDeleted(): boolean {
     return this.#outputs.some(({ isDeleted }) => isDeleted);
   }
@@ -76,7 +76,10 @@ export class FileSync {
     };
   }
 
-  /** A .env file becomes the environment of the program that loads it. */
+  /**
+   * Warns about variables such as PATH in .env files, because such a file becomes the environment of the program that
+   * loads it.
+   */
   #warnAboutUnsafeVariables(values: AgentValues): void {
     const { files, folder, safeEnv } = this.settings;
     const messages = [...files, ...(folder?.files ?? [])].flatMap(({ key, path, format }) => {

@@ -6,7 +6,7 @@ import type { AgentLog } from './agent-log';
 import type { Action } from './reload/reloads';
 
 const defaultStopTimeoutMs = 30_000;
-const advice = 'Select only the configs that it needs with --keys KEY,KEY';
+const tooManyVariablesHint = 'Select only the configs that it needs with --keys KEY,KEY';
 
 export interface ServiceVariables {
   readonly variables: Readonly<Record<string, string>>;
@@ -20,9 +20,9 @@ interface Instance {
   readonly variables: ServiceVariables['variables'];
   readonly startedAt: number;
   readonly exitCode: Promise<number>;
-  /** Whether a file, or a config served by the agent's port, has changed since it started. */
+  /** Whether a file, or a config that the agent serves over HTTP, has changed since this instance started. */
   hasStaleValues: boolean;
-  /** Set once a restart has begun to stop it, so that its exit does not stop the agent. */
+  /** Set once a restart has begun to stop this instance, so that its exit does not stop the agent. */
   isReplaced: boolean;
   /** Whether one of its processes needed SIGKILL. */
   wasKilled: boolean;
@@ -30,11 +30,14 @@ interface Instance {
   stopping?: Promise<readonly number[]> | undefined;
 }
 
-/** The command after `--`. The agent exits when it does, except during a restart. */
+/**
+ * Runs and restarts the service, which is the command after `--`. The agent exits when the service exits, except
+ * during a restart.
+ */
 export class Service implements Action {
   /** Resolves with the agent's exit code when no process of the service is left. */
   readonly ended: Promise<number>;
-  #end: (code: number) => void = () => undefined;
+  #resolveEnded: (code: number) => void = () => undefined;
   #instance: Instance | undefined;
   #isEnding = false;
   #stopSignal: NodeJS.Signals | undefined;
@@ -42,13 +45,16 @@ export class Service implements Action {
 
   constructor(
     private readonly command: readonly string[],
-    private readonly variables: () => ServiceVariables,
-    /** If undefined, the default applies, except that the agent's own shutdown waits for the command indefinitely. */
+    private readonly getVariables: () => ServiceVariables,
+    /**
+     * If undefined, `defaultStopTimeoutMs` applies, except during the agent's own shutdown, which then waits for the
+     * command indefinitely.
+     */
     private readonly stopTimeoutMs: number | undefined,
     private readonly log: AgentLog,
   ) {
     this.#name = command[0] ?? '';
-    this.ended = new Promise((resolve) => (this.#end = resolve));
+    this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
   }
 
   get isStarted(): boolean {
@@ -66,13 +72,18 @@ export class Service implements Action {
   /** Whether the values have changed since the service was started. */
   isOutdated(): boolean {
     if (!this.#instance) return false;
-    const { variables, withNul } = this.variables();
-    const { hasStaleValues, isReplaced, variables: running } = this.#instance;
-    return hasStaleValues || isReplaced || withNul.length > 0 || !isDeepStrictEqual(variables, running);
+    const { variables, withNul: fieldsWithNul } = this.getVariables();
+    const { hasStaleValues, isReplaced, variables: runningVariables } = this.#instance;
+    return hasStaleValues || isReplaced || fieldsWithNul.length > 0 || !isDeepStrictEqual(variables, runningVariables);
   }
 
-  start(variables = this.variables().variables): void {
-    const tree = startProgram(this.#name, this.command.slice(1), { ...process.env, ...variables }, advice);
+  start(variables = this.getVariables().variables): void {
+    const tree = startProgram(
+      this.#name,
+      this.command.slice(1),
+      { ...process.env, ...variables },
+      tooManyVariablesHint,
+    );
     const { pid } = tree.child;
     const exitCode = waitForExitCode(tree.child, this.#name);
     const instance: Instance = {
@@ -107,26 +118,28 @@ export class Service implements Action {
     const instance = this.#instance;
     if (this.#isEnding) return `${this.#name} has exited.`;
     if (!instance || !this.isOutdated()) return `${this.#name} has the current values, so it needs no restart.`;
-    const checked = this.variables();
-    const problem = this.#validate(checked);
+    const validatedVariables = this.getVariables();
+    const problem = this.#validate(validatedVariables);
     if (problem !== undefined) throw new Error(`${this.#name} keeps running with its current values. ${problem}`);
     instance.isReplaced = true;
     const survivors = await this.#stop(instance);
     if (survivors.length > 0) throw new Error(`${this.#name} is not restarted while its old processes are running.`);
     await instance.tree.release();
     if (this.#isEnding) return `${this.#name} has exited.`;
-    const latest = this.variables();
-    this.start((this.#validate(latest) === undefined ? latest : checked).variables);
+    const latestVariables = this.getVariables();
+    this.start((this.#validate(latestVariables) === undefined ? latestVariables : validatedVariables).variables);
     return `Restarted ${this.#name}.`;
   }
 
-  #validate({ variables, withNul }: ServiceVariables): string | undefined {
-    if (withNul.length > 0) return `A variable cannot contain a NUL character: correct ${withNul.join(', ')}.`;
-    if (!fitsInEnvironment(this.command, { ...process.env, ...variables })) return `${tooManyVariables} ${advice}.`;
+  #validate({ variables, withNul: fieldsWithNul }: ServiceVariables): string | undefined {
+    if (fieldsWithNul.length > 0)
+      return `A variable cannot contain a NUL character: correct ${fieldsWithNul.join(', ')}.`;
+    if (!fitsInEnvironment(this.command, { ...process.env, ...variables }))
+      return `${tooManyVariables} ${tooManyVariablesHint}.`;
     return undefined;
   }
 
-  /** Waits for the command to exit, stops what it has left behind, and resolves `ended`. */
+  /** Waits for the command to exit, stops any processes that it left running, and resolves `ended`. */
   async #finish(instance: Instance): Promise<void> {
     if (this.#isEnding) return;
     this.#isEnding = true;
@@ -142,9 +155,9 @@ export class Service implements Action {
       );
     await instance.tree.release();
     // Exiting on a requested SIGTERM is a clean stop, but service managers count exit code 143 as a failure.
-    const isRequested = this.#stopSignal === 'SIGTERM' && code === toShellExitCode(null, 'SIGTERM');
-    if (isRequested) this.#end(instance.wasKilled ? toShellExitCode(null, 'SIGKILL') : 0);
-    else this.#end(code);
+    const isRequestedStop = this.#stopSignal === 'SIGTERM' && code === toShellExitCode(null, 'SIGTERM');
+    if (isRequestedStop) this.#resolveEnded(instance.wasKilled ? toShellExitCode(null, 'SIGKILL') : 0);
+    else this.#resolveEnded(code);
   }
 
   #stop(instance: Instance, sparesDaemons = false): Promise<readonly number[]> {

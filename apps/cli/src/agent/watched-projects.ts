@@ -15,14 +15,15 @@ const cacheFallbackMs = 5_000;
 const [minBackoffMs, maxBackoffMs] = [1_000, 30_000];
 /** The cluster counts as unreachable once the values are older than this. The SDK warns at the same threshold. */
 const staleAfterMs = 120_000;
-const ranks: Readonly<Record<Status['source'], number>> = { live: 0, cache: 1, defaults: 2 };
+/** A higher rank is a less healthy source. */
+const sourceRanks: Readonly<Record<Status['source'], number>> = { live: 0, cache: 1, defaults: 2 };
 
 /** The log index of each project's values. */
 export type Positions = readonly number[];
 
 /** Watches all configured projects. If several have the same key, the first project wins. */
 export class WatchedProjects implements AgentValues {
-  #live: readonly LiveConfigs[] = [];
+  #projects: readonly LiveConfigs[] = [];
   readonly #warnedKeys = new Set<string>();
   #wasDisconnected = false;
 
@@ -38,22 +39,22 @@ export class WatchedProjects implements AgentValues {
 
   get(key: string): { readonly text: string; readonly version: number | null } | undefined {
     // A config that cannot be served still hides the one with the same key in a later project.
-    const live = this.#live.find((project) => project.has(key) || project.status.unavailable?.includes(key));
+    const live = this.#projects.find((project) => project.has(key) || project.status.unavailable?.includes(key));
     return live?.has(key) ? { text: live.text(key), version: live.version(key) ?? null } : undefined;
   }
 
   keys(): readonly string[] {
-    return [...new Set(this.#live.flatMap((project) => project.keys()))].sort();
+    return [...new Set(this.#projects.flatMap((project) => project.keys()))].sort();
   }
 
   get status(): AgentValues['status'] {
-    const all = this.#live.map((project) => project.status);
-    const [first] = all;
+    const statuses = this.#projects.map((project) => project.status);
+    const [first] = statuses;
     if (!first) return { source: 'defaults', index: 0, ageMs: Infinity };
-    const unavailable = all.flatMap((project) => project.unavailable ?? []);
-    const combined = all.reduce(
+    const unavailable = statuses.flatMap((project) => project.unavailable ?? []);
+    const combined = statuses.reduce(
       (worst, project) => ({
-        source: ranks[project.source] > ranks[worst.source] ? project.source : worst.source,
+        source: sourceRanks[project.source] > sourceRanks[worst.source] ? project.source : worst.source,
         index: Math.min(worst.index, project.index),
         ageMs: Math.max(worst.ageMs, project.ageMs),
       }),
@@ -63,12 +64,12 @@ export class WatchedProjects implements AgentValues {
   }
 
   get positions(): Positions {
-    return this.#live.map(({ status }) => status.index);
+    return this.#projects.map(({ status }) => status.index);
   }
 
-  /** Reports that everything up to these positions has been applied. */
+  /** Reports to the server that the service has applied everything up to these positions. */
   sayApplied(positions: Positions): void {
-    for (const [n, live] of this.#live.entries()) live.sayApplied(positions[n] ?? 0);
+    for (const [n, live] of this.#projects.entries()) live.sayApplied(positions[n] ?? 0);
   }
 
   /**
@@ -77,15 +78,15 @@ export class WatchedProjects implements AgentValues {
    */
   async connect(signal: AbortSignal): Promise<boolean> {
     for (const { apiKeyFile } of this.settings.projects) await requireApiKey(apiKeyFile);
-    const all = await Promise.all(this.settings.projects.map((project) => this.#connect(project, signal)));
-    const live = all.filter((project) => project !== undefined);
-    if (live.length < all.length) {
-      await Promise.all(live.map((project) => project.close()));
+    const results = await Promise.all(this.settings.projects.map((project) => this.#connect(project, signal)));
+    const connectedProjects = results.filter((project) => project !== undefined);
+    if (connectedProjects.length < results.length) {
+      await Promise.all(connectedProjects.map((project) => project.close()));
       return false;
     }
-    this.#live = live;
+    this.#projects = connectedProjects;
     this.#warnAboutDuplicateKeys();
-    for (const project of live)
+    for (const project of connectedProjects)
       project.on(() => {
         this.#warnAboutDuplicateKeys();
         this.onChange();
@@ -107,7 +108,7 @@ export class WatchedProjects implements AgentValues {
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#live.map((project) => project.close()));
+    await Promise.all(this.#projects.map((project) => project.close()));
   }
 
   async #connect(project: ProjectSettings, signal: AbortSignal): Promise<LiveConfigs | undefined> {
@@ -132,9 +133,9 @@ export class WatchedProjects implements AgentValues {
     const { service, folder, once } = this.settings;
     // With configs missing, a service would start without its variables, a directory would lose a file, and --once
     // would report success.
-    const needsAll = service !== undefined || folder !== undefined || once;
+    const needsAllConfigs = service !== undefined || folder !== undefined || once;
     const missing = live.status.unavailable?.filter((key) => !live.has(key)) ?? [];
-    if (!needsAll || missing.length === 0) return live;
+    if (!needsAllConfigs || missing.length === 0) return live;
     await live.close();
     throw new ConfigError('no-values', `Cannot start: no cached value for ${missing.join(', ')}.`);
   }
@@ -158,9 +159,9 @@ export class WatchedProjects implements AgentValues {
   }
 
   #warnAboutDuplicateKeys(): void {
-    if (this.#live.length < 2) return;
+    if (this.#projects.length < 2) return;
     const seen = new Set<string>();
-    for (const key of this.#live.flatMap((project) => project.keys())) {
+    for (const key of this.#projects.flatMap((project) => project.keys())) {
       if (seen.has(key) && !this.#warnedKeys.has(key)) {
         this.#warnedKeys.add(key);
         this.log.warn(`${key} exists in several projects. Using the one from the first project.`);
@@ -171,8 +172,8 @@ export class WatchedProjects implements AgentValues {
 }
 
 /**
- * Checks the file at startup, because a node cannot detect a wrong path. Later, the file may briefly be missing during
- * key rotation.
+ * Checks the API key file once at startup, so that a wrong path gets a clear error. It is not checked later, because
+ * the file may briefly be missing during key rotation.
  */
 async function requireApiKey(path: string): Promise<void> {
   const text = await readFile(path, 'utf8').catch((error: unknown) =>
@@ -182,7 +183,7 @@ async function requireApiKey(path: string): Promise<void> {
     stop('failed', `${path} does not contain a project API key. API keys start with cfg_.`);
 }
 
-/** The name is stable across restarts and does not depend on the order of the projects. */
+/** Returns a file name that is stable across restarts and does not depend on the order of the projects. */
 function cacheFileName(apiKeyFile: string, keys: readonly string[] = []): string {
   const digest = createHash('sha256')
     .update([apiKeyFile, ...keys].join('\n'))

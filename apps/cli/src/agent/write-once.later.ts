@@ -8,7 +8,7 @@ import { CommandAction } from './reload/command-action.later';
 import { NoSuchProcess, SignalAction } from './reload/signal-action';
 import type { AgentSettings } from './settings/agent-settings';
 
-/** `--once`, for an init container, a cron job or systemd's ExecStartPre. Resolves with the exit code. */
+/** Implements `--once`, for an init container, a cron job or systemd's ExecStartPre. Resolves with the exit code. */
 export async function writeOnce(settings: AgentSettings): Promise<number> {
   const log = new AgentLog(settings.log);
   const projects = new WatchedProjects(settings, log, () => undefined);
@@ -44,20 +44,20 @@ async function reload(
     ...commands.map((command) => new CommandAction(command, reloadTimeoutMs, { shutdownGraceMs: 0 })),
   ];
   const errors: unknown[] = [];
-  const stopped = new AbortController();
+  const shutdown = new AbortController();
   await withSignalHandler(
-    (signal) => void ((isStopSignal(signal) || signal === 'SIGHUP') && stopped.abort(signal)),
+    (signal) => void ((isStopSignal(signal) || signal === 'SIGHUP') && shutdown.abort(signal)),
     async () => {
       for (const action of actions)
         try {
-          if (!stopped.signal.aborted) log.info(await action.run(changedAt, stopped.signal));
+          if (!shutdown.signal.aborted) log.info(await action.run(changedAt, shutdown.signal));
         } catch (error) {
           log.warn((error as Error).message);
           errors.push(error);
         }
     },
   );
-  if (stopped.signal.aborted) dieBySignal(stopped.signal.reason as NodeJS.Signals);
+  if (shutdown.signal.aborted) dieBySignal(shutdown.signal.reason as NodeJS.Signals);
   if (errors.length === 0) return 'done';
   return errors.every((error) => error instanceof NoSuchProcess) ? 'pending' : 'failed';
 }

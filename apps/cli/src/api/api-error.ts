@@ -22,7 +22,7 @@ const contentProblemCodes: ReadonlySet<string> = new Set([
   'import-differs',
 ]);
 
-/** These persist until an operator intervenes. */
+/** These problems persist until an operator intervenes, so they are not retried. */
 const persistentProblemCodes: ReadonlySet<string> = new Set(['cluster-upgrading', 'secrets-key-missing']);
 
 /** Hints specific to `cg`, which the server cannot give. */
@@ -37,6 +37,7 @@ export class ApiError extends Error {
   readonly code: string;
   readonly errors: readonly InputError[];
   readonly currentVersion: number | undefined;
+  /** The configs that a rejected schema change would make invalid. */
   readonly breaks: readonly BrokenConfig[];
   /** Hints that a command adds for this error. */
   advice: readonly string[] = [];
@@ -61,7 +62,10 @@ export class ApiError extends Error {
     return contentProblemCodes.has(this.code);
   }
 
-  /** Whether a retry is safe and may succeed: either nothing was written, or the retry returns the first outcome. */
+  /**
+   * Whether a retry is safe and may succeed: either nothing was written, or the idempotency key makes the retry return
+   * the first outcome.
+   */
   get isTemporary(): boolean {
     return [429, 503, 504].includes(this.status) && !persistentProblemCodes.has(this.code);
   }

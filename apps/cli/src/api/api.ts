@@ -61,9 +61,9 @@ export class Api {
     const items: Item[] = [];
     let cursor: string | undefined;
     do {
-      const page = () => this.get<Page<Item>>(path, { limit: 200, ...query, cursor });
+      const fetchPage = () => this.get<Page<Item>>(path, { limit: 200, ...query, cursor });
       const label = items.length === 0 ? 'Reading' : `Reading, ${items.length} so far`;
-      const { items: pageItems, nextCursor } = await this.progress.during(label, page);
+      const { items: pageItems, nextCursor } = await this.progress.during(label, fetchPage);
       for (const item of pageItems) items.push(item);
       cursor = nextCursor ?? undefined;
     } while (cursor !== undefined);
@@ -114,18 +114,19 @@ export class Api {
 
   async #sendWithRetries(request: ApiRequest): Promise<ApiResponse> {
     let isRenewed = false;
-    let lostAt: number | undefined;
+    // When the first response was lost: the connection failed after the request may have reached the node.
+    let responseLostAt: number | undefined;
     let elapsedMs = 0;
     for (let attempt = 1; ; attempt++) {
       const isLastAttempt = (): boolean =>
-        lostAt === undefined
+        responseLostAt === undefined
           ? attempt >= maxAttempts || elapsedMs >= this.retryTimeoutMs
-          : attempt >= maxAttempts && performance.now() - lostAt >= this.retryTimeoutMs;
+          : attempt >= maxAttempts && performance.now() - responseLostAt >= this.retryTimeoutMs;
       const sentAt = performance.now();
       const response = await this.#send(request).catch((error: unknown) => {
         if (!(error instanceof ConnectionError)) throw error;
-        if (error.wasConnected) lostAt ??= performance.now();
-        if (lostAt === undefined) throw error;
+        if (error.wasConnected) responseLostAt ??= performance.now();
+        if (responseLostAt === undefined) throw error;
         if (isLastAttempt()) throw new ConnectionError(error.message, true);
         return error;
       });
@@ -138,12 +139,13 @@ export class Api {
         }
         const apiError = new ApiError(response, this.url);
         if (!apiError.isTemporary) throw apiError;
-        if (isLastAttempt()) throw lostAt === undefined ? apiError : new ConnectionError(apiError.message, true);
+        if (isLastAttempt())
+          throw responseLostAt === undefined ? apiError : new ConnectionError(apiError.message, true);
       }
       const retryAfterSeconds = response instanceof ConnectionError ? 0 : Number(response.headers['retry-after'] ?? 0);
       const backoffMs = Math.min(
         200 * 2 ** attempt,
-        lostAt === undefined ? maxBackoffMs : lostResponseRetry.maxBackoffMs,
+        responseLostAt === undefined ? maxBackoffMs : lostResponseRetry.maxBackoffMs,
       );
       // Add jitter, so that clients that failed together do not retry together.
       await wait(Math.min(Math.max(retryAfterSeconds * 1_000, backoffMs), maxBackoffMs) * (1 + Math.random() / 4));

@@ -75,6 +75,7 @@ export async function openRequest(server: Server, request: ApiRequest): Promise<
         agents,
         tls: readTlsFiles(server),
         proxy,
+        // Keep the process alive until the response arrives.
         holds: true,
       };
       const outgoing = beginRequest(url, options).once('response', resolve);

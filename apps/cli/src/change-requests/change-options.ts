@@ -31,6 +31,7 @@ export function withChangeOptions(command: Command): Command {
   return command;
 }
 
+/** The scheduling fields of a change request. `until` is the time at which a temporary change expires. */
 export interface Schedule {
   readonly publishAt?: string;
   readonly until?: string;

@@ -14,9 +14,13 @@ interface Options {
   readonly yes?: true;
 }
 
+/** The last path segment of the API call. `seen` acknowledges an emergency change. */
 type Decision = 'approve' | 'reject' | 'publish' | 'update' | 'withdraw' | 'seen';
 
-/** Sends the hash of the version that the user has seen, so that a decision never applies to a newer one. */
+/**
+ * Sends a decision together with the hash of the change request as the user saw it, so that the decision never applies
+ * to a later edit.
+ */
 const decide = (
   { api }: Pick<Context, 'api'>,
   decision: Decision,
@@ -54,22 +58,22 @@ export const approveCommand = (): Command =>
         const { api, out } = context;
         const request = await findRequest(api, id);
         const isEmergency = request.emergency !== null;
-        const text = await describeRequest(api, request);
+        const description = await describeRequest(api, request);
         requireUpToDate(request);
         // Skip the prompt if the user cannot approve, so that the server's error appears immediately.
         if (!yes && request.actions.includes(isEmergency ? 'seen' : 'approve')) {
-          out.differences(request, text);
+          out.differences(request, description);
           if (process.stdin.isTTY !== true) stop('failed', 'Add --yes to approve this change request.');
           if (!(await confirm(isEmergency ? 'Acknowledge this emergency change?' : 'Approve this change request?')))
             return out.message('Nothing was changed.');
         }
         const decided = await decide(context, isEmergency ? 'seen' : 'approve', request, note);
-        if (yes) out.differences(decided, text);
-        out.message(isEmergency ? 'Acknowledged the emergency change.' : `Approved. ${nextStep(decided)}`);
+        if (yes) out.differences(decided, description);
+        out.message(isEmergency ? 'Acknowledged the emergency change.' : `Approved. ${describeNextStep(decided)}`);
       }),
     );
 
-function nextStep(request: ChangeRequestDetails): string {
+function describeNextStep(request: ChangeRequestDetails): string {
   const { state, problem, publishAt, timeZone } = request;
   if (state === 'approved' && publishAt !== null) return `It will be published on ${formatTime(publishAt, timeZone)}.`;
   return problem ?? `To publish it, run: cg publish ${shortId(request)}`;
@@ -116,9 +120,9 @@ export const updateCommand = (): Command =>
     'cg requests update 3f2a9c1e',
   ]).action(
     withContext(async (context, id: string) => {
-      const before = await findRequest(context.api, id);
-      const updated = await decide(context, 'update', before);
+      const original = await findRequest(context.api, id);
+      const updated = await decide(context, 'update', original);
       context.out.differences(updated, await describeRequest(context.api, updated));
-      if (updated.hash === before.hash) context.out.message('The change request was already up to date.');
+      if (updated.hash === original.hash) context.out.message('The change request was already up to date.');
     }),
   );

@@ -28,7 +28,10 @@ export interface RequestDraft extends RequestSummary {
   readonly promotion?: ApiSchemas['RequestedPromotionDto'];
   /** The email addresses of co-authors. */
   readonly authors?: readonly string[];
-  /** An earlier change request with the same source is replaced. */
+  /**
+   * Identifies the git repository, branch and directory. The server replaces an earlier change request with the same
+   * source.
+   */
   readonly source?: string | undefined;
 }
 
@@ -43,16 +46,16 @@ const maxTitleLength = 200;
 export async function changeOrRequest<Result>(
   context: ChangeRequestContext,
   options: ChangeOptions,
-  draft: () => RequestDraft | Promise<RequestDraft>,
-  change: () => Promise<Result>,
+  buildDraft: () => RequestDraft | Promise<RequestDraft>,
+  applyDirectly: () => Promise<Result>,
 ): Promise<Result | undefined> {
   const schedule = parseSchedule(options);
   if (schedule) {
-    await openRequest(context, await draft(), schedule);
+    await openChangeRequest(context, await buildDraft(), schedule);
     return undefined;
   }
   try {
-    const result = await change();
+    const result = await applyDirectly();
     if (options.emergency !== undefined)
       context.out.message(
         'In a protected project, this emergency change stays flagged until another editor acknowledges it.',
@@ -63,7 +66,7 @@ export async function changeOrRequest<Result>(
       throw error;
     if (!(await confirm('This change requires approval. Open a change request?')))
       return stop('failed', approvalRequiredMessage);
-    await openRequest(context, await draft(), {});
+    await openChangeRequest(context, await buildDraft(), {});
     return undefined;
   }
 }
@@ -81,14 +84,14 @@ export const approvalHint = (items: readonly { readonly errors?: readonly InputE
     ? ' Approval is required: use --request to open a change request.'
     : '';
 
-/** Like `changeOrRequest`, for a single config. Content errors are thrown as `FormatError`. */
+/** Like `applyOrOpenRequest`, for a single config. Content errors are thrown as `FormatError`. */
 export function changeOneOrRequest<Result>(
   context: ChangeRequestContext,
   options: ChangeOptions,
   { item, ...summary }: RequestSummary & { readonly item: () => ChangesetItem | Promise<ChangesetItem> },
-  change: () => Promise<Result>,
+  applyDirectly: () => Promise<Result>,
 ): Promise<Result | undefined> {
-  return changeOrRequest(context, options, async () => ({ ...summary, items: [await item()] }), change).catch(
+  return changeOrRequest(context, options, async () => ({ ...summary, items: [await item()] }), applyDirectly).catch(
     (error: unknown) => {
       if (!(error instanceof ApiError)) throw error;
       error.advice = missingSecretHints(error.errors, context.targetFlags);
@@ -109,21 +112,22 @@ export function changeOneOrRequest<Result>(
 
 const contentPointer = '/items/0/content';
 
-async function openRequest(
+async function openChangeRequest(
   { api, out, targetFlags }: ChangeRequestContext,
-  draft: RequestDraft,
+  buildDraft: RequestDraft,
   schedule: Schedule,
 ): Promise<void> {
   const { timeZone, publishAt, until } = schedule;
   if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
   if (until !== undefined) out.message(`Expires on ${formatTime(until, timeZone)}.`);
-  const body = { ...draft, title: shorten(draft.title, maxTitleLength), ...schedule };
-  const opened = await api.change<ChangeRequestDetails>('POST', '/v1/requests', body);
-  showItems(out, opened);
-  for (const line of describeOpened(opened, targetFlags)) out.message(line);
+  const body = { ...buildDraft, title: shorten(buildDraft.title, maxTitleLength), ...schedule };
+  const changeRequest = await api.change<ChangeRequestDetails>('POST', '/v1/requests', body);
+  showItems(out, changeRequest);
+  for (const line of describeOpened(changeRequest, targetFlags)) out.message(line);
 }
 
 function describeOpened(request: ChangeRequestDetails, targetFlags: string): readonly string[] {
+  // `others` holds the IDs of the other change requests if the server had to split the change.
   const { state, approvalsNeeded, others = [] } = request;
   const id = shortId(request);
   const splitNotes = others.map(
@@ -132,9 +136,9 @@ function describeOpened(request: ChangeRequestDetails, targetFlags: string): rea
   if (state === 'published')
     return ['No approval is required, so the change request was published immediately.', ...splitNotes];
   const approvals = approvalsNeeded === 1 ? '1 approval' : `${approvalsNeeded} approvals`;
-  const next =
+  const nextStep =
     approvalsNeeded > 0
       ? `It needs ${approvals}: cg approve ${id}`
       : `To withdraw it, run: cg withdraw ${id}${targetFlags}`;
-  return [`Opened change request ${id}. ${next}`, ...splitNotes];
+  return [`Opened change request ${id}. ${nextStep}`, ...splitNotes];
 }

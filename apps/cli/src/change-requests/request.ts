@@ -10,7 +10,10 @@ import { formatTime } from './time-arguments';
 
 type Person = ApiSchemas['PersonDto'];
 
-/** A change request as returned in lists. */
+/**
+ * A change request as returned in lists. `hash` covers everything that an approval applies to, `problem` says why it
+ * cannot be published now, and `isBehind` means that one of its configs has changed since it was opened.
+ */
 export type ChangeRequest = ApiSchemas['RequestDto'];
 
 export type ChangeRequestDetails = ApiSchemas['RequestWithChangesDto'];
@@ -18,7 +21,7 @@ export type ChangeRequestDetails = ApiSchemas['RequestWithChangesDto'];
 /** An ID prefix that is long enough for use in commands. */
 export const shortId = ({ id }: Pick<ChangeRequest, 'id'>): string => id.slice(0, 8);
 
-const marks = { create: '+', update: '~', rollback: '~', delete: '-' } as const;
+const diffMarkers = { create: '+', update: '~', rollback: '~', delete: '-' } as const;
 
 /** The fields that the items of a change request and of a dry run have in common. */
 type ReviewedItem = Pick<ApiSchemas['RequestItemDto'], 'projectId' | 'key' | 'operation' | 'changes' | 'errors'> &
@@ -34,7 +37,7 @@ export const describeItems = (
     .flatMap(({ projectId, key, operation, changes, errors, ...item }) =>
       hangingIndent(
         [
-          `${marks[operation]} ${key}${projectLabelOf ? `  (${projectLabelOf(projectId)})` : ''}`,
+          `${diffMarkers[operation]} ${key}${projectLabelOf ? `  (${projectLabelOf(projectId)})` : ''}`,
           ...describeSchemas(item),
           ...describeChanges(changes, { isComplete: true }),
           ...errors.map(

@@ -45,12 +45,15 @@ const withListAction = (command: Command): Command =>
       withContext(async ({ api, out, projectFlag }, { state, mine, waiting }: Options) => {
         const projectId = projectFlag === undefined ? undefined : (await findProject(api, projectFlag)).id;
         const query = { projectId, state: state === 'all' ? undefined : state, waitingFor: waiting ? 'me' : undefined };
-        const found =
+        const changeRequests =
           state === undefined && !waiting
             ? await listPending(api, projectId)
             : await api.list<ChangeRequest>('/v1/requests', query);
-        const me = mine ? (await api.get<ApiSchemas['MeDto']>('/v1/auth/me')).id : undefined;
-        const items = me === undefined ? found : found.filter(({ authors }) => authors.some(({ id }) => id === me));
+        const currentUserId = mine ? (await api.get<ApiSchemas['MeDto']>('/v1/auth/me')).id : undefined;
+        const items =
+          currentUserId === undefined
+            ? changeRequests
+            : changeRequests.filter(({ authors }) => authors.some(({ id }) => id === currentUserId));
         if (items.length === 0)
           out.message(state === undefined ? 'No pending change requests.' : 'No matching change requests.');
         const projectLabels = await fetchProjectLabels(api);
@@ -83,10 +86,10 @@ const showCommand = (): Command =>
 
 /** Maps project IDs to `shop`, or to `shop/production` for an environment. */
 async function fetchProjectLabels(api: Parameters<typeof findRequest>[0]): Promise<ReadonlyMap<string, string>> {
-  const all = await api.list<Project>('/v1/projects', { include: 'environments' });
-  const names = new Map(all.map(({ id, name }) => [id, name]));
+  const projects = await api.list<Project>('/v1/projects', { include: 'environments' });
+  const names = new Map(projects.map(({ id, name }) => [id, name]));
   return new Map(
-    all.map(({ id, name, parentId }) => {
+    projects.map(({ id, name, parentId }) => {
       const parent = parentId === null ? undefined : names.get(parentId);
       return [id, parent === undefined ? name : `${parent}/${name}`];
     }),

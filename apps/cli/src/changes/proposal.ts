@@ -27,7 +27,10 @@ interface ProposalOptions {
   readonly emptyMessage: string;
 }
 
-/** The server's approval error advises API callers. `cg` prints its own hint, which names the flags. */
+/**
+ * Removes the server's "approval required" errors, which are worded for API callers. `cg` prints its own hint, which
+ * names the flags.
+ */
 const withoutApprovalErrors = (item: ApiSchemas['DryRunItemDto']): ApiSchemas['DryRunItemDto'] => ({
   ...item,
   errors: item.errors.filter((error) => !isApprovalError(error)),
@@ -39,7 +42,7 @@ const isInvalid = ({ errors }: ApiSchemas['DryRunItemDto']): boolean => errors.s
 export async function applyProposal(
   context: Pick<Context, 'api' | 'out' | 'targetFlags'>,
   options: ConfirmableOptions,
-  { title, proposal, needsYes, previewsByDefault, emptyMessage }: ProposalOptions,
+  { title, proposal, needsYes: needsConfirmation, previewsByDefault, emptyMessage }: ProposalOptions,
 ): Promise<void> {
   const { api, out } = context;
   const { items, preview, hasMore } = proposal;
@@ -51,7 +54,7 @@ export async function applyProposal(
   if (!opensRequest) out.differences(proposal, describeItems(preview.map(withoutApprovalErrors), projectLabelOf));
   if (items.length === 0) return out.message(emptyMessage);
   const moreHint = hasMore ? ' More remain. Run the same command again to continue.' : '';
-  if (needsYes && !options.yes && !opensChangeRequest(options)) {
+  if (needsConfirmation && !options.yes && !opensChangeRequest(options)) {
     const hint = `Nothing was changed. Add --yes to change ${count(validItems.length, 'config')}.${approvalHint(preview)}${moreHint}`;
     if (!previewsByDefault) stop('failed', hint);
     out.message(hint);
@@ -61,8 +64,8 @@ export async function applyProposal(
     const result = await changeOrRequest(context, options, () => ({ title, note, items: validItems }), change);
     if (result) out.message(`Changed ${count(validItems.length, 'config')}.${moreHint}`);
   }
-  const invalid = preview.filter(isInvalid);
-  if (invalid.length === 0) return;
-  if (opensRequest) out.message(describeItems(invalid.map(withoutApprovalErrors), projectLabelOf));
-  stop('differs', `${count(invalid.length, 'config')} could not be changed. See the errors above.`);
+  const invalidItems = preview.filter(isInvalid);
+  if (invalidItems.length === 0) return;
+  if (opensRequest) out.message(describeItems(invalidItems.map(withoutApprovalErrors), projectLabelOf));
+  stop('differs', `${count(invalidItems.length, 'config')} could not be changed. See the errors above.`);
 }

@@ -40,16 +40,16 @@ export const activityCommand = (): Command =>
     );
 
 async function fetchLatest(api: Api, query: Query, maxItems: number): Promise<readonly Activity[]> {
-  const found: Activity[] = [];
+  const changes: Activity[] = [];
   for (let cursor: string | undefined; ;) {
-    const limit = Math.min(200, maxItems - found.length);
+    const limit = Math.min(200, maxItems - changes.length);
     const page = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', {
       ...query,
       limit,
       cursor,
     });
-    found.push(...page.items);
-    if (page.nextCursor === null || found.length >= maxItems) return found;
+    changes.push(...page.items);
+    if (page.nextCursor === null || changes.length >= maxItems) return changes;
     cursor = page.nextCursor;
   }
 }
@@ -60,9 +60,11 @@ const formatProject = ({ projectName, environment }: ApiSchemas['AuditPlaceDto']
 const operationLabels = { create: 'create ', update: '', rollback: '', delete: 'delete ' } as const;
 
 function formatActivity(change: Activity): readonly string[] {
+  // `places` are the projects and environments that the change affected, and `configs` is the number of changed
+  // configs.
   const { index, at, actorName, places, title, note, items, configs, hasMore, isUndone } = change;
   const descriptions = [title, note].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
-  const more = hasMore ? [`… and more (${count(configs, 'config')} in total)`] : [];
+  const moreLines = hasMore ? [`… and more (${count(configs, 'config')} in total)`] : [];
   const entry = [
     `${index}  ${at}  ${actorName ?? 'the server'}  ${places.map(formatProject).join(', ')}`,
     ...descriptions,
@@ -75,7 +77,7 @@ function formatActivity(change: Activity): readonly string[] {
         ? [`${operationLabels[operation]}${key}`]
         : lines.map((line) => `${operationLabels[operation]}${key}${line.startsWith('/') ? '' : ' '}${line}`);
     }),
-    ...more,
+    ...moreLines,
   ];
   return hangingIndent(entry, 4);
 }

@@ -24,6 +24,6 @@ export const undoCommand = (): Command =>
       }),
     );
 
-/** Matches the console's title. It names the configs, because a change number means little to a reader. */
+/** Builds the same title as the console. It names the configs, because a change number means little to a reviewer. */
 const titleOf = ({ items: [first, ...others] }: Proposal): string =>
   `Undo: ${others.length > 0 ? `${others.length + 1} configs` : first?.key}`;

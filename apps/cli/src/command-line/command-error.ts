@@ -1,7 +1,10 @@
 import type { Lines } from './terminal-text';
 import { toLines } from './terminal-text';
 
-/** The exit codes of all commands except `run`, which exits with its child's code. Shells use 130 for Ctrl-C. */
+/**
+ * The exit codes of all commands except `run`, which exits with its child's code. `differs` reports a difference, a
+ * conflict or invalid content, as `diff` does. Shells use 130 for Ctrl-C.
+ */
 export const exitCodes = { differs: 1, failed: 2, 'login-needed': 4, interrupted: 130 } as const;
 
 /** Fails a command. The message should say what went wrong and what to do next. */
@@ -14,6 +17,7 @@ export class CommandError extends Error {
   }
 }
 
+/** Ends the command: prints the message and exits with the code for `reason`. */
 export function stop(reason: keyof typeof exitCodes, message: Lines): never {
   throw new CommandError(reason, message);
 }

@@ -44,7 +44,7 @@ export interface Context {
   readonly currentProject: () => Promise<Project>;
 }
 
-/** Defines a command with subcommands, such as `cg role`. Its help shows the first example of each. */
+/** Defines a command with subcommands, such as `cg role`. Its help shows the first example of each subcommand. */
 export function defineGroup(name: string, summary: string, commands: readonly Command[]): Command {
   const examples = commands.flatMap((command) => getExamples(command).find((line) => !isComment(line)) ?? []);
   const group = defineCommand(name, summary, examples).helpCommand('help [command]', 'Show help for a command');
@@ -62,17 +62,17 @@ export const withContext =
   };
 
 export function createContext({ output, profile: profileFlag, project }: GlobalOptions): Context {
-  const variables = process.env;
-  const logins = new SessionStore(variables);
-  const profile = profileFlag ?? (variables['CG_PROFILE'] || 'default');
+  const env = process.env;
+  const sessions = new SessionStore(env);
+  const profile = profileFlag ?? (env['CG_PROFILE'] || 'default');
   const progress = new Progress();
   let cachedApi: Api | undefined;
-  const api = (): Api => (cachedApi ??= new Api(resolveAccess(variables, logins, profile), progress));
+  const api = (): Api => (cachedApi ??= new Api(resolveAccess(env, sessions, profile), progress));
   return {
     out: new Output(output),
     progress,
-    variables,
-    logins,
+    variables: env,
+    logins: sessions,
     profile,
     projectFlag: project,
     targetFlags: [
@@ -83,8 +83,8 @@ export function createContext({ output, profile: profileFlag, project }: GlobalO
       return api();
     },
     currentProject() {
-      const sessionProject = variables['CG_TOKEN'] ? undefined : logins.get(profile)?.project;
-      return findProject(api(), project ?? (variables['CG_PROJECT'] || sessionProject));
+      const sessionProject = env['CG_TOKEN'] ? undefined : sessions.get(profile)?.project;
+      return findProject(api(), project ?? (env['CG_PROJECT'] || sessionProject));
     },
   };
 }

@@ -6,10 +6,10 @@ import { close, url } from 'node:inspector';
  */
 export function disableDebuggerSignal(): void {
   process.on('SIGUSR1', () => undefined);
-  const isRequested = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ').includes('--inspect');
-  if (isRequested) return;
+  const isInspectRequested = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ').includes('--inspect');
+  if (isInspectRequested) return;
   closeDebugger();
-  // Node acts on such a signal twice: immediately, and again in the first turn of the event loop.
+  // Node acts on SIGUSR1 twice: immediately, and again in the first turn of the event loop.
   setImmediate(closeDebugger);
 }
 

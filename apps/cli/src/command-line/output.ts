@@ -56,17 +56,17 @@ export class Output {
   value(value: JsonValue): void {
     const { format = 'json' } = this;
     if (format === 'yaml') this.raw(yamlText(value));
-    else if (format === 'env') this.#environment(value);
+    else if (format === 'env') this.#printEnv(value);
     else this.json(indentJson(jsonText(value)));
   }
 
   /** Prints the fields that `cg run` would pass as environment variables. */
-  #environment(value: JsonValue): void {
+  #printEnv(value: JsonValue): void {
     const object = isJsonObject(value) ? value : {};
-    const { texts, nested: others, invalidNames } = toEnvVariables(object);
+    const { texts, nested: nonScalarNames, invalidNames } = toEnvVariables(object);
     const isSecret = (name: string): boolean => referencedSecretName(getOwnField(object, name)) !== undefined;
-    const [secrets, nested] = [others.filter(isSecret), others.filter((name) => !isSecret(name))];
-    // If no field is usable, let `write` reject the whole value and report why.
+    const [secrets, nested] = [nonScalarNames.filter(isSecret), nonScalarNames.filter((name) => !isSecret(name))];
+    // If no field is usable, pass the whole value to `envFile.write`, which rejects it and reports why.
     this.raw(envFile.write(Object.keys(texts).length === 0 ? value : texts));
     if (secrets.length > 0) this.message(`Skipped fields that are secret references: ${secrets.join(', ')}.`);
     if (nested.length > 0) this.message(`Skipped nested fields: ${nested.join(', ')}.`);

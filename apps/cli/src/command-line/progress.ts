@@ -8,14 +8,15 @@ export class Progress {
   #isShown = false;
   #timer: NodeJS.Timeout | undefined;
 
+  /** Shows `text` while `work` runs. Calls may be nested. */
   async during<T>(text: string, work: () => Promise<T>): Promise<T> {
-    const outer = this.#text;
+    const outerText = this.#text;
     this.#show(text);
     try {
       return await work();
     } finally {
-      if (outer === '') this.#end();
-      else this.#show(outer);
+      if (outerText === '') this.#end();
+      else this.#show(outerText);
     }
   }
 

@@ -1,9 +1,9 @@
 import { constants } from 'node:os';
 
-const signals = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM'] as const;
-/** These only matter to a child process of `cg`. */
-const programSignals = ['SIGUSR1', 'SIGUSR2', 'SIGALRM', 'SIGWINCH'] as const;
-export const forwardedSignals = [...signals, ...programSignals] as const;
+const terminationSignals = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM'] as const;
+/** `cg` has no use for these signals itself, but forwards them to its child process. */
+const childOnlySignals = ['SIGUSR1', 'SIGUSR2', 'SIGALRM', 'SIGWINCH'] as const;
+export const forwardedSignals = [...terminationSignals, ...childOnlySignals] as const;
 
 export type Signal = (typeof forwardedSignals)[number];
 
@@ -14,11 +14,12 @@ let handler: ((signal: Signal) => void) | undefined;
 let isWriteInFlight = false;
 
 /**
- * Handles signals between event loop turns, so that no file is left half-written. The process then dies from the signal
- * itself, as shells expect. Otherwise Ctrl-C would not break out of a loop in the calling script.
+ * Handles termination signals between event loop turns, so that no file is left half-written. The process then
+ * re-raises the signal instead of exiting with a code, because otherwise Ctrl-C would not break out of a loop in the
+ * calling shell script.
  */
 export function exitOnSignals(): void {
-  for (const signal of signals) {
+  for (const signal of terminationSignals) {
     const listener = (): void => {
       if (handler) return handler(signal);
       if (isWriteInFlight) {
@@ -31,7 +32,8 @@ export function exitOnSignals(): void {
     };
     process.on(signal, listener);
   }
-  // Let an oversized write fail with an error. Without a listener, the file locking package would exit the process.
+  // Let a write beyond the file size limit fail with an error. Without a SIGXFSZ listener, the file locking package
+  // would exit the process.
   if (process.platform !== 'win32') process.on('SIGXFSZ', () => undefined);
 }
 
@@ -47,12 +49,12 @@ export function dieBySignal(signal: NodeJS.Signals): void {
 export async function withSignalHandler<T>(handle: (signal: Signal) => void, work: () => Promise<T>): Promise<T> {
   handler = handle;
   const listener = (signal: NodeJS.Signals): void => handle(signal as Signal);
-  for (const signal of programSignals) process.on(signal, listener);
+  for (const signal of childOnlySignals) process.on(signal, listener);
   try {
     return await work();
   } finally {
     handler = undefined;
-    for (const signal of programSignals) process.off(signal, listener);
+    for (const signal of childOnlySignals) process.off(signal, listener);
   }
 }
 

@@ -5,11 +5,13 @@
 export type Lines = string | readonly string[];
 
 /** C0 and C1 controls except tab, bidirectional controls, and the Unicode line and paragraph separators. */
-const controls = /[^\P{Cc}\t]|[\p{Bidi_Control}\u2028\u2029]/gu;
+const controlCharacters = /[^\P{Cc}\t]|[\p{Bidi_Control}\u2028\u2029]/gu;
 
 /** Replaces the characters that a terminal would act on with their JSON escapes. */
 export const escapeControls = (text: string): string =>
-  text.replace(controls, (char) => (char === '\n' ? '\\n' : `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`));
+  text.replace(controlCharacters, (char) =>
+    char === '\n' ? '\\n' : `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 
 export const toLines = (lines: Lines): readonly string[] => (typeof lines === 'string' ? [lines] : lines);
 

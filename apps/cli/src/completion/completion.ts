@@ -27,7 +27,10 @@ const projectResources =
   async (context) =>
     fetchFirstPage(context, `/v1/projects/${(await context.currentProject()).id}/${kind}`);
 
-/** Shells insert the short ID and show the title as its description. */
+/**
+ * Completes change requests. The title goes in `url`, so that shells insert the short ID and show the title as its
+ * description.
+ */
 const requests: CandidateSource = async ({ api }) =>
   (await listPending(api)).map((request) => ({ id: shortId(request), url: `${request.title} (${request.state})` }));
 
@@ -61,12 +64,13 @@ export async function addCompletion(program: Command, args: readonly string[]): 
   const [subcommand, , first = '', second = ''] = args;
   if (subcommand !== 'complete') return;
   for (const command of [first, `${first} ${second}`]) {
-    const [list] = sources.find(([, commands]) => commands.includes(command)) ?? [];
-    if (!list) continue;
-    const candidates = await fetchCandidates(list);
+    const [source] = sources.find(([, commands]) => commands.includes(command)) ?? [];
+    if (!source) continue;
+    const candidates = await fetchCandidates(source);
     const suggest = (complete: (value: string, description: string) => void): void => {
       for (const { name = '', id = name, key = name, url = key } of candidates)
-        // Complete other names by ID, because shells would split them at a space or colon.
+        // A name with special characters is completed by its ID, because shells would split the name at a space or
+        // colon.
         if (/^[\w./@+-]+$/.test(url)) complete(url, '');
         else complete(escapeControls(id), escapeControls(url.replace(/\s+/g, ' ')));
     };
@@ -76,9 +80,9 @@ export async function addCompletion(program: Command, args: readonly string[]): 
 }
 
 /** Returns no suggestions on any error, because tab completion must not print messages. */
-async function fetchCandidates(list: CandidateSource): Promise<readonly Candidate[]> {
+async function fetchCandidates(source: CandidateSource): Promise<readonly Candidate[]> {
   try {
-    return await list(createContext({}));
+    return await source(createContext({}));
   } catch {
     return [];
   }

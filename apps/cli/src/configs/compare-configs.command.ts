@@ -32,16 +32,20 @@ export const compareCommand = (): Command =>
         const right = await currentProject();
         const other = otherName === undefined ? right : await findRelative(api, right, otherName);
         const left = asOf === undefined ? other.id : `${other.id}@${asOf}`;
-        const differing = await api.list<ComparedConfig>('/v1/compare', { left, right: right.id, differing: true });
-        if (differing.length > 0) process.exitCode = exitCodes.differs;
+        const differingConfigs = await api.list<ComparedConfig>('/v1/compare', {
+          left,
+          right: right.id,
+          differing: true,
+        });
+        if (differingConfigs.length > 0) process.exitCode = exitCodes.differs;
         else {
           const asOfSuffix = asOf === undefined ? '' : ` as of ${asOf}`;
           out.message(
             `${await qualifiedName(api, right)} is identical to ${await qualifiedName(api, other)}${asOfSuffix}.`,
           );
         }
-        if (differing.length > 0 || out.format === 'json')
-          out.differences(differing, differing.flatMap(describeConfig));
+        if (differingConfigs.length > 0 || out.format === 'json')
+          out.differences(differingConfigs, differingConfigs.flatMap(describeConfig));
       }),
     );
 

@@ -5,6 +5,7 @@ import { stop } from '../command-line/command-error';
 /** A config (`checkout`) or a value inside it (`checkout#/port`). */
 export interface ConfigPath {
   readonly key: string;
+  /** The reference tokens of the JSON Pointer. Empty for the whole config. */
   readonly tokens: readonly string[];
 }
 
@@ -44,31 +45,31 @@ export function requireValueAt(content: JsonValue, { key, tokens }: ConfigPath):
  * item.
  */
 export function withValue(content: JsonValue, { key, tokens }: ConfigPath, value: JsonValue, depth = 0): JsonValue {
-  const first = tokens[depth];
-  if (first === undefined) return value;
+  const token = tokens[depth];
+  if (token === undefined) return value;
   const parentPointer = pointerOf(tokens.slice(0, depth));
   const updateChild = (child: JsonValue | undefined): JsonValue => {
-    const missing = `${parentPointer}${pointerOf([first])}`;
+    const childPointer = `${parentPointer}${pointerOf([token])}`;
     const rest = tokens.slice(depth + 1);
     if (child === undefined && rest.length > 0)
-      stop('failed', `Cannot set ${rest.join('/')} because ${key} has no ${missing}. Set #${missing} first.`);
+      stop('failed', `Cannot set ${rest.join('/')} because ${key} has no ${childPointer}. Set #${childPointer} first.`);
     return withValue(child ?? null, { key, tokens }, value, depth + 1);
   };
   if (isJsonArray(content)) {
-    const index = first === '-' ? content.length : /^(?:0|[1-9]\d*)$/.test(first) ? Number(first) : Infinity;
+    const index = token === '-' ? content.length : /^(?:0|[1-9]\d*)$/.test(token) ? Number(token) : Infinity;
     if (index > content.length)
       stop(
         'failed',
-        `${key}#${parentPointer} has no index "${first}". Its length is ${content.length}, and indexes start at 0.`,
+        `${key}#${parentPointer} has no index "${token}". Its length is ${content.length}, and indexes start at 0.`,
       );
     return index === content.length
       ? [...content, updateChild(undefined)]
       : content.with(index, updateChild(content[index]));
   }
   if (!isJsonObject(content))
-    return stop('failed', `Cannot set "${first}" because ${key}#${parentPointer} is not an object or array.`);
-  const changed: Record<string, JsonValue> = {};
-  for (const name of Object.keys(content)) setOwnField(changed, name, content[name] ?? null);
-  setOwnField(changed, first, updateChild(Object.hasOwn(content, first) ? content[first] : undefined));
-  return changed;
+    return stop('failed', `Cannot set "${token}" because ${key}#${parentPointer} is not an object or array.`);
+  const updatedObject: Record<string, JsonValue> = {};
+  for (const name of Object.keys(content)) setOwnField(updatedObject, name, content[name] ?? null);
+  setOwnField(updatedObject, token, updateChild(Object.hasOwn(content, token) ? content[token] : undefined));
+  return updatedObject;
 }

@@ -39,11 +39,16 @@ export const deleteCommand = (): Command =>
           yes,
         });
         const item = () => ({ projectId: project.id, key, operation: 'delete', expectedVersion: version }) as const;
-        const isDone = await changeOneOrRequest(context, options, { title: `Delete ${key}`, note, item }, async () => {
-          await api.change('DELETE', path, undefined, { expectedVersion: version, note, emergency });
-          return true;
-        });
-        if (!isDone) return;
+        const isDeleted = await changeOneOrRequest(
+          context,
+          options,
+          { title: `Delete ${key}`, note, item },
+          async () => {
+            await api.change('DELETE', path, undefined, { expectedVersion: version, note, emergency });
+            return true;
+          },
+        );
+        if (!isDeleted) return;
         out.message(`Deleted ${key} from ${projectLabel}. To restore it, run: cg rollback ${key}${targetFlags}`);
       }),
     );

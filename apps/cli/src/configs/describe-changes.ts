@@ -24,7 +24,7 @@ export const changesBetween = (before: JsonValue, after: JsonValue): readonly Ch
 /** The schema of a config before and after a change. Not every response includes them. */
 export type SchemaChange = Partial<Pick<ApiSchemas['DryRunItemDto'], 'previousSchema' | 'schema'>>;
 
-/** Returns a line if the schema or its version has changed. */
+/** Describes a change of the schema or of its version in one line. Returns no lines if neither has changed. */
 export function describeSchemas({ previousSchema: before, schema: after }: SchemaChange): readonly string[] {
   if (!before || !after || (before.id === after.id && before.version === after.version)) return [];
   const [previous, current] = [before, after].map(({ name, version }) => `${name ?? 'deleted'} ${version}`);

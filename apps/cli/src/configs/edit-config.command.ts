@@ -50,7 +50,7 @@ export const editCommand = (): Command =>
     )
     .action(
       withContext(async (context, key: string, options: ChangeOptions) => {
-        const { api, out, variables } = context;
+        const { api, out, variables: env } = context;
         const project = await context.currentProject();
         const original = await requireConfig(api, project, requireKey(key));
         const extension = out.format === 'yaml' ? 'yaml' : 'jsonc';
@@ -68,20 +68,20 @@ export const editCommand = (): Command =>
           );
           const fileText = terminalText(header.map((line) => `${commentPrefix} ${line}`)) + body;
           writeForEditor(file, fileText);
-          const code = await openEditor(variables, file);
+          const exitCode = await openEditor(env, file);
           const { text } = decodeFile(readFileSync(file));
-          if (code !== 0)
+          if (exitCode !== 0)
             stop(
-              code === exitCodes.interrupted ? 'interrupted' : 'failed',
-              `${code === 127 ? 'Editor not found. Set EDITOR.' : 'The editor exited with an error.'} Nothing ` +
+              exitCode === exitCodes.interrupted ? 'interrupted' : 'failed',
+              `${exitCode === 127 ? 'Editor not found. Set EDITOR.' : 'The editor exited with an error.'} Nothing ` +
                 `was changed. Your edits are saved in ${file}`,
             );
           const lines = text.split('\n');
-          const first = lines.findIndex((line) => !line.startsWith(commentPrefix));
-          const saved = lines.slice(Math.max(first, 0)).join('\n');
-          if (saved === body && errors.length > 0)
+          const firstBodyLine = lines.findIndex((line) => !line.startsWith(commentPrefix));
+          const editedBody = lines.slice(Math.max(firstBodyLine, 0)).join('\n');
+          if (editedBody === body && errors.length > 0)
             stop('differs', [...header.slice(1), `Nothing was changed. Your edits are saved in ${file}`]);
-          body = saved;
+          body = editedBody;
           const outcome = await collectEditErrors(file, () =>
             saveEdit(context, project, { original, extension, body, options }),
           );
@@ -111,12 +111,14 @@ async function saveEdit(
     try {
       const [{ key }, changes] = [original, { content, expectedVersion: current.version }];
       const item = () => ({ projectId: project.id, key, operation: 'update', ...changes }) as const;
-      const changed = await changeOneOrRequest(context, options, { title: `Change ${key}`, note, item }, () =>
+      const updatedConfig = await changeOneOrRequest(context, options, { title: `Change ${key}`, note, item }, () =>
         api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency }),
       );
-      if (!changed) return;
+      if (!updatedConfig) return;
       const appliedChanges = changesBetween(current.content, content);
-      out.message(hangingIndent([`Updated ${key} to version ${changed.version}.`, ...describeChanges(appliedChanges)]));
+      out.message(
+        hangingIndent([`Updated ${key} to version ${updatedConfig.version}.`, ...describeChanges(appliedChanges)]),
+      );
       warnAboutExposedValues(context, key, appliedChanges);
       return await remindToPromote({ api, out }, project, [original.key]);
     } catch (error) {
@@ -128,10 +130,10 @@ async function saveEdit(
 }
 
 /** Merges the user's edits with a concurrent change. Fails if both changed the same field. */
-function mergeConcurrentChange(current: StoredConfig, before: StoredConfig, edited: JsonValue): JsonValue {
-  const { content = null, kept } = mergeDocuments(before.content, current.content, edited);
-  if (kept.length === 0) return content;
-  const paths = kept.map(({ pointer }) => `${current.key}${pointer && `#${pointer}`}`).join(', ');
+function mergeConcurrentChange(current: StoredConfig, original: StoredConfig, edited: JsonValue): JsonValue {
+  const { content = null, kept: conflicts } = mergeDocuments(original.content, current.content, edited);
+  if (conflicts.length === 0) return content;
+  const paths = conflicts.map(({ pointer }) => `${current.key}${pointer && `#${pointer}`}`).join(', ');
   return stop(
     'differs',
     `Nothing was changed: your edit conflicts with version ${current.version}, which also changed ${paths}.`,
@@ -176,14 +178,14 @@ async function collectEditErrors(file: string, work: () => Promise<void>): Promi
 }
 
 /** Resolves with the editor's exit code. */
-async function openEditor(variables: NodeJS.ProcessEnv, file: string): Promise<number> {
-  const editor = variables['VISUAL'] || variables['EDITOR'] || 'vi';
+async function openEditor(env: NodeJS.ProcessEnv, file: string): Promise<number> {
+  const editor = env['VISUAL'] || env['EDITOR'] || 'vi';
   // EDITOR may contain arguments: `code --wait`.
   const child = spawn('sh', ['-c', `${editor} "$1"`, 'cg', file], { stdio: 'inherit' });
   // Ctrl-C is meant for the editor. The edited file is kept either way.
   const forwardSignal = (signal: Signal): void => void (signal === 'SIGTERM' && child.kill(signal));
-  const [code, signal] = (await withSignalHandler(forwardSignal, () => once(child, 'close'))) as Parameters<
+  const [exitCode, signal] = (await withSignalHandler(forwardSignal, () => once(child, 'close'))) as Parameters<
     typeof toShellExitCode
   >;
-  return toShellExitCode(code, signal);
+  return toShellExitCode(exitCode, signal);
 }

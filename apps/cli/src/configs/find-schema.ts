@@ -8,18 +8,18 @@ type Schema = ApiSchemas['SchemaDto'];
 /** Resolves a schema name or ID to its ID. */
 export async function findSchema(api: Api, nameOrId: string): Promise<string> {
   if (isId(nameOrId)) return nameOrId;
-  const similar = await api.list<Schema>('/v1/schemas', { q: nameOrId });
-  const found = similar.find(({ name }) => name === nameOrId);
-  if (found) return found.id;
-  return stop('failed', `Schema "${nameOrId}" was not found. ${await describeSchemas(api, similar)}`);
+  const similarSchemas = await api.list<Schema>('/v1/schemas', { q: nameOrId });
+  const schema = similarSchemas.find(({ name }) => name === nameOrId);
+  if (schema) return schema.id;
+  return stop('failed', `Schema "${nameOrId}" was not found. ${await describeSchemas(api, similarSchemas)}`);
 }
 
 /** Lists the available schemas for an error message. */
 export const listSchemas = (api: Api): Promise<string> => describeSchemas(api, []);
 
-async function describeSchemas(api: Api, similar: readonly Schema[]): Promise<string> {
+async function describeSchemas(api: Api, similarSchemas: readonly Schema[]): Promise<string> {
   const { items } = await api.get<ApiSchemas['PageOfSchemaDto']>('/v1/schemas', { limit: 20 });
-  const names = (similar.length > 0 ? similar : items).slice(0, 20).map(({ name }) => `"${name}"`);
+  const names = (similarSchemas.length > 0 ? similarSchemas : items).slice(0, 20).map(({ name }) => `"${name}"`);
   if (names.length === 0)
     return `No schemas exist yet. An administrator can add one with cg schema create or in the console at ${api.url}`;
   return `Available schemas: ${names.join(', ')}.`;

@@ -4,11 +4,12 @@ import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { withTypesOf } from '../files/env-file';
 
-/** Where the values will be written: the whole content or a part of it. */
+/** Where in a config the values will be written: the whole content or a part of it. */
 export interface Target {
   readonly tokens: readonly string[];
   /** The current value at this path. */
   readonly current: JsonValue | undefined;
+  /** Returns the config's content with `value` at this path. */
   readonly contentWith: (value: JsonValue) => JsonValue;
 }
 
@@ -19,7 +20,7 @@ const maxErrors = 100;
 
 /**
  * Infers the types of values from a .env file, where everything is a string. A field that already exists keeps its
- * type. For the others, validation errors show where the schema expects a number, boolean or null.
+ * type. For new fields, validation errors show where the schema expects a number, boolean or null.
  */
 export async function inferTypes(
   api: Api,
@@ -28,27 +29,27 @@ export async function inferTypes(
   { tokens, current, contentWith }: Target,
 ): Promise<JsonValue> {
   if (!isJsonObject(input)) return input;
-  const typed: Record<string, JsonValue> = { ...withTypesOf(input, current ?? null) };
+  const typedValues: Record<string, JsonValue> = { ...withTypesOf(input, current ?? null) };
   for (;;) {
-    const content = contentWith(typed);
+    const content = contentWith(typedValues);
     const { errors } = await api.check<ApiSchemas['VerdictDto']>(`/v1/schemas/${schemaId}/validate`, { content });
-    let converted = 0;
+    let convertedCount = 0;
     for (const { pointer, keyword } of errors) {
       const [, ...path] = tokensOf(pointer) ?? [];
       // In a pointer, "-" means the position after the last item.
-      const isWithin = tokens.every((token, depth) => token === path[depth] || token === '-');
-      const [name = '', ...deeper] = path.slice(tokens.length);
-      const text = getOwnField(typed, name);
-      if (!isWithin || deeper.length > 0 || !typeKeywords.has(keyword)) continue;
+      const isAtDestination = tokens.every((token, depth) => token === path[depth] || token === '-');
+      const [name = '', ...nestedTokens] = path.slice(tokens.length);
+      const text = getOwnField(typedValues, name);
+      if (!isAtDestination || nestedTokens.length > 0 || !typeKeywords.has(keyword)) continue;
       if (typeof text !== 'string' || !nonStringLiteral.test(text)) continue;
-      setOwnField(typed, name, parseStored(text));
-      converted += 1;
+      setOwnField(typedValues, name, parseStored(text));
+      convertedCount += 1;
     }
-    if (converted === 0 || errors.length < maxErrors) return typed;
+    if (convertedCount === 0 || errors.length < maxErrors) return typedValues;
   }
 }
 
-/** Targets the whole content. */
+/** Returns a destination that is the config's whole content. */
 export const wholeContent = (current: JsonValue | undefined): Target => ({
   tokens: [],
   current,

@@ -33,7 +33,10 @@ export async function readValue(text: string | undefined, file: string | undefin
   }
 }
 
-/** A short commit hash such as 72044e0, which JSON would parse as the number 72044. Treat it as a string. */
+/**
+ * Matches a short commit hash such as 72044e0, which is kept as a string because JSON would parse it as the number
+ * 72044.
+ */
 const commitLikeNumber = /^(?=.{7,64}$)\d+e\d+$/;
 
 /** Shells strip quotes, so anything that is not JSON is treated as a string. */

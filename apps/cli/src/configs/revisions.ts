@@ -5,8 +5,8 @@ import type { Project } from '../projects/find-project';
 import { configUrlPath } from './stored-config';
 
 /**
- * Older servers do not send `createdByName` and `schemaName`. `content` is present only if requested, and is null for a
- * deletion.
+ * One version of a config. Older servers do not send `createdByName` and `schemaName`. `content` is present only if
+ * requested, and is null for a deletion.
  */
 export type Revision = WithOptional<ApiSchemas['RevisionItemDto'], 'createdByName' | 'schemaName'>;
 

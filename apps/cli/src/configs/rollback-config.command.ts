@@ -80,14 +80,16 @@ export const rollbackCommand = (): Command =>
           return withSchema ? { ...change, schemaId } : change;
         };
         const title = `Roll back ${key} to version ${targetVersion}`;
-        const changed = await changeOneOrRequest(context, options, { title, note, item }, () => {
+        const updatedConfig = await changeOneOrRequest(context, options, { title, note, item }, () => {
           const body = { targetVersion, expectedVersion, note, withSchema, emergency };
           return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body);
         });
-        if (!changed) return;
-        const lines = describeChanges(changesBetween(current.content, changed.content)).map((line) => `  ${line}`);
-        out.object(changed, [
-          `Rolled back ${key} to version ${targetVersion}. It is now at version ${changed.version}.`,
+        if (!updatedConfig) return;
+        const lines = describeChanges(changesBetween(current.content, updatedConfig.content)).map(
+          (line) => `  ${line}`,
+        );
+        out.object(updatedConfig, [
+          `Rolled back ${key} to version ${targetVersion}. It is now at version ${updatedConfig.version}.`,
           ...lines,
         ]);
         await remindToPromote({ api, out }, project, [key]);
@@ -106,7 +108,8 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
 }
 
 /**
- * Finds the latest version with different content. Some versions, such as most promotions, leave the content unchanged.
+ * Finds the latest version whose content differs from the current one. Some versions, such as most promotions, leave
+ * the content unchanged.
  */
 async function findPreviousVersion(
   api: Api,

@@ -55,17 +55,17 @@ export const setCommand = (): Command =>
         const current = await findConfig(api, project, key);
         const schemaId = options.schema === undefined ? undefined : await findSchema(api, options.schema);
         const effectiveSchemaId = schemaId ?? current?.schemaId;
-        const destination = current ? targetAt(current, configPath) : wholeContent(undefined);
+        const destination = current ? toDestination(current, configPath) : wholeContent(undefined);
         const value =
           input.isUntyped && effectiveSchemaId
             ? await inferTypes(api, effectiveSchemaId, input.value, destination)
             : input.value;
         const { note, emergency } = options;
         if (!current) {
-          const isNew = configPath.tokens.length === 0;
-          const deletion = isNew && schemaId ? undefined : await describeDeletion(api, project, key);
-          if (deletion !== undefined) stop('failed', `${project.name} has no config "${key}". ${deletion}`);
-          if (!isNew) stop('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
+          const isWholeConfig = configPath.tokens.length === 0;
+          const deletionHint = isWholeConfig && schemaId ? undefined : await describeDeletion(api, project, key);
+          if (deletionHint !== undefined) stop('failed', `${project.name} has no config "${key}". ${deletionHint}`);
+          if (!isWholeConfig) stop('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
           if (!schemaId)
             stop(
               'failed',
@@ -94,13 +94,16 @@ export const setCommand = (): Command =>
         }
         const changes = { content, expectedVersion: current.version, ...(changesSchema && { schemaId }) };
         const item = () => ({ projectId: project.id, key, operation: 'update', ...changes }) as const;
-        const changed = await changeOneOrRequest(context, options, { title: `Change ${target}`, note, item }, () =>
-          api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency }),
+        const updatedConfig = await changeOneOrRequest(
+          context,
+          options,
+          { title: `Change ${target}`, note, item },
+          () => api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency }),
         );
-        if (!changed) return;
+        if (!updatedConfig) return;
         const appliedChanges = changesBetween(current.content, content);
         const lines = describeChanges(appliedChanges).map((line) => `  ${line}`);
-        out.object(changed, [`Updated ${key} to version ${changed.version}.`, ...lines]);
+        out.object(updatedConfig, [`Updated ${key} to version ${updatedConfig.version}.`, ...lines]);
         warnAboutExposedValues(context, key, appliedChanges);
         await remindToPromote({ api, out }, project, [key]);
       }),
@@ -112,7 +115,7 @@ function readInput(text: string | undefined, { file, secret }: Options): ReturnT
   return Promise.resolve({ value: { $secret: secret }, isUntyped: false });
 }
 
-const targetAt = ({ content }: StoredConfig, configPath: ConfigPath): Target => ({
+const toDestination = ({ content }: StoredConfig, configPath: ConfigPath): Target => ({
   tokens: configPath.tokens,
   current: valueAt(content, configPath.tokens),
   contentWith: (value) => withValue(content, configPath, value),

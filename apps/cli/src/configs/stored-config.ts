@@ -6,9 +6,10 @@ import { stop } from '../command-line/command-error';
 import type { Project } from '../projects/find-project';
 import { qualifiedName } from '../projects/find-project';
 
-/** Older servers do not send `updatedByName`. */
+/** A config as returned in lists. Older servers do not send `updatedByName`. */
 export type ConfigItem = WithOptional<ApiSchemas['ConfigItemDto'], 'updatedByName'>;
 
+/** A config on the server, with its content. */
 export type StoredConfig = WithOptional<ApiSchemas['ConfigDto'], 'updatedByName'>;
 
 export const configUrlPath = (project: Pick<Project, 'id'>, key: string): string =>
@@ -24,10 +25,13 @@ export async function findConfig(api: Api, project: Project, key: string): Promi
 }
 
 export async function requireConfig(api: Api, project: Project, key: string): Promise<StoredConfig> {
-  const found = await findConfig(api, project, key);
-  if (found) return found;
-  const deletion = await describeDeletion(api, project, key);
-  return stop('failed', `${project.name} has no config "${key}". ${deletion ?? 'Run `cg list` to see its configs.'}`);
+  const config = await findConfig(api, project, key);
+  if (config) return config;
+  const deletionHint = await describeDeletion(api, project, key);
+  return stop(
+    'failed',
+    `${project.name} has no config "${key}". ${deletionHint ?? 'Run `cg list` to see its configs.'}`,
+  );
 }
 
 /** Describes who deleted a config and how to restore it. Returns undefined if it never existed. */
@@ -56,8 +60,9 @@ export async function readConfigs(
   keys: readonly string[],
 ): Promise<readonly StoredConfig[]> {
   if (keys.length > 0 && keys.length <= 20) return Promise.all(keys.map((key) => requireConfig(api, project, key)));
-  const all = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, { include: 'content' });
-  const missing = keys.find((key) => all.every((config) => config.key !== key));
+  const configs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, { include: 'content' });
+  const missing = keys.find((key) => configs.every((config) => config.key !== key));
+  // Called only for its error message, which says whether the config was deleted.
   if (missing !== undefined) await requireConfig(api, project, missing);
-  return keys.length === 0 ? all : all.filter(({ key }) => keys.includes(key));
+  return keys.length === 0 ? configs : configs.filter(({ key }) => keys.includes(key));
 }

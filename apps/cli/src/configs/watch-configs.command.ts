@@ -12,7 +12,7 @@ import { count } from '../command-line/output';
 import { requireKey } from './config-path';
 import { changesBetween, describeChanges } from './describe-changes';
 
-/** `content` is absent if the config was deleted. */
+/** A config in the watch stream. `content` is absent if the config was deleted. */
 type ConfigEvent = WithOptional<ApiSchemas['ReadConfigDto'], 'content'>;
 
 const reconnectDelayMs = 1_000;
@@ -49,12 +49,13 @@ export const watchCommand = (): Command =>
       }),
     );
 
+/** Tracks the watched configs, so that each change can be printed as a diff. */
 class WatchedConfigs {
   #configs: Map<string, ConfigEvent> | undefined;
 
   constructor(
     private readonly out: Output,
-    private readonly project: string,
+    private readonly projectName: string,
     private readonly keys: readonly string[],
   ) {}
 
@@ -68,33 +69,35 @@ class WatchedConfigs {
    * Handles a snapshot. The first one sets the initial state; a later one replaces it, and the differences are printed.
    */
   #applySnapshot(items: readonly ConfigEvent[]): void {
-    const [current, before] = [new Map(items.map((config) => [config.key, config])), this.#configs];
-    if (!before) {
+    const [current, previous] = [new Map(items.map((config) => [config.key, config])), this.#configs];
+    if (!previous) {
       this.#configs = current;
       for (const key of this.keys)
-        if (!current.has(key)) this.out.message(`${this.project} has no config "${key}" yet.`);
-      return this.out.message(`Watching ${count(items.length, 'config')} in ${this.project}. Press Ctrl-C to stop.`);
+        if (!current.has(key)) this.out.message(`${this.projectName} has no config "${key}" yet.`);
+      return this.out.message(
+        `Watching ${count(items.length, 'config')} in ${this.projectName}. Press Ctrl-C to stop.`,
+      );
     }
-    for (const config of items) if (before.get(config.key)?.version !== config.version) this.#printChange(config);
-    for (const { key, version } of before.values()) if (!current.has(key)) this.#printChange({ key, version });
+    for (const config of items) if (previous.get(config.key)?.version !== config.version) this.#printChange(config);
+    for (const { key, version } of previous.values()) if (!current.has(key)) this.#printChange({ key, version });
   }
 
   #printChange(config: ConfigEvent): void {
     const { key, version, content } = config;
-    const before = this.#configs?.get(key)?.content;
+    const previous = this.#configs?.get(key)?.content;
     if (content === undefined) this.#configs?.delete(key);
     else this.#configs?.set(key, config);
     const output = { key, version, content: content ?? null, ...(content === undefined && { deleted: true }) };
     if (this.out.format === 'json') this.out.json(jsonText(output));
     else if (this.out.format === 'yaml') this.out.raw(`---\n${yamlText(output)}`);
     else if (content === undefined) this.out.print(`${key}  deleted`);
-    else if (before === undefined) this.out.print(`${key} ${version}  + ${jsonText(content)}`);
-    else this.out.print(`${key} ${version}  ${describeDifference(before, content)}`);
+    else if (previous === undefined) this.out.print(`${key} ${version}  + ${jsonText(content)}`);
+    else this.out.print(`${key} ${version}  ${describeDifference(previous, content)}`);
   }
 }
 
-function describeDifference(before: JsonValue, content: JsonValue): string {
-  const changes = describeChanges(changesBetween(before, content));
+function describeDifference(previous: JsonValue, content: JsonValue): string {
+  const changes = describeChanges(changesBetween(previous, content));
   if (changes.length > 0) return changes.join(', ');
   return findSecretReferences(content).next().done
     ? 'content unchanged'

@@ -30,10 +30,10 @@ async function fetchDeleted<Item extends DeletedResource>(
 export async function listDeleted<Item extends DeletedResource>(
   api: Api,
   out: Output,
-  kind: DeletedResourceType<Item>,
+  resourceType: DeletedResourceType<Item>,
 ): Promise<void> {
-  const items = await fetchDeleted(api, kind);
-  if (items.size === 0) out.message(`No deleted ${kind.noun} can be restored.`);
+  const items = await fetchDeleted(api, resourceType);
+  if (items.size === 0) out.message(`No deleted ${resourceType.noun} can be restored.`);
   out.list([...items.keys()], {
     NAME: (item) => items.get(item) ?? null,
     DELETED: ({ deletedAt }) => deletedAt,
@@ -46,19 +46,19 @@ export async function listDeleted<Item extends DeletedResource>(
 export async function findDeleted<Item extends DeletedResource>(
   api: Api,
   nameOrId: string,
-  kind: DeletedResourceType<Item>,
+  resourceType: DeletedResourceType<Item>,
 ): Promise<Item> {
-  const listCommand = `cg ${kind.noun} list --deleted`;
-  const [match, other] = [...(await fetchDeleted(api, kind))].flatMap(([item, name]) =>
+  const listCommand = `cg ${resourceType.noun} list --deleted`;
+  const [match, secondMatch] = [...(await fetchDeleted(api, resourceType))].flatMap(([item, name]) =>
     [item.id, name].includes(nameOrId) ? item : [],
   );
   if (!match)
     return stop(
       'failed',
-      `No deleted ${kind.noun} "${nameOrId}" can be restored. To see those that can, run: ${listCommand}`,
+      `No deleted ${resourceType.noun} "${nameOrId}" can be restored. To see those that can, run: ${listCommand}`,
     );
-  return other
-    ? stop('failed', `Several deleted ${kind.noun}s are named ${nameOrId}. Specify one by ID: ${listCommand}`)
+  return secondMatch
+    ? stop('failed', `Several deleted ${resourceType.noun}s are named ${nameOrId}. Specify one by ID: ${listCommand}`)
     : match;
 }
 

@@ -5,7 +5,7 @@ import { count } from '../command-line/output';
 import { stop } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 
-/** The server's preview of what a deletion would remove. */
+/** The server's preview of what a deletion would remove. `configs` and `instances` are counts. */
 export type DeletionPreview = ApiSchemas['DeletionPreviewDto'];
 
 /** Returns undefined if the node runs an older release that does not support previews. */
@@ -19,7 +19,10 @@ export async function previewDeletion(api: Api, path: string): Promise<DeletionP
   }
 }
 
-/** Only projects and configs are used by instances, and only projects contain configs. */
+/**
+ * Determines what a preview reports: service instances only use projects and configs, and only projects contain
+ * configs.
+ */
 export type Kind = 'project' | 'config' | 'other';
 
 /** Describes what else is deleted with a resource, and how many instances use it. */
@@ -55,12 +58,16 @@ export const countBaseInstances = ({
 }: Pick<DeletionPreview, 'instances' | 'environments'>): number =>
   environments.reduce((remaining, environment) => remaining - environment.instances, instances);
 
-/** A node that has just started does not know its clients yet. */
+/** Warns that an instance count may be incomplete. A node that has just started does not know its clients yet. */
 export const describeUnreachableNode = (node: string): string =>
   `There may be more: ${node} is unreachable or has just started.`;
 
-export const describeInstances = (number: number): string =>
-  number === 0 ? 'no running instances' : number === 1 ? '1 running instance' : `${number} running instances`;
+export const describeInstances = (instanceCount: number): string =>
+  instanceCount === 0
+    ? 'no running instances'
+    : instanceCount === 1
+      ? '1 running instance'
+      : `${instanceCount} running instances`;
 
 interface Deletion {
   readonly path: string;

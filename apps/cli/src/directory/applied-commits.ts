@@ -9,10 +9,10 @@ export interface AppliedCommit {
   readonly version: number;
 }
 
-/** The server's limit. */
+/** The server's limit on the length of a change note. */
 export const maxNoteLength = 500;
 
-/** Builds a change note that records the commit. `commitIn` parses it. */
+/** Builds a change note that records the commit. `parseCommitNote` reads the commit back. */
 export function formatCommitNote(commit: string, note: string | undefined): string {
   if (note === undefined || note === '') return `Commit ${commit}`;
   const combined = `${note} (commit ${commit})`;
@@ -23,15 +23,15 @@ export const commitIn = (note: string | null): string | undefined =>
   /(?:^C|\(c)ommit ([0-9a-f]{40}(?:[0-9a-f]{24})?)\)?$/.exec(note ?? '')?.[1];
 
 /**
- * Uses the history on the server to find the commit that a config was applied from. This keeps a CI job from reverting
- * anything when it is rerun, or runs after the job of a newer commit.
+ * Uses the history on the server to find the commit that a config was last applied from. This keeps a CI job from
+ * reverting changes when it is rerun, or when it runs after the job of a newer commit.
  */
 export class AppliedCommits {
   constructor(
     private readonly api: Api,
     private readonly project: Project,
     private readonly folder: GitFolder,
-    /** Called when the server has something newer than this checkout. */
+    /** Called when the server has a config from a newer commit than the one that is checked out. */
     private readonly onStaleCheckout: (reason: string) => void = (reason) =>
       stop('differs', `Nothing was changed. ${reason}`),
   ) {}

@@ -94,9 +94,9 @@ async function planApply(
   const { base, dryRun, prune = false } = options;
   const isRequest = opensChangeRequest(options);
   const files = readDirectory(directory, keys);
-  const unread = findSkippedFiles(directory);
+  const skippedFiles = findSkippedFiles(directory);
   const hasExplicitKeys = keys.length > 0;
-  if (!hasExplicitKeys) warnAboutSkippedFiles(out, directory, unread);
+  if (!hasExplicitKeys) warnAboutSkippedFiles(out, directory, skippedFiles);
   const comparison = await compareDirectory(context, directory, files, {
     keys,
     base,
@@ -104,7 +104,7 @@ async function planApply(
     isRequest,
   });
   const schemas = new SchemasFile(directory);
-  if (prune) await requireSafePrune(comparison, { directory, unread, hasExplicitKeys });
+  if (prune) await requireSafePrune(comparison, { directory, unread: skippedFiles, hasExplicitKeys });
   requireNoConflict(comparison, directory, prune);
   const selectedSteps = selectSteps(comparison, prune, out);
   await warnAboutDeletionsInUse(context, comparison, selectedSteps);

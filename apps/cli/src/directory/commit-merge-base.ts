@@ -20,16 +20,16 @@ export class CommitMergeBase implements MergeBase {
     private readonly folder: GitFolder,
     readonly commit: string,
     private readonly configs: ReadonlyMap<string, CommittedConfig>,
-    private readonly applied: AppliedCommits,
+    private readonly appliedCommits: AppliedCommits,
   ) {}
 
-  static async read(folder: GitFolder, revision: string, applied: AppliedCommits): Promise<CommitMergeBase> {
+  static async read(folder: GitFolder, revision: string, appliedCommits: AppliedCommits): Promise<CommitMergeBase> {
     const commit = isNullCommit(revision) ? revision : await resolveBaseCommit(folder, revision);
     return new CommitMergeBase(
       folder,
       commit,
       isNullCommit(revision) ? new Map() : await folder.configsAt(commit),
-      applied,
+      appliedCommits,
     );
   }
 
@@ -42,15 +42,19 @@ export class CommitMergeBase implements MergeBase {
     local: LocalConfig | undefined,
     stored: StoredConfig | undefined,
   ): Promise<JsonValue | undefined> {
-    const before = committedValue(this.configs.get(key), local, stored);
+    const baseValue = committedValue(this.configs.get(key), local, stored);
     // The file is unchanged since the base, so there is nothing to send.
-    if (local ? before !== undefined && isSameJsonValue(before, local.value) : before === undefined) return before;
-    // An earlier run may have applied a commit after the base, and that change may since have been undone on the
-    // server.
-    const last = await this.applied.findLatest(key);
-    if (last === undefined || (!isNullCommit(this.commit) && (await this.folder.isAncestor(last.commit, this.commit))))
-      return before;
-    return committedValue((await this.folder.configsAt(last.commit)).get(key), local, stored);
+    if (local ? baseValue !== undefined && isSameJsonValue(baseValue, local.value) : baseValue === undefined)
+      return baseValue;
+    // If an earlier run applied a commit after the base, use that commit as the base. Otherwise this run would reapply
+    // its change, which may since have been undone on the server.
+    const lastApplied = await this.appliedCommits.findLatest(key);
+    if (
+      lastApplied === undefined ||
+      (!isNullCommit(this.commit) && (await this.folder.isAncestor(lastApplied.commit, this.commit)))
+    )
+      return baseValue;
+    return committedValue((await this.folder.configsAt(lastApplied.commit)).get(key), local, stored);
   }
 
   /** Always false, because the commits show whether a file is new. */
@@ -60,8 +64,8 @@ export class CommitMergeBase implements MergeBase {
 }
 
 /**
- * Returns a committed value. A .env file only holds strings, so its types are taken from the server's and the local
- * value.
+ * Returns a committed value. A .env file only holds strings, so the types of its fields are taken from the server's
+ * value and the local value.
  */
 export function committedValue(
   committed: CommittedConfig | undefined,

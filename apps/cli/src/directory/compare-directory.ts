@@ -22,6 +22,7 @@ import { createPlan } from './plan';
 import { PulledMergeBase } from './pulled-merge-base';
 import { PulledVersions } from './pulled-versions';
 
+/** The result of comparing a directory of config files with a project on the server. */
 export interface Comparison {
   readonly project: Project;
   /** The flags to append to suggested commands. */
@@ -33,7 +34,7 @@ export interface Comparison {
   readonly pulledVersions: PulledVersions | undefined;
   /** The git checkout that contains the files, or the reason why there is none. */
   readonly folder: GitFolder | string;
-  /** Undefined when the base is the last pull. */
+  /** The commits that are being applied. Undefined when the base is the last pull. */
   readonly merge: Merge | undefined;
 }
 
@@ -43,7 +44,10 @@ export interface ComparisonOptions {
   readonly base?: string | undefined;
   /** In a dry run, a stale checkout is only a warning. */
   readonly isDryRun?: boolean;
-  /** The changes go into a change request, together with those of earlier unpublished ones. */
+  /**
+   * Whether the changes go into a change request, which then also includes the changes of earlier unpublished change
+   * requests.
+   */
   readonly isRequest?: boolean;
   /** Compare with the server at this point in time. */
   readonly asOf?: string | undefined;
@@ -65,28 +69,44 @@ export async function compareDirectory(
   else if (typeof folder === 'string') stop('failed', `--base requires a git checkout, but ${folder}`);
   else {
     const onStaleCheckout = isDryRun ? (reason: string): void => out.message(reason) : undefined;
-    const earlier =
+    const earlierRequest =
       isRequest && keys.length === 0 ? await findUnpublished(api, project, folder, onStaleCheckout) : undefined;
-    const commits = await CommitMergeBase.read(
+    const commitBase = await CommitMergeBase.read(
       folder,
-      earlier?.base ?? base ?? '',
+      earlierRequest?.base ?? base ?? '',
       new AppliedCommits(api, project, folder, onStaleCheckout),
     );
-    merge = { folder, base: commits.commit, earlier };
-    mergeBase = commits;
+    merge = { folder, base: commitBase.commit, earlier: earlierRequest };
+    mergeBase = commitBase;
   }
-  const all = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, { include: 'content', at: asOf });
+  const storedConfigs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, {
+    include: 'content',
+    at: asOf,
+  });
   const isSelected = (key: string): boolean => keys.length === 0 || keys.includes(key);
-  const server = new Map(all.filter(({ key }) => isSelected(key)).map((config) => [config.key, config]));
-  const selectedFiles = new Map(
-    [...files].filter(([key]) => isSelected(key)).map(([key, local]) => [key, withStoredTypes(local, server.get(key))]),
+  const serverConfigs = new Map(
+    storedConfigs.filter(({ key }) => isSelected(key)).map((config) => [config.key, config]),
   );
-  const known = [...mergeBase.keys].filter(isSelected);
-  const unknownKey = keys.find((key) => !files.has(key) && !server.has(key) && !known.includes(key));
+  const selectedFiles = new Map(
+    [...files]
+      .filter(([key]) => isSelected(key))
+      .map(([key, local]) => [key, withStoredTypes(local, serverConfigs.get(key))]),
+  );
+  const baseKeys = [...mergeBase.keys].filter(isSelected);
+  const unknownKey = keys.find((key) => !files.has(key) && !serverConfigs.has(key) && !baseKeys.includes(key));
   if (unknownKey !== undefined)
     stop('failed', `Config "${unknownKey}" was not found in ${project.name} or in ${directory}.`);
-  const plan = await createPlan(selectedFiles, server, known, mergeBase);
-  return { project, target: targetFlags, plan, files: selectedFiles, server, pulledVersions, folder, merge };
+  const plan = await createPlan(selectedFiles, serverConfigs, baseKeys, mergeBase);
+  return {
+    project,
+    target: targetFlags,
+    plan,
+    files: selectedFiles,
+    server: serverConfigs,
+    pulledVersions,
+    folder,
+    merge,
+  };
 }
 
 /** A .env file only holds strings. Where the stored config has a number with the same text, use the number. */
@@ -97,10 +117,10 @@ const withStoredTypes = (local: LocalConfig, stored: StoredConfig | undefined): 
 
 /** Converts values from .env files to the types that the schema expects. */
 export async function convertSteps(api: Api, steps: readonly Step[], schemas: SchemasFile): Promise<readonly Step[]> {
-  const all: Step[] = [];
+  const convertedSteps: Step[] = [];
   for (const step of steps) {
     if (step.kind === 'delete' || step.local.extension !== 'env') {
-      all.push(step);
+      convertedSteps.push(step);
       continue;
     }
     const { local } = step;
@@ -112,9 +132,9 @@ export async function convertSteps(api: Api, steps: readonly Step[], schemas: Sc
       schemaId === undefined
         ? local.value
         : await inferTypes(api, schemaId, local.value, wholeContent(stored?.content));
-    all.push({ ...step, local: { ...local, value } });
+    convertedSteps.push({ ...step, local: { ...local, value } });
   }
-  return all;
+  return convertedSteps;
 }
 
 export interface Difference {
@@ -127,7 +147,7 @@ export interface Difference {
   readonly changes: readonly Change[];
 }
 
-const marks = { new: '+', changed: '~', deleted: '-', newer: '<', conflict: '!' } as const;
+const diffMarkers = { new: '+', changed: '~', deleted: '-', newer: '<', conflict: '!' } as const;
 const stateLabels: Readonly<Record<Difference['state'], string>> = {
   new: '',
   changed: '',
@@ -136,13 +156,13 @@ const stateLabels: Readonly<Record<Difference['state'], string>> = {
   conflict: '  (changed on both sides, or never pulled)',
 };
 
-export function listDifferences({ plan, files, server }: Comparison): readonly Difference[] {
+export function listDifferences({ plan, files, server: serverConfigs }: Comparison): readonly Difference[] {
   const toDifference = (key: string, state: Difference['state'], local = files.get(key)): Difference => {
-    const [serverValue, localValue] = [server.get(key)?.content, local?.value];
+    const [serverValue, localValue] = [serverConfigs.get(key)?.content, local?.value];
     const [before, after] = state === 'newer' ? [localValue, serverValue] : [serverValue, localValue];
     if (before !== undefined && after !== undefined) return { key, state, changes: changesBetween(before, after) };
-    const whole: { before?: JsonValue; after?: JsonValue } = before === undefined ? { after } : { before };
-    return { key, state, changes: [{ pointer: '', kind: before === undefined ? 'added' : 'removed', ...whole }] };
+    const wholeValue: { before?: JsonValue; after?: JsonValue } = before === undefined ? { after } : { before };
+    return { key, state, changes: [{ pointer: '', kind: before === undefined ? 'added' : 'removed', ...wholeValue }] };
   };
   const states = { create: 'new', update: 'changed' } as const;
   return [
@@ -158,5 +178,5 @@ export function listDifferences({ plan, files, server }: Comparison): readonly D
 
 export const describeDifferences = (differences: readonly Difference[]): readonly string[] =>
   differences.flatMap(({ key, state, changes }) =>
-    hangingIndent([`${marks[state]} ${key}${stateLabels[state]}`, ...describeChanges(changes)], 4),
+    hangingIndent([`${diffMarkers[state]} ${key}${stateLabels[state]}`, ...describeChanges(changes)], 4),
   );

@@ -8,7 +8,7 @@ import { backupDirectory } from './replaced-files';
 
 /** Fails if there are conflicts, describing each one and how to resolve it. */
 export function requireNoConflict(
-  { plan, pulledVersions, project, target }: Comparison,
+  { plan, pulledVersions, project, target: targetFlags }: Comparison,
   directory: string,
   prune: boolean,
 ): void {
@@ -19,30 +19,35 @@ export function requireNoConflict(
   const reason = pulledVersions
     ? `changed in ${project.name} since the last pull, or never pulled.`
     : `the content in ${project.name} matches neither the base nor the files.`;
-  const where = pulledVersions ? '' : 'in a local clone ';
+  const locationHint = pulledVersions ? '' : 'in a local clone ';
   stop('differs', [
     `Nothing was changed. Conflict in ${keys.replaceAll(' ', ', ')}: ${reason} Run \`cg diff\` for details. To take ` +
-      `the server's version and keep a copy of yours in ${backupDirectory(directory)}, run${where}: cg pull ` +
-      `${directory} ${keys} --force${target}`,
-    ...conflicts.flatMap((conflict) => describeConflict(conflict, target)),
+      `the server's version and keep a copy of yours in ${backupDirectory(directory)}, run${locationHint}: cg pull ` +
+      `${directory} ${keys} --force${targetFlags}`,
+    ...conflicts.flatMap((conflict) => describeConflict(conflict, targetFlags)),
     ...(pulledVersions ? [] : ['Then commit the resolution. The next run continues from that commit.']),
   ]);
 }
 
 /** Describes both sides of a conflict, and how to keep the local one. */
-export function describeConflict({ key, local, stored, places }: Conflict, target: string): readonly string[] {
+export function describeConflict(
+  { key, local, stored, places: conflictingPaths }: Conflict,
+  targetFlags: string,
+): readonly string[] {
   if (!local)
     return [
       `The file for ${key} was removed, but the config has since changed on the server. To delete it anyway, ` +
-        `run: cg delete ${key} --yes${target}`,
+        `run: cg delete ${key} --yes${targetFlags}`,
     ];
   if (!stored)
     return [
-      `${key} was deleted on the server. To recreate it, run: cg set ${key} -f ${local.path} --schema NAME${target}`,
+      `${key} was deleted on the server. To recreate it, run: cg set ${key} -f ${local.path} --schema NAME${targetFlags}`,
     ];
-  if (!places)
-    return [`Cannot tell which version of ${key} is newer. To keep yours: cg set ${key} -f ${local.path}${target}`];
-  return places.map(({ pointer, value, parentValue }) => {
+  if (!conflictingPaths)
+    return [
+      `Cannot tell which version of ${key} is newer. To keep yours: cg set ${key} -f ${local.path}${targetFlags}`,
+    ];
+  return conflictingPaths.map(({ pointer, value, parentValue }) => {
     const [localText, serverText] =
       value === undefined || parentValue === undefined
         ? [value, parentValue].map((side) => (side === undefined ? 'nothing' : shortText(side)))
@@ -52,7 +57,7 @@ export function describeConflict({ key, local, stored, places }: Conflict, targe
     const keepHint =
       text === undefined
         ? ''
-        : ` To keep yours: cg set ${shellWord(path)} ${text.length > maxInlineValueLength ? 'VALUE' : shellWord(text)}${target}`;
+        : ` To keep yours: cg set ${shellWord(path)} ${text.length > maxInlineValueLength ? 'VALUE' : shellWord(text)}${targetFlags}`;
     return `${path} is ${localText} in the file, but ${serverText} on the server.${keepHint}`;
   });
 }

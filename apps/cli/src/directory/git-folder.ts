@@ -25,8 +25,8 @@ interface GitResult {
  * of the work tree.
  */
 function gitEnvironment(): NodeJS.ProcessEnv {
-  const { GIT_DIR: _directory, GIT_INDEX_FILE: _index, GIT_PREFIX: _prefix, ...others } = process.env;
-  return others['GIT_WORK_TREE'] ? process.env : others;
+  const { GIT_DIR: _directory, GIT_INDEX_FILE: _index, GIT_PREFIX: _prefix, ...remainingVariables } = process.env;
+  return remainingVariables['GIT_WORK_TREE'] ? process.env : remainingVariables;
 }
 
 /** Runs git. Resolves with exit code 127 if git is not installed. */
@@ -35,8 +35,12 @@ const runGit = (directory: string, args: readonly string[], input = ''): Promise
     const options = { cwd: directory, env: gitEnvironment(), encoding: 'buffer', maxBuffer: 1024 ** 3 } as const;
     // `execFile` throws synchronously for some invalid working directories.
     if (!existsSync(directory)) return resolve({ code: 128, out: Buffer.alloc(0), err: `${directory} does not exist` });
-    const child = execFile('git', args, options, (error, out, err) =>
-      resolve({ code: error ? (typeof error.code === 'number' ? error.code : 127) : 0, out, err: err.toString() }),
+    const child = execFile('git', args, options, (error, stdout, stderr) =>
+      resolve({
+        code: error ? (typeof error.code === 'number' ? error.code : 127) : 0,
+        out: stdout,
+        err: stderr.toString(),
+      }),
     );
     // git may exit before it has read all input.
     child.stdin?.on('error', () => undefined);
@@ -57,7 +61,10 @@ export class GitFolder {
     readonly headTime: number,
   ) {}
 
-  /** Returns a reason instead if git is not installed, or there is no repository or commit. */
+  /**
+   * Opens the checkout that contains the directory. Returns an error message instead if git is not installed, or if
+   * there is no repository or commit.
+   */
   static async open(directory: string): Promise<GitFolder | string> {
     const [prefix, head] = await Promise.all([
       runGit(directory, ['rev-parse', '--show-prefix']),
@@ -72,13 +79,18 @@ export class GitFolder {
 
   /** Resolves a revision to a commit hash, or to undefined if it is not in this clone. */
   async resolveCommit(commit: string): Promise<string | undefined> {
-    const { code, out } = await runGit(this.directory, ['rev-parse', '--verify', '--quiet', `${commit}^{commit}`]);
-    return code === 0 ? out.toString().trim() : undefined;
+    const { code, out: stdout } = await runGit(this.directory, [
+      'rev-parse',
+      '--verify',
+      '--quiet',
+      `${commit}^{commit}`,
+    ]);
+    return code === 0 ? stdout.toString().trim() : undefined;
   }
 
   /** Whether `commit` is an ancestor of `later`, or the same commit. Undefined if either is not in this clone. */
-  async isAncestor(commit: string, later: string): Promise<boolean | undefined> {
-    const { code } = await runGit(this.directory, ['merge-base', '--is-ancestor', commit, later]);
+  async isAncestor(commit: string, descendant: string): Promise<boolean | undefined> {
+    const { code } = await runGit(this.directory, ['merge-base', '--is-ancestor', commit, descendant]);
     return code === 0 ? true : code === 1 ? false : undefined;
   }
 
@@ -93,9 +105,9 @@ export class GitFolder {
       runGit(this.directory, ['rev-parse', '--show-toplevel']),
       runGit(this.directory, ['symbolic-ref', '--quiet', '--short', 'HEAD']),
     ]);
-    const address = (remote.out.toString() || root.out.toString()).trim();
+    const remoteUrl = (remote.out.toString() || root.out.toString()).trim();
     // Normalize, so that `https://name:token@example.com/shop/configs.git` equals `git@example.com:shop/configs`.
-    const repository = address
+    const repository = remoteUrl
       .replace(/^\w+:\/\/|\.git$/g, '')
       .replace(/^[^@/]*@/, '')
       .replace(':', '/');
@@ -109,9 +121,9 @@ export class GitFolder {
   async authorsSince(commit: string | undefined): Promise<readonly string[]> {
     const range = commit === undefined ? this.head : `${commit}..${this.head}`;
     const format = '--format=<%aE>%n%(trailers:key=Co-authored-by,valueonly)';
-    const { out } = await runGit(this.directory, ['log', format, range, '--', '.']);
+    const { out: stdout } = await runGit(this.directory, ['log', format, range, '--', '.']);
     return [
-      ...new Set(Array.from(out.toString().matchAll(/<([^<>\s]+)>/g), ([, address = '']) => address.toLowerCase())),
+      ...new Set(Array.from(stdout.toString().matchAll(/<([^<>\s]+)>/g), ([, address = '']) => address.toLowerCase())),
     ];
   }
 
@@ -126,14 +138,14 @@ export class GitFolder {
     const path = (await this.#namesAt(commit, this.path)) ? this.path : await this.#formerPath(commit);
     const names = ((await this.#namesAt(commit, path)) ?? []).filter((name) => parseConfigFileName(name));
     const objectNames = names.map((name) => `${commit}:${path === '' ? '' : `${path}/`}${name}\n`).join('');
-    const { out } = await runGit(this.directory, ['cat-file', '--batch', '--follow-symlinks'], objectNames);
+    const { out: stdout } = await runGit(this.directory, ['cat-file', '--batch', '--follow-symlinks'], objectNames);
     const configs = new Map<string, CommittedConfig>();
-    for (const [index, blob] of [...parseBlobs(out)].entries()) {
-      const found = parseConfigFileName(names[index] ?? '');
-      if (!found || !blob) continue;
+    for (const [index, blob] of [...parseBlobs(stdout)].entries()) {
+      const fileName = parseConfigFileName(names[index] ?? '');
+      if (!fileName || !blob) continue;
       try {
-        const value = fileFormats[found.extension].read(decodeFile(blob).text);
-        configs.set(found.key, { extension: found.extension, value });
+        const value = fileFormats[fileName.extension].read(decodeFile(blob).text);
+        configs.set(fileName.key, { extension: fileName.extension, value });
       } catch (error) {
         if (!(error instanceof FormatError)) throw error;
       }
@@ -143,19 +155,22 @@ export class GitFolder {
 
   /** Returns undefined if the directory does not exist in the commit. */
   async #namesAt(commit: string, path: string): Promise<readonly string[] | undefined> {
-    const { code, out } = await runGit(this.directory, [
+    const { code, out: stdout } = await runGit(this.directory, [
       'ls-tree',
       '--full-tree',
       '-z',
       '--name-only',
       `${commit}:${path}`,
     ]);
-    return code === 0 ? splitOnNul(out) : undefined;
+    return code === 0 ? splitOnNul(stdout) : undefined;
   }
 
-  /** Finds the directory that held most of the configs before this one was renamed. */
+  /**
+   * Finds the directory's path at `commit` if it has been renamed since: the directory that most of its files were
+   * moved from.
+   */
   async #formerPath(commit: string): Promise<string> {
-    const { out } = await runGit(this.directory, [
+    const { out: stdout } = await runGit(this.directory, [
       'diff',
       '--name-status',
       '-z',
@@ -164,7 +179,7 @@ export class GitFolder {
       commit,
       'HEAD',
     ]);
-    const [counts, fields] = [new Map<string, number>(), out.toString().split('\0')];
+    const [counts, fields] = [new Map<string, number>(), stdout.toString().split('\0')];
     for (let index = 0; index + 2 < fields.length; index += 3) {
       const [before = '', after = ''] = fields.slice(index + 1);
       if (folderOf(after) === this.path) counts.set(folderOf(before), (counts.get(folderOf(before)) ?? 0) + 1);
@@ -174,7 +189,7 @@ export class GitFolder {
 
   /**
    * Returns the files that are missing only because git ignores them or the checkout is sparse. They may still exist
-   * elsewhere.
+   * in other checkouts, so their configs must not be pruned.
    */
   async findExcludedFiles(names: readonly string[]): Promise<ReadonlySet<string>> {
     const options = ['--no-renames', '--diff-filter=D', '--name-only', '--relative', '-z', '--format='];
@@ -193,21 +208,21 @@ export class GitFolder {
   }
 }
 
-const splitOnNul = (out: Buffer): readonly string[] =>
-  out
+const splitOnNul = (stdout: Buffer): readonly string[] =>
+  stdout
     .toString()
     .split('\0')
     .filter((name) => name !== '');
 
 /** Parses the output of `git cat-file --batch`. Yields undefined for objects that are not files. */
-function* parseBlobs(out: Buffer): Generator<Buffer | undefined> {
-  for (let offset = 0; offset < out.length;) {
-    const end = out.indexOf('\n', offset);
-    const header = out.toString('utf8', offset, end);
+function* parseBlobs(stdout: Buffer): Generator<Buffer | undefined> {
+  for (let offset = 0; offset < stdout.length;) {
+    const end = stdout.indexOf('\n', offset);
+    const header = stdout.toString('utf8', offset, end);
     // The header is `HASH blob SIZE`, or `dangling SIZE` for a broken symlink. A missing object has no size.
     const size = / (\d+)$/.exec(header)?.[1];
     offset = end + 1 + (size === undefined ? 0 : Number(size) + 1);
-    yield / blob \d+$/.test(header) ? out.subarray(end + 1, offset - 1) : undefined;
+    yield / blob \d+$/.test(header) ? stdout.subarray(end + 1, offset - 1) : undefined;
   }
 }
 

@@ -26,11 +26,11 @@ export function parseDirectory(input: string): string {
   return input;
 }
 
-const fileName = /^([A-Za-z0-9][A-Za-z0-9._-]*)\.([A-Za-z]+)$/;
+const configFileNamePattern = /^([A-Za-z0-9][A-Za-z0-9._-]*)\.([A-Za-z]+)$/;
 
 /** Parses a file name into a key and format. Returns undefined if it is not a config file. */
 export function parseConfigFileName(name: string): { readonly key: string; readonly extension: Extension } | undefined {
-  const [, key = '', suffix = ''] = fileName.exec(name) ?? [];
+  const [, key = '', suffix = ''] = configFileNamePattern.exec(name) ?? [];
   const extension = suffix.toLowerCase();
   return isExtension(extension) ? { key, extension } : undefined;
 }
@@ -46,37 +46,43 @@ export interface InvalidFile {
 
 /** Reads the given configs, or all configs in the directory if `keys` is empty. Fails with a list of all errors. */
 export function readDirectory(directory: string, keys: readonly string[]): ReadonlyMap<string, LocalConfig> {
-  const { configs, refused } = readFiles(directory, keys);
-  if (refused.length > 0)
+  const { configs, refused: invalidFiles } = readFiles(directory, keys);
+  if (invalidFiles.length > 0)
     stop(
       'differs',
-      refused.map(({ message }) => message),
+      invalidFiles.map(({ message }) => message),
     );
   return configs;
 }
 
+/** Like `readDirectory`, but returns the invalid files instead of failing. */
 export function readFiles(
   directory: string,
   keys: readonly string[],
 ): { readonly configs: ReadonlyMap<string, LocalConfig>; readonly refused: readonly InvalidFile[] } {
   const configs = new Map<string, LocalConfig>();
-  const refused: InvalidFile[] = [];
+  const invalidFiles: InvalidFile[] = [];
   for (const name of listDirectory(directory)) {
-    const found = parseConfigFileName(name);
+    const parsedName = parseConfigFileName(name);
     const path = join(directory, name);
-    if (!found || (keys.length > 0 && !keys.includes(found.key)) || !statSync(path).isFile()) continue;
-    const addError = (message: string): void => void refused.push({ ...found, path, message });
-    const duplicate = configs.get(found.key);
+    if (!parsedName || (keys.length > 0 && !keys.includes(parsedName.key)) || !statSync(path).isFile()) continue;
+    const addError = (message: string): void => void invalidFiles.push({ ...parsedName, path, message });
+    const duplicate = configs.get(parsedName.key);
     if (duplicate) addError(`${path}: ${duplicate.path} defines the same config. Remove one of them.`);
     try {
       const file = decodeFile(readFileSync(path));
-      configs.set(found.key, { ...found, path, file, value: fileFormats[found.extension].read(file.text) });
+      configs.set(parsedName.key, {
+        ...parsedName,
+        path,
+        file,
+        value: fileFormats[parsedName.extension].read(file.text),
+      });
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;
       addError(`${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
     }
   }
-  return { configs, refused };
+  return { configs, refused: invalidFiles };
 }
 
 /** Updates the file's content, preserving comments and unchanged parts. Throws if the format cannot represent it. */

@@ -20,11 +20,14 @@ export const applyTitlePrefix = 'Apply ';
 const shortHashLength = 12;
 
 /**
- * Builds the note of a change request opened by CI. It records the base commit, so that the next merge can include the
- * same changes if this change request is never published. `findUnpublished` parses it.
+ * Builds the note of a change request opened by CI: `REASON, since BASE (commit HEAD)`, or `Since BASE (commit HEAD)`
+ * without a reason. `findUnpublished` parses the base commit from it, so that the next merge can include the same
+ * changes if this change request is never published.
  */
 export function formatMergeNote({ base, folder: { head } }: Merge, note: string | undefined): string {
+  // The leading "S" or "s" is added below.
   const rangeSuffix = `ince ${base.slice(0, shortHashLength)} (commit ${head})`;
+  // Remove the commit from the user's note if it is already there.
   const reason = (note ?? '').replace(new RegExp(`(?:^C| \\(c)ommit ${head}\\)?$`), '');
   return reason === ''
     ? `S${rangeSuffix}`
@@ -35,7 +38,7 @@ export function formatMergeNote({ base, folder: { head } }: Merge, note: string 
 export interface Merge {
   readonly folder: GitFolder;
   readonly base: string;
-  /** An unpublished change request from an earlier run. Set only if this run also opens one. */
+  /** An unpublished change request from an earlier run. Set only if this run also opens a change request. */
   readonly earlier: EarlierRequest | undefined;
 }
 
@@ -63,11 +66,11 @@ export async function findUnpublished(
   for (const { id, title } of items) {
     if (!title.startsWith(applyTitlePrefix)) continue;
     const request = await api.get<ChangeRequestDetails>(`/v1/requests/${id}`);
-    // The first event has the original note. Later ones have the notes of editors and reviewers.
+    // The first event has the original note. Later events have the notes of editors and reviewers.
     const note = request.events[0]?.note ?? null;
-    const [head, since] = [commitIn(note), /(?:^S|, s)ince ([0-9a-f]{12}) \(commit \w+\)$/.exec(note ?? '')?.[1]];
-    if (head === undefined || since === undefined) continue;
-    const base = /^0+$/.test(since) ? '0'.repeat(head.length) : await folder.resolveCommit(since);
+    const [head, shortBase] = [commitIn(note), /(?:^S|, s)ince ([0-9a-f]{12}) \(commit \w+\)$/.exec(note ?? '')?.[1]];
+    if (head === undefined || shortBase === undefined) continue;
+    const base = /^0+$/.test(shortBase) ? '0'.repeat(head.length) : await folder.resolveCommit(shortBase);
     if (base === undefined || !(await belongsToFolder(request, folder, base))) continue;
     if (!(await folder.isAncestor(head, folder.head))) {
       if (await folder.isAncestor(folder.head, head))
@@ -84,7 +87,10 @@ export async function findUnpublished(
 
 type MergeContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 
-/** Reports whether the same commit already has a pending change request. Replacing it would discard its approvals. */
+/**
+ * Whether the checked-out commit already has a pending change request, which is then printed. Replacing that change
+ * request would discard its approvals.
+ */
 export async function isAlreadyRequested(
   { out }: MergeContext,
   merge: Merge | undefined,
@@ -99,8 +105,8 @@ export async function isAlreadyRequested(
 }
 
 /**
- * Withdraws the change request of an earlier merge once a later merge leaves nothing to change, so that it cannot be
- * published.
+ * Withdraws the change request of an earlier merge when a later merge leaves nothing to change, so that the outdated
+ * change request cannot be published.
  */
 export async function withdrawEarlier({ api, out }: MergeContext, merge: Merge | undefined): Promise<void> {
   const { request } = merge?.earlier ?? {};
@@ -115,19 +121,25 @@ export async function withdrawEarlier({ api, out }: MergeContext, merge: Merge |
  * Checks that the change request is for this directory, because several directories may hold configs of one project.
  */
 async function belongsToFolder({ items }: ChangeRequestDetails, folder: GitFolder, base: string): Promise<boolean> {
-  const current = await folder.configsAt(folder.head);
-  const before = isNullCommit(base) ? current : await folder.configsAt(base);
-  return items.some(({ key }) => current.has(key) || before.has(key));
+  const headConfigs = await folder.configsAt(folder.head);
+  const baseConfigs = isNullCommit(base) ? headConfigs : await folder.configsAt(base);
+  return items.some(({ key }) => headConfigs.has(key) || baseConfigs.has(key));
 }
 
-/** As strict as the server, which rejects the whole change request for an author such as `root@laptop`. */
+/**
+ * Filters authors as strictly as the server does, because the server rejects the whole change request if one address
+ * is invalid, such as `root@laptop`.
+ */
 const emailPattern = /^(?!\.|.*\.[.@])[^\s@"(),:;<>[\]\\]{1,64}@(?:[a-z\d](?:[a-z\d-]*[a-z\d])?\.)+[a-z]{2,}$/i;
 const maxAuthors = 100;
 const maxSourceLength = 200;
 
 const hashOf = (parts: readonly string[]): string => createHash('sha256').update(parts.join('\n')).digest('hex');
 
-/** Returns the authors and the source of a change request. A later one with the same source replaces it. */
+/**
+ * Returns the authors and the source of a change request. The server replaces an earlier change request that has the
+ * same source.
+ */
 export async function describeOrigin(
   { folder, merge }: { readonly folder: GitFolder | string; readonly merge: Merge | undefined },
   directory: string,

@@ -20,6 +20,7 @@ export interface MergeBase {
   mayBeDeleted(key: string): Promise<boolean>;
 }
 
+/** A local change to send to the server. `local` is the file, and `stored` is the config on the server. */
 export type Step =
   | { readonly kind: 'create'; readonly local: LocalConfig }
   | {
@@ -56,16 +57,20 @@ export interface Plan {
   readonly conflicts: readonly Conflict[];
   /** Keys that changed only on the server. */
   readonly newer: readonly string[];
+  /** Configs whose file matches the server. */
   readonly same: readonly StoredConfig[];
 }
 
 /** The maximum number of concurrent lookups on the server and in git. */
 const concurrency = 8;
 
-/** `baseKeys` are the keys that the directory had at the base. */
+/**
+ * Classifies every key by comparing its file and its server config with the base. `baseKeys` are the keys that the
+ * directory had at the base.
+ */
 export async function createPlan(
   files: ReadonlyMap<string, LocalConfig>,
-  server: ReadonlyMap<string, StoredConfig>,
+  serverConfigs: ReadonlyMap<string, StoredConfig>,
   baseKeys: readonly string[],
   mergeBase: MergeBase,
 ): Promise<Plan> {
@@ -74,15 +79,17 @@ export async function createPlan(
   for (let offset = 0; offset < keys.length; offset += concurrency) {
     const batch = keys.slice(offset, offset + concurrency);
     outcomes.push(
-      ...(await Promise.all(batch.map((key) => classify(key, files.get(key), server.get(key), mergeBase)))),
+      ...(await Promise.all(batch.map((key) => classify(key, files.get(key), serverConfigs.get(key), mergeBase)))),
     );
   }
-  const all = outcomes.filter((outcome) => outcome !== undefined);
+  const classified = outcomes.filter((outcome) => outcome !== undefined);
   return {
-    steps: all.filter((outcome) => outcome.kind === 'create' || outcome.kind === 'update' || outcome.kind === 'delete'),
-    conflicts: all.filter((outcome) => outcome.kind === 'conflict'),
-    newer: all.flatMap((outcome) => (outcome.kind === 'newer' ? [outcome.key] : [])),
-    same: all.flatMap((outcome) => (outcome.kind === 'same' ? [outcome.stored] : [])),
+    steps: classified.filter(
+      (outcome) => outcome.kind === 'create' || outcome.kind === 'update' || outcome.kind === 'delete',
+    ),
+    conflicts: classified.filter((outcome) => outcome.kind === 'conflict'),
+    newer: classified.flatMap((outcome) => (outcome.kind === 'newer' ? [outcome.key] : [])),
+    same: classified.flatMap((outcome) => (outcome.kind === 'same' ? [outcome.stored] : [])),
   };
 }
 
@@ -107,8 +114,8 @@ async function classify(
   if (base === undefined) return conflict;
   // If the server is unchanged, skip the merge to keep the file's field order.
   if (isSameJsonValue(base, stored.content)) return { kind: 'update', local, stored, isMerged: false };
-  const { content = null, kept } = mergeDocuments(base, stored.content, local.value);
-  if (kept.length > 0) return { ...conflict, places: kept };
+  const { content = null, kept: conflictingPaths } = mergeDocuments(base, stored.content, local.value);
+  if (conflictingPaths.length > 0) return { ...conflict, places: conflictingPaths };
   if (isSameJsonValue(content, stored.content)) return { kind: 'newer', key };
   return {
     kind: 'update',

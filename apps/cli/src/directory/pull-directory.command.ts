@@ -47,39 +47,41 @@ export const pullCommand = (): Command =>
     .action(
       withContext(async (context, directory: string, keys: readonly string[], options: Options) => {
         const { format, force = false, asOf } = options;
-        const { configs: files, refused } = existsSync(directory)
+        const { configs: files, refused: invalidFiles } = existsSync(directory)
           ? readFiles(directory, keys)
           : { configs: new Map<string, LocalConfig>(), refused: [] };
-        const invalid = requireReplaceable(refused, files, force);
+        const replaceableFiles = requireReplaceable(invalidFiles, files, force);
         const comparison = await compareDirectory(context, directory, files, { keys, asOf });
-        const { project, server, pulledVersions, plan } = comparison;
+        const { project, server: serverConfigs, pulledVersions, plan } = comparison;
         const schemas = new SchemasFile(directory);
-        const names = await fetchSchemaNames(
+        const schemaNames = await fetchSchemaNames(
           context.api,
-          [...server.values()].map(({ schemaId }) => schemaId),
+          [...serverConfigs.values()].map(({ schemaId }) => schemaId),
         );
-        for (const { key, schemaId } of server.values()) schemas.set(key, names.get(schemaId) ?? '');
+        for (const { key, schemaId } of serverConfigs.values()) schemas.set(key, schemaNames.get(schemaId) ?? '');
         makeFolder(directory);
-        const skipped = new Map<string, Lines>();
+        const skipReasons = new Map<string, Lines>();
         const conflictKeys = new Set(plan.conflicts.map(({ key }) => key));
-        /** Counts successful writes. A file that cannot be written is skipped without affecting the others. */
-        let written = 0;
+        let writtenCount = 0;
+        // A file that cannot be written is skipped without affecting the others.
         const write = (key: string, work: () => void): void => {
           try {
             work();
-            written += 1;
+            writtenCount += 1;
           } catch (error) {
-            skipped.set(key, describeFileError(error) ?? abortPull(error, written, comparison, directory));
+            skipReasons.set(key, describeFileError(error) ?? abortPull(error, writtenCount, comparison, directory));
           }
         };
         for (const key of keysToWrite(comparison, force)) {
-          const stored = server.get(key);
+          const stored = serverConfigs.get(key);
           const local = comparison.files.get(key);
-          const replaced = invalid.get(key) ?? (conflictKeys.has(key) ? local : undefined);
+          const fileToBackUp = replaceableFiles.get(key) ?? (conflictKeys.has(key) ? local : undefined);
           write(key, () => {
-            if (replaced)
-              context.out.message(`Saved a copy of ${replaced.path} as ${backUpFile(directory, replaced.path)}`);
-            writeServerVersion(directory, local ?? invalid.get(key), stored, format);
+            if (fileToBackUp)
+              context.out.message(
+                `Saved a copy of ${fileToBackUp.path} as ${backUpFile(directory, fileToBackUp.path)}`,
+              );
+            writeServerVersion(directory, local ?? replaceableFiles.get(key), stored, format);
             if (local && !stored)
               context.out.message(
                 `Removed ${local.path}: ` +
@@ -93,25 +95,26 @@ export const pullCommand = (): Command =>
           if (step.kind !== 'update') continue;
           const { local, stored, isMerged } = step;
           if (isMerged) write(stored.key, () => updateFile(local, local.value));
-          if (!skipped.has(stored.key)) pulledVersions?.record(stored);
+          if (!skipReasons.has(stored.key)) pulledVersions?.record(stored);
         }
         for (const stored of plan.same) pulledVersions?.record(stored);
         try {
           pulledVersions?.save();
           schemas.save();
         } catch (error) {
-          abortPull(error, written, comparison, directory);
+          abortPull(error, writtenCount, comparison, directory);
         }
         context.out.message(
-          `Wrote ${count(written, 'file')}. ${project.name} ${asOf === undefined ? 'has' : 'had'} ${count(server.size, 'config')}.`,
+          `Wrote ${count(writtenCount, 'file')}. ${project.name} ${asOf === undefined ? 'has' : 'had'} ${count(serverConfigs.size, 'config')}.`,
         );
         if (!force)
           for (const conflict of plan.conflicts)
-            skipped.set(conflict.key, [
+            skipReasons.set(conflict.key, [
               'It changed both locally and on the server.',
               ...describeConflict(conflict, context.targetFlags),
             ]);
-        for (const { key, message } of invalid.values()) if (!server.has(key)) skipped.set(key, message);
+        for (const { key, message } of replaceableFiles.values())
+          if (!serverConfigs.has(key)) skipReasons.set(key, message);
         const removedKeys = force ? [] : deletedKeys(comparison);
         for (const key of removedKeys)
           context.out.message(
@@ -121,7 +124,7 @@ export const pullCommand = (): Command =>
         const hint =
           `Run \`cg diff ${directory}${context.targetFlags}\` to see the differences, or add --force to take the server's ` +
           `version and ${backupHint}.`;
-        if (skipped.size > 0) stop('differs', [...[...skipped].flatMap(describeSkipped), hint]);
+        if (skipReasons.size > 0) stop('differs', [...[...skipReasons].flatMap(describeSkipped), hint]);
       }),
     );
 
@@ -131,21 +134,22 @@ function describeSkipped([key, lines]: readonly [string, Lines]): readonly strin
 }
 
 /**
- * Returns the invalid files that --force may replace. Fails without --force, or if two files define one config, because
- * only the user knows which is right.
+ * Returns the invalid files that --force may replace. Fails without --force, or if two files define one config,
+ * because only the user knows which file is right.
  */
 function requireReplaceable(
-  refused: readonly InvalidFile[],
+  invalidFiles: readonly InvalidFile[],
   files: ReadonlyMap<string, LocalConfig>,
   force: boolean,
 ): ReadonlyMap<string, InvalidFile> {
-  const invalid = new Map(refused.map((file) => [file.key, file]));
-  const hasNoDuplicates = invalid.size === refused.length && [...invalid.keys()].every((key) => !files.has(key));
-  if (refused.length === 0 || (force && hasNoDuplicates)) return invalid;
+  const replaceableFiles = new Map(invalidFiles.map((file) => [file.key, file]));
+  const hasNoDuplicates =
+    replaceableFiles.size === invalidFiles.length && [...replaceableFiles.keys()].every((key) => !files.has(key));
+  if (invalidFiles.length === 0 || (force && hasNoDuplicates)) return replaceableFiles;
   const hint = hasNoDuplicates
     ? ["Use --force to replace them with the server's version. A copy of each is kept."]
     : [];
-  return stop('differs', [...refused.map(({ message }) => message), ...hint]);
+  return stop('differs', [...invalidFiles.map(({ message }) => message), ...hint]);
 }
 
 /** Errors that only affect one file, so the pull can continue. */
@@ -161,19 +165,26 @@ const describeFileError = (error: unknown): string | undefined =>
   error instanceof FormatError ? error.message : perFileErrors[(error as NodeJS.ErrnoException).code ?? ''];
 
 /**
- * Fails when no more files can be written. Those already written are complete, and the next pull continues from there.
+ * Fails when no more files can be written. The files that were already written are complete, and the next pull
+ * continues from there.
  */
-function abortPull(error: unknown, written: number, { pulledVersions, target }: Comparison, directory: string): never {
+function abortPull(
+  error: unknown,
+  writtenCount: number,
+  { pulledVersions, target: targetFlags }: Comparison,
+  directory: string,
+): never {
   if ((error as NodeJS.ErrnoException).code === undefined) throw error;
   try {
     pulledVersions?.save();
   } catch {
-    // The disk may be too full even for this. The next pull will find that the files match the server.
+    // The disk may be too full even to save the versions. That is harmless: the next pull finds that the files match
+    // the server.
   }
   return stop('failed', [
     (error as Error).message,
-    `Wrote ${count(written, 'file')} before the error. The others are unchanged. To continue, run: cg pull ` +
-      `${directory}${target}`,
+    `Wrote ${count(writtenCount, 'file')} before the error. The others are unchanged. To continue, run: cg pull ` +
+      `${directory}${targetFlags}`,
   ]);
 }
 
@@ -186,9 +197,9 @@ const deletedKeys = ({ plan }: Comparison): readonly string[] =>
  * conflicts and removed files.
  */
 function keysToWrite(comparison: Comparison, force: boolean): readonly string[] {
-  const { plan, files, server } = comparison;
+  const { plan, files, server: serverConfigs } = comparison;
   const locallyChanged = new Set([...plan.steps.map(keyOf), ...plan.conflicts.map(({ key }) => key)]);
-  const newKeys = [...server.keys()].filter((key) => !files.has(key) && !locallyChanged.has(key));
+  const newKeys = [...serverConfigs.keys()].filter((key) => !files.has(key) && !locallyChanged.has(key));
   return [
     ...plan.newer,
     ...newKeys,

@@ -33,24 +33,24 @@ export class PulledMergeBase implements MergeBase {
     stored: StoredConfig | undefined,
   ): Promise<JsonValue | undefined> {
     if (stored && this.pulledVersions.isCurrent(stored)) return stored.content;
-    // An earlier run was interrupted before the server responded.
+    // If an earlier run was interrupted before the server responded, the server may have that run's content.
     const sentValue = stored && this.pulledVersions.findSentValue(stored);
     if (sentValue !== undefined) return sentValue;
     if (local && this.pulledVersions.isUnchanged(key, local.value)) return local.value;
     const { folder } = this;
-    const pulled = this.pulledVersions.versionOf(key);
+    const pulledVersion = this.pulledVersions.versionOf(key);
     if (stored && typeof folder !== 'string') {
       const valueAt = async (commit: string): Promise<JsonValue | undefined> =>
         committedValue((await folder.configsAt(commit)).get(key), local, stored);
       const headValue = await valueAt(folder.head);
       if (headValue !== undefined && isSameJsonValue(headValue, stored.content)) return stored.content;
       const applied = await new AppliedCommits(this.api, this.project, folder, () => undefined).findLatest(key);
-      if (applied && applied.version > (pulled ?? 0)) return valueAt(applied.commit);
+      if (applied && applied.version > (pulledVersion ?? 0)) return valueAt(applied.commit);
     }
-    return pulled === undefined ? undefined : this.#fetchVersion(key, pulled);
+    return pulledVersion === undefined ? undefined : this.#fetchVersion(key, pulledVersion);
   }
 
-  /** A colleague may have deleted the config after this file arrived through git. */
+  /** A config that has a history on the server was deleted, possibly by a colleague after its file arrived through git. */
   async mayBeDeleted(key: string): Promise<boolean> {
     const { done } = await listRevisions(this.api, this.project, key, { page: 1, content: false }).next();
     return done !== true;

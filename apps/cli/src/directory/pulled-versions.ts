@@ -16,7 +16,7 @@ interface VersionRecord {
 type VersionRecords = Readonly<Record<string, VersionRecord>>;
 
 /** Content that was sent, but that the server has not confirmed yet. */
-interface Sent {
+interface UnconfirmedWrite {
   readonly hash: string;
   /** The file's own content as JSON, if the sent content included changes merged from the server. */
   readonly file?: string;
@@ -24,29 +24,29 @@ interface Sent {
 
 interface StateFile {
   readonly projects: Readonly<Record<string, VersionRecords>>;
-  readonly sent?: Readonly<Record<string, Readonly<Record<string, Sent>>>>;
+  readonly sent?: Readonly<Record<string, Readonly<Record<string, UnconfirmedWrite>>>>;
 }
 
-const folder = '.cg';
+const stateFolder = '.cg';
 
 /**
- * Records, per project, which version each file is based on. The record is only valid on this machine, so it is stored
- * in a git-ignored directory.
+ * Records, per project, which config version each file is based on. The record is only valid on this machine, so it is
+ * stored in a git-ignored directory.
  */
 export class PulledVersions {
   readonly #file: string;
-  readonly #stored: StateFile;
+  readonly #savedState: StateFile;
   readonly #records: Map<string, VersionRecord>;
-  readonly #sent: Map<string, Sent>;
+  readonly #sent: Map<string, UnconfirmedWrite>;
 
   constructor(
     private readonly directory: string,
     private readonly projectId: string,
   ) {
-    this.#file = join(directory, folder, 'versions.json');
-    this.#stored = readStored(this.#file);
-    this.#records = new Map(Object.entries(this.#stored.projects[projectId] ?? {}));
-    this.#sent = new Map(Object.entries(this.#stored.sent?.[projectId] ?? {}));
+    this.#file = join(directory, stateFolder, 'versions.json');
+    this.#savedState = readStateFile(this.#file);
+    this.#records = new Map(Object.entries(this.#savedState.projects[projectId] ?? {}));
+    this.#sent = new Map(Object.entries(this.#savedState.sent?.[projectId] ?? {}));
   }
 
   get keys(): Iterable<string> {
@@ -58,10 +58,12 @@ export class PulledVersions {
     return this.#records.get(key)?.version;
   }
 
+  /** Whether the file still has the content of the recorded version. */
   isUnchanged(key: string, value: JsonValue): boolean {
     return this.#records.get(key)?.hash === hashOf(value);
   }
 
+  /** Whether the recorded version is the server's current version. */
   isCurrent({ key, version }: StoredConfig): boolean {
     return this.#records.get(key)?.version === version;
   }
@@ -77,15 +79,15 @@ export class PulledVersions {
   }
 
   /**
-   * Call this before sending, because the command may be interrupted before the response. `file` is the file's own
-   * content.
+   * Records content before it is sent, because the command may be interrupted before the response. `file` is the
+   * content of the file, which differs from `content` if server changes were merged in.
    */
   recordSent(key: string, content: JsonValue, file: JsonValue): void {
     const isSame = hashOf(file) === hashOf(content);
     this.#sent.set(key, { hash: hashOf(content), ...(!isSame && { file: jsonText(file) }) });
   }
 
-  /** If the server's content was sent from here, returns the file's content at that time. */
+  /** If the server's current content was sent from this directory, returns the file's content at that time. */
   findSentValue({ key, content }: StoredConfig): JsonValue | undefined {
     const sent = this.#sent.get(key);
     if (sent?.hash !== hashOf(content)) return undefined;
@@ -93,19 +95,20 @@ export class PulledVersions {
   }
 
   save(): void {
-    const gitignore = join(this.directory, folder, '.gitignore');
-    makeFolder(join(this.directory, folder));
+    const gitignore = join(this.directory, stateFolder, '.gitignore');
+    makeFolder(join(this.directory, stateFolder));
     if (!existsSync(gitignore)) replaceFile(gitignore, '*\n');
     const { projectId } = this;
-    const projects = { ...this.#stored.projects, [projectId]: Object.fromEntries(this.#records) };
-    const { [projectId]: _before, ...others } = this.#stored.sent ?? {};
-    const sent = this.#sent.size === 0 ? others : { ...others, [projectId]: Object.fromEntries(this.#sent) };
+    const projects = { ...this.#savedState.projects, [projectId]: Object.fromEntries(this.#records) };
+    const { [projectId]: _before, ...otherProjects } = this.#savedState.sent ?? {};
+    const sent =
+      this.#sent.size === 0 ? otherProjects : { ...otherProjects, [projectId]: Object.fromEntries(this.#sent) };
     const stored = { format: 1, projects, ...(Object.keys(sent).length > 0 && { sent }) };
     replaceFile(this.#file, `${JSON.stringify(stored, null, 1)}\n`);
   }
 }
 
-function readStored(file: string): StateFile {
+function readStateFile(file: string): StateFile {
   if (!existsSync(file)) return { projects: {} };
   try {
     return JSON.parse(readFileSync(file, 'utf8')) as StateFile;

@@ -7,7 +7,7 @@ import type { Step } from './plan';
 import type { Changeset } from './send-changeset';
 
 /**
- * Records what is about to be sent. If this run is interrupted before the response, the next one would otherwise
+ * Records what is about to be sent. If this run is interrupted before the response, the next run would otherwise
  * mistake the change for another user's.
  */
 export function recordSent({ pulledVersions, files }: Comparison, steps: readonly Step[]): void {

@@ -4,6 +4,7 @@ import { fileFormats } from '../files/extensions';
 import type { Comparison } from './compare-directory';
 import { guessKey, configFileRule } from './skipped-files';
 
+/** What a scan of the directory found besides the config files. */
 interface DirectoryScan {
   readonly directory: string;
   readonly unread: readonly string[];
@@ -16,8 +17,8 @@ interface DirectoryScan {
  * moved, ignored or excluded from the checkout, and then its config must not be deleted.
  */
 export async function requireSafePrune(
-  { plan, files, server, folder, project, target }: Comparison,
-  { directory, unread, hasExplicitKeys }: DirectoryScan,
+  { plan, files, server: serverConfigs, folder, project, target: targetFlags }: Comparison,
+  { directory, unread: skippedFiles, hasExplicitKeys }: DirectoryScan,
 ): Promise<void> {
   const keys = [
     ...plan.steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : [])),
@@ -26,10 +27,10 @@ export async function requireSafePrune(
   if (keys.length === 0) return;
   const warnings: string[] = [];
   if (files.size === 0 && keys.length > 1 && !hasExplicitKeys)
-    warnings.push(`${directory} contains no config files, but ${project.name} has ${server.size}.`);
-  const known = new Set([...files.keys(), ...server.keys()]);
-  for (const path of unread) {
-    const key = guessKey(path, known);
+    warnings.push(`${directory} contains no config files, but ${project.name} has ${serverConfigs.size}.`);
+  const knownKeys = new Set([...files.keys(), ...serverConfigs.keys()]);
+  for (const path of skippedFiles) {
+    const key = guessKey(path, knownKeys);
     if (key !== undefined && keys.includes(key))
       warnings.push(`${join(directory, path)} looks like the file for ${key}, but is not read.`);
   }
@@ -44,6 +45,6 @@ export async function requireSafePrune(
       `Nothing was changed: --prune would delete ${keys.join(', ')}, which may be unintended.`,
       ...warnings,
       configFileRule,
-      `To delete a config anyway, run: cg delete KEY --yes${target}`,
+      `To delete a config anyway, run: cg delete KEY --yes${targetFlags}`,
     ]);
 }

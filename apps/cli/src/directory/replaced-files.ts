@@ -10,8 +10,8 @@ export const backupDirectory = (directory: string): string => join(directory, '.
 export function backUpFile(directory: string, path: string): string {
   const folder = backupDirectory(directory);
   makeFolder(folder);
-  for (let number = 1; ; number += 1) {
-    const copy = join(folder, number === 1 ? basename(path) : `${basename(path).slice(0, 240)}.${number}`);
+  for (let copyNumber = 1; ; copyNumber += 1) {
+    const copy = join(folder, copyNumber === 1 ? basename(path) : `${basename(path).slice(0, 240)}.${copyNumber}`);
     if (existsSync(copy)) continue;
     replaceFile(copy, readFileSync(path));
     return copy;

@@ -8,38 +8,38 @@ import { FormatError } from '../files/file-format';
 import { replaceFile } from '../files/replace-file';
 import { yamlFile } from '../files/yaml-file';
 
-/** Keys never start with a dot, so this cannot collide with a config file. */
+/** Config keys never start with a dot, so this name cannot collide with a config file. */
 const fileName = '.schemas.yaml';
 const heading = '# Maps config keys to schema names. cg apply uses this when it creates a config.\n';
 
 /** The file that maps each config to its schema. */
 export class SchemasFile {
   readonly path: string;
-  readonly #names: Record<string, JsonValue>;
+  readonly #schemaNames: Record<string, JsonValue>;
 
   constructor(directory: string) {
     this.path = join(directory, fileName);
-    this.#names = existsSync(this.path) ? readNames(this.path) : {};
+    this.#schemaNames = existsSync(this.path) ? readNames(this.path) : {};
   }
 
   get(key: string): string | undefined {
-    const name = Object.hasOwn(this.#names, key) ? this.#names[key] : undefined;
+    const name = Object.hasOwn(this.#schemaNames, key) ? this.#schemaNames[key] : undefined;
     return typeof name === 'string' ? name : undefined;
   }
 
   set(key: string, name: string): void {
-    setOwnField(this.#names, key, name);
+    setOwnField(this.#schemaNames, key, name);
   }
 
-  /** Preserves comments, and entries for configs that do not exist yet. */
+  /** Writes the file, preserving comments and the entries of configs that do not exist yet. */
   save(): void {
     if (!existsSync(this.path)) {
-      const sorted = Object.fromEntries(Object.entries(this.#names).sort(([a], [b]) => (a < b ? -1 : 1)));
+      const sorted = Object.fromEntries(Object.entries(this.#schemaNames).sort(([a], [b]) => (a < b ? -1 : 1)));
       if (Object.keys(sorted).length > 0) replaceFile(this.path, heading + yamlFile.write(sorted));
       return;
     }
     const file = decodeFile(readFileSync(this.path));
-    const edited = yamlFile.edit(file.text, this.#names);
+    const edited = yamlFile.edit(file.text, this.#schemaNames);
     if (edited !== file.text) replaceFile(this.path, encodeFile(edited, file));
   }
 }

@@ -82,24 +82,24 @@ export const sendChangeset = (api: Api, request: ApiSchemas['CreateChangesetDto'
   api.change('POST', '/v1/changesets', request);
 
 /**
- * Sends the steps as a changeset or change request. If the server rejects them, nothing was changed, and this fails
- * with the file and line of every error.
+ * Runs `send`, which sends the steps as a changeset or change request. If the server rejects the steps, nothing was
+ * changed, and the command fails with the file and line of every error.
  */
 export async function withFileLocations<Result extends Changeset | undefined>(
   steps: readonly Step[],
-  target: string,
+  targetFlags: string,
   send: () => Promise<Result>,
 ): Promise<Result> {
   const result = await send().catch((error: unknown) => {
     if (!(error instanceof ApiError) || error.errors.length === 0) throw error;
-    return stop(error.isContentError ? 'differs' : 'failed', describeErrors(error.errors, steps, target));
+    return stop(error.isContentError ? 'differs' : 'failed', describeErrors(error.errors, steps, targetFlags));
   });
   // Only a dry run returns errors in its items.
   const errors = result?.items.flatMap((item) => item.errors ?? []).filter((error) => !isApprovalError(error)) ?? [];
-  return errors.length === 0 ? result : stop('differs', describeErrors(errors, steps, target));
+  return errors.length === 0 ? result : stop('differs', describeErrors(errors, steps, targetFlags));
 }
 
-function describeErrors(errors: readonly InputError[], steps: readonly Step[], target: string): readonly string[] {
+function describeErrors(errors: readonly InputError[], steps: readonly Step[], targetFlags: string): readonly string[] {
   const lines = errors.map(({ pointer = '', message }) => {
     const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
     const step = steps[Number(index)];
@@ -109,5 +109,5 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
     return `${path}:${fileFormats[extension].lineOf(file.text, tokens)}: ${location} ${message}`;
   });
-  return [...lines, ...missingSecretHints(errors, target), 'Nothing was changed.'];
+  return [...lines, ...missingSecretHints(errors, targetFlags), 'Nothing was changed.'];
 }

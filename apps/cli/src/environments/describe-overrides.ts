@@ -1,6 +1,10 @@
 import type { ApiSchemas } from '../api/api-schemas';
 import { shortText, shortTexts } from '../command-line/output';
 
+/**
+ * A value that an environment overrides. `parentValue` is the base project's value, `combines` is the number of
+ * overrides that a summary entry stands for, and `isCut` means that the server omitted the values.
+ */
 export type Override = ApiSchemas['OverrideOfConfigDto'];
 
 const describeCount = (count: number): string =>

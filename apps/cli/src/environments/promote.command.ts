@@ -27,6 +27,7 @@ interface Options extends ChangeOptions {
 /** Only the items of a dry run have `changes`, `errors` and schemas. */
 type PromotedItem = WithOptional<ApiSchemas['DryRunItemDto'], 'changes' | 'errors' | 'schema' | 'previousSchema'>;
 
+/** `kept` lists the overrides that survive the promotion, and `ended` lists those that it removes. */
 type Promotion = ApiSchemas['PromotionDto'];
 
 export const promoteCommand = (): Command =>
@@ -48,18 +49,18 @@ export const promoteCommand = (): Command =>
         const { api, out } = context;
         const { from, note, dryRun, emergency } = options;
         keys.forEach(requireKey);
-        const parent = await findBaseProject(context);
-        const environment = await findEnvironment(api, parent, name);
-        const source = from === undefined ? undefined : await findEnvironment(api, parent, from);
-        // Fetch this before promoting, so that the user is always told how many instances are affected.
+        const baseProject = await findBaseProject(context);
+        const environment = await findEnvironment(api, baseProject, name);
+        const source = from === undefined ? undefined : await findEnvironment(api, baseProject, from);
+        // Fetch the instances before promoting, so that a failed lookup cannot hide how many of them are affected.
         const instances = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${environment.id}/instances`);
-        const isUsed = instances.items.length > 0;
+        const hasInstances = instances.items.length > 0;
         const selection = { from: source?.id, ...(keys.length > 0 && { keys }) };
         const promote = (): Promise<Promotion> =>
           api.change('POST', `/v1/projects/${environment.id}/promotions`, { ...selection, note, dryRun, emergency });
-        const title = `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? parent.name)} to ${name}`;
+        const title = `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? baseProject.name)} to ${name}`;
         const buildDraft = () => ({ title, note, promotion: { projectId: environment.id, ...selection } });
-        const projectArgument = shellWord(`${parent.name}/${name}`);
+        const projectArgument = shellWord(`${baseProject.name}/${name}`);
         const promotion = await (dryRun ? promote() : changeOrRequest(context, options, buildDraft, promote)).catch(
           (error: unknown) => {
             if (error instanceof ApiError) error.advice = missingSecretHints(error.errors, ` -p ${projectArgument}`);
@@ -86,13 +87,13 @@ export const promoteCommand = (): Command =>
         for (const { key, operation } of items)
           if (operation === 'delete' && !dryRun)
             out.message(`Deleted ${key} from ${name}. To restore it, run: cg rollback ${key} -p ${projectArgument}`);
-        if (from === undefined) await suggestPromotingFrom(context, parent, environment);
+        if (from === undefined) await suggestPromotingFrom(context, baseProject, environment);
         const instanceCount = describeInstances(instances.items.length);
         if (dryRun)
           out.message(
-            `Dry run: the promotion to ${name} is valid${isUsed ? ` and would affect ${instanceCount}` : ''}.${approvalHint(items)}`,
+            `Dry run: the promotion to ${name} is valid${hasInstances ? ` and would affect ${instanceCount}` : ''}.${approvalHint(items)}`,
           );
-        else if (isUsed)
+        else if (hasInstances)
           out.message(
             `${name} is in use by ${instanceCount}. To undo the promotion, run: cg rollback KEY -p ${projectArgument}`,
           );
@@ -100,12 +101,12 @@ export const promoteCommand = (): Command =>
     );
 
 /** Points out --from, because versions from the base project may not have been tested in any environment. */
-async function suggestPromotingFrom(context: Context, parent: Project, environment: Project): Promise<void> {
-  const [sibling] = (await listEnvironments(context, parent)).filter(({ id }) => id !== environment.id);
+async function suggestPromotingFrom(context: Context, baseProject: Project, environment: Project): Promise<void> {
+  const [sibling] = (await listEnvironments(context, baseProject)).filter(({ id }) => id !== environment.id);
   if (!sibling) return;
   const { name } = sibling;
   context.out.message(
-    `These versions come directly from ${parent.name}. To promote only the versions in ${name}, use --from ${shellWord(name)}`,
+    `These versions come directly from ${baseProject.name}. To promote only the versions in ${name}, use --from ${shellWord(name)}`,
   );
 }
 

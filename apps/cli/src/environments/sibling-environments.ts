@@ -4,8 +4,8 @@ import type { Project } from '../projects/find-project';
 
 /** Lists the project's environments in which the user has a role. */
 export async function listEnvironments({ api }: Pick<Context, 'api'>, { id }: Project): Promise<readonly Project[]> {
-  const all = await api.list<Project>('/v1/projects', { include: 'environments' });
-  return all.filter(({ parentId }) => parentId === id);
+  const projects = await api.list<Project>('/v1/projects', { include: 'environments' });
+  return projects.filter(({ parentId }) => parentId === id);
 }
 
 const maxListedKeys = 3;

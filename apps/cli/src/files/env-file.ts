@@ -11,6 +11,7 @@ import type { JsonObject, JsonValue } from '@config-guardian/values';
 import type { FileFormat } from './file-format';
 import { lineAt, FormatError, cannotEditInPlace, parsesTo } from './file-format';
 
+/** One NAME=value line. `offset` and `end` delimit the whole line. */
 interface Entry {
   readonly name: string;
   readonly value: string;
@@ -45,21 +46,21 @@ export const envFile: FileFormat = {
       .map(([name, text]) => `${name}=${quoteValue(name, text)}\n`)
       .join(''),
   edit(text, value) {
-    const desired = toVariables(value);
+    const newVariables = toVariables(value);
     const entries = parseEntries(text);
-    const kept = [...entries].reverse().reduce((edited, { name, value: oldText, offset, end, from, to }) => {
-      const newText = Object.hasOwn(desired, name) ? desired[name] : undefined;
+    const updatedText = [...entries].reverse().reduce((edited, { name, value: storedValue, offset, end, from, to }) => {
+      const newText = Object.hasOwn(newVariables, name) ? newVariables[name] : undefined;
       if (newText === undefined) return edited.slice(0, offset) + edited.slice(end);
-      if (newText === oldText) return edited;
+      if (newText === storedValue) return edited;
       // Shells need the value directly after the equals sign, and a space before a comment.
       const begin = from === to ? edited.slice(0, from).trimEnd().length : from;
       return edited.slice(0, begin) + quoteValue(name, newText) + (edited[to] === '#' ? ' ' : '') + edited.slice(to);
     }, text);
-    const known = new Set(entries.map(({ name }) => name));
-    const added = Object.fromEntries(Object.entries(desired).filter(([name]) => !known.has(name)));
+    const existingNames = new Set(entries.map(({ name }) => name));
+    const added = Object.fromEntries(Object.entries(newVariables).filter(([name]) => !existingNames.has(name)));
     const lines = Object.keys(added).length === 0 ? '' : envFile.write(added);
-    const edited = kept + (lines === '' || kept === '' || kept.endsWith('\n') ? '' : '\n') + lines;
-    if (!parsesTo(envFile, edited, desired)) throw new FormatError(cannotEditInPlace);
+    const edited = updatedText + (lines === '' || updatedText === '' || updatedText.endsWith('\n') ? '' : '\n') + lines;
+    if (!parsesTo(envFile, edited, newVariables)) throw new FormatError(cannotEditInPlace);
     return edited;
   },
   lineOf: (text, [name]) => lineAt(text, parseEntries(text).find((entry) => entry.name === name)?.offset ?? 0),
@@ -73,36 +74,36 @@ function parseEntries(text: string): readonly Entry[] {
       position += blank[0].length;
       continue;
     }
-    const head = match(assignment, text, position);
-    if (!head) {
+    const assignmentMatch = match(assignment, text, position);
+    if (!assignmentMatch) {
       rejectSpecialSpace(text, position, position + text.slice(position).search(/[=\n]|$/));
       throw new FormatError('Expected NAME=value or a comment starting with #.', lineAt(text, position));
     }
-    const from = position + head[0].length;
-    const inQuotes = match(quoted, text, from);
-    const found = inQuotes ?? match(unquoted, text, from);
-    const to = from + (found?.[0].length ?? 0);
-    const rest = match(blankOrComment, text, to);
-    const value = inQuotes
-      ? (inQuotes[1] ?? inQuotes[3] ?? unescapeNewlines(text, from, inQuotes[2] ?? ''))
-      : (found?.[0] ?? '');
+    const from = position + assignmentMatch[0].length;
+    const quotedValue = match(quoted, text, from);
+    const valueMatch = quotedValue ?? match(unquoted, text, from);
+    const to = from + (valueMatch?.[0].length ?? 0);
+    const lineEndMatch = match(blankOrComment, text, to);
+    const value = quotedValue
+      ? (quotedValue[1] ?? quotedValue[3] ?? unescapeNewlines(text, from, quotedValue[2] ?? ''))
+      : (valueMatch?.[0] ?? '');
     // Some parsers treat the backslash as escaping the quote, and continue to the next one.
-    if (inQuotes && /\\['`]$/.test(inQuotes[0]) && text.includes(text.charAt(from), to))
+    if (quotedValue && /\\['`]$/.test(quotedValue[0]) && text.includes(text.charAt(from), to))
       throw new FormatError(
-        `The value of ${head[1]} has a backslash before its closing quote, which .env parsers handle inconsistently.`,
+        `The value of ${assignmentMatch[1]} has a backslash before its closing quote, which .env parsers handle inconsistently.`,
         lineAt(text, from),
       );
-    if (!inQuotes) rejectSpecialSpace(text, from, to);
-    else if (!rest) rejectSpecialSpace(text, to, to + 1);
-    if (!rest || (!inQuotes && /^["'`]/.test(value)))
-      throw new FormatError(`The value of ${head[1]} has an unmatched quote.`, lineAt(text, from));
-    if (!inQuotes && value.includes('#'))
+    if (!quotedValue) rejectSpecialSpace(text, from, to);
+    else if (!lineEndMatch) rejectSpecialSpace(text, to, to + 1);
+    if (!lineEndMatch || (!quotedValue && /^["'`]/.test(value)))
+      throw new FormatError(`The value of ${assignmentMatch[1]} has an unmatched quote.`, lineAt(text, from));
+    if (!quotedValue && value.includes('#'))
       throw new FormatError(
-        `The value of ${head[1]} contains #, which some .env parsers treat as a comment. Put it in single quotes.`,
+        `The value of ${assignmentMatch[1]} contains #, which some .env parsers treat as a comment. Put it in single quotes.`,
         lineAt(text, from),
       );
-    const end = to + rest[0].length;
-    entries.push({ name: head[1] ?? '', value, offset: position, end, from, to });
+    const end = to + lineEndMatch[0].length;
+    entries.push({ name: assignmentMatch[1] ?? '', value, offset: position, end, from, to });
     position = end;
   }
   return entries;
@@ -123,17 +124,17 @@ function match(pattern: RegExp, text: string, position: number): RegExpExecArray
 }
 
 /**
- * `\n` is the only escape that parsers agree on. For the others, a shell removes the backslash and other parsers keep
- * it.
+ * Unescapes `\n`, the only escape that parsers agree on, and rejects the others: a shell removes their backslash, but
+ * other parsers keep it.
  */
-function unescapeNewlines(text: string, from: number, inQuotes: string): string {
-  const [escape] = /\\["\\$`\r]|\\r|\\$/.exec(inQuotes) ?? [];
+function unescapeNewlines(text: string, from: number, quotedValue: string): string {
+  const [escape] = /\\["\\$`\r]|\\r|\\$/.exec(quotedValue) ?? [];
   if (escape !== undefined)
     throw new FormatError(
       `.env parsers handle ${escape} in double quotes inconsistently. Put the value in single quotes.`,
       lineAt(text, from),
     );
-  return inQuotes.replaceAll('\\n', '\n');
+  return quotedValue.replaceAll('\\n', '\n');
 }
 
 /** Converts a config's fields to strings. Throws if one cannot be an environment variable. */
@@ -154,7 +155,9 @@ function toVariables(value: JsonValue): Readonly<Record<string, string>> {
 
 /** The fields of a config that can be environment variables, and the names of those that cannot. */
 export interface EnvVariables {
+  /** The values by variable name. */
   readonly texts: Readonly<Record<string, string>>;
+  /** Fields whose values are objects or arrays. */
   readonly nested: readonly string[];
   /** Fields that are not valid variable names. */
   readonly invalidNames: readonly string[];
@@ -194,11 +197,15 @@ function quoteValue(name: string, text: string): string {
 
 /** Replaces each string from a .env file with the stored number, boolean or null that has the same text. */
 export function withTypesOf(texts: JsonObject, stored: JsonValue): JsonObject {
-  const typed: Record<string, JsonValue> = {};
+  const typedValues: Record<string, JsonValue> = {};
   for (const name of Object.keys(texts)) {
     const text = getOwnField(texts, name) ?? null;
-    const oldText = isJsonObject(stored) ? getOwnField(stored, name) : undefined;
-    setOwnField(typed, name, oldText !== undefined && scalarToString(oldText) === text ? oldText : text);
+    const storedValue = isJsonObject(stored) ? getOwnField(stored, name) : undefined;
+    setOwnField(
+      typedValues,
+      name,
+      storedValue !== undefined && scalarToString(storedValue) === text ? storedValue : text,
+    );
   }
-  return typed;
+  return typedValues;
 }

@@ -29,7 +29,7 @@ const keyValueFormats: ReadonlySet<string> = new Set(['toml', 'ini', 'properties
 
 /**
  * Whether every line is NAME=value. A single such line could be a plain string, unless the extension suggests
- * otherwise. YAML would fold several into one string, which is never intended.
+ * otherwise. YAML would fold several such lines into one string, which is never intended.
  */
 function looksLikeEnvFile(text: string, isKeyValueFormat: boolean): boolean {
   const lines = text.split('\n').filter((line) => !/^\s*(?:#|$)/.test(line));

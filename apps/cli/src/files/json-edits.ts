@@ -2,9 +2,9 @@ import type { Node } from 'jsonc-parser';
 import { createScanner } from 'jsonc-parser';
 
 /*
- * Edits JSON so that every comment stays on its line. jsonc-parser's `modify` does not: it deletes the comment before a
- * removed field, and moves the last field's comment to a new one. The console has separate edit code, because its
- * documents have no comments and its editor needs minimal edits for undo.
+ * Edits JSON so that every comment stays on its line. jsonc-parser's `modify` does not: it deletes the comment before
+ * a removed field, and moves the last field's comment to a newly added field. The console has separate edit code,
+ * because its documents have no comments and its editor needs minimal edits for undo.
  */
 
 const endOf = ({ offset, length }: Node): number => offset + length;
@@ -17,7 +17,7 @@ function findCommaAfter(text: string, offset: number): number {
   return text[scanner.getTokenOffset()] === ',' ? scanner.getTokenOffset() : -1;
 }
 
-/** Returns the offset after a trailing comment, if the rest of the line is one. */
+/** Returns the offset after a trailing comment, or `offset` if the rest of the line is not a comment. */
 function skipTrailingComment(text: string, offset: number): number {
   const comment = /^[ \t]*(?:\/\/[^\n]*|(?:\/\*(?:(?!\*\/).)*\*\/[ \t]*)+(?=\n|$))/.exec(text.slice(offset));
   return offset + (comment?.[0].length ?? 0);
@@ -61,21 +61,21 @@ export function insertChildren(
   const rendered = write((first ?? parent).offset).map((child) => child.replaceAll(`\n${parentIndent}`, `\n${indent}`));
   const comma = previous ? findCommaAfter(text, endOf(previous)) : -1;
   if (!previous) {
-    const at = skipTrailingComment(text, parent.offset + 1);
-    const rest = text.slice(at);
+    const insertOffset = skipTrailingComment(text, parent.offset + 1);
+    const rest = text.slice(insertOffset);
     const gap = next ? `,${isMultiline ? '' : ' '}` : /^[ \t]*\n/.test(rest) ? '' : `\n${parentIndent}`;
     return (
-      text.slice(0, at) +
+      text.slice(0, insertOffset) +
       (isMultiline ? `\n${indent}` : '') +
       rendered.join(isMultiline ? `,\n${indent}` : ', ') +
       gap +
       (next ? rest : rest.replace(/^[ \t]+(?=[}\]])/, ''))
     );
   }
-  const at = skipTrailingComment(text, comma < 0 ? endOf(previous) : comma + 1);
-  const comment = text.slice(comma < 0 ? endOf(previous) : comma + 1, at);
+  const insertOffset = skipTrailingComment(text, comma < 0 ? endOf(previous) : comma + 1);
+  const comment = text.slice(comma < 0 ? endOf(previous) : comma + 1, insertOffset);
   // Anything after `//` on the same line would become part of the comment.
   const separator = isMultiline || comment.trimStart().startsWith('//') ? `\n${indent}` : ' ';
-  const before = comma < 0 ? `${text.slice(0, endOf(previous))},${comment}` : text.slice(0, at);
-  return before + separator + rendered.join(`,${separator}`) + (next ? ',' : '') + text.slice(at);
+  const textBefore = comma < 0 ? `${text.slice(0, endOf(previous))},${comment}` : text.slice(0, insertOffset);
+  return textBefore + separator + rendered.join(`,${separator}`) + (next ? ',' : '') + text.slice(insertOffset);
 }

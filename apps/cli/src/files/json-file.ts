@@ -14,14 +14,14 @@ import type { FileFormat } from './file-format';
 import { insertChildren, removeChild } from './json-edits';
 import { lineAt, FormatError, cannotEditInPlace, parsesTo } from './file-format';
 
-/** Deeper than the server accepts. */
+/** The limit is higher than the server's, so that the server reports a value that is nested too deeply. */
 const limits = { maxDepth: 1_000 };
 
 /** JSON, with comments and trailing commas. */
 export const jsonFile: FileFormat = {
   read(text) {
     try {
-      return parseJson(blankOutExtensions(text), limits);
+      return parseJson(blankOutJsoncSyntax(text), limits);
     } catch (error) {
       const [first] = error instanceof UnrepresentableJson ? error.problems : [];
       if (!first) {
@@ -56,10 +56,10 @@ export const jsonFile: FileFormat = {
 };
 
 /** Replaces comments and trailing commas with spaces, which preserves all offsets. */
-function blankOutExtensions(text: string): string {
+function blankOutJsoncSyntax(text: string): string {
   const scanner = createScanner(text, false);
-  const extras: { readonly at: number; readonly end: number }[] = [];
-  let [comma, before] = [-1, ''];
+  const blankRanges: { readonly at: number; readonly end: number }[] = [];
+  let [commaOffset, previousToken] = [-1, ''];
   for (;;) {
     scanner.scan();
     const at = scanner.getTokenOffset();
@@ -67,16 +67,17 @@ function blankOutExtensions(text: string): string {
     if (at === end) break;
     const token = text.slice(at, end);
     if (token.trim() === '') continue;
-    if (/^\/[/*]/.test(token)) extras.push({ at, end });
+    if (/^\/[/*]/.test(token)) blankRanges.push({ at, end });
     else {
-      if ((token === '}' || token === ']') && comma >= 0) extras.push({ at: comma, end: comma + 1 });
+      if ((token === '}' || token === ']') && commaOffset >= 0)
+        blankRanges.push({ at: commaOffset, end: commaOffset + 1 });
       // Keep a comma that has no value before it, so that the parser reports it.
-      comma = token === ',' && !/^[[{,]?$/.test(before) ? at : -1;
-      before = token;
+      commaOffset = token === ',' && !/^[[{,]?$/.test(previousToken) ? at : -1;
+      previousToken = token;
     }
   }
   let [result, from] = ['', 0];
-  for (const { at, end } of extras.sort((a, other) => a.at - other.at)) {
+  for (const { at, end } of blankRanges.sort((a, other) => a.at - other.at)) {
     result += text.slice(from, at) + text.slice(at, end).replace(/[^\n]/g, ' ');
     from = end;
   }
@@ -89,12 +90,12 @@ function replaceValues(text: string, operations: readonly PatchOperation[]): str
     node: nodeAt(tree, tokensOf(operation.path) ?? []),
     value: 'value' in operation ? operation.value : null,
   }));
-  let [edited, copied] = ['', 0];
+  let [edited, copiedUpTo] = ['', 0];
   for (const { node, value } of edits.sort((a, other) => a.node.offset - other.node.offset)) {
-    edited += text.slice(copied, node.offset) + serializeAt(text, node.offset, value);
-    copied = node.offset + node.length;
+    edited += text.slice(copiedUpTo, node.offset) + serializeAt(text, node.offset, value);
+    copiedUpTo = node.offset + node.length;
   }
-  return edited + text.slice(copied);
+  return edited + text.slice(copiedUpTo);
 }
 
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
@@ -119,8 +120,8 @@ function addOrRemove(text: string, operations: readonly PatchOperation[]): strin
       .sort((a, other) => other - a)
       .reduce((edited, index) => removeChild(edited, parent, index), text);
   const isList = parent.type === 'array';
-  const before = isList ? Number(names[0]) : (parent.children?.length ?? 0);
-  return insertChildren(text, parent, before, (offset) =>
+  const insertIndex = isList ? Number(names[0]) : (parent.children?.length ?? 0);
+  return insertChildren(text, parent, insertIndex, (offset) =>
     operations.map((operation, at) => {
       const name = isList ? '' : `${JSON.stringify(names[at])}: `;
       return name + serializeAt(text, offset, 'value' in operation ? operation.value : null);
@@ -156,6 +157,9 @@ const childIndex = (parent: Node, token: string): number =>
 function serializeAt(text: string, offset: number, value: JsonValue): string {
   const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
   const indent = /^[ \t]*/.exec(line)?.[0] ?? '';
-  const step = /^[ \t]+(?=\S)/m.exec(text)?.[0] ?? '  ';
-  return indentJson(jsonText(value)).replace(/\n( *)/g, (_, { length }) => `\n${indent}${step.repeat(length / 2)}`);
+  const indentUnit = /^[ \t]+(?=\S)/m.exec(text)?.[0] ?? '  ';
+  return indentJson(jsonText(value)).replace(
+    /\n( *)/g,
+    (_, { length }) => `\n${indent}${indentUnit.repeat(length / 2)}`,
+  );
 }

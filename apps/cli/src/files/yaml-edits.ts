@@ -42,13 +42,13 @@ function* candidateEdits(
 ): Generator<string> {
   const document = parseDocument(text, { ...parseOptions, keepSourceTokens: true });
   if (document.errors.length > 0 || !document.contents) return;
-  for (const hasBlocks of [true, false]) {
-    const style = { ...baseStyle, hasBlocks };
-    const first = new YamlEditor(text, document, style, new Set());
-    const edited = first.edit(before, after);
+  for (const allowsBlockScalars of [true, false]) {
+    const style = { ...baseStyle, hasBlocks: allowsBlockScalars };
+    const editor = new YamlEditor(text, document, style, new Set());
+    const edited = editor.edit(before, after);
     if (edited !== undefined) yield edited;
     // Editing an anchor also changes its aliases, so try again with those aliases expanded.
-    const anchors = first.changedAnchors();
+    const anchors = editor.changedAnchors();
     const expanded = anchors.size > 0 ? new YamlEditor(text, document, style, anchors).edit(before, after) : undefined;
     if (expanded !== undefined) yield expanded;
   }
@@ -68,6 +68,7 @@ interface MarkedEntry {
 /** The maximum size of the table used to align two lists. */
 const maxAlignmentCells = 4_000_000;
 
+/** Collects the text edits that turn one YAML document into another, and applies them. */
 class YamlEditor {
   readonly #edits: Edit[] = [];
   readonly #ids = new StructuralIds();
@@ -77,7 +78,7 @@ class YamlEditor {
     private readonly document: Document.Parsed,
     private readonly style: Style,
     /** Aliases of these anchors are expanded. */
-    private readonly anchors: ReadonlySet<string>,
+    private readonly anchorsToExpand: ReadonlySet<string>,
   ) {}
 
   /** Returns undefined if the text uses syntax whose positions cannot be determined. */
@@ -87,19 +88,19 @@ class YamlEditor {
       const [begin = 0, end = 0] = node.range ?? [];
       // A tag precedes the node's range, so start right after the leading comments.
       const from = node.tag === undefined ? begin : (/^(?:[ \t]*(?:#.*)?\n)*/.exec(this.text)?.[0].length ?? 0);
-      const whole = { name: undefined, start: from, valueFrom: from, lacksColon: false, end, node };
-      if (!this.#editEntries(node, before, after)) this.#replaceDocument(whole, after);
+      const rootEntry = { name: undefined, start: from, valueFrom: from, lacksColon: false, end, node };
+      if (!this.#editEntries(node, before, after)) this.#replaceDocument(rootEntry, after);
     } catch (error) {
       if (error instanceof UnsupportedSyntaxError) return undefined;
       throw error;
     }
-    let [edited, copied] = ['', 0];
+    let [edited, copiedUpTo] = ['', 0];
     for (const { from, to, replacement } of this.#edits.sort((a, b) => a.from - b.from || a.to - b.to)) {
-      if (from < copied) return undefined;
-      edited += this.text.slice(copied, from) + replacement;
-      copied = to;
+      if (from < copiedUpTo) return undefined;
+      edited += this.text.slice(copiedUpTo, from) + replacement;
+      copiedUpTo = to;
     }
-    return edited + this.text.slice(copied);
+    return edited + this.text.slice(copiedUpTo);
   }
 
   /** Returns the anchors whose content was edited or removed. */
@@ -119,10 +120,10 @@ class YamlEditor {
     return this.#ids.of(a) === this.#ids.of(b);
   }
 
-  #change(entry: Entry, column: number, isFlow: boolean, before: JsonValue, after: JsonValue): void {
+  #editValue(entry: Entry, column: number, isFlow: boolean, before: JsonValue, after: JsonValue): void {
     const { node } = entry;
-    const mustExpand = isAlias(node) && this.anchors.has(node.source);
-    if (!mustExpand && this.#isSame(before, after) && (this.anchors.size === 0 || !isCollection(node))) return;
+    const mustExpand = isAlias(node) && this.anchorsToExpand.has(node.source);
+    if (!mustExpand && this.#isSame(before, after) && (this.anchorsToExpand.size === 0 || !isCollection(node))) return;
     if (this.#editEntries(node, before, after)) return;
     if (hasScalarSource(node) && !node.type?.startsWith('BLOCK') && node.tag === undefined && isScalarValue(after)) {
       const replacement = renderScalar(after, node.type, isFlow);
@@ -144,25 +145,26 @@ class YamlEditor {
   #editMap(map: YAMLMap, before: JsonObject, after: JsonObject): boolean {
     const entries = entriesOf(map);
     const ownNames = new Set(entries.flatMap(({ name }) => name ?? []));
-    const inherited = Object.keys(before).filter((name) => !ownNames.has(name));
-    const isMergeKept = !inherited.some((name) => !Object.hasOwn(after, name)) && !this.#hasChangedAlias(entries);
-    const marked = entries.map((entry) => ({
+    const inheritedNames = Object.keys(before).filter((name) => !ownNames.has(name));
+    const keepsMergeKey =
+      !inheritedNames.some((name) => !Object.hasOwn(after, name)) && !this.#hasChangedAlias(entries);
+    const markedEntries = entries.map((entry) => ({
       entry,
-      isKept: entry.name === undefined ? isMergeKept : Object.hasOwn(after, entry.name),
+      isKept: entry.name === undefined ? keepsMergeKey : Object.hasOwn(after, entry.name),
     }));
-    const known = new Set([
+    const existingNames = new Set([
       ...ownNames,
-      ...(isMergeKept ? inherited.filter((name) => this.#isUnchanged(name, before, after)) : []),
+      ...(keepsMergeKey ? inheritedNames.filter((name) => this.#isUnchanged(name, before, after)) : []),
     ]);
-    const added = Object.keys(after).filter((name) => !known.has(name));
-    if (!marked.some(({ isKept }) => isKept)) return entries.length === 0 && added.length === 0;
+    const addedNames = Object.keys(after).filter((name) => !existingNames.has(name));
+    if (!markedEntries.some(({ isKept }) => isKept)) return entries.length === 0 && addedNames.length === 0;
     const column = this.#columnOf(entries[0]?.start ?? 0);
-    for (const { entry, isKept } of marked)
+    for (const { entry, isKept } of markedEntries)
       if (isKept && entry.name !== undefined)
-        this.#change(entry, column, map.flow === true, before[entry.name] ?? null, after[entry.name] ?? null);
-    this.#remove(marked, map.flow === true);
-    const last = map.flow ? marked.findLast(({ isKept }) => isKept)?.entry : entries.at(-1);
-    for (const name of added)
+        this.#editValue(entry, column, map.flow === true, before[entry.name] ?? null, after[entry.name] ?? null);
+    this.#remove(markedEntries, map.flow === true);
+    const last = map.flow ? markedEntries.findLast(({ isKept }) => isKept)?.entry : entries.at(-1);
+    for (const name of addedNames)
       this.#insertAfter(last as Entry, column, map.flow === true, name, getOwnField(after, name) ?? null);
     return true;
   }
@@ -175,7 +177,7 @@ class YamlEditor {
   #hasChangedAlias(entries: readonly Entry[]): boolean {
     const merged = entries.flatMap(({ name, node }) => (name === undefined ? [node] : []));
     const aliases = merged.flatMap((node) => (isSeq(node) ? (node.items as Node[]) : [node]));
-    return aliases.some((node) => isAlias(node) && this.anchors.has(node.source));
+    return aliases.some((node) => isAlias(node) && this.anchorsToExpand.has(node.source));
   }
 
   #editSequence(list: YAMLSeq, before: readonly JsonValue[], after: readonly JsonValue[]): boolean {
@@ -196,7 +198,7 @@ class YamlEditor {
         continue;
       }
       if (step === 'remove') removed.add(oldIndex);
-      else if (entry) this.#change(entry, column, isFlow, before[oldIndex] ?? null, after[newIndex++] ?? null);
+      else if (entry) this.#editValue(entry, column, isFlow, before[oldIndex] ?? null, after[newIndex++] ?? null);
       oldIndex++;
     }
     this.#remove(
@@ -206,20 +208,25 @@ class YamlEditor {
     return true;
   }
 
-  /** Comments above the removed entries are kept. */
-  #remove(marked: readonly MarkedEntry[], isFlow: boolean): void {
-    for (let index = 0; index < marked.length; index++) {
+  /** Removes the entries that are not marked as kept. Comments above them stay. */
+  #remove(markedEntries: readonly MarkedEntry[], isFlow: boolean): void {
+    for (let index = 0; index < markedEntries.length; index++) {
       const from = index;
-      while (marked[index]?.isKept === false) index++;
+      while (markedEntries[index]?.isKept === false) index++;
       if (index === from) continue;
-      const run = marked.slice(from, index).map(({ entry }) => entry);
-      const [first, last, previous, next] = [run[0], run.at(-1), marked[from - 1]?.entry, marked[index]?.entry];
+      const removedEntries = markedEntries.slice(from, index).map(({ entry }) => entry);
+      const [first, last, previous, next] = [
+        removedEntries[0],
+        removedEntries.at(-1),
+        markedEntries[from - 1]?.entry,
+        markedEntries[index]?.entry,
+      ];
       if (!first || !last) continue;
       if (isFlow) {
         const [start, end] = next ? [first.start, next.start] : [previous?.end ?? first.start, last.end];
         this.#edits.push({ from: start, to: end, replacement: '' });
       } else if (this.#isFirstOnLine(first.start)) {
-        for (const { start, end } of run)
+        for (const { start, end } of removedEntries)
           this.#edits.push({ from: this.#lineStart(start), to: this.#nextLine(end, start), replacement: '' });
       } else if (next) this.#edits.push({ from: first.start, to: next.start, replacement: '' });
     }
@@ -228,16 +235,16 @@ class YamlEditor {
   #insertAfter(previous: Entry, column: number, isFlow: boolean, name: string | undefined, value: JsonValue): void {
     if (isFlow) {
       const isOnOwnLine = this.#isFirstOnLine(previous.start);
-      const lead = isOnOwnLine ? `,\n${' '.repeat(column)}` : ', ';
+      const separator = isOnOwnLine ? `,\n${' '.repeat(column)}` : ', ';
       const label = name === undefined ? '' : `${renderKey(name, true)}: `;
-      this.#edits.push({ from: previous.end, to: previous.end, replacement: lead + label + renderFlow(value) });
+      this.#edits.push({ from: previous.end, to: previous.end, replacement: separator + label + renderFlow(value) });
       return;
     }
     const from = this.#nextLine(previous.end, previous.start);
     const replacement = ' '.repeat(column) + this.#renderEntry(column, name, value);
     // The last line of a file may have no line break.
-    const lead = from > 0 && this.text[from - 1] !== '\n' ? '\n' : '';
-    this.#edits.push({ from, to: from, replacement: lead === '' ? `${replacement}\n` : lead + replacement });
+    const separator = from > 0 && this.text[from - 1] !== '\n' ? '\n' : '';
+    this.#edits.push({ from, to: from, replacement: separator === '' ? `${replacement}\n` : separator + replacement });
   }
 
   #insertBefore(next: Entry, column: number, isFlow: boolean, value: JsonValue): void {
@@ -252,8 +259,8 @@ class YamlEditor {
   }
 
   #replaceFlowValue({ valueFrom, lacksColon, end, name }: Entry, value: JsonValue): void {
-    const lead = lacksColon && name !== undefined ? ': ' : name === undefined ? '' : ' ';
-    this.#edits.push({ from: valueFrom, to: end, replacement: lead + renderFlow(value) });
+    const separator = lacksColon && name !== undefined ? ': ' : name === undefined ? '' : ' ';
+    this.#edits.push({ from: valueFrom, to: end, replacement: separator + renderFlow(value) });
   }
 
   /** Replaces the value of a block entry, keeping a trailing comment on its first line. */
@@ -291,7 +298,7 @@ class YamlEditor {
   #columnOf = (offset: number): number => offset - this.#lineStart(offset);
   #isFirstOnLine = (offset: number): boolean => this.text.slice(this.#lineStart(offset), offset).trim() === '';
 
-  /** Returns the start of the line after a node. A block scalar already ends there. */
+  /** Returns the start of the line after a node. The range of a block scalar already ends at that offset. */
   #nextLine(end: number, start: number): number {
     if (end > start && this.text[end - 1] === '\n') return end;
     return Math.min(this.#lineEnd(end) + 1, this.text.length);

@@ -25,8 +25,8 @@ interface ItemToken {
 const triviaTokens: ReadonlySet<string> = new Set(['space', 'newline', 'comment', 'comma']);
 
 /**
- * The text must have been parsed with `keepSourceTokens`. Throws `UnsupportedSyntaxError` for rare forms such as
- * complex keys.
+ * Returns the entries of a collection. The text must have been parsed with `keepSourceTokens`. Throws
+ * `UnsupportedSyntaxError` for rare forms such as complex keys.
  */
 export function entriesOf(collection: YAMLMap | YAMLSeq): readonly Entry[] {
   const { items: tokens = [] } = (collection.srcToken ?? {}) as { readonly items?: readonly ItemToken[] };
@@ -43,26 +43,27 @@ export function entriesOf(collection: YAMLMap | YAMLSeq): readonly Entry[] {
 export class UnsupportedSyntaxError extends Error {}
 
 function toMapEntry({ key, value, srcToken }: Pair<Node, Node | null>): Entry {
-  const { start: before, sep = [] } = (srcToken ?? {}) as ItemToken;
+  const { start: leadingTokens, sep = [] } = (srcToken ?? {}) as ItemToken;
   if (!isScalar(key) && !isAlias(key)) throw new UnsupportedSyntaxError();
   const colon = sep.find(({ type }) => type === 'map-value-ind');
   const valueFrom = colon ? colon.offset + 1 : (key.range?.[1] ?? 0);
-  const properties = endOfProperties(sep, valueFrom);
+  const propertiesEnd = endOfProperties(sep, valueFrom);
   const isMerge = isScalar(key) && key.type === 'PLAIN' && key.source === '<<';
   return {
     name: isMerge || !isScalar(key) ? undefined : String(key.value),
-    start: startOf(key, before),
+    start: startOf(key, leadingTokens),
     valueFrom,
     lacksColon: colon === undefined,
-    end: Math.max(properties, endOf(value, valueFrom)),
+    end: Math.max(propertiesEnd, endOf(value, valueFrom)),
     node: value,
   };
 }
 
-/** An anchor or tag precedes the node's range. */
-const startOf = (node: Node, before: readonly Token[] = []): number =>
-  before.find(({ type }) => !triviaTokens.has(type))?.offset ?? node.range?.[0] ?? 0;
+/** Returns the offset of a node including its anchor or tag, which precede the node's own range. */
+const startOf = (node: Node, leadingTokens: readonly Token[] = []): number =>
+  leadingTokens.find(({ type }) => !triviaTokens.has(type))?.offset ?? node.range?.[0] ?? 0;
 
+/** Returns the offset after the node's anchor and tag, which YAML calls its properties. */
 function endOfProperties(tokens: readonly Token[], from: number): number {
   const last = tokens.findLast(({ type }) => type === 'anchor' || type === 'tag');
   return last ? last.offset + (last.source?.length ?? 0) : from;

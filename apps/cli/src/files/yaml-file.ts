@@ -28,8 +28,8 @@ export const yamlFile: FileFormat = {
     if (isSameJsonValue(before, value)) return text;
     for (const edited of editYaml(text, before, value)) {
       // A string at the end of the file may need a final line break that the file did not have.
-      const found = [edited, `${edited}\n`].find((candidate) => parsesTo(yamlFile, candidate, value));
-      if (found !== undefined) return endsInBlock(found) ? `${found}\n` : found;
+      const validText = [edited, `${edited}\n`].find((candidate) => parsesTo(yamlFile, candidate, value));
+      if (validText !== undefined) return endsInBlock(validText) ? `${validText}\n` : validText;
     }
     throw new FormatError(cannotEditInPlace);
   },
@@ -52,8 +52,8 @@ function parse(text: string): Document.Parsed {
 }
 
 /**
- * Whether the text ends inside a block scalar without a final line break. Our parser adds one to the value, but PyYAML
- * does not.
+ * Whether the text ends inside a block scalar without a final line break. Our parser adds a line break to such a
+ * value, but PyYAML does not.
  */
 function endsInBlock(text: string): boolean {
   if (text.endsWith('\n') || !/[|>]/.test(text)) return false;

@@ -20,20 +20,20 @@ interface Range {
  * second. Entries are identified by indentation alone, so an edit must be verified by parsing the whole text.
  */
 export function findFragment(text: string, before: JsonValue, after: JsonValue): Fragment | undefined {
-  let found: Fragment | undefined;
+  let fragment: Fragment | undefined;
   let scope: Fragment | undefined = { from: 0, to: text.length, before, after };
   while (scope !== undefined) {
     const starts = entryOffsets(text, scope);
     const names = namesOf(scope.before);
     const range = changedRange(scope.before, scope.after);
-    if (!range || starts.length !== names.length) return found;
+    if (!range || starts.length !== names.length) return fragment;
     const { first, last } = range;
     const from: number = starts[first] ?? scope.from;
     const to: number = starts[last + 1] ?? scope.to;
-    found = { from, to, ...sliceValues(scope, names, range) };
-    scope = first === last ? descendInto(text, found, names[first] ?? '') : undefined;
+    fragment = { from, to, ...sliceValues(scope, names, range) };
+    scope = first === last ? descendInto(text, fragment, names[first] ?? '') : undefined;
   }
-  return found;
+  return fragment;
 }
 
 /** Descends into a field whose entries start on the next line. */
@@ -64,10 +64,11 @@ function entryOffsets(text: string, { from, to, before }: Fragment): readonly nu
 /** Returns the range of changed entries, plus one neighbor on each side if entries are added or removed. */
 function changedRange(before: JsonValue, after: JsonValue): Range | undefined {
   if (isJsonArray(before) && isJsonArray(after)) {
-    const shorter = Math.min(before.length, after.length);
+    const minLength = Math.min(before.length, after.length);
     let [head, tail] = [0, 0];
-    while (head < shorter && isSameJsonValue(before[head] ?? null, after[head] ?? null)) head++;
-    while (tail < shorter - head && isSameJsonValue(before.at(-1 - tail) ?? null, after.at(-1 - tail) ?? null)) tail++;
+    while (head < minLength && isSameJsonValue(before[head] ?? null, after[head] ?? null)) head++;
+    while (tail < minLength - head && isSameJsonValue(before.at(-1 - tail) ?? null, after.at(-1 - tail) ?? null))
+      tail++;
     const padding = before.length === after.length ? 0 : 1;
     return clampRange(before.length, head - padding, before.length - 1 - tail + padding);
   }
@@ -97,8 +98,8 @@ function sliceValues(
       before: before.slice(first, last + 1),
       after: after.slice(first, after.length - (before.length - 1 - last)),
     };
-  const others = new Set(names.filter((_, index) => index < first || index > last));
+  const namesOutsideRange = new Set(names.filter((_, index) => index < first || index > last));
   const pick = (value: JsonValue): JsonValue =>
-    Object.fromEntries(Object.entries(value as object).filter(([name]) => !others.has(name))) as JsonValue;
+    Object.fromEntries(Object.entries(value as object).filter(([name]) => !namesOutsideRange.has(name))) as JsonValue;
   return { before: pick(before), after: pick(after) };
 }

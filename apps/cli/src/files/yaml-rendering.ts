@@ -15,8 +15,8 @@ export interface Style {
 
 export function detectStyle(text: string): Omit<Style, 'hasBlocks'> {
   const step = /^( +)[^\s#-]/m.exec(text)?.[1]?.length ?? 2;
-  const isFlush = /^( *)[^ #-][^\n]*:[ \t]*(?:#[^\n]*)?\n(?:[ \t]*(?:#[^\n]*)?\n)*\1- /m.test(text);
-  return { indent: Math.min(Math.max(step, 2), 8), indentSeq: !isFlush };
+  const hasUnindentedSequences = /^( *)[^ #-][^\n]*:[ \t]*(?:#[^\n]*)?\n(?:[ \t]*(?:#[^\n]*)?\n)*\1- /m.test(text);
+  return { indent: Math.min(Math.max(step, 2), 8), indentSeq: !hasUnindentedSequences };
 }
 
 export const isScalarValue = (value: JsonValue): boolean => !isJsonArray(value) && !isJsonObject(value);
@@ -35,9 +35,9 @@ export function renderAfterIndicator(indicator: ':' | '-', value: JsonValue, col
 }
 
 /** Renders a whole document, ending with a line break. */
-export function renderDocument(value: JsonValue, { hasBlocks, ...style }: Style): string {
+export function renderDocument(value: JsonValue, { hasBlocks: allowsBlockScalars, ...style }: Style): string {
   const document = parseDocument(yamlText(value), { schema: 'failsafe' });
-  if (!hasBlocks) quoteBlocks(document);
+  if (!allowsBlockScalars) quoteBlocks(document);
   return escapeLegacyLineBreaks(document.toString({ lineWidth: 0, ...style }));
 }
 
@@ -72,7 +72,7 @@ export function renderScalar(value: JsonValue, previousType: Scalar['type'], isF
 }
 
 const escapeChar = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
-/** Escapes the extra line breaks of YAML 1.1. They only occur inside double quotes. */
+/** Escapes the characters that only YAML 1.1 treats as line breaks. They only occur inside double quotes. */
 const escapeLegacyLineBreaks = (text: string): string => text.replace(/[\u0085\u2028\u2029]/g, escapeChar);
 
 /** Characters that are invisible, or that some parsers reject. */

@@ -24,18 +24,18 @@ export function startProgram(
 }
 
 /** Every system allows this many bytes of arguments and variables. */
-const safeBytes = 30_000;
+const guaranteedBytes = 30_000;
 /** Room for the program's full path and its process tree marker. */
 const reserveBytes = 4_200;
 
 /**
- * The limit depends on the system and the stack size, so probe it by starting a no-op shell with arguments of the same
- * size.
+ * Whether the command can be started with these variables. The size limit depends on the system and the stack size, so
+ * it is probed by starting a no-op shell with arguments of the same size.
  */
 export function fitsInEnvironment(command: readonly string[], variables: NodeJS.ProcessEnv): boolean {
   const texts = [...command, ...Object.entries(variables).map(([name, value]) => `${name}=${value}`)];
   const sizes = [reserveBytes, ...texts.map((text) => Buffer.byteLength(text))];
-  if (sizes.reduce((sum, size) => sum + size) < safeBytes) return true;
+  if (sizes.reduce((sum, size) => sum + size) < guaranteedBytes) return true;
   const padding = sizes.map((size) => 'x'.repeat(size));
   const { error } = spawnSync('/bin/sh', ['-c', ':', ...padding], { env: {}, stdio: 'ignore' });
   return (error as NodeJS.ErrnoException | undefined)?.code !== 'E2BIG';

@@ -32,30 +32,30 @@ export function configVariables(
   safeEnv: boolean,
 ): ConfigVariables {
   const variables: Record<string, string> = {};
-  const origins = new Map<string, string>();
+  const keyByVariable = new Map<string, string>();
   const nested: string[] = [];
-  const misnamed: string[] = [];
-  const long: string[] = [];
-  const withNul: string[] = [];
+  const invalidNames: string[] = [];
+  const tooLong: string[] = [];
+  const fieldsWithNul: string[] = [];
   const unsafe: string[] = [];
   const clashes: { name: string; first: string; other: string }[] = [];
   for (const { key, content } of configs) {
     const converted = toEnvVariables(isJsonObject(content) ? content : { [key]: content });
     nested.push(...converted.nested.map((name) => `${key}#/${name}`));
-    misnamed.push(...converted.invalidNames.map((name) => `${key}#/${name}`));
+    invalidNames.push(...converted.invalidNames.map((name) => `${key}#/${name}`));
     for (const [name, text] of Object.entries(converted.texts)) {
-      const first = origins.get(name);
+      const firstKey = keyByVariable.get(name);
       if (isUnsafeVariable(name)) {
         unsafe.push(`${key}#/${name}`);
         if (safeEnv) continue;
       }
-      if (isTooLong(name, text)) long.push(`${key}#/${name}`);
-      else if (text.includes('\0')) withNul.push(`${key}#/${name}`);
-      else if (first === undefined) {
+      if (isTooLong(name, text)) tooLong.push(`${key}#/${name}`);
+      else if (text.includes('\0')) fieldsWithNul.push(`${key}#/${name}`);
+      else if (firstKey === undefined) {
         setOwnField(variables, name, text);
-        origins.set(name, key);
-      } else if (variables[name] !== text) clashes.push({ name, first, other: key });
+        keyByVariable.set(name, key);
+      } else if (variables[name] !== text) clashes.push({ name, first: firstKey, other: key });
     }
   }
-  return { variables, nested, invalidNames: misnamed, long, withNul, unsafe, clashes };
+  return { variables, nested, invalidNames, long: tooLong, withNul: fieldsWithNul, unsafe, clashes };
 }

@@ -1,14 +1,18 @@
 import { accessSync, constants } from 'node:fs';
 import { forwardedSignals } from '../command-line/signals';
 
-/** Carries the variables that the shell would drop or change, as JSON. Null means that a variable was not set. */
-const savedVariable = 'CG_INIT_SAVED_ENV';
-const changedByShell = ['_', 'IFS', 'LINENO', 'OLDPWD', 'OPTIND', 'PPID', 'PS1', 'PS2', 'PS4', 'PWD', 'SHLVL'];
+/**
+ * This variable carries, as JSON, the variables that the init shell would drop or change. Null means that a variable
+ * was not set.
+ */
+const savedEnvVariable = 'CG_INIT_SAVED_ENV';
+const variablesChangedByShell = ['_', 'IFS', 'LINENO', 'OLDPWD', 'OPTIND', 'PPID', 'PS1', 'PS2', 'PS4', 'PWD', 'SHLVL'];
 
 /**
- * `wait` reaps every child of the shell, including orphans, and returns early after a trap. If the child exits at that
- * moment, only the last `wait` gets its status; otherwise the last one may fail with 127. A background job needs stdin
- * passed explicitly.
+ * A minimal init: it starts the command, forwards signals to it, and exits with its code. `wait` reaps every child of
+ * the shell, including orphans, but returns early after a trap, so it runs in a loop. If the command exits during a
+ * trap, only the final `wait` gets its status; otherwise the final `wait` may fail with 127, which is ignored. A
+ * background job needs stdin passed explicitly.
  */
 const initScript = `exec 3<&0
 "$@" <&3 3<&- &
@@ -33,14 +37,16 @@ export function runUnderInit(): void {
   const { execve } = process as { execve?: Execve };
   if (process.pid !== 1 || !execve || !hasShell()) return;
   const { execPath, execArgv, argv, env } = process;
-  const unportable = Object.keys(env).filter((name) => !/^[A-Za-z_]\w*$/.test(name));
-  const saved = Object.fromEntries([...changedByShell, ...unportable].map((name) => [name, env[name] ?? null]));
+  const nonShellNames = Object.keys(env).filter((name) => !/^[A-Za-z_]\w*$/.test(name));
+  const saved = Object.fromEntries(
+    [...variablesChangedByShell, ...nonShellNames].map((name) => [name, env[name] ?? null]),
+  );
   // In the standalone build, argv[1] repeats the executable's path instead of naming a script.
   const isStandalone = process.getBuiltinModule('node:sea').isSea();
   const command = [execPath, ...execArgv, ...argv.slice(isStandalone ? 2 : 1)];
   execve('/bin/sh', ['sh', '-c', initScript, 'cg-init', ...command], {
     ...env,
-    [savedVariable]: JSON.stringify(saved),
+    [savedEnvVariable]: JSON.stringify(saved),
   });
 }
 
@@ -52,15 +58,15 @@ export const initWarning = (): string | undefined =>
     : undefined;
 
 function restoreVariables(): void {
-  const saved = process.env[savedVariable];
+  const saved = process.env[savedEnvVariable];
   if (saved === undefined) return;
-  delete process.env[savedVariable];
+  delete process.env[savedEnvVariable];
   for (const [name, value] of Object.entries(JSON.parse(saved) as Record<string, string | null>))
     if (value === null) delete process.env[name];
     else process.env[name] = value;
 }
 
-/** Checked first, because a failed `execve` aborts the process. */
+/** Whether /bin/sh can be executed. This must be checked beforehand, because a failed `execve` aborts the process. */
 function hasShell(): boolean {
   try {
     accessSync('/bin/sh', constants.X_OK);

@@ -10,7 +10,10 @@ export interface ProcessEntry {
   readonly session: number;
   /** The foreground process group of its terminal. */
   readonly foregroundGroup: number;
-  /** Only for comparisons: it distinguishes a process from a later one with the same PID. */
+  /**
+   * Distinguishes a process from a later one with the same PID. The unit depends on the platform, so use it only for
+   * comparisons.
+   */
   readonly startedAt: number;
 }
 
@@ -49,7 +52,8 @@ function readEntry(pid: number): ProcessEntry | undefined {
   const numbers = fields.map(Number);
   const [parent = 0, group = 0, session = 0, , foregroundGroup = 0] = numbers;
   const [threads = 0, , startedAt = 0] = numbers.slice(16);
-  // A process shows as a zombie once its main thread has exited, but holds its ports until the last thread has.
+  // A process shows as a zombie once its main thread has exited, but it holds its ports until its last thread has
+  // exited.
   if (stat === '' || ((state === 'Z' || state === 'X') && threads <= 1)) return undefined;
   return { pid, name: stat.slice(stat.indexOf('(') + 1, nameEnd), parent, group, session, foregroundGroup, startedAt };
 }

@@ -7,7 +7,7 @@ import { isStopSignal } from '../command-line/signals';
 import type { ProcessEntry } from './process-table';
 import { handlesSignal, hasVariable, ignoresSignal, listProcesses } from './process-table';
 
-const pollMs = 50;
+const pollIntervalMs = 50;
 /** A process that outlives SIGKILL for this long belongs to another user, or is stuck in the kernel. */
 const killTimeoutMs = 10_000;
 
@@ -30,8 +30,9 @@ export interface StopOptions {
 }
 
 /**
- * A command and every process that it starts. A process belongs to the tree if it is in the command's session, descends from
- * a member, or has inherited the tree's marker variable. The marker finds daemons, which have left both session and parent.
+ * A command and every process that it starts. A process is a member of the tree if it is in the command's session,
+ * descends from a member, or has inherited the tree's marker variable. The marker finds daemons, which have left the
+ * session and no longer have a member as their parent.
  */
 export class ProcessTree {
   readonly child: ChildProcess;
@@ -39,9 +40,9 @@ export class ProcessTree {
   readonly #sharesTerminal: boolean;
   readonly #watchdog: ChildProcess | undefined;
   /** Members that were seen before, with their start times. They stay members when their parent exits. */
-  #known = new Map<number, number>();
-  /** Members that have received a stop signal. A second one could cut their graceful shutdown short. */
-  readonly #stopping = new Set<number>();
+  #knownMembers = new Map<number, number>();
+  /** Members that have received a stop signal. A second signal could cut their graceful shutdown short. */
+  readonly #stoppingPids = new Set<number>();
 
   constructor(name: string, args: readonly string[], { env, stdio, sharesTerminal }: TreeOptions) {
     this.#sharesTerminal = sharesTerminal;
@@ -52,7 +53,7 @@ export class ProcessTree {
   /** Forwards a signal that `cg` has received. */
   forward(signal: NodeJS.Signals): void {
     const table = listProcesses();
-    const members = this.#members(table);
+    const members = this.#findMembers(table);
     if (this.#isFromTerminal(signal, table)) {
       if (!isStopSignal(signal)) return;
       const group = table?.find(isSelf)?.group;
@@ -62,7 +63,7 @@ export class ProcessTree {
       );
     } else if (isStopSignal(signal)) this.#signalAll(members, signal);
     else {
-      const handlers = topmostHandlers(members, signal);
+      const handlers = findTopmostHandlers(members, signal);
       if (handlers.length === 0) this.child.kill(signal);
       for (const { pid } of handlers) send(pid, signal);
     }
@@ -73,7 +74,7 @@ export class ProcessTree {
     const killAt = performance.now() + timeoutMs;
     for (let giveUpAt = Infinity, isFirst = true; ; isFirst = false) {
       const table = listProcesses();
-      const members = this.#members(table).filter((member) => !(sparesDaemons && this.#isDaemon(member, table)));
+      const members = this.#findMembers(table).filter((member) => !(sparesDaemons && this.#isDaemon(member, table)));
       if (members.length === 0 || performance.now() > giveUpAt) return members.map(({ pid }) => Math.abs(pid));
       if (isFirst || performance.now() < killAt) this.#terminate(members);
       else {
@@ -83,13 +84,13 @@ export class ProcessTree {
         }
         this.#signalAll(members, 'SIGKILL');
       }
-      await wait(pollMs);
+      await wait(pollIntervalMs);
     }
   }
 
   /** The PIDs of all live members. */
   pids(): readonly number[] {
-    return this.#members(listProcesses()).map(({ pid }) => Math.abs(pid));
+    return this.#findMembers(listProcesses()).map(({ pid }) => Math.abs(pid));
   }
 
   /** Stops supervising. Members that are still running are left alone, even when `cg` exits. */
@@ -99,12 +100,12 @@ export class ProcessTree {
   }
 
   #terminate(members: readonly ProcessEntry[]): void {
-    if (this.#stopping.size === 0) return this.#signalAll(members, 'SIGTERM');
+    if (this.#stoppingPids.size === 0) return this.#signalAll(members, 'SIGTERM');
     // Processes started by a stopping member are part of its shutdown.
-    const stopping = withDescendants(members, ({ pid }) => this.#stopping.has(pid));
-    const others = members.filter((member) => !stopping.includes(member));
-    this.#markStopping(others, 'SIGTERM');
-    for (const { pid } of others) send(pid, 'SIGTERM');
+    const stopping = withDescendants(members, ({ pid }) => this.#stoppingPids.has(pid));
+    const unsignaledMembers = members.filter((member) => !stopping.includes(member));
+    this.#markStopping(unsignaledMembers, 'SIGTERM');
+    for (const { pid } of unsignaledMembers) send(pid, 'SIGTERM');
   }
 
   #signalAll(members: readonly ProcessEntry[], signal: NodeJS.Signals): void {
@@ -117,10 +118,10 @@ export class ProcessTree {
 
   #markStopping(members: readonly ProcessEntry[], signal: NodeJS.Signals): void {
     // The background jobs of a shell script ignore SIGINT and SIGQUIT, so they still need SIGTERM.
-    for (const { pid } of members) if (signal === 'SIGTERM' || !ignoresSignal(pid, signal)) this.#stopping.add(pid);
+    for (const { pid } of members) if (signal === 'SIGTERM' || !ignoresSignal(pid, signal)) this.#stoppingPids.add(pid);
   }
 
-  #members(table: readonly ProcessEntry[] | undefined): readonly ProcessEntry[] {
+  #findMembers(table: readonly ProcessEntry[] | undefined): readonly ProcessEntry[] {
     const { pid: root, exitCode, signalCode } = this.child;
     if (root === undefined) return [];
     const isRunning = exitCode === null && signalCode === null;
@@ -131,16 +132,16 @@ export class ProcessTree {
       const exists = this.#sharesTerminal ? isRunning : send(pid, 0);
       return exists ? [{ pid, name: '', parent: 0, group: 0, session: root, foregroundGroup: 0, startedAt: 0 }] : [];
     }
-    const ownStart = table.find(isSelf)?.startedAt ?? 0;
+    const cgStartedAt = table.find(isSelf)?.startedAt ?? 0;
     const members = withDescendants(
       table,
       ({ pid, session, startedAt }) =>
         (isRunning && pid === root) ||
         (!this.#sharesTerminal && session === root) ||
-        this.#known.get(pid) === startedAt ||
-        (startedAt >= ownStart && hasVariable(pid, this.#marker)),
+        this.#knownMembers.get(pid) === startedAt ||
+        (startedAt >= cgStartedAt && hasVariable(pid, this.#marker)),
     );
-    this.#known = new Map(members.map(({ pid, startedAt }) => [pid, startedAt]));
+    this.#knownMembers = new Map(members.map(({ pid, startedAt }) => [pid, startedAt]));
     return members;
   }
 
@@ -162,20 +163,21 @@ function withDescendants(
   table: readonly ProcessEntry[],
   isRoot: (entry: ProcessEntry) => boolean,
 ): readonly ProcessEntry[] {
-  const found = new Set(table.filter(isRoot));
+  const entries = new Set(table.filter(isRoot));
   // The loop also visits the entries that it adds.
-  for (const { pid } of found) for (const entry of table) if (entry.parent === pid) found.add(entry);
-  return [...found];
+  for (const { pid } of entries) for (const entry of table) if (entry.parent === pid) entries.add(entry);
+  return [...entries];
 }
 
 /**
- * A signal such as SIGHUP is meant for the server. It would kill the start script above it, and often the workers below it.
- * npm only appears to handle SIGUSR1: like any Node program, it would open its debugger.
+ * Returns the topmost members that handle the signal. A signal such as SIGHUP is meant for the service's main process:
+ * it would kill the start script above that process, and often the workers below it. npm is skipped, because it only
+ * appears to handle SIGUSR1: like any Node program, it would open its debugger.
  */
-function topmostHandlers(members: readonly ProcessEntry[], signal: NodeJS.Signals): readonly ProcessEntry[] {
+function findTopmostHandlers(members: readonly ProcessEntry[], signal: NodeJS.Signals): readonly ProcessEntry[] {
   const handlers = members.filter(({ pid, name }) => !/^npm\b/.test(name) && handlesSignal(pid, signal));
-  const below = withDescendants(members, ({ parent }) => handlers.some(({ pid }) => pid === parent));
-  return handlers.filter((handler) => !below.includes(handler));
+  const handlerDescendants = withDescendants(members, ({ parent }) => handlers.some(({ pid }) => pid === parent));
+  return handlers.filter((handler) => !handlerDescendants.includes(handler));
 }
 
 /** Returns false if there is no such process, or if it belongs to another user. */
@@ -188,9 +190,9 @@ function send(pid: number, signal: NodeJS.Signals | 0): boolean {
 }
 
 /**
- * SIGKILL cannot be forwarded, and sending it to the group of `cg` does not reach the command's group. This shell
- * blocks on a pipe that closes when `cg` dies, and then kills the command's group. An image without a shell has no
- * watchdog.
+ * Starts a shell that kills the command's process group when `cg` dies. It is needed because `cg` cannot forward
+ * SIGKILL, and a SIGKILL to the group of `cg` does not reach the command's group. The shell blocks on a pipe that
+ * closes when `cg` dies. A container image without a shell has no watchdog.
  */
 function startWatchdog(group: number): ChildProcess {
   const script = 'read -r line; kill -s KILL -- "-$1"';

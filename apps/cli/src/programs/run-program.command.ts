@@ -23,10 +23,10 @@ import { describeUnsafeVariables, withoutUnsafeVariables } from './unsafe-variab
  * Fails if the program would get an unresolved secret reference, because users cannot read secret values. A variable
  * that the user has already set replaces the field of the same name.
  */
-function requireSecretValues(secrets: readonly SecretReference[], { name }: Project, isMounted: boolean): void {
+function requireSecretValues(secrets: readonly SecretReference[], { name }: Project, hasMountFile: boolean): void {
   const variableOf = ({ pointer }: SecretReference): string | undefined => tokensOf(pointer)?.[0];
   const missing = secrets.filter((secret) => {
-    if (isMounted) return true;
+    if (hasMountFile) return true;
     // Nested values do not become variables.
     return (tokensOf(secret.pointer)?.length ?? 0) < 2 && process.env[variableOf(secret) ?? ''] === undefined;
   });
@@ -40,7 +40,7 @@ function requireSecretValues(secrets: readonly SecretReference[], { name }: Proj
     hangingIndent([
       `${missing.map(formatReferencePath).join(', ')} ${predicate}. Only services can read ${valuePhrase}, using the API key of ${name}.`,
       'To run a program with secrets resolved, use the agent: cg agent --safe-env --restart',
-      ...(variable === undefined || isMounted
+      ...(variable === undefined || hasMountFile
         ? ['Or select only configs without secrets.']
         : [`To use your own value, set the variable ${variable} before running cg run.`]),
     ]),
@@ -54,7 +54,7 @@ interface Options {
 
 /** How long the remaining processes may take to exit after a signal has terminated the command. */
 const stopTimeoutMs = 30_000;
-const advice = 'Select only the configs that it needs: cg run KEY --safe-env -- ...';
+const tooManyVariablesHint = 'Select only the configs that it needs: cg run KEY --safe-env -- ...';
 
 export const runCommand = (): Command =>
   defineCommand('run', 'Run a command with configs as environment variables, and exit with its exit code', [
@@ -76,7 +76,7 @@ export const runCommand = (): Command =>
         const { mount, safeEnv } = options;
         const argv = process.argv.slice(2);
         const commandLine = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
-        const [name, ...rest] = commandLine;
+        const [name, ...args] = commandLine;
         if (name === undefined)
           stop('failed', 'Specify the command after --, for example: cg run checkout --safe-env -- node server.js');
         const keys = words.slice(0, words.length - commandLine.length).map(requireKey);
@@ -90,7 +90,7 @@ export const runCommand = (): Command =>
         if (warning !== undefined) out.message(warning);
         let result: ProgramResult;
         try {
-          result = await supervise(startProgram(name, rest, variables, advice), name, out);
+          result = await supervise(startProgram(name, args, variables, tooManyVariablesHint), name, out);
         } finally {
           if (mount !== undefined) rmSync(mount, { force: true });
         }
@@ -107,11 +107,16 @@ function buildVariables(
   out: Output,
   { mount, safeEnv }: Options,
 ): Readonly<Record<string, string>> {
-  const isMounted = mount !== undefined;
-  const { variables, nested, invalidNames, long, withNul, unsafe, clashes } = configVariables(
-    configs,
-    safeEnv === true,
-  );
+  const hasMountFile = mount !== undefined;
+  const {
+    variables,
+    nested,
+    invalidNames,
+    long: tooLong,
+    withNul: fieldsWithNul,
+    unsafe,
+    clashes,
+  } = configVariables(configs, safeEnv === true);
   const [clash] = clashes;
   if (clash)
     stop(
@@ -119,22 +124,22 @@ function buildVariables(
       `${clash.first} and ${clash.other} define ${clash.name} with different values. Select one of them: cg run ` +
         `${clash.other} --safe-env -- ...`,
     );
-  if (long.length > 0 && !isMounted)
+  if (tooLong.length > 0 && !hasMountFile)
     stop(
       'failed',
-      `Too long for an environment variable: ${long.join(', ')}. Use --mount FILE to pass them in a file.`,
+      `Too long for an environment variable: ${tooLong.join(', ')}. Use --mount FILE to pass them in a file.`,
     );
-  if (long.length > 0)
-    out.message(`Written only to the file because they are too long for variables: ${long.join(', ')}.`);
-  if (withNul.length > 0 && !isMounted)
+  if (tooLong.length > 0)
+    out.message(`Written only to the file because they are too long for variables: ${tooLong.join(', ')}.`);
+  if (fieldsWithNul.length > 0 && !hasMountFile)
     stop(
       'failed',
-      `A variable cannot contain a NUL character: ${withNul.join(', ')}. Correct the value, or use --mount FILE.`,
+      `A variable cannot contain a NUL character: ${fieldsWithNul.join(', ')}. Correct the value, or use --mount FILE.`,
     );
-  if (withNul.length > 0)
-    out.message(`Written only to the file because they contain a NUL character: ${withNul.join(', ')}.`);
+  if (fieldsWithNul.length > 0)
+    out.message(`Written only to the file because they contain a NUL character: ${fieldsWithNul.join(', ')}.`);
   if (unsafe.length > 0) out.message(describeUnsafeVariables(unsafe, safeEnv === true));
-  if (isMounted) return variables;
+  if (hasMountFile) return variables;
   const reportSkipped = (reason: string, paths: readonly string[]): void => {
     if (paths.length > 0)
       out.message(
@@ -155,9 +160,9 @@ function buildVariables(
 function writeMount(file: string, configs: readonly StoredConfig[], isSingleConfig: boolean, safeEnv: boolean): void {
   const extension = extname(file).slice(1);
   if (!isExtension(extension)) stop('failed', `${file} must end in .json, .yaml or .env.`);
-  const all: Record<string, JsonValue> = {};
-  for (const { key, content } of configs) setOwnField(all, key, content);
-  const value = isSingleConfig ? (configs[0]?.content ?? null) : all;
+  const contentByKey: Record<string, JsonValue> = {};
+  for (const { key, content } of configs) setOwnField(contentByKey, key, content);
+  const value = isSingleConfig ? (configs[0]?.content ?? null) : contentByKey;
   let descriptor: number | undefined;
   try {
     const text = fileFormats[extension].write(safeEnv && extension === 'env' ? withoutUnsafeVariables(value) : value);
@@ -183,22 +188,23 @@ interface ProgramResult {
 }
 
 /**
- * Forwards signals until the command exits. If a signal terminated it, its other processes are stopped too. If it exits
- * by itself, they are left running, as a shell would do: `cg run -- pg_ctl start` depends on that.
+ * Forwards signals until the command exits. If a signal terminated the command, the processes that it started are
+ * stopped too. If the command exits by itself, they are left running, as a shell would do: `cg run -- pg_ctl start`
+ * depends on that.
  */
 function supervise(tree: ProcessTree, name: string, out: Output): Promise<ProgramResult> {
-  const received = new Set<NodeJS.Signals>();
+  const receivedSignals = new Set<NodeJS.Signals>();
   return withSignalHandler(
     (signal) => {
-      received.add(signal);
+      receivedSignals.add(signal);
       tree.forward(signal);
     },
     async () => {
       const code = await waitForExitCode(tree.child, name);
-      const signal = [...received].find((candidate) => toShellExitCode(null, candidate) === code);
-      if (signal !== undefined || [...received].some(isStopSignal)) {
+      const signal = [...receivedSignals].find((candidate) => toShellExitCode(null, candidate) === code);
+      if (signal !== undefined || [...receivedSignals].some(isStopSignal)) {
         // Ctrl-C must not close a browser or a build daemon that the command has launched.
-        const survivors = await tree.stop({ timeoutMs: stopTimeoutMs, sparesDaemons: !received.has('SIGTERM') });
+        const survivors = await tree.stop({ timeoutMs: stopTimeoutMs, sparesDaemons: !receivedSignals.has('SIGTERM') });
         if (survivors.length > 0) out.message(`Cannot kill these processes of ${name}: ${survivors.join(', ')}.`);
       }
       await tree.release();

@@ -26,11 +26,12 @@ const unsafeNames = {
 } as const;
 
 const pattern = Object.values(unsafeNames).join(' ').replaceAll(' ', '|').replaceAll('*', '.*');
-const unsafe = new RegExp(`^(?:${pattern})$`, process.platform === 'win32' ? 'i' : '');
+const unsafeNamePattern = new RegExp(`^(?:${pattern})$`, process.platform === 'win32' ? 'i' : '');
 /** Package managers read their settings, such as the script shell, case-insensitively. */
 const packageManagerSetting = /^(?:p?npm_config|yarn)_/i;
 
-export const isUnsafeVariable = (name: string): boolean => unsafe.test(name) || packageManagerSetting.test(name);
+export const isUnsafeVariable = (name: string): boolean =>
+  unsafeNamePattern.test(name) || packageManagerSetting.test(name);
 
 export function withoutUnsafeVariables(content: JsonValue): JsonValue {
   if (!isJsonObject(content)) return content;

@@ -9,6 +9,10 @@ import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-path';
 import { configUrlPath, requireConfig } from '../configs/stored-config';
 
+/**
+ * The running instances of a project's services. `lost` means that an instance disconnected without shutting down, and
+ * `refused` means that its API key is now rejected. Older servers do not send `refused`.
+ */
 export type Instances = ApiSchemas['InstancesDto'];
 
 interface Options {
@@ -34,7 +38,7 @@ export const waitCommand = (): Command =>
       withContext(async ({ api, out, currentProject, progress }, key: string, { version, timeout }: Options) => {
         const project = await currentProject();
         const targetVersion = version ?? (await requireConfig(api, project, requireKey(key))).version;
-        const { modIndex } = await api.get<ApiSchemas['ConfigDto'] | ApiSchemas['RevisionDto']>(
+        const { modIndex } = await api.get<ApiSchemas['RevisionDto']>(
           `${configUrlPath(project, key)}/revisions/${targetVersion}`,
         );
         const deadline = Date.now() + timeout;
@@ -62,7 +66,10 @@ export const waitCommand = (): Command =>
       }),
     );
 
-/** Lists the reasons why some instances may not have the version yet. Only versions that they have reported count. */
+/**
+ * Lists the reasons why some instances may not have the version yet. An instance only counts as updated once it has
+ * reported the version.
+ */
 export function listBlockers(
   { items, unreachableNodes, startingNodes }: Instances,
   modIndex: number,

@@ -13,8 +13,8 @@ export type Project = ApiSchemas['ProjectDto'];
 export async function findProject(api: Api, nameOrId: string | undefined): Promise<Project> {
   if (nameOrId === undefined) return findOnlyProject(api);
   if (isId(nameOrId)) return api.get(`/v1/projects/${nameOrId}`);
-  const found = await findByName(api, nameOrId);
-  if (found) return found;
+  const match = await findByName(api, nameOrId);
+  if (match) return match;
   // Try every slash, because project names may contain slashes too.
   for (let slash = nameOrId.lastIndexOf('/'); slash > 0; slash = nameOrId.lastIndexOf('/', slash - 1)) {
     const parent = await findByName(api, nameOrId.slice(0, slash));
@@ -27,11 +27,12 @@ export async function findProject(api: Api, nameOrId: string | undefined): Promi
 }
 
 export async function findEnvironment(api: Api, parent: Project, name: string): Promise<Project> {
-  // Only administrators may list a project's environments, so use the list of those in which the user has a role.
-  const all = await api.list<Project>('/v1/projects', { include: 'environments' });
-  const environments = all.filter(({ parentId }) => parentId === parent.id);
-  const found = environments.find((environment) => environment.name === name || environment.id === name);
-  if (found) return found;
+  // Only administrators may list a project's environments, so search the environments in which the user has a role
+  // instead.
+  const projects = await api.list<Project>('/v1/projects', { include: 'environments' });
+  const environments = projects.filter(({ parentId }) => parentId === parent.id);
+  const match = environments.find((environment) => environment.name === name || environment.id === name);
+  if (match) return match;
   const names = environments.map((environment) => environment.name).join(', ');
   return stop(
     'failed',
@@ -47,10 +48,10 @@ export async function findEnvironment(api: Api, parent: Project, name: string): 
 export async function findRelative(api: Api, current: Project, nameOrId: string): Promise<Project> {
   const project = isId(nameOrId) ? undefined : await findByName(api, nameOrId);
   if (project) return project;
-  const all = await api.list<Project>('/v1/projects', { include: 'environments' });
+  const projects = await api.list<Project>('/v1/projects', { include: 'environments' });
   const baseProjectId = current.parentId ?? current.id;
   return (
-    all.find(({ name, parentId }) => name === nameOrId && parentId === baseProjectId) ?? findProject(api, nameOrId)
+    projects.find(({ name, parentId }) => name === nameOrId && parentId === baseProjectId) ?? findProject(api, nameOrId)
   );
 }
 
@@ -59,11 +60,13 @@ const findByName = async (api: Api, name: string): Promise<Project | undefined> 
 
 async function findOnlyProject(api: Api): Promise<Project> {
   const { items } = await api.get<ApiSchemas['PageOfProjectDto']>('/v1/projects', { limit: 2 });
-  const [only, other] = items;
-  if (only && !other) return only;
+  const [firstProject, secondProject] = items;
+  if (firstProject && !secondProject) return firstProject;
   return stop(
     'failed',
-    only ? `Specify a project with --project or CG_PROJECT. ${await describeProjects(api)}` : describeNoProjects(api),
+    firstProject
+      ? `Specify a project with --project or CG_PROJECT. ${await describeProjects(api)}`
+      : describeNoProjects(api),
   );
 }
 

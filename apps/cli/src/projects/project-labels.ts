@@ -7,8 +7,8 @@ export async function loadProjectLabels(
   items: readonly { readonly projectId: string }[],
 ): Promise<((projectId: string) => string) | undefined> {
   if (new Set(items.map(({ projectId }) => projectId)).size < 2) return undefined;
-  const all = await api.list<Project>('/v1/projects', { include: 'environments' });
-  const projects = new Map(all.map((project) => [project.id, project]));
+  const projectList = await api.list<Project>('/v1/projects', { include: 'environments' });
+  const projects = new Map(projectList.map((project) => [project.id, project]));
   return (projectId) => {
     const { name = projectId, parentId = null } = projects.get(projectId) ?? {};
     const parent = parentId === null ? undefined : projects.get(parentId);

@@ -23,7 +23,7 @@ export const projectCommand = (): Command =>
     listCommand(),
     createCommand(),
     renameCommand(),
-    keyCommand(),
+    newKeyCommand(),
     deleteCommand(),
     restoreCommand(),
   ]);
@@ -77,7 +77,7 @@ const renameCommand = (): Command =>
       }),
     );
 
-const keyCommand = (): Command =>
+const newKeyCommand = (): Command =>
   defineCommand('new-key', 'Rotate the API key of a project or environment and print the new key', [
     '# Give services a day to switch to the new key',
     'cg project new-key shop/production --grace 24h',
@@ -93,10 +93,14 @@ const keyCommand = (): Command =>
     )
     .action(
       withContext(
-        async ({ api, out }, projectName: string, { grace, yes }: { readonly grace?: number; readonly yes?: true }) => {
+        async (
+          { api, out },
+          projectName: string,
+          { grace: graceMs, yes }: { readonly grace?: number; readonly yes?: true },
+        ) => {
           const project = await findProject(api, projectName);
-          if (grace === undefined && !yes) await requireUnused(api, project, projectName);
-          const graceSeconds = grace === undefined ? undefined : Math.ceil(grace / 1_000);
+          if (graceMs === undefined && !yes) await requireUnused(api, project, projectName);
+          const graceSeconds = graceMs === undefined ? undefined : Math.ceil(graceMs / 1_000);
           const path = `${projectPath(project)}/api-key/regenerate`;
           const rotated = await api.change<ApiSchemas['RegeneratedApiKeyDto']>('POST', path, {
             gracePeriodSeconds: graceSeconds,

@@ -14,8 +14,8 @@ interface KeyContext {
 }
 
 /**
- * Prints a new API key, or explains how to get another one if it was lost. The response to a retried request
- * does not contain the key.
+ * Prints a new API key. If the first response was lost, the response to the retry does not contain the key, so this
+ * explains how to get another one.
  */
 export function showKey(
   out: Output,
@@ -23,10 +23,10 @@ export function showKey(
   { id, projectLabel, graceSeconds, yes }: KeyContext,
 ): Promise<void> {
   // Repeat the grace period in the hint: without it, rotating again would also revoke the key that services still use.
-  const grace = graceSeconds === undefined ? (yes ? ' --yes' : '') : ` --grace ${graceSeconds}s`;
+  const rotationFlags = graceSeconds === undefined ? (yes ? ' --yes' : '') : ` --grace ${graceSeconds}s`;
   return showOnce(out, response, {
     secret: response.apiKey,
     name: `the API key of ${projectLabel}`,
-    recoveryHint: `To generate another one, run: cg project new-key ${id}${grace}`,
+    recoveryHint: `To generate another one, run: cg project new-key ${id}${rotationFlags}`,
   });
 }

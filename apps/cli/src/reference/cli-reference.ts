@@ -59,11 +59,16 @@ function notesOf(command: Command): string[] {
 }
 
 const argumentRows = (command: Command): Row[] =>
-  command.registeredArguments.map((argument) => [`\`${argument.name()}\``, describe(argument)]);
+  command.registeredArguments.map((argument) => [`\`${argument.name()}\``, describeParameter(argument)]);
 
-const optionRow = (option: Option): Row => [`\`${option.flags}\``, describe(option)];
+const optionRow = (option: Option): Row => [`\`${option.flags}\``, describeParameter(option)];
 
-function describe({ description, argChoices, defaultValue, defaultValueDescription }: Argument | Option): string {
+function describeParameter({
+  description,
+  argChoices,
+  defaultValue,
+  defaultValueDescription,
+}: Argument | Option): string {
   const details = [
     ...(argChoices ? [`one of ${argChoices.map((choice) => `\`${choice}\``).join(', ')}`] : []),
     ...(defaultValue === undefined ? [] : [`default \`${defaultValueDescription ?? String(defaultValue)}\``]),
@@ -82,7 +87,9 @@ const formatCode = (language: string, lines: readonly string[]): string =>
 
 function formatTable(header: Row, rows: readonly Row[]): string {
   const widthOf = (column: 0 | 1): number => Math.max(...[header, ...rows].map((row) => row[column].length));
-  const [left, right] = [widthOf(0), widthOf(1)];
-  const rule: Row = ['-'.repeat(left), '-'.repeat(right)];
-  return [header, rule, ...rows].map(([name, text]) => `| ${name.padEnd(left)} | ${text.padEnd(right)} |`).join('\n');
+  const [leftWidth, rightWidth] = [widthOf(0), widthOf(1)];
+  const separatorRow: Row = ['-'.repeat(leftWidth), '-'.repeat(rightWidth)];
+  return [header, separatorRow, ...rows]
+    .map(([name, text]) => `| ${name.padEnd(leftWidth)} | ${text.padEnd(rightWidth)} |`)
+    .join('\n');
 }

@@ -13,7 +13,7 @@ import { confirmDeletion } from '../deletions/deletion-preview';
 import type { Project } from '../projects/find-project';
 import { loadProjectLabels } from '../projects/project-labels';
 
-/** Older servers do not send `projectId`. */
+/** A stored JSON Schema. Older servers do not send `projectId`. */
 type Schema = WithOptional<ApiSchemas['SchemaDto'], 'projectId'>;
 
 const deletedSchemas: DeletedResourceType<Schema & DeletedResource> = {
@@ -59,18 +59,18 @@ const listCommand = (): Command =>
         const items = await api.list<Schema>('/v1/schemas', { projectId: owner?.id });
         if (items.length === 0)
           out.message(owner ? `${owner.name} does not own any schemas.` : 'No schemas exist yet.');
-        const names = await fetchOwnerNames(api, items);
+        const ownerNames = await fetchOwnerNames(api, items);
         out.list(items, {
           NAME: ({ name }) => name,
           VERSION: ({ version }) => version,
           DRAFT: ({ draft }) => draft,
           CHANGED: ({ updatedAt }) => updatedAt,
-          PROJECT: ({ projectId }) => (projectId ? (names.get(projectId) ?? projectId) : null),
+          PROJECT: ({ projectId }) => (projectId ? (ownerNames.get(projectId) ?? projectId) : null),
         });
       }),
     );
 
-/** Schemas belong to base projects, not to environments. */
+/** Returns the project that owns schemas for the current project. Schemas belong to base projects, not to environments. */
 async function findOwner({ api, currentProject }: Context): Promise<Pick<Project, 'id' | 'name'>> {
   const project = await currentProject();
   return project.parentId === null ? project : api.get<Project>(`/v1/projects/${project.parentId}`);
@@ -98,14 +98,14 @@ const writeCommand = (verb: 'create' | 'change', summary: string, examples: Exam
         const { api, out } = context;
         const { value: content } = await readValue(text, file);
         if (verb === 'create') {
-          const created = await create(context, { name, content, note });
+          const created = await createSchema(context, { name, content, note });
           return out.object(created, `Created schema ${name}.`);
         }
         const { id, version: expectedVersion } = await fetchSchema(api, name);
-        const changed = await api
+        const updatedSchema = await api
           .change<Schema>('PUT', `/v1/schemas/${id}`, { content, expectedVersion, note })
           .catch((error: unknown) => rethrowWithBrokenConfigs(api, error));
-        out.object(changed, `Updated schema ${name} to version ${changed.version}.`);
+        out.object(updatedSchema, `Updated schema ${name} to version ${updatedSchema.version}.`);
       }),
     );
 
@@ -120,15 +120,16 @@ async function rethrowWithBrokenConfigs(api: Api, error: unknown): Promise<never
       return `  ${prefix}${key}${path && `#${path}`} ${message}`;
     }),
   );
-  const omitted = lines.length - maxErrorLines;
-  error.advice = [...lines.slice(0, maxErrorLines), ...(omitted > 0 ? [`  and ${omitted} more`] : [])];
+  const omittedCount = lines.length - maxErrorLines;
+  error.advice = [...lines.slice(0, maxErrorLines), ...(omittedCount > 0 ? [`  and ${omittedCount} more`] : [])];
   throw error;
 }
 
 /**
- * Without `--project`, a system administrator's schema has no owner, and another user's belongs to the current project.
+ * Creates a schema. Without `--project`, it first tries to create the schema without an owner, which only system
+ * administrators may do. Otherwise the schema belongs to the current project.
  */
-async function create(context: Context, body: object): Promise<Schema> {
+async function createSchema(context: Context, body: object): Promise<Schema> {
   const { api, projectFlag } = context;
   const send = (extraFields: object = {}) => api.change<Schema>('POST', '/v1/schemas', { ...body, ...extraFields });
   if (projectFlag === undefined) {

@@ -15,7 +15,7 @@ const formatKeys = (keys: readonly string[]): string =>
 
 type SecretContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 
-/** Reports which configs and instances get the new value, or how to reference the secret if none does. */
+/** Reports which configs and instances get the new value, or how to reference the secret if no config uses it. */
 export async function reportSecretUsage(
   { api, out, targetFlags }: SecretContext,
   project: Project,
@@ -35,10 +35,10 @@ export async function reportSecretUsage(
       `${usedBy.length === 1 ? 'the config that references' : 'the configs that reference'} it: ${formatKeys(usedBy)}.`,
   );
   const { items } = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${project.id}/instances`);
-  const running = items.filter(({ lost }) => !lost).length;
-  if (running > 0)
+  const runningCount = items.filter(({ lost }) => !lost).length;
+  if (runningCount > 0)
     out.message(
-      `In use by ${describeInstances(running)}. To wait until all have the new value, run: cg wait ${first}${targetFlags}`,
+      `In use by ${describeInstances(runningCount)}. To wait until all have the new value, run: cg wait ${first}${targetFlags}`,
     );
 }
 

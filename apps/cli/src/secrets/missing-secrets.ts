@@ -7,8 +7,8 @@ import type { Project } from '../projects/find-project';
 import { listSecrets } from './secrets';
 
 /**
- * Returns a hint for each secret that these errors report as missing. `target` holds the project flags for the
- * suggested command.
+ * Returns a hint for each secret that these errors report as missing. `targetFlags` is appended to the suggested
+ * command.
  */
 export function missingSecretHints(errors: readonly InputError[], targetFlags: string): readonly string[] {
   const names = errors.flatMap(({ keyword, missing }) =>

@@ -24,13 +24,13 @@ export async function readSecret(name: string, file: string | undefined, out: Ou
 async function readValue(name: string, file: string | undefined, out: Output): Promise<string> {
   if (file !== undefined) return requireNonEmpty(decodeText(readBytes(file), file, out), `${file} is empty.`);
   if (process.stdin.isTTY === true) {
-    const typed = await promptFor(`Value of ${name}`, { option: 'standard input or --file', isSecret: true });
-    return requireNonEmpty(typed, 'No value was entered.');
+    const enteredValue = await promptFor(`Value of ${name}`, { option: 'standard input or --file', isSecret: true });
+    return requireNonEmpty(enteredValue, 'No value was entered.');
   }
-  const piped = decodeText(await buffer(process.stdin), 'The piped value', out);
-  // Strip the line break that `echo` adds to a single line. Keep it in multi-line values: an SSH key does not load
-  // without it.
-  return requireNonEmpty(piped.replace(/^([^\n]*?)\r?\n$/, '$1'), 'Standard input is empty.');
+  const pipedValue = decodeText(await buffer(process.stdin), 'The piped value', out);
+  // Strip the line break that `echo` adds to a single line. Keep the final line break of a multi-line value, because
+  // an SSH key does not load without it.
+  return requireNonEmpty(pipedValue.replace(/^([^\n]*?)\r?\n$/, '$1'), 'Standard input is empty.');
 }
 
 const requireNonEmpty = (value: string, reason: string): string =>
@@ -47,7 +47,7 @@ function readBytes(file: string): Buffer {
 /** Windows PowerShell writes UTF-16 with one of these byte-order marks. */
 const utf16Marks: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' };
 
-/** `TextDecoder` removes the byte-order mark. */
+/** Decodes UTF-8, or UTF-16 with a byte-order mark. `TextDecoder` removes the byte-order mark. */
 function decodeText(bytes: Buffer, source: string, out: Output): string {
   const utf16 = utf16Marks[bytes.toString('hex', 0, 2)];
   try {

@@ -19,18 +19,18 @@ export async function requireReferencesKept(
   { api, targetFlags }: ApiContext,
   project: Project,
   current: CurrentConfig,
-  next: JsonValue,
+  newContent: JsonValue,
 ): Promise<void> {
   const becomesString = ({ pointer }: { readonly pointer: string }): boolean =>
-    typeof valueAt(next, tokensOf(pointer) ?? []) === 'string';
+    typeof valueAt(newContent, tokensOf(pointer) ?? []) === 'string';
   if (![...findSecretReferences(current.content)].some(becomesString)) return;
-  const replaced = (await usedSecrets(api, project, [current])).find(becomesString);
-  if (!replaced) return;
-  const { name } = replaced;
+  const replacedReference = (await usedSecrets(api, project, [current])).find(becomesString);
+  if (!replacedReference) return;
+  const { name } = replacedReference;
   stop(
     'failed',
     hangingIndent([
-      `${formatReferencePath(replaced)} references the secret ${name}. Nothing was changed.`,
+      `${formatReferencePath(replacedReference)} references the secret ${name}. Nothing was changed.`,
       `To rotate the secret, run: cg secret set ${shellWord(name)}${targetFlags}`,
       'To replace the reference with plain text that all project members can read, add --plain.',
     ]),

@@ -49,12 +49,12 @@ async function reportMissingSecrets(
   items: readonly Secret[],
 ): Promise<void> {
   if (project.parentId === null) return;
-  const missing = (await listBaseSecrets(api, project.parentId))
+  const missingNames = (await listBaseSecrets(api, project.parentId))
     .map(({ name }) => name)
     .filter((name) => items.every((secret) => secret.name !== name));
-  if (missing.length > 0)
+  if (missingNames.length > 0)
     out.message(
-      `${project.name} is missing these secrets of its base project: ${missing.join(', ')}. To create one, run: ` +
+      `${project.name} is missing these secrets of its base project: ${missingNames.join(', ')}. To create one, run: ` +
         `cg secret set NAME${targetFlags}`,
     );
 }
@@ -123,10 +123,10 @@ const deleteCommand = (): Command =>
     .action(
       withContext(async ({ api, out, currentProject }, name: string, { yes }: { readonly yes?: true }) => {
         const project = await currentProject();
-        const found = (await api.list<Secret>(secretsPath(project))).find((secret) => secret.name === name);
-        if (!found)
+        const existingSecret = (await api.list<Secret>(secretsPath(project))).find((secret) => secret.name === name);
+        if (!existingSecret)
           return stop('failed', `${project.name} has no secret ${name}. Run \`cg secret list\` to see its secrets.`);
-        const { usedBy, version: expectedVersion } = found;
+        const { usedBy, version: expectedVersion } = existingSecret;
         if (usedBy.length > 0)
           stop(
             'failed',

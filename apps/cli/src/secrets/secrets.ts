@@ -6,7 +6,10 @@ import { ApiError } from '../api/api-error';
 import type { StoredConfig } from '../configs/stored-config';
 import type { Project } from '../projects/find-project';
 
-/** A secret's metadata, without its value. */
+/**
+ * A secret's metadata, without its value. `usedBy` has the keys of the configs that reference it. `namedBy` has the
+ * keys of configs that name it but predate the project's first secret, so services get their references unresolved.
+ */
 export type Secret = ApiSchemas['SecretDto'];
 
 export const secretsPath = ({ id }: Pick<Project, 'id'>): string => `/v1/projects/${id}/secrets`;

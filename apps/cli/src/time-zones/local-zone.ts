@@ -27,8 +27,8 @@ export function localZone({ TZ, TZDIR }: NodeJS.ProcessEnv = process.env): TimeZ
   if (setting === undefined) return zoneInFile('/etc/localtime') ?? canonicalZone(runtimeZoneName()) ?? utc;
   if (setting === '') return utc;
   // Node 24 accepts `+03:00` as a name, but Node 20 and the C library do not.
-  const named = /^[A-Za-z]/.test(setting) ? canonicalZone(setting) : undefined;
-  if (named) return named;
+  const ianaZone = /^[A-Za-z]/.test(setting) ? canonicalZone(setting) : undefined;
+  if (ianaZone) return ianaZone;
   const offsetAt = parsePosixRule(setting);
   return offsetAt ? { offsetAt } : zoneInFile(resolve(TZDIR || '/usr/share/zoneinfo', setting));
 }
@@ -39,19 +39,20 @@ function canonicalZone(name: string | undefined): TimeZone | undefined {
   return namedZone(new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone);
 }
 
-/** Returns undefined if Node has no name for the zone, despite the declared type. */
+/** Returns the name of Node's time zone. Despite the declared type, it is undefined if Node has no name for the zone. */
 const runtimeZoneName = (): string | undefined => new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /**
- * A name is used only if it matches the file's content: mounting `/etc/localtime` into a container replaces the content of
- * the file that the link points to, usually `Etc/UTC`.
+ * Reads the zone in a zone file. The zone gets a name only if the named zone's offsets match the file's content,
+ * because mounting `/etc/localtime` into a container replaces the content of the file that the symlink points to,
+ * usually `Etc/UTC`.
  */
 function zoneInFile(path: string): TimeZone | undefined {
   const offsetAt = readZoneFile(path);
   if (!offsetAt) return undefined;
-  const comingYear = Array.from({ length: 53 }, (_, week) => Date.now() + week * 7 * dayMs);
-  const matching = [/\/zoneinfo[^/]*\/(.+)$/.exec(realpathSync(path))?.[1], runtimeZoneName()]
+  const weeklyInstants = Array.from({ length: 53 }, (_, week) => Date.now() + week * 7 * dayMs);
+  const matchingZone = [/\/zoneinfo[^/]*\/(.+)$/.exec(realpathSync(path))?.[1], runtimeZoneName()]
     .map(canonicalZone)
-    .find((zone) => zone && comingYear.every((instant) => zone.offsetAt(instant) === offsetAt(instant)));
-  return matching ?? { offsetAt };
+    .find((zone) => zone && weeklyInstants.every((instant) => zone.offsetAt(instant) === offsetAt(instant)));
+  return matchingZone ?? { offsetAt };
 }

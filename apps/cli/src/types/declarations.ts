@@ -8,38 +8,39 @@ const maxLineLength = 110;
  */
 export class Declarations {
   readonly #names = new Map<TypeName, string>();
-  readonly #taken = new Set<string>();
+  readonly #usedNames = new Set<string>();
   readonly #queue: TypeName[] = [];
 
   /** Declares this type and every type that it references, in order of first use. */
-  write(first: TypeName): string {
-    this.#nameOf(first);
+  write(rootType: TypeName): string {
+    this.#nameOf(rootType);
     const texts: string[] = [];
     for (let next = this.#queue.shift(); next; next = this.#queue.shift()) texts.push(this.#declare(next));
     return texts.join('\n');
   }
 
-  #declare(declared: TypeName): string {
-    const [name, type] = [this.#nameOf(declared), typeOf(declared)];
-    const comment = renderComment(declared.comment, '');
+  #declare(typeName: TypeName): string {
+    const [name, type] = [this.#nameOf(typeName), typeOf(typeName)];
+    const comment = renderComment(typeName.comment, '');
     if (type.is === 'object') return `${comment}export interface ${name} ${this.#render(type, '')}\n`;
-    return `${comment}${this.#withType(`export type ${name} =`, type, '')}`;
+    return `${comment}${this.#renderStatement(`export type ${name} =`, type, '')}`;
   }
 
-  #nameOf(declared: TypeName): string {
-    const known = this.#names.get(declared);
-    if (known !== undefined) return known;
-    const preferredName = typeNameOf(declared.preferredName);
+  #nameOf(typeName: TypeName): string {
+    const existingName = this.#names.get(typeName);
+    if (existingName !== undefined) return existingName;
+    const preferredName = toTypeIdentifier(typeName.preferredName);
     let name = preferredName;
-    for (let n = 2; this.#taken.has(name); n++) name = `${preferredName}${/\d$/.test(preferredName) ? '_' : ''}${n}`;
-    this.#taken.add(name);
-    this.#names.set(declared, name);
-    this.#queue.push(declared);
+    for (let n = 2; this.#usedNames.has(name); n++)
+      name = `${preferredName}${/\d$/.test(preferredName) ? '_' : ''}${n}`;
+    this.#usedNames.add(name);
+    this.#names.set(typeName, name);
+    this.#queue.push(typeName);
     return name;
   }
 
   /** Renders `head`, the type and a semicolon. A long union is split into one member per line. */
-  #withType(head: string, type: Type, indent: string): string {
+  #renderStatement(head: string, type: Type, indent: string): string {
     const line = `${indent}${head} ${this.#render(type, indent)};\n`;
     if (type.is !== 'union' || line.length <= maxLineLength || /[{\n]/.test(line.slice(0, -1))) return line;
     const parts = type.types.map((part) => `\n${indent}  | ${this.#render(part, indent, true)}`);
@@ -76,21 +77,21 @@ export class Declarations {
     }
   }
 
-  #renderObject({ members, others }: Type & { readonly is: 'object' }, outer: string): string {
-    const indent = `${outer}  `;
+  #renderObject({ members, others: indexType }: Type & { readonly is: 'object' }, outerIndent: string): string {
+    const indent = `${outerIndent}  `;
     const lines = members.map(({ name, type, isRequired, comment }) => {
       const head = `${memberName(name)}${isRequired ? '' : '?'}:`;
-      return `${renderComment(comment, indent)}${this.#withType(head, type, indent)}`;
+      return `${renderComment(comment, indent)}${this.#renderStatement(head, type, indent)}`;
     });
-    if (others) lines.push(this.#withType('[k: string]:', indexSignatureType(members, others), indent));
-    return lines.length === 0 ? '{}' : `{\n${lines.join('')}${outer}}`;
+    if (indexType) lines.push(this.#renderStatement('[k: string]:', indexSignatureType(members, indexType), indent));
+    return lines.length === 0 ? '{}' : `{\n${lines.join('')}${outerIndent}}`;
   }
 }
 
 /** TypeScript requires an index signature to cover the named properties too. */
-function indexSignatureType(members: readonly Member[], others: Type): Type {
+function indexSignatureType(members: readonly Member[], indexType: Type): Type {
   const hasOptional = members.some(({ isRequired }) => !isRequired);
-  return union([others, ...members.map(({ type }) => type), ...(hasOptional ? [text('undefined')] : [])]);
+  return union([indexType, ...members.map(({ type }) => type), ...(hasOptional ? [text('undefined')] : [])]);
 }
 
 function typeOf({ preferredName, type }: TypeName): Type {
@@ -115,24 +116,27 @@ function isCircular(type: Type, name: TypeName, seen = new Set<TypeName>()): boo
   return isCircular(typeOf(type.name), name, seen.add(type.name));
 }
 
-function typeNameOf(preferredName: string): string {
-  const words = preferredName
+function toTypeIdentifier(preferredName: string): string {
+  const commentText = preferredName
     .normalize('NFKD')
     .replaceAll(/\p{M}/gu, '')
     .split(/[^A-Za-z0-9]+/)
     .filter((word) => word !== '');
-  const name = words.map((word) => word.slice(0, 1).toUpperCase() + word.slice(1)).join('');
+  const name = commentText.map((word) => word.slice(0, 1).toUpperCase() + word.slice(1)).join('');
   return /^[A-Z]/.test(name) ? name : `Schema${name}`;
 }
 
 const memberName = (name: string): string => (/^[A-Za-z_$][\w$]*$/.test(name) ? name : quote(name));
 
-function renderComment({ text: words, isDeprecated }: Comment, indent: string): string {
-  const lines = (words ?? '')
+function renderComment({ text: commentText, isDeprecated }: Comment, indent: string): string {
+  const lines = (commentText ?? '')
     .trim()
     .replaceAll('*/', '*\\/')
     .split(/\r\n|[\r\n\u2028\u2029]/);
-  const all = [...lines.filter((line) => line !== '' || lines.length > 1), ...(isDeprecated ? ['@deprecated'] : [])];
-  if (all.length === 0) return '';
-  return `${indent}/**\n${all.map((line) => `${`${indent} * ${line}`.trimEnd()}\n`).join('')}${indent} */\n`;
+  const commentLines = [
+    ...lines.filter((line) => line !== '' || lines.length > 1),
+    ...(isDeprecated ? ['@deprecated'] : []),
+  ];
+  if (commentLines.length === 0) return '';
+  return `${indent}/**\n${commentLines.map((line) => `${`${indent} * ${line}`.trimEnd()}\n`).join('')}${indent} */\n`;
 }

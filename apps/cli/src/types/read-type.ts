@@ -6,16 +6,16 @@ import { intersection, isUnknown, never, noComment, quote, text, union, unknown 
 type JsonObject = Readonly<Record<string, unknown>>;
 
 /** The kinds of JSON values, as a bit set. */
-const kinds = { null: 1, boolean: 2, number: 4, string: 8, array: 16, object: 32 } as const;
-type Kind = keyof typeof kinds;
+const kindBits = { null: 1, boolean: 2, number: 4, string: 8, array: 16, object: 32 } as const;
+type Kind = keyof typeof kindBits;
 const allKinds = 63;
 /** The order of kinds in a union, most informative first. */
 const kindOrder: readonly Kind[] = ['object', 'array', 'string', 'number', 'boolean', 'null'];
-const kindsIn = (set: number): readonly Kind[] => kindOrder.filter((kind) => (set & kinds[kind]) !== 0);
+const kindsIn = (kindSet: number): readonly Kind[] => kindOrder.filter((kind) => (kindSet & kindBits[kind]) !== 0);
 
 const openObject: Type = { is: 'object', members: [], others: unknown };
 /** The widest type of each kind. */
-const anyOfKind: Readonly<Record<Kind, Type>> = {
+const widestTypeByKind: Readonly<Record<Kind, Type>> = {
   null: text('null'),
   boolean: text('boolean'),
   number: text('number'),
@@ -23,9 +23,10 @@ const anyOfKind: Readonly<Record<Kind, Type>> = {
   array: { is: 'list', items: unknown },
   object: openObject,
 };
-const anyOf = (set: number): Type => (set === allKinds ? unknown : union(kindsIn(set).map((kind) => anyOfKind[kind])));
+const widestTypeOf = (kindSet: number): Type =>
+  kindSet === allKinds ? unknown : union(kindsIn(kindSet).map((kind) => widestTypeByKind[kind]));
 
-const references = ['$ref', '$dynamicRef', '$recursiveRef'] as const;
+const referenceKeywords = ['$ref', '$dynamicRef', '$recursiveRef'] as const;
 
 /**
  * Converts schemas to types. A type accepts every value that its schema accepts; rules that TypeScript cannot express,
@@ -33,64 +34,66 @@ const references = ['$ref', '$dynamicRef', '$recursiveRef'] as const;
  * only objects), so a schema without `type` also accepts all other kinds, as it does on the server.
  */
 export class TypeReader {
-  readonly #named = new Map<unknown, Map<number, TypeName>>();
-  readonly #kinds = new Map<unknown, number>();
+  readonly #typeNamesBySchema = new Map<unknown, Map<number, TypeName>>();
+  readonly #kindSetBySchema = new Map<unknown, number>();
 
   constructor(private readonly documents: StoredDocuments) {}
 
   /** Returns a named type for the schema, shared by all references to it. */
-  declare(location: SchemaLocation, allowed = allKinds): Type {
+  declare(location: SchemaLocation, allowedKinds = allKinds): Type {
     const { schema, name: preferredName } = location;
-    if (!isObject(schema)) return this.read(location, allowed);
-    const set = allowed & this.#kindsOf(location);
-    const typesByKinds = this.#named.get(schema) ?? new Map<number, TypeName>();
-    this.#named.set(schema, typesByKinds);
-    const known = typesByKinds.get(set);
-    if (known) return { is: 'named', name: known };
+    if (!isObject(schema)) return this.read(location, allowedKinds);
+    const kindSet = allowedKinds & this.#kindsOf(location);
+    const typesByKinds = this.#typeNamesBySchema.get(schema) ?? new Map<number, TypeName>();
+    this.#typeNamesBySchema.set(schema, typesByKinds);
+    const cached = typesByKinds.get(kindSet);
+    if (cached) return { is: 'named', name: cached };
     const name: TypeName = {
       preferredName,
-      comment: commentOf(schema, set === allKinds && hasKeywordsFor(schema, 'object')),
+      comment: commentOf(schema, kindSet === allKinds && hasKeywordsFor(schema, 'object')),
     };
-    typesByKinds.set(set, name);
-    name.type = this.read(location, set);
+    typesByKinds.set(kindSet, name);
+    name.type = this.read(location, kindSet);
     return { is: 'named', name };
   }
 
   /** Returns the type of the values that the schema accepts, restricted to the allowed kinds. */
-  read(location: SchemaLocation, allowed = allKinds): Type {
+  read(location: SchemaLocation, allowedKinds = allKinds): Type {
     const { schema, draft } = location;
     if (schema === false) return never;
-    if (!isObject(schema)) return anyOf(allowed);
-    const set = allowed & this.#kindsOf(location);
-    if (set === 0) return never;
-    const reference = this.#reference(schema, draft, set);
+    if (!isObject(schema)) return widestTypeOf(allowedKinds);
+    const kindSet = allowedKinds & this.#kindsOf(location);
+    if (kindSet === 0) return never;
+    const reference = this.#readReference(schema, draft, kindSet);
     if (reference && refStandsAlone(draft)) return reference;
     const literals = literalsOf(schema, draft);
-    if (literals) return union(literals.filter((value) => (kinds[kindOf(value)] & set) !== 0).map(typeOfLiteral));
-    const conditions = [...(reference ? [reference] : []), ...this.#readApplied(schema, draft, set)];
-    if (conditions.every(isUnknown)) return this.#readOwnKeywords(schema, set, draft);
-    const [kind, ...others] = kindsIn(set);
+    if (literals)
+      return union(literals.filter((value) => (kindBits[kindOf(value)] & kindSet) !== 0).map(typeOfLiteral));
+    const conditions = [...(reference ? [reference] : []), ...this.#readApplicators(schema, draft, kindSet)];
+    if (conditions.every(isUnknown)) return this.#readOwnKeywords(schema, kindSet, draft);
+    const [kind, ...otherKinds] = kindsIn(kindSet);
     // A single condition does not need to be split by kind.
     if (conditions.length === 1 && conditions[0] && !hasStructureKeywords(schema)) return conditions[0];
-    // Convert each kind separately. An intersection of unions would include impossible combinations such as `A &
-    // string`.
-    if (!kind || others.length > 0) return union(kindsIn(set).map((item) => this.read(location, kinds[item])));
-    const constraints = [this.#readOwnKeywords(schema, set, draft), ...conditions].filter(
-      (type) => type !== anyOfKind[kind],
+    // Convert each kind separately, because an intersection of unions would include impossible combinations, such as
+    // an object that is also a string.
+    if (!kind || otherKinds.length > 0)
+      return union(kindsIn(kindSet).map((item) => this.read(location, kindBits[item])));
+    const constraints = [this.#readOwnKeywords(schema, kindSet, draft), ...conditions].filter(
+      (type) => type !== widestTypeByKind[kind],
     );
-    return constraints.length === 0 ? anyOfKind[kind] : intersection(constraints);
+    return constraints.length === 0 ? widestTypeByKind[kind] : intersection(constraints);
   }
 
-  #reference(schema: JsonObject, draft: string, set: number): Type | undefined {
-    const keyword = references.find((name) => Object.hasOwn(schema, name));
+  #readReference(schema: JsonObject, draft: string, kindSet: number): Type | undefined {
+    const keyword = referenceKeywords.find((name) => Object.hasOwn(schema, name));
     if (!keyword) return undefined;
     const target = this.documents.target(schema, keyword, draft);
-    return target ? this.declare(target, set) : anyOf(set);
+    return target ? this.declare(target, kindSet) : widestTypeOf(kindSet);
   }
 
   /** Returns the types of `allOf`, `anyOf`, `oneOf` and `if`, which apply to the same value. */
-  #readApplied(schema: JsonObject, draft: string, set: number): readonly Type[] {
-    const read = (part: unknown): Type => this.read({ schema: part, draft, name: '' }, set);
+  #readApplicators(schema: JsonObject, draft: string, kindSet: number): readonly Type[] {
+    const read = (part: unknown): Type => this.read({ schema: part, draft, name: '' }, kindSet);
     const listIn = (keyword: string): readonly unknown[] => {
       const list = memberOf(schema, keyword);
       return Array.isArray(list) ? list : [];
@@ -102,17 +105,17 @@ export class TypeReader {
   }
 
   /** Returns the type from the schema's own object and array keywords. */
-  #readOwnKeywords(schema: JsonObject, set: number, draft: string): Type {
-    if (!hasStructureKeywords(schema)) return anyOf(set);
+  #readOwnKeywords(schema: JsonObject, kindSet: number, draft: string): Type {
+    if (!hasStructureKeywords(schema)) return widestTypeOf(kindSet);
     return union(
-      kindsIn(set).map((kind) => {
-        if (!hasKeywordsFor(schema, kind)) return anyOfKind[kind];
-        return kind === 'object' ? this.#object(schema, draft) : this.#array(schema, draft);
+      kindsIn(kindSet).map((kind) => {
+        if (!hasKeywordsFor(schema, kind)) return widestTypeByKind[kind];
+        return kind === 'object' ? this.#readObject(schema, draft) : this.#readArray(schema, draft);
       }),
     );
   }
 
-  #object(schema: JsonObject, draft: string): Type {
+  #readObject(schema: JsonObject, draft: string): Type {
     const read = (part: unknown): Type => this.read({ schema: part, draft, name: '' });
     const properties = memberOf(schema, 'properties');
     const patterns = memberOf(schema, 'patternProperties');
@@ -121,21 +124,21 @@ export class TypeReader {
     const others = additional === false ? patternTypes : [...patternTypes, read(additional)];
     const required = memberOf(schema, 'required');
     const requiredNames = new Set<unknown>(Array.isArray(required) ? required : []);
-    const known = isObject(properties) ? Object.entries(properties) : [];
-    const members: Member[] = known.map(([name, part]) => ({
+    const cached = isObject(properties) ? Object.entries(properties) : [];
+    const members: Member[] = cached.map(([name, part]) => ({
       name,
       type: read(part),
       isRequired: requiredNames.has(name),
       comment: isObject(part) ? commentOf(part) : noComment,
     }));
     for (const name of requiredNames) {
-      if (typeof name !== 'string' || known.some(([item]) => item === name)) continue;
+      if (typeof name !== 'string' || cached.some(([item]) => item === name)) continue;
       members.push({ name, type: union(others), isRequired: true, comment: noComment });
     }
     return { is: 'object', members, others: others.length === 0 ? null : union(others) };
   }
 
-  #array(schema: JsonObject, draft: string): Type {
+  #readArray(schema: JsonObject, draft: string): Type {
     const read = (part: unknown): Type => this.read({ schema: part, draft, name: 'item' });
     const items = memberOf(schema, 'items');
     const prefixItems = draft === '2020-12' ? memberOf(schema, 'prefixItems') : items;
@@ -158,26 +161,26 @@ export class TypeReader {
     const { schema } = location;
     if (schema === false) return 0;
     if (!isObject(schema)) return allKinds;
-    const known = this.#kinds.get(schema);
-    if (known !== undefined) return known;
-    this.#kinds.set(schema, allKinds);
-    const found = this.#findKinds(schema, location.draft);
-    this.#kinds.set(schema, found);
-    return found;
+    const cached = this.#kindSetBySchema.get(schema);
+    if (cached !== undefined) return cached;
+    this.#kindSetBySchema.set(schema, allKinds);
+    const foundKinds = this.#findKinds(schema, location.draft);
+    this.#kindSetBySchema.set(schema, foundKinds);
+    return foundKinds;
   }
 
   #findKinds(schema: JsonObject, draft: string): number {
     const kindsOf = (part: unknown): number => this.#kindsOf({ schema: part, draft, name: '' });
-    const keyword = references.find((name) => Object.hasOwn(schema, name));
+    const keyword = referenceKeywords.find((name) => Object.hasOwn(schema, name));
     const target = keyword && this.documents.target(schema, keyword, draft);
-    const referred = target ? this.#kindsOf(target) : allKinds;
-    if (keyword && refStandsAlone(draft)) return referred;
-    let set = referred & typesOf(schema);
+    const referencedKinds = target ? this.#kindsOf(target) : allKinds;
+    if (keyword && refStandsAlone(draft)) return referencedKinds;
+    let kindSet = referencedKinds & typesOf(schema);
     for (const list of [memberOf(schema, 'anyOf'), memberOf(schema, 'oneOf')])
-      if (Array.isArray(list)) set &= list.reduce((found: number, part) => found | kindsOf(part), 0);
-    const all = memberOf(schema, 'allOf');
-    if (Array.isArray(all)) for (const part of all) set &= kindsOf(part);
-    return set;
+      if (Array.isArray(list)) kindSet &= list.reduce((foundKinds: number, part) => foundKinds | kindsOf(part), 0);
+    const allOfSchemas = memberOf(schema, 'allOf');
+    if (Array.isArray(allOfSchemas)) for (const part of allOfSchemas) kindSet &= kindsOf(part);
+    return kindSet;
   }
 }
 
@@ -185,7 +188,7 @@ function typesOf(schema: JsonObject): number {
   const type = memberOf(schema, 'type');
   if (type === undefined) return allKinds;
   const names = [type].flat().map((name) => (name === 'integer' ? 'number' : name));
-  return kindOrder.filter((kind) => names.includes(kind)).reduce((set, kind) => set | kinds[kind], 0);
+  return kindOrder.filter((kind) => names.includes(kind)).reduce((kindSet, kind) => kindSet | kindBits[kind], 0);
 }
 
 const unsupportedIn: Readonly<Record<string, readonly string[]>> = {
@@ -195,24 +198,28 @@ const unsupportedIn: Readonly<Record<string, readonly string[]>> = {
 };
 const supports = (draft: string, keyword: string): boolean => unsupportedIn[keyword]?.includes(draft) !== true;
 
-/** With `if`, either `then` or `else` applies. */
+/**
+ * Returns `then` and `else` as alternatives, because one of them always applies. Returns no branches unless the schema
+ * has `if` and both.
+ */
 function branchesOf(schema: JsonObject, draft: string): readonly unknown[] {
   const isComplete = ['if', 'then', 'else'].every((keyword) => Object.hasOwn(schema, keyword));
   return isComplete && supports(draft, 'if') ? [schema['then'], schema['else']] : [];
 }
 
-const inPlaceApplicators = ['allOf', 'anyOf', 'oneOf', 'if', 'dependentSchemas', 'dependencies', ...references];
+const inPlaceApplicators = ['allOf', 'anyOf', 'oneOf', 'if', 'dependentSchemas', 'dependencies', ...referenceKeywords];
 
 /**
  * Returns the schema for properties or items that no other keyword covers. `unevaluated*` depends on sibling
- * applicators, so it is ignored if there are any.
+ * applicators such as `allOf`, so it is ignored if the schema has any.
  */
 function remainderSchema(schema: JsonObject, draft: string, keyword: string, unevaluated: string): unknown {
   const others = memberOf(schema, keyword);
   if (others !== undefined && !Array.isArray(others)) return others;
-  const isAlone = supports(draft, 'unevaluated') && !inPlaceApplicators.some((name) => Object.hasOwn(schema, name));
+  const hasNoApplicators =
+    supports(draft, 'unevaluated') && !inPlaceApplicators.some((name) => Object.hasOwn(schema, name));
   const dependsOnContains = unevaluated === 'unevaluatedItems' && Object.hasOwn(schema, 'contains');
-  return (isAlone && !dependsOnContains ? memberOf(schema, unevaluated) : undefined) ?? true;
+  return (hasNoApplicators && !dependsOnContains ? memberOf(schema, unevaluated) : undefined) ?? true;
 }
 
 const objectKeywords = ['properties', 'patternProperties', 'additionalProperties', 'required', 'unevaluatedProperties'];
@@ -226,9 +233,9 @@ const hasStructureKeywords = (schema: JsonObject): boolean =>
   hasKeywordsFor(schema, 'object') || hasKeywordsFor(schema, 'array');
 
 function literalsOf(schema: JsonObject, draft: string): readonly unknown[] | undefined {
-  const listed = memberOf(schema, 'enum');
+  const enumValues = memberOf(schema, 'enum');
   if (Object.hasOwn(schema, 'const') && supports(draft, 'const')) return [schema['const']];
-  return Array.isArray(listed) ? listed : undefined;
+  return Array.isArray(enumValues) ? enumValues : undefined;
 }
 
 function kindOf(value: unknown): Kind {
@@ -243,13 +250,19 @@ const typeOfLiteral = (value: unknown): Type => {
   return json === 'null' && value !== null ? text('number') : text(json);
 };
 
-/** Part of the generated file: rewording it would make `cg types --check` fail for existing files. */
+/**
+ * This text is written to the generated file, so rewording it would make `cg types --check` fail for existing files.
+ * It means that the schema also accepts values that are not objects.
+ */
 const missingTypeNote = 'The schema also takes what is no object, because it has no "type": "object".';
 
 function commentOf(schema: JsonObject, isTypeMissing = false): Comment {
   const [description, title] = [memberOf(schema, 'description'), memberOf(schema, 'title')];
-  const found = [description, title].find((candidate) => typeof candidate === 'string' && candidate.trim() !== '');
-  const texts = [...(typeof found === 'string' ? [found.trim()] : []), ...(isTypeMissing ? [missingTypeNote] : [])];
+  const foundKinds = [description, title].find((candidate) => typeof candidate === 'string' && candidate.trim() !== '');
+  const texts = [
+    ...(typeof foundKinds === 'string' ? [foundKinds.trim()] : []),
+    ...(isTypeMissing ? [missingTypeNote] : []),
+  ];
   return {
     text: texts.length === 0 ? null : texts.join('\n\n'),
     isDeprecated: memberOf(schema, 'deprecated') === true,

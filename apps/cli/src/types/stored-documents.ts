@@ -27,7 +27,8 @@ export interface SchemaLocation {
   readonly name: string;
 }
 
-const schemaKeywords = [
+/** Keywords that contain subschemas. Under any other keyword, `$id` and `$ref` are plain data. */
+const subschemaKeywords: ReadonlySet<string> = new Set([
   'additionalItems',
   'additionalProperties',
   'contains',
@@ -36,8 +37,6 @@ const schemaKeywords = [
   'items',
   'not',
   'propertyNames',
-];
-const moreSchemaKeywords = [
   'then',
   'unevaluatedItems',
   'unevaluatedProperties',
@@ -45,18 +44,16 @@ const moreSchemaKeywords = [
   'anyOf',
   'oneOf',
   'prefixItems',
-];
-const schemaMapKeywords = [
+]);
+/** Keywords that map names to subschemas. */
+const namedSubschemaKeywords: ReadonlySet<string> = new Set([
   '$defs',
   'definitions',
   'dependencies',
   'dependentSchemas',
   'patternProperties',
   'properties',
-];
-/** Keywords that contain subschemas. Under any other keyword, `$id` and `$ref` are plain data. */
-const subschemaKeywords: ReadonlySet<string> = new Set([...schemaKeywords, ...moreSchemaKeywords]);
-const namedSubschemaKeywords: ReadonlySet<string> = new Set(schemaMapKeywords);
+]);
 
 export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -65,7 +62,7 @@ export const isObject = (value: unknown): value is JsonObject =>
 export const memberOf = (object: JsonObject, name: string): unknown =>
   Object.hasOwn(object, name) ? object[name] : undefined;
 
-const draftBySchema: readonly (readonly [RegExp, string])[] = [
+const draftByMetaSchema: readonly (readonly [RegExp, string])[] = [
   [/draft-04\/schema#?$/, 'draft-04'],
   [/draft-06\/schema#?$/, 'draft-06'],
   [/draft-07\/schema#?$/, 'draft-07'],
@@ -79,7 +76,7 @@ export const refStandsAlone = (draft: string): boolean => draft.startsWith('draf
 /** Resolves references between a project's schemas. Never reads files or the network. */
 export class StoredDocuments {
   readonly #resources = new Map<string, Resource>();
-  readonly #resourceOf = new Map<object, Resource>();
+  readonly #resourceBySchema = new Map<object, Resource>();
   readonly #dynamicAnchors = new Map<string, unknown[]>();
   readonly #names = new Map<object, string>();
   readonly #locations = new Map<string, SchemaLocation>();
@@ -87,9 +84,9 @@ export class StoredDocuments {
   constructor(schemas: readonly StoredSchema[]) {
     for (const { id, name, schemaUri, draft, content } of schemas) {
       const defaultUri = `stored:/${encodeURIComponent(id)}`;
-      const uri = withoutFragment(absolute(schemaUri ?? defaultUri, defaultUri));
-      const resource = this.#open(uri, draft, content);
-      this.#read(content, resource);
+      const uri = withoutFragment(toAbsoluteUri(schemaUri ?? defaultUri, defaultUri));
+      const resource = this.#addResource(uri, draft, content);
+      this.#indexSchema(content, resource);
       if (isObject(content)) this.#names.set(content, name);
       this.#locations.set(id, { schema: content, draft, name });
     }
@@ -106,12 +103,12 @@ export class StoredDocuments {
     draft: string,
   ): SchemaLocation | undefined {
     const reference = memberOf(from, keyword);
-    const resource = this.#resourceOf.get(from);
+    const resource = this.#resourceBySchema.get(from);
     if (typeof reference !== 'string' || !resource) return undefined;
-    const found = this.#resolve(reference, resource);
-    if (found === undefined || this.#isDynamic(found, keyword, reference)) return undefined;
-    const targetDraft = isObject(found) ? (this.#resourceOf.get(found)?.draft ?? draft) : draft;
-    return { schema: found, draft: targetDraft, name: this.#nameOf(found, reference) };
+    const targetSchema = this.#resolve(reference, resource);
+    if (targetSchema === undefined || this.#isDynamic(targetSchema, keyword, reference)) return undefined;
+    const targetDraft = isObject(targetSchema) ? (this.#resourceBySchema.get(targetSchema)?.draft ?? draft) : draft;
+    return { schema: targetSchema, draft: targetDraft, name: this.#nameOf(targetSchema, reference) };
   }
 
   /** Whether the target depends on the dynamic scope, because there are several candidates. */
@@ -128,14 +125,14 @@ export class StoredDocuments {
   }
 
   #nameOf(schema: unknown, reference: string): string {
-    const known = isObject(schema) ? this.#names.get(schema) : undefined;
+    const storedName = isObject(schema) ? this.#names.get(schema) : undefined;
     const segments = decode(reference).split(/[/#]/).filter(Boolean);
-    return known ?? segments.at(-1)?.replace(/\.json$/, '') ?? 'schema';
+    return storedName ?? segments.at(-1)?.replace(/\.json$/, '') ?? 'schema';
   }
 
   #resolve(reference: string, from: Resource): unknown {
     const [path = '', fragment = ''] = reference.split(/#(.*)/s);
-    const uri = path === '' ? from.uri : withoutFragment(absolute(path, from.uri));
+    const uri = path === '' ? from.uri : withoutFragment(toAbsoluteUri(path, from.uri));
     const resource = this.#resources.get(uri);
     if (!resource) return undefined;
     const anchor = decode(fragment);
@@ -148,53 +145,54 @@ export class StoredDocuments {
     for (const token of pointer.slice(1).split('/')) {
       const name = unescapeToken(token);
       if (isObject(current)) {
-        currentResource = this.#resourceOf.get(current) ?? currentResource;
+        currentResource = this.#resourceBySchema.get(current) ?? currentResource;
         current = memberOf(current, name);
       } else if (Array.isArray(current)) current = current[Number(name)] as unknown;
       else return undefined;
     }
     // A reference may point to a location that no keyword marks as a schema.
-    if (isObject(current) && !this.#resourceOf.has(current)) this.#read(current, currentResource);
+    if (isObject(current) && !this.#resourceBySchema.has(current)) this.#indexSchema(current, currentResource);
     return current;
   }
 
-  #open(uri: string, draft: string, root: unknown): Resource {
+  #addResource(uri: string, draft: string, root: unknown): Resource {
     const resource = { uri, draft, root, anchors: new Map<string, unknown>() };
     this.#resources.set(uri, resource);
     return resource;
   }
 
-  #read(schema: unknown, outer: Resource): void {
-    if (Array.isArray(schema)) return schema.forEach((item) => this.#read(item, outer));
-    if (!isObject(schema) || this.#resourceOf.has(schema)) return;
-    const resource = this.#resourceFor(schema, outer);
-    this.#resourceOf.set(schema, resource);
+  #indexSchema(schema: unknown, parentResource: Resource): void {
+    if (Array.isArray(schema)) return schema.forEach((item) => this.#indexSchema(item, parentResource));
+    if (!isObject(schema) || this.#resourceBySchema.has(schema)) return;
+    const resource = this.#resourceFor(schema, parentResource);
+    this.#resourceBySchema.set(schema, resource);
     this.#registerAnchors(schema, resource);
     for (const [keyword, value] of Object.entries(schema)) {
-      if (subschemaKeywords.has(keyword)) this.#read(value, resource);
+      if (subschemaKeywords.has(keyword)) this.#indexSchema(value, resource);
       if (!namedSubschemaKeywords.has(keyword) || !isObject(value)) continue;
-      for (const part of Object.values(value)) this.#read(part, resource);
+      for (const part of Object.values(value)) this.#indexSchema(part, resource);
     }
   }
 
-  #resourceFor(schema: JsonObject, outer: Resource): Resource {
-    const id = memberOf(schema, outer.draft === 'draft-04' ? 'id' : '$id');
-    const isRoot = schema === outer.root;
-    if (typeof id !== 'string' || id.startsWith('#') || isRoot) return outer;
-    if (refStandsAlone(outer.draft) && Object.hasOwn(schema, '$ref')) return outer;
+  #resourceFor(schema: JsonObject, parentResource: Resource): Resource {
+    const id = memberOf(schema, parentResource.draft === 'draft-04' ? 'id' : '$id');
+    const isRoot = schema === parentResource.root;
+    if (typeof id !== 'string' || id.startsWith('#') || isRoot) return parentResource;
+    if (refStandsAlone(parentResource.draft) && Object.hasOwn(schema, '$ref')) return parentResource;
     const metaSchema = memberOf(schema, '$schema');
     const draft =
-      draftBySchema.find(([uri]) => typeof metaSchema === 'string' && uri.test(metaSchema))?.[1] ?? outer.draft;
-    return this.#open(withoutFragment(absolute(id, outer.uri)), draft, schema);
+      draftByMetaSchema.find(([uri]) => typeof metaSchema === 'string' && uri.test(metaSchema))?.[1] ??
+      parentResource.draft;
+    return this.#addResource(withoutFragment(toAbsoluteUri(id, parentResource.uri)), draft, schema);
   }
 
   #registerAnchors(schema: JsonObject, { anchors, draft }: Resource): void {
     const id = memberOf(schema, draft === 'draft-04' ? 'id' : '$id');
     const legacyAnchor = refStandsAlone(draft) && typeof id === 'string' ? /#(.+)$/.exec(id)?.[1] : undefined;
-    const dynamic = memberOf(schema, '$dynamicAnchor');
-    for (const anchor of [legacyAnchor, memberOf(schema, '$anchor'), dynamic])
+    const dynamicAnchorValue = memberOf(schema, '$dynamicAnchor');
+    for (const anchor of [legacyAnchor, memberOf(schema, '$anchor'), dynamicAnchorValue])
       if (typeof anchor === 'string' && !anchors.has(anchor)) anchors.set(anchor, schema);
-    const dynamicAnchor = memberOf(schema, '$recursiveAnchor') === true ? '$recursiveAnchor' : dynamic;
+    const dynamicAnchor = memberOf(schema, '$recursiveAnchor') === true ? '$recursiveAnchor' : dynamicAnchorValue;
     if (typeof dynamicAnchor === 'string')
       this.#dynamicAnchors.set(dynamicAnchor, [...this.#candidates(dynamicAnchor), schema]);
   }
@@ -202,7 +200,7 @@ export class StoredDocuments {
 
 const withoutFragment = (uri: string): string => uri.replace(/#.*$/s, '');
 
-function absolute(reference: string, base: string): string {
+function toAbsoluteUri(reference: string, base: string): string {
   try {
     return new URL(reference, base).href;
   } catch {

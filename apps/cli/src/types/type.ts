@@ -1,14 +1,18 @@
-/** A TypeScript type, before it is rendered. */
+/** A TypeScript type, before it is rendered. `is` tells the variants apart. */
 export type Type =
   /** A keyword, a literal, or bracketed source text. */
   | { readonly is: 'text'; readonly text: string }
   | { readonly is: 'named'; readonly name: TypeName }
   | { readonly is: 'list'; readonly items: Type }
   | { readonly is: 'tuple'; readonly items: readonly Type[]; readonly required: number; readonly rest: Type | null }
+  /** `others` is the type of the index signature, or null if the object has none. */
   | { readonly is: 'object'; readonly members: readonly Member[]; readonly others: Type | null }
   | { readonly is: 'union' | 'intersection'; readonly types: readonly Type[] };
 
-/** A type with its own declaration. Needed for recursive schemas, and lets users recognize a schema by its name. */
+/**
+ * A type with its own declaration. Declarations are needed for recursive schemas, and let users recognize a schema by
+ * its name.
+ */
 export interface TypeName {
   readonly preferredName: string;
   readonly comment: Comment;
@@ -42,7 +46,7 @@ export const [unknown, never] = [text('unknown'), text('never')];
 const isText = (type: Type, word: string): boolean => type.is === 'text' && type.text === word;
 export const isUnknown = (type: Type): boolean => isText(type, 'unknown');
 
-/** A deduplication key: equal for types that render identically. */
+/** Returns a deduplication key for a text type. Other types get an empty key and are never deduplicated. */
 const keyOf = (type: Type): string => (type.is === 'text' ? type.text : '');
 
 export function union(types: readonly Type[]): Type {
@@ -57,7 +61,10 @@ export function intersection(types: readonly Type[]): Type {
   return join('intersection', flat, 'unknown');
 }
 
-/** `neutral` is the identity element: it is dropped from the combination, and is the result of an empty one. */
+/**
+ * Combines the distinct types. `neutral` is the identity element: it is dropped from the combination, and is the
+ * result if no types remain.
+ */
 function join(is: 'union' | 'intersection', types: readonly Type[], neutral: string): Type {
   const seen = new Set<string>([neutral]);
   const distinct = types.filter((type) => {

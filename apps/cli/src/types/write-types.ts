@@ -12,7 +12,10 @@ export interface TypedConfig {
   readonly schemaId: string | null;
 }
 
-/** Rewording this would make `cg types --check` fail for every existing file. */
+/**
+ * This text is written to the generated file, so rewording it would make `cg types --check` fail for every existing
+ * file.
+ */
 const heading = `// Made by \`cg types\` from the schemas of the project. Do not change it: run the command again.
 /* eslint-disable */
 `;

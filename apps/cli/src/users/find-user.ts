@@ -9,6 +9,6 @@ export type User = ApiSchemas['UserDto'];
 export async function findUser(api: Api, emailOrId: string): Promise<User> {
   if (isId(emailOrId)) return api.get<User>(`/v1/users/${emailOrId}`);
   const candidates = await api.list<User>('/v1/users', { q: emailOrId });
-  const found = candidates.find(({ email }) => email.toLowerCase() === emailOrId.toLowerCase());
-  return found ?? stop('failed', `User ${emailOrId} was not found. Run \`cg user list\` to see all users.`);
+  const user = candidates.find(({ email }) => email.toLowerCase() === emailOrId.toLowerCase());
+  return user ?? stop('failed', `User ${emailOrId} was not found. Run \`cg user list\` to see all users.`);
 }

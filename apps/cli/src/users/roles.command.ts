@@ -56,22 +56,22 @@ const takeCommand = (): Command =>
         const current = await findRole(api, project, email);
         if (!current)
           return stop('failed', `${email} has no role in ${project.name}. Run \`cg role list\` to see its members.`);
-        const environmentRoles = await rolesInEnvironments(api, project, email);
+        const environmentRoles = await listEnvironmentRoles(api, project, email);
         await api.change('DELETE', `${rolesPath(project)}/${current.userId}`);
         const roles = environmentRoles.flatMap(({ name, role }) =>
-          role === undefined ? [] : { place: `${project.name}/${name}`, role },
+          role === undefined ? [] : { projectLabel: `${project.name}/${name}`, role },
         );
-        const removed = [{ place: project.name, role: current.role }, ...roles];
+        const removedRoles = [{ projectLabel: project.name, role: current.role }, ...roles];
         const hiddenEnvironments = environmentRoles.flatMap(({ name, role }) => (role === undefined ? name : []));
-        const undo = removed
-          .map(({ place, role }) => `cg role give ${shellWord(email)} ${role} -p ${shellWord(place)}`)
+        const undoCommands = removedRoles
+          .map(({ projectLabel, role }) => `cg role give ${shellWord(email)} ${role} -p ${shellWord(projectLabel)}`)
           .join('; ');
         out.message(
-          `${email} is no longer ${removed.map(({ place, role }) => `${role} of ${place}`).join(', ')}.` +
+          `${email} is no longer ${removedRoles.map(({ projectLabel, role }) => `${role} of ${projectLabel}`).join(', ')}.` +
             (hiddenEnvironments.length > 0
               ? ` Any roles in ${hiddenEnvironments.join(', ')} were removed too, but only administrators there can see them.`
               : '') +
-            ` To undo this, run: ${undo}`,
+            ` To undo this, run: ${undoCommands}`,
         );
       }),
     );
@@ -80,13 +80,13 @@ const takeCommand = (): Command =>
  * Lists the environment roles that are removed together with the project role. `role` is undefined where the caller
  * cannot see it.
  */
-async function rolesInEnvironments(
+async function listEnvironmentRoles(
   api: Api,
   project: Project,
   email: string,
 ): Promise<readonly { readonly name: string; readonly role: string | undefined }[]> {
-  const all = await api.list<Project>('/v1/projects', { include: 'environments' });
-  const found = all
+  const projects = await api.list<Project>('/v1/projects', { include: 'environments' });
+  const lookups = projects
     .filter(({ parentId }) => parentId === project.id)
     .map(async (environment) => {
       const { name } = environment;
@@ -98,12 +98,12 @@ async function rolesInEnvironments(
         throw error;
       }
     });
-  return (await Promise.all(found)).flat();
+  return (await Promise.all(lookups)).flat();
 }
 
 async function fetchRole(api: Api, project: Project, email: string): Promise<Role | undefined> {
-  const all = await api.list<Role>(rolesPath(project));
-  return all.find((member) => member.email.toLowerCase() === email.toLowerCase());
+  const members = await api.list<Role>(rolesPath(project));
+  return members.find((member) => member.email.toLowerCase() === email.toLowerCase());
 }
 
 async function findRole(api: Api, project: Project, email: string): Promise<Role | undefined> {

@@ -82,13 +82,13 @@ const revokeCommand = (): Command =>
     .action(
       withContext(async ({ api, out }, nameOrId: string, { user, yes }: Options) => {
         const path = await tokensPath(api, user);
-        const found = (await api.list<Token>(path)).filter(({ id, name }) => id === nameOrId || name === nameOrId);
-        const [only, other] = found;
-        if (!only)
+        const matches = (await api.list<Token>(path)).filter(({ id, name }) => id === nameOrId || name === nameOrId);
+        const [token, secondMatch] = matches;
+        if (!token)
           return stop('failed', `API token "${nameOrId}" was not found. Run \`cg token list\` to see the tokens.`);
-        if (other) stop('failed', `Several API tokens are named ${nameOrId}. Specify one by ID: cg token list`);
+        if (secondMatch) stop('failed', `Several API tokens are named ${nameOrId}. Specify one by ID: cg token list`);
         if (!yes) {
-          const { name, lastUsedOn } = only;
+          const { name, lastUsedOn } = token;
           const usage = lastUsedOn === null ? 'It has never been used.' : `It was last used on ${lastUsedOn}.`;
           const lines = [
             `This would revoke API token ${name}.`,
@@ -97,7 +97,7 @@ const revokeCommand = (): Command =>
           ];
           stop('failed', hangingIndent([...lines, 'Add --yes to confirm.']));
         }
-        await api.change('DELETE', `${path}/${only.id}`);
-        out.message(`Revoked API token ${only.name}.`);
+        await api.change('DELETE', `${path}/${token.id}`);
+        out.message(`Revoked API token ${token.name}.`);
       }),
     );

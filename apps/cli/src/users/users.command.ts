@@ -93,8 +93,8 @@ const deleteCommand = (): Command =>
         const { id } = await findUser(api, email);
         const tokens = yes ? [] : await api.list<ApiSchemas['TokenDto']>(`/v1/users/${id}/tokens`);
         const names = tokens.map(({ name }) => name).join(', ');
-        const what = `user ${email}${names && ` and permanently revoke their API tokens: ${names}`}`;
-        const preview = await confirmDeletion(api, { path: `/v1/users/${id}`, description: what, kind: 'other', yes });
+        const description = `user ${email}${names && ` and permanently revoke their API tokens: ${names}`}`;
+        const preview = await confirmDeletion(api, { path: `/v1/users/${id}`, description, kind: 'other', yes });
         await api.change('DELETE', `/v1/users/${id}`);
         out.message(`Deleted user ${email}.${describeRestore(preview, `user restore ${id}${targetFlags}`)}`);
       }),

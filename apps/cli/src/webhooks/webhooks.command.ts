@@ -19,7 +19,7 @@ export const webhookCommand = (): Command =>
   defineGroup('webhook', "Manage a project's webhooks", [
     listCommand(),
     createCommand(),
-    secretCommand(),
+    newSecretCommand(),
     deleteCommand(),
     restoreCommand(),
   ]);
@@ -47,7 +47,7 @@ const listCommand = (): Command =>
       }),
     );
 
-interface NewWebhook {
+interface CreateOptions {
   readonly events?: readonly string[];
   readonly format?: 'standard' | 'slack';
   readonly environments?: true;
@@ -72,7 +72,7 @@ const createCommand = (): Command =>
         async (
           { api, out, currentProject, targetFlags },
           url: string,
-          { events, format, environments: includeEnvironments, description }: NewWebhook,
+          { events, format, environments: includeEnvironments, description }: CreateOptions,
         ) => {
           const project = await currentProject();
           const body = { url, events, format, includeEnvironments, description };
@@ -83,7 +83,7 @@ const createCommand = (): Command =>
       ),
     );
 
-const secretCommand = (): Command =>
+const newSecretCommand = (): Command =>
   defineCommand('new-secret', "Rotate a webhook's signing secret and print the new one", [
     'cg webhook new-secret https://ci.example.com/hooks/configs',
   ])
@@ -153,13 +153,13 @@ const deletedWebhooks = (project: Project): DeletedResourceType<Webhook & Delete
 });
 
 async function findWebhook(api: Api, project: Project, urlOrId: string): Promise<Webhook> {
-  const [only, other] = (await api.list<Webhook>(webhooksPath(project))).filter(
+  const [match, secondMatch] = (await api.list<Webhook>(webhooksPath(project))).filter(
     ({ id, url }) => id === urlOrId || url === urlOrId,
   );
-  if (!only)
+  if (!match)
     return stop('failed', `${project.name} has no webhook ${urlOrId}. Run \`cg webhook list\` to see its webhooks.`);
-  if (other) stop('failed', `Several webhooks have the URL ${urlOrId}. Specify one by ID: cg webhook list`);
-  return only;
+  if (secondMatch) stop('failed', `Several webhooks have the URL ${urlOrId}. Specify one by ID: cg webhook list`);
+  return match;
 }
 
 const showSecret = (out: Output, webhook: ApiSchemas['CreatedWebhookDto'], targetFlags: string): Promise<void> =>

@@ -49,7 +49,8 @@ export async function writeDurably(path: string, text: string, mode: number, own
 }
 
 /**
- * When running as root, returns the owner of the existing file, or else of its directory, for the new file to inherit.
+ * Returns the owner that a new file should inherit when the agent runs as root: the owner of the existing file, or
+ * else of its directory.
  */
 export async function ownerFor(path: string): Promise<Owner | undefined> {
   if (process.geteuid?.() !== 0) return undefined;

@@ -10,8 +10,8 @@ import { outputFormats } from './output-formats';
 import type { ReloadMarker } from './reload-marker';
 
 /**
- * The outcome of a write. `missing`: the config does not exist and no earlier run left a file. `kept`: the file from an
- * earlier run may be newer than the values available now.
+ * The outcome of a write. `missing` means that the config does not exist and no earlier run left a file. `kept` means
+ * that a file from an earlier run was not overwritten, because it may be newer than the values available now.
  */
 export type WriteOutcome = 'changed' | 'same' | 'missing' | 'kept';
 
@@ -23,7 +23,7 @@ export interface Output {
   readonly isDeleted: boolean;
   /** Writes any changes. On failure, keeps the previous content and rejects with a user-facing message. */
   write(values: AgentValues): Promise<WriteOutcome>;
-  /** Resolves when outdated files that were kept for current readers are removed. */
+  /** Resolves once outdated files have been removed. They stay for a moment, for processes that are still reading them. */
   waitForCleanup?(): Promise<void>;
 }
 
@@ -45,8 +45,8 @@ export async function renderFile(
 }
 
 /**
- * Whether a file from an earlier run may be newer than the values. A partitioned node and the cache can both serve
- * stale values; they were last known to be current `ageMs` ago.
+ * Whether a file from an earlier run may be newer than the agent's current values. A partitioned node and the cache
+ * can both serve stale values, which were last known to be current `status.ageMs` ago.
  */
 export function mayBeNewer(writtenAt: number, { status }: AgentValues): boolean {
   const fileAgeMs = Date.now() - writtenAt;
@@ -54,18 +54,18 @@ export function mayBeNewer(writtenAt: number, { status }: AgentValues): boolean 
   return fileAgeMs >= 0 && status.ageMs > fileAgeMs;
 }
 
-/** A service that reads the file as another user loses access when its mode changes, so the log has to say why. */
-export function logModeChange(log: AgentLog, path: string, before: number, mode: number): void {
-  const [from, to] = [before, mode].map((bits) => (bits & 0o777).toString(8).padStart(4, '0'));
+/** Logs a change of file permissions, because it can lock out a service that reads the file as another user. */
+export function logModeChange(log: AgentLog, path: string, previousMode: number, mode: number): void {
+  const [from, to] = [previousMode, mode].map((bits) => (bits & 0o777).toString(8).padStart(4, '0'));
   if (from !== to) log.warn(`Changed the mode of ${path} from ${from} to ${to}. To keep it, use --mode ${from}.`);
 }
 
 /** Sets the mode of a file whose content is current. A failure is only logged, because the file is still usable. */
 export async function correctMode(log: AgentLog, path: string, mode: number): Promise<void> {
-  const before = (await stat(path)).mode & 0o777;
-  if (before === mode) return;
+  const previousMode = (await stat(path)).mode & 0o777;
+  if (previousMode === mode) return;
   await chmod(path, mode).then(
-    () => logModeChange(log, path, before, mode),
+    () => logModeChange(log, path, previousMode, mode),
     (error: Error) => log.warnIfNew(path, [`Cannot apply --mode to ${path}: ${reasonOf(error)}.`]),
   );
 }

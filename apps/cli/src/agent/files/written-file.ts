@@ -13,8 +13,8 @@ import { ReloadMarker } from './reload-marker';
  */
 export class WrittenFile implements Output {
   readonly reloadMarker: ReloadMarker;
-  #hasRemovedLeftovers = false;
-  #isMissing = false;
+  #hasRemovedTempFiles = false;
+  #hasWarnedAboutMissingConfig = false;
   /** Whether this agent has synced the file at least once. */
   #hasSynced = false;
   /** Whether the file existed after the last write. */
@@ -50,37 +50,42 @@ export class WrittenFile implements Output {
     const { key, path } = this.file;
     const version = formatVersion(key, values);
     const text = await renderFile(this.file, values);
-    const current = await unlessMissing(path, readFile(path, 'utf8'));
-    if (text === undefined) return this.#handleMissingConfig(current !== undefined, values);
-    this.#isMissing = false;
-    if (current !== undefined && current !== text && !this.#hasSynced && mayBeNewer((await stat(path)).mtimeMs, values))
+    const existingText = await unlessMissing(path, readFile(path, 'utf8'));
+    if (text === undefined) return this.#handleMissingConfig(existingText !== undefined, values);
+    this.#hasWarnedAboutMissingConfig = false;
+    if (
+      existingText !== undefined &&
+      existingText !== text &&
+      !this.#hasSynced &&
+      mayBeNewer((await stat(path)).mtimeMs, values)
+    )
       return 'kept';
     this.#hasSynced = true;
-    if (current === text) {
+    if (existingText === text) {
       await correctMode(this.log, path, this.mode);
       return 'same';
     }
-    if (!this.#hasRemovedLeftovers) await removeLeftovers(path);
-    this.#hasRemovedLeftovers = true;
+    if (!this.#hasRemovedTempFiles) await removeLeftovers(path);
+    this.#hasRemovedTempFiles = true;
     if (this.needsReload) await this.reloadMarker.set();
-    const before = await unlessMissing(path, stat(path));
+    const previousStats = await unlessMissing(path, stat(path));
     await replaceDurably(path, text, this.mode);
-    if (before) logModeChange(this.log, path, before.mode, this.mode);
+    if (previousStats) logModeChange(this.log, path, previousStats.mode, this.mode);
     this.log.info(`Wrote ${path}: ${version}.`, { path, key, version: values.get(key)?.version });
     return 'changed';
   }
 
-  #handleMissingConfig(isThere: boolean, { status }: AgentValues): WriteOutcome {
+  #handleMissingConfig(fileExists: boolean, { status }: AgentValues): WriteOutcome {
     const { key, path } = this.file;
     // The SDK has already logged a warning for a config that exists but cannot be served.
     const isUnavailable = status.unavailable?.includes(key) ?? false;
-    if (!this.#isMissing && !isUnavailable)
+    if (!this.#hasWarnedAboutMissingConfig && !isUnavailable)
       this.log.warn(
-        isThere
+        fileExists
           ? `Config ${key} no longer exists. Keeping ${path}.`
           : `Config ${key} does not exist yet. ${path} will be written once it is created.`,
       );
-    this.#isMissing = !isUnavailable;
-    return isThere ? 'same' : 'missing';
+    this.#hasWarnedAboutMissingConfig = !isUnavailable;
+    return fileExists ? 'same' : 'missing';
   }
 }

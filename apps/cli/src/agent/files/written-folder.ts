@@ -24,11 +24,12 @@ import type { Output, WriteOutcome } from './output';
 import { logModeChange, mayBeNewer, renderFile, unlessMissing, formatVersion } from './output';
 import { ReloadMarker } from './reload-marker';
 
+/** The symlink to the current generation. A generation is a subdirectory with one complete set of the files. */
 const dataLink = '..data';
 /** A generation older than this is abandoned: writing all files never takes that long. */
 const abandonedAfterMs = 60_000;
 /** How long the previous generation is kept, for readers that resolved `..data` just before the switch. */
-const lingerMs = 1_000;
+const previousGenerationGraceMs = 1_000;
 const writeConcurrency = 16;
 /** The maximum number of changes listed in one log line. */
 const maxLoggedChanges = 10;
@@ -49,10 +50,10 @@ export class WrittenFolder implements Output {
   readonly #prefix: string;
   /** Generations that this agent has created and not yet removed. */
   readonly #ownGenerations = new Set<string>();
-  readonly #missing = new Set<string>();
+  readonly #missingKeys = new Set<string>();
   /** The files that existed after the last write. */
   #expectedFiles: readonly string[] = [];
-  #removal: Promise<void> = Promise.resolve();
+  #pendingRemoval: Promise<void> = Promise.resolve();
 
   constructor(
     private readonly folder: FolderSettings,
@@ -75,7 +76,7 @@ export class WrittenFolder implements Output {
   }
 
   waitForCleanup(): Promise<void> {
-    return this.#removal;
+    return this.#pendingRemoval;
   }
 
   async write(values: AgentValues): Promise<WriteOutcome> {
@@ -86,36 +87,37 @@ export class WrittenFolder implements Output {
     // All values are read in the same tick, so they form a consistent snapshot.
     const rendered = await Promise.all(files.map(async (file) => [file.path, await renderFile(file, values)] as const));
     makeFolder(this.#path);
-    const [current, existing] = await this.#readCurrent();
+    const [currentGeneration, existing] = await this.#readCurrent();
     const [texts, isComplete] = this.#desiredContents(files, rendered, existing);
     if (!isComplete && texts.size === 0) return 'missing';
     const links = await this.#findOwnLinks(texts);
     const names = new Set([...texts.keys(), ...(existing?.keys() ?? [])]);
-    const changed = [...names].filter((name) => texts.get(name) !== existing?.get(name));
-    const isSame = existing !== undefined && changed.length === 0;
-    if (!isSame && current !== undefined && this.#ownGenerations.size === 0) {
+    const changedNames = [...names].filter((name) => texts.get(name) !== existing?.get(name));
+    const isSame = existing !== undefined && changedNames.length === 0;
+    if (!isSame && currentGeneration !== undefined && this.#ownGenerations.size === 0) {
       const { mtimeMs } = await lstat(join(this.#path, dataLink));
       if (mayBeNewer(mtimeMs, values)) return 'kept';
     }
     const previousMode = await this.#findDifferentMode(existing);
     if (!isSame || previousMode !== undefined) {
       if (this.needsReload && !isSame) await this.reloadMarker.set();
-      const next = await this.#switchTo(texts, new Set(changed), current);
-      if (current !== undefined) this.#removal = wait(lingerMs).then(() => this.#remove(current));
+      const newGeneration = await this.#switchTo(texts, new Set(changedNames), currentGeneration);
+      if (currentGeneration !== undefined)
+        this.#pendingRemoval = wait(previousGenerationGraceMs).then(() => this.#remove(currentGeneration));
       if (previousMode !== undefined) logModeChange(this.log, `the files in ${this.#path}`, previousMode, this.mode);
-      const summary = changed
+      const summary = changedNames
         .slice(0, maxLoggedChanges)
         .map((name) => (texts.has(name) ? versions.get(name) : `${name} removed`));
-      if (changed.length > maxLoggedChanges) summary.push(`${changed.length - maxLoggedChanges} more`);
+      if (changedNames.length > maxLoggedChanges) summary.push(`${changedNames.length - maxLoggedChanges} more`);
       if (!isSame) this.log.info(`Wrote ${this.#path}: ${summary.join(', ')}.`, { path: this.#path });
       await this.#updateLinks(links, texts);
-      await this.#removeOld(next, current);
+      await this.#removeOldGenerations(newGeneration, currentGeneration);
     } else await this.#updateLinks(links, texts);
     this.#expectedFiles = [...texts.keys()];
     return isSame ? (isComplete ? 'same' : 'missing') : 'changed';
   }
 
-  /** The mode of the files that an earlier run has left, if it differs from the configured one. */
+  /** Returns the mode of the files from an earlier run, if it differs from the configured mode. */
   async #findDifferentMode(existing: FileContents | undefined): Promise<number | undefined> {
     const [name] = existing?.keys() ?? [];
     if (name === undefined || this.#ownGenerations.size > 0) return undefined;
@@ -127,16 +129,16 @@ export class WrittenFolder implements Output {
   /** Reads the name and contents of the current generation. */
   async #readCurrent(): Promise<readonly [current: string | undefined, texts: FileContents | undefined]> {
     const directory = join(this.#path, dataLink);
-    const current = await unlessMissing(directory, readlink(directory));
-    if (current === undefined) return [undefined, undefined];
-    if (!current.startsWith(this.#prefix))
+    const currentGeneration = await unlessMissing(directory, readlink(directory));
+    if (currentGeneration === undefined) return [undefined, undefined];
+    if (!currentGeneration.startsWith(this.#prefix))
       throw new Error(
-        `${this.#path} is managed by another agent or program: ${dataLink} points to ${current}. Give each agent its ` +
+        `${this.#path} is managed by another agent or program: ${dataLink} points to ${currentGeneration}. Give each agent its ` +
           'own directory, or remove that symlink.',
       );
     const names = (await unlessMissing(directory, readdir(directory))) ?? [];
     const texts = names.map(async (name) => [name, await readFile(join(directory, name), 'utf8')] as const);
-    return [current, new Map(await Promise.all(texts))];
+    return [currentGeneration, new Map(await Promise.all(texts))];
   }
 
   /** Computes the contents to write. An explicitly listed file keeps its content when its config is deleted. */
@@ -144,20 +146,20 @@ export class WrittenFolder implements Output {
     files: readonly FileSettings[],
     rendered: readonly (readonly [name: string, text: string | undefined])[],
     existing: FileContents | undefined,
-  ): readonly [texts: FileContents, isWhole: boolean] {
+  ): readonly [texts: FileContents, isComplete: boolean] {
     const texts = new Map<string, string>();
     let isComplete = true;
     for (const [n, [name, text]] of rendered.entries()) {
       const key = files[n]?.key ?? '';
-      const kept = text ?? existing?.get(name);
-      if (kept !== undefined) texts.set(name, kept);
+      const content = text ?? existing?.get(name);
+      if (content !== undefined) texts.set(name, content);
       else isComplete = false;
-      if (text !== undefined) this.#missing.delete(key);
-      else if (!this.#missing.has(key)) {
-        this.#missing.add(key);
+      if (text !== undefined) this.#missingKeys.delete(key);
+      else if (!this.#missingKeys.has(key)) {
+        this.#missingKeys.add(key);
         this.log.warn(
           `Config ${key} does not exist. ${join(this.#path, name)} ` +
-            `${kept === undefined ? 'will be written once it is created' : 'is left unchanged'}.`,
+            `${content === undefined ? 'will be written once it is created' : 'is left unchanged'}.`,
         );
       }
     }
@@ -181,10 +183,15 @@ export class WrittenFolder implements Output {
     return links;
   }
 
-  async #switchTo(texts: FileContents, changed: ReadonlySet<string>, before: string | undefined): Promise<string> {
-    const next = `${this.#prefix}${randomName()}`;
-    const directory = join(this.#path, next);
-    const tempLink = join(this.#path, `${next}.link`);
+  /** Writes a new generation, points `..data` at it, and returns its name. */
+  async #switchTo(
+    texts: FileContents,
+    changedNames: ReadonlySet<string>,
+    previousGeneration: string | undefined,
+  ): Promise<string> {
+    const newGeneration = `${this.#prefix}${randomName()}`;
+    const directory = join(this.#path, newGeneration);
+    const tempLink = join(this.#path, `${newGeneration}.link`);
     try {
       const owner = await ownerFor(this.#path);
       await mkdir(directory, { mode: 0o700 });
@@ -196,14 +203,15 @@ export class WrittenFolder implements Output {
       const write = async (): Promise<void> => {
         for (let file = queue.pop(); file; file = queue.pop()) {
           const [name, text] = file;
-          const kept = !changed.has(name) && before !== undefined && this.#ownGenerations.has(before);
-          if (!kept || !(await tryHardLink(join(this.#path, before, name), join(directory, name))))
+          const canReuseFile =
+            !changedNames.has(name) && previousGeneration !== undefined && this.#ownGenerations.has(previousGeneration);
+          if (!canReuseFile || !(await tryHardLink(join(this.#path, previousGeneration, name), join(directory, name))))
             await writeDurably(join(directory, name), text, this.mode, owner);
         }
       };
       await Promise.all(Array.from({ length: writeConcurrency }, write));
       await syncFolder(directory);
-      await symlink(next, tempLink);
+      await symlink(newGeneration, tempLink);
       await rename(tempLink, join(this.#path, dataLink));
       await syncFolder(this.#path);
     } catch (error) {
@@ -212,8 +220,8 @@ export class WrittenFolder implements Output {
       );
       throw toWriteError(this.#path, error as NodeJS.ErrnoException);
     }
-    this.#ownGenerations.add(next);
-    return next;
+    this.#ownGenerations.add(newGeneration);
+    return newGeneration;
   }
 
   async #updateLinks(links: ReadonlySet<string>, texts: FileContents): Promise<void> {
@@ -227,11 +235,11 @@ export class WrittenFolder implements Output {
   }
 
   /** Removes all generations except the given ones and recent ones, which another agent may still be writing. */
-  async #removeOld(...kept: readonly (string | undefined)[]): Promise<void> {
+  async #removeOldGenerations(...generationsToKeep: readonly (string | undefined)[]): Promise<void> {
     for (const name of await readdir(this.#path)) {
-      if (!name.startsWith(this.#prefix) || kept.includes(name)) continue;
-      const old = join(this.#path, name);
-      const stats = await lstat(old).catch(() => undefined);
+      if (!name.startsWith(this.#prefix) || generationsToKeep.includes(name)) continue;
+      const generationPath = join(this.#path, name);
+      const stats = await lstat(generationPath).catch(() => undefined);
       if (!this.#ownGenerations.has(name) && (stats?.mtimeMs ?? Infinity) > Date.now() - abandonedAfterMs) continue;
       await this.#remove(name);
     }
@@ -244,11 +252,11 @@ export class WrittenFolder implements Output {
 }
 
 /**
- * Hard-links an unchanged file, which is already on disk and immutable. Returns false if the file system does not
- * support it.
+ * Hard-links an unchanged file into the new generation, which saves writing it again. Returns false if the file system
+ * does not support hard links.
  */
-const tryHardLink = (path: string, name: string): Promise<boolean> =>
-  linkFile(path, name).then(
+const tryHardLink = (existingPath: string, newPath: string): Promise<boolean> =>
+  linkFile(existingPath, newPath).then(
     () => true,
     () => false,
   );

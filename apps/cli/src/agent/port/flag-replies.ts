@@ -70,8 +70,8 @@ function* flagsIn(config: ServedConfig, flag: string, value: JsonValue): Generat
 }
 
 /**
- * Providers cannot represent null. Reporting the flag as disabled makes them return the default from the service's
- * code.
+ * Serializes one flag. Providers cannot represent null, so a null value is reported as disabled, which makes them
+ * return the default from the service's code.
  */
 function serializeFlag(key: string, value: JsonValue, { version }: ServedConfig, metadata: object): string {
   return jsonText({
@@ -82,7 +82,7 @@ function serializeFlag(key: string, value: JsonValue, { version }: ServedConfig,
   });
 }
 
-/** The closest matches in https://openfeature.dev/specification/types#error-code. */
+/** Maps problem codes to the closest codes in https://openfeature.dev/specification/types#error-code. */
 const errorCodes: Partial<Readonly<Record<PortProblem, string>>> = {
   'config-not-found': 'FLAG_NOT_FOUND',
   'malformed-json': 'PARSE_ERROR',

@@ -53,8 +53,8 @@ const limits = {
   maxHeaderSize: 16_384,
   headersTimeout: 10_000,
   requestTimeout: 10_000,
-  // Java keeps idle connections for 20 minutes. If the agent closed one just as a flag is requested, the service would
-  // fall back to its hard-coded default, because providers do not retry.
+  // Java clients keep idle connections for 20 minutes. If the agent closed a connection just as a flag is requested,
+  // the service would fall back to its hard-coded default, because OpenFeature providers do not retry.
   keepAliveTimeout: 30 * 60_000,
 };
 const maxConnections = 1_000;
@@ -67,17 +67,17 @@ export async function openPort({ listen, allowRemote }: PortSettings, values: Ag
   // Check the Host header only on loopback: web pages cannot reach a Unix socket, and remote clients may use any host
   // name.
   const onLoopback = 'host' in address && isLoopback(address.host);
-  // `rejectWebPages` gives a better error for a missing Host header.
+  // Node's own Host check is disabled, because `rejectWebPages` gives a better error for a missing Host header.
   const server = createServer({ ...limits, keepAlive: true, requireHostHeader: false }, (request, response) => {
     // Ignore clients that disconnect before the response is complete.
     respond(request, response, values, onLoopback).catch(() => response.destroy());
   });
   server.maxConnections = maxConnections;
   handleClientErrors(server);
-  const listening = await listenOn(server, address);
+  const boundAddress = await listenOn(server, address);
   // A failed accept (out of memory or file descriptors) must not crash the agent.
   server.on('error', () => undefined);
-  return { address: formatAddress(listening), close: () => close(server) };
+  return { address: formatAddress(boundAddress), close: () => close(server) };
 }
 
 async function listenOn(server: Server, address: ListenAddress): Promise<ListenAddress> {
@@ -120,7 +120,10 @@ function rejectMethod(method: 'GET' | 'POST'): never {
   throw new RequestError(405, 'method-not-allowed', `This path only allows ${allowed}.`, { Allow: allowed });
 }
 
-/** Reads the evaluation context. It does not affect the result, but invalid JSON is still a client error. */
+/**
+ * Reads the OFREP evaluation context from the body. The context does not affect the result, but invalid JSON is still
+ * a client error.
+ */
 async function requireJson(request: IncomingMessage): Promise<void> {
   const chunks: Buffer[] = [];
   let bytes = 0;
@@ -128,7 +131,7 @@ async function requireJson(request: IncomingMessage): Promise<void> {
     bytes += chunk.length;
     if (bytes <= maxBodyBytes) chunks.push(chunk);
   }
-  // Providers only show the reason for status code 400.
+  // Respond with 400 rather than 413, because OpenFeature providers only show the error message for status 400.
   if (bytes > maxBodyBytes)
     throw new RequestError(400, 'payload-too-large', `The context is larger than ${maxBodyBytes} bytes.`);
   if (bytes === 0) return;

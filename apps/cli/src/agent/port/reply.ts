@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 
+/** An HTTP response of the agent's server. */
 export interface Reply {
   /** 200 by default. */
   readonly status?: number;
@@ -37,7 +38,7 @@ export async function sendReply(
   return pipeline(Readable.from(toChunks(body)), response);
 }
 
-/** An ETag that changes with any of the parts. */
+/** Computes an ETag that changes whenever one of the strings does. */
 export function etagOf(parts: Iterable<string>): string {
   const hash = createHash('sha256');
   for (const part of parts) hash.update(`${part.length}:`).update(part);

@@ -1,6 +1,6 @@
 import type { Reply } from './reply';
 
-/** Problem codes. They match the server's. */
+/** The problem codes of the agent's HTTP server. They have the same meaning as those of a Config Guardian node. */
 export type PortProblem =
   | 'config-not-found'
   | 'forbidden'

@@ -21,8 +21,8 @@ export function allConfigs(values: AgentValues): readonly ServedConfig[] {
 
 export function requireConfig(values: AgentValues, key: string): ServedConfig {
   requireLoaded(values);
-  const found = findConfig(values, key);
-  if (found) return found;
+  const config = findConfig(values, key);
+  if (config) return config;
   if (values.status.unavailable?.includes(key))
     throw new RequestError(503, 'secrets-key-missing', `No node can decrypt the secrets of ${key}.`);
   throw new RequestError(404, 'config-not-found', `Config ${JSON.stringify(key)} was not found.`);

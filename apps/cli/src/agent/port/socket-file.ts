@@ -45,7 +45,7 @@ async function removeStaleSocket(path: string): Promise<void> {
   const stats = statOf(path);
   if (stats && !stats.isSocket()) stop('failed', `${path} already exists and is not a socket. Choose another path.`);
   if (await isListening(path)) failAlreadyListening(path);
-  // Another agent may have replaced the socket in the meantime. Do not remove that one.
+  // Another agent may have replaced the socket in the meantime, so remove the file only if it is unchanged.
   if (stats && isSameFile(stats, statOf(path))) unlinkSync(path);
 }
 

@@ -4,10 +4,10 @@ import { toShellExitCode } from '../../command-line/signals';
 import { ProcessTree } from '../../programs/process-tree';
 import type { Action } from './reloads';
 
-/** How much of the end of the output is logged. */
+/** The number of characters from the end of the command's output that are logged. */
 const maxOutputLength = 2_000;
 /** The time between SIGTERM and SIGKILL. */
-const graceMs = 5_000;
+const killTimeoutMs = 5_000;
 /** How long to wait for remaining output after the command has exited. */
 const outputDrainMs = 500;
 
@@ -19,8 +19,8 @@ interface CommandOptions {
 }
 
 /**
- * Runs a shell command. If the command is terminated, all processes that it started are stopped too; otherwise they are
- * left running.
+ * Runs the shell command of `--reload`. If the agent has to terminate the command, it also stops all processes that
+ * the command started. If the command exits by itself, they are left running.
  */
 export class CommandAction implements Action {
   constructor(
@@ -42,10 +42,10 @@ export class CommandAction implements Action {
     for (const stream of streams)
       stream?.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-maxOutputLength)));
     let termination: { readonly why: string; readonly stopped: Promise<unknown> } | undefined;
-    const stopAfter = (ms: number, why: string): NodeJS.Timeout =>
+    const stopAfter = (ms: number, reason: string): NodeJS.Timeout =>
       setTimeout(() => {
         const isRunning = tree.child.exitCode === null && tree.child.signalCode === null;
-        if (isRunning) termination ??= { why, stopped: tree.stop({ timeoutMs: graceMs }) };
+        if (isRunning) termination ??= { why: reason, stopped: tree.stop({ timeoutMs: killTimeoutMs }) };
       }, ms);
     const timers = [stopAfter(this.timeoutMs, 'it timed out')];
     const onShutdown = (): void => void timers.push(stopAfter(shutdownGraceMs, 'the agent is stopping'));

@@ -7,9 +7,10 @@ export interface FoundProcess {
   readonly ageMs: number;
 }
 
-interface Entry extends FoundProcess {
+interface ProcessDetails extends FoundProcess {
   readonly parent: number;
-  readonly names: readonly [shown: string, program: string, script: string];
+  /** The name that `ps` shows, and the base names of the first two words of the command line. */
+  readonly names: readonly [comm: string, program: string, script: string];
 }
 
 /** Linux truncates process names to this length. */
@@ -18,42 +19,43 @@ const maxNameLength = 15;
 const tickMs = 10;
 
 /**
- * Finds processes by their `ps` name or the start of their command line. Omits matches whose parent also matches: the
- * nginx master forwards signals itself, and the workers of some other servers would be killed by them.
+ * Finds processes by their `ps` name or the start of their command line. Omits a match whose parent also matches,
+ * because only the master process should be signaled: nginx forwards signals to its workers itself, and the workers of
+ * some other servers would be killed by the signal.
  */
 export async function findProcesses(name: string, folder = '/proc'): Promise<readonly FoundProcess[]> {
-  const now = await sinceBootMs(folder);
+  const uptimeMs = await readUptimeMs(folder);
   const entries = await Promise.all(
-    (await readdir(folder)).map((pid) => readEntry(join(folder, pid), Number(pid), now)),
+    (await readdir(folder)).map((pid) => readEntry(join(folder, pid), Number(pid), uptimeMs)),
   );
-  const found = entries.filter(
+  const matches = entries.filter(
     (entry) => entry !== undefined && entry.pid !== process.pid && matchesName(entry, name),
-  ) as readonly Entry[];
-  const pids = new Set(found.map(({ pid }) => pid));
-  return found.filter(({ parent }) => !pids.has(parent)).map(({ pid, ageMs }) => ({ pid, ageMs }));
+  ) as readonly ProcessDetails[];
+  const pids = new Set(matches.map(({ pid }) => pid));
+  return matches.filter(({ parent: parentPid }) => !pids.has(parentPid)).map(({ pid, ageMs }) => ({ pid, ageMs }));
 }
 
 const interpreters = /^(?:python|ruby|perl|php|node|bash|dash|sh)[\d.]*$/;
 
 /**
- * For an interpreter, the first argument is the script. For other programs it is only an input file, so it does not
- * match.
+ * Matches the process name, the program, or the script that an interpreter runs. The first argument of any other
+ * program is only an input file, so it is not matched.
  */
-const matchesName = ({ names: [comm, program, script] }: Entry, name: string): boolean =>
+const matchesName = ({ names: [comm, program, script] }: ProcessDetails, name: string): boolean =>
   name === comm ||
   name === program ||
   (name === script && (comm === name.slice(0, maxNameLength) || interpreters.test(program)));
 
 /**
- * Uses the larger of two clocks: containers may report their own uptime, and the monotonic clock excludes time spent
- * suspended.
+ * Returns the time since boot as the larger of two clocks, because each can be too small: containers may report their
+ * own uptime, and the monotonic clock excludes time spent suspended.
  */
-async function sinceBootMs(folder: string): Promise<number> {
+async function readUptimeMs(folder: string): Promise<number> {
   const uptime = await readFile(join(folder, 'uptime'), 'utf8').catch(() => '0');
   return Math.max(Number(uptime.split(' ')[0]) * 1_000, Number(process.hrtime.bigint()) / 1e6);
 }
 
-async function readEntry(folder: string, pid: number, now: number): Promise<Entry | undefined> {
+async function readEntry(folder: string, pid: number, uptimeMs: number): Promise<ProcessDetails | undefined> {
   if (!Number.isInteger(pid)) return undefined;
   try {
     const [stat, commandLine] = await Promise.all(
@@ -62,14 +64,14 @@ async function readEntry(folder: string, pid: number, now: number): Promise<Entr
     // The process name is in parentheses and may contain any character. The other fields follow it.
     const [begin, end] = [stat!.indexOf('(') + 1, stat!.lastIndexOf(')')];
     const fields = stat!.slice(end + 2).split(' ');
-    const [state, parent, startedAt] = [fields[0], Number(fields[1]), Number(fields[19]) * tickMs];
+    const [state, parentPid, startedAt] = [fields[0], Number(fields[1]), Number(fields[19]) * tickMs];
     // Zombies cannot receive signals.
     if (state === 'Z') return undefined;
     const [program = '', script = ''] = commandLine!.split('\0');
     return {
       pid,
-      parent,
-      ageMs: now - startedAt,
+      parent: parentPid,
+      ageMs: uptimeMs - startedAt,
       names: [stat!.slice(begin, end), basename(program), basename(script)],
     };
   } catch {

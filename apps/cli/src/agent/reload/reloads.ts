@@ -17,7 +17,7 @@ export interface ReloadOptions {
   readonly spreadMs: number;
   readonly random: () => number;
   /** Called once all actions have succeeded for every change up to this sequence number. */
-  readonly onDone: (number: number) => Promise<void>;
+  readonly onDone: (sequence: number) => Promise<void>;
 }
 
 const [minBackoffMs, maxBackoffMs] = [1_000, 300_000];
@@ -29,12 +29,13 @@ const [minBackoffMs, maxBackoffMs] = [1_000, 300_000];
 export class Reloads {
   readonly #wakeup = new Wakeup();
   readonly #backoff: Backoff;
-  readonly #doneBy = new Map<Action, number>();
-  #newest = 0;
-  #done = 0;
+  /** The sequence number of the last change for which each action has succeeded. */
+  readonly #completedSequenceByAction = new Map<Action, number>();
+  #latestSequence = 0;
+  #completedSequence = 0;
   #changedAt = 0;
   /** The latest change for which the random delay has already been applied. */
-  #lastDelayed = 0;
+  #lastDelayedSequence = 0;
 
   constructor(
     private readonly actions: readonly Action[],
@@ -45,17 +46,17 @@ export class Reloads {
 
   /** The sequence number of the latest change. */
   get newest(): number {
-    return this.#newest;
+    return this.#latestSequence;
   }
 
-  /** Whether the reloads for all changes up to this number have succeeded. */
-  isDone(number = this.#newest): boolean {
-    return this.actions.length === 0 || this.#done >= number;
+  /** Whether the reloads for all changes up to this sequence number have succeeded. */
+  isDone(sequence = this.#latestSequence): boolean {
+    return this.actions.length === 0 || this.#completedSequence >= sequence;
   }
 
   /** Schedules a reload. Call this once a change has been written. */
   schedule(): void {
-    this.#newest += 1;
+    this.#latestSequence += 1;
     this.#changedAt = performance.now();
     this.#wakeup.notify();
   }
@@ -70,28 +71,29 @@ export class Reloads {
 
   /** Resolves with the delay before the next attempt. */
   async #runActions(signal: AbortSignal): Promise<number> {
-    if (this.#lastDelayed < this.#newest) await sleep(this.options.spreadMs * this.options.random(), signal);
+    if (this.#lastDelayedSequence < this.#latestSequence)
+      await sleep(this.options.spreadMs * this.options.random(), signal);
     if (signal.aborted) return Infinity;
-    const [upTo, changedAt] = [this.#newest, this.#changedAt];
-    this.#lastDelayed = upTo;
-    const reasons: string[] = [];
+    const [targetSequence, changedAt] = [this.#latestSequence, this.#changedAt];
+    this.#lastDelayedSequence = targetSequence;
+    const errorMessages: string[] = [];
     for (const action of this.actions)
       if (signal.aborted) return Infinity;
-      else if ((this.#doneBy.get(action) ?? 0) < upTo)
+      else if ((this.#completedSequenceByAction.get(action) ?? 0) < targetSequence)
         try {
           this.options.log.info(await action.run(changedAt, signal));
-          this.#doneBy.set(action, upTo);
+          this.#completedSequenceByAction.set(action, targetSequence);
         } catch (error) {
-          reasons.push((error as Error).message);
+          errorMessages.push((error as Error).message);
         }
-    if (reasons.length > 0) {
+    if (errorMessages.length > 0) {
       const delayMs = this.#backoff.next();
-      for (const reason of reasons) this.options.log.warn(`${reason} Retrying in ${formatSeconds(delayMs)}.`);
+      for (const reason of errorMessages) this.options.log.warn(`${reason} Retrying in ${formatSeconds(delayMs)}.`);
       return delayMs;
     }
     this.#backoff.reset();
-    this.#done = upTo;
-    await this.options.onDone(upTo);
+    this.#completedSequence = targetSequence;
+    await this.options.onDone(targetSequence);
     return this.isDone() ? Infinity : 0;
   }
 }

@@ -4,9 +4,12 @@ import { findProcesses } from './processes';
 import type { Action } from './reloads';
 
 /** The precision of process start times. */
-const marginMs = 20;
+const startTimePrecisionMs = 20;
 
-/** These are only sent to processes that handle them. Any other signal may be meant to terminate the process. */
+/**
+ * These signals are only sent to processes that have a handler for them. Any other signal may be meant to terminate
+ * the process, so it is always sent.
+ */
 const reloadSignals: readonly NodeJS.Signals[] = ['SIGHUP', 'SIGUSR1', 'SIGUSR2'];
 
 export class NoSuchProcess extends Error {}
@@ -18,21 +21,21 @@ export class SignalAction implements Action {
   async run(changedAt: number): Promise<string> {
     const { signal, process: name } = this.settings;
     // Measured before the search, so that a slow search cannot make a process look younger than the change.
-    const sinceMs = performance.now() - changedAt;
-    const found = await findProcesses(name);
-    if (found.length === 0) throw new NoSuchProcess(`Cannot send ${signal}: no process is named ${name}.`);
+    const changeAgeMs = performance.now() - changedAt;
+    const processes = await findProcesses(name);
+    if (processes.length === 0) throw new NoSuchProcess(`Cannot send ${signal}: no process is named ${name}.`);
     // A process that started after the change has read the new files, and a signal so early could kill it.
-    const older = found.filter(({ ageMs }) => ageMs >= sinceMs - marginMs);
+    const outdatedProcesses = processes.filter(({ ageMs }) => ageMs >= changeAgeMs - startTimePrecisionMs);
     const withoutHandler: number[] = [];
-    for (const { pid } of older)
+    for (const { pid } of outdatedProcesses)
       if (!reloadSignals.includes(signal) || handlesSignal(pid, signal)) send(pid, this.settings);
       else withoutHandler.push(pid);
     if (withoutHandler.length > 0)
       throw new Error(
         `${name} (${withoutHandler.join(', ')}) has no handler for ${signal}, so the signal would kill it.`,
       );
-    const pids = (older.length > 0 ? older : found).map(({ pid }) => pid).join(', ');
-    return older.length > 0
+    const pids = (outdatedProcesses.length > 0 ? outdatedProcesses : processes).map(({ pid }) => pid).join(', ');
+    return outdatedProcesses.length > 0
       ? `Sent ${signal} to ${name} (${pids}).`
       : `${name} (${pids}) started after the change, so ${signal} is not needed.`;
   }

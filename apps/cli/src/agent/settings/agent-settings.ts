@@ -49,7 +49,7 @@ export interface AgentSettings {
   /** The agent's HTTP server, or undefined if it is disabled. */
   readonly port: PortSettings | undefined;
   readonly once: boolean;
-  /** How long `once` waits for a node. */
+  /** How long `--once` waits for a node. */
   readonly waitMs: number;
   /** The service that the agent starts, with its arguments. */
   readonly service: readonly string[] | undefined;

@@ -61,29 +61,29 @@ export async function parseSettings(
 /** Rejects combinations of options that are each valid on their own. */
 function validateCombination(settings: AgentSettings): void {
   const { projects, files, folder, signals, commands, port, once, service, restart } = settings;
-  const writes = files.length > 0 || folder !== undefined;
+  const writesFiles = files.length > 0 || folder !== undefined;
   if (once && service) stop('failed', '--once exits after writing the files, so it cannot be used with COMMAND.');
-  if (once && !writes) stop('failed', '--once requires --write KEY=PATH or --write-dir FOLDER.');
+  if (once && !writesFiles) stop('failed', '--once requires --write KEY=PATH or --write-dir FOLDER.');
   const watchedKeys = projects.flatMap(({ keys }) => keys ?? []);
-  const unwatched = [...files, ...(folder?.files ?? [])].find(({ key }) => !watchedKeys.includes(key));
-  if (unwatched && projects.every(({ keys }) => keys))
+  const unwatchedFile = [...files, ...(folder?.files ?? [])].find(({ key }) => !watchedKeys.includes(key));
+  if (unwatchedFile && projects.every(({ keys }) => keys))
     stop(
       'failed',
-      `Cannot write ${unwatched.key} to ${unwatched.path}: --keys only includes ${watchedKeys.join(', ')}.`,
+      `Cannot write ${unwatchedFile.key} to ${unwatchedFile.path}: --keys only includes ${watchedKeys.join(', ')}.`,
     );
   // Allow --restart with --once, so that one config file can serve both an init run and the main run.
   if (restart && !service && !once) stop('failed', '--restart requires a command after --.');
-  if (signals.length + commands.length > 0 && !writes)
+  if (signals.length + commands.length > 0 && !writesFiles)
     stop('failed', '--signal and --reload run when a file changes, so they require --write KEY=PATH.');
-  if (!writes && !service && !port)
+  if (!writesFiles && !service && !port)
     stop('failed', 'Nothing to do. Specify --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS or -- COMMAND.');
 }
 
 function parseProjects(input: RawOptions): readonly ProjectSettings[] {
   const { projects, url, apiKeyFile, keys } = input;
   if (!projects) return [parseProject(url, apiKeyFile, keys)];
-  const misplaced = apiKeyFile ?? keys;
-  if (misplaced) stop('failed', `${misplaced.source} must be set for each project when projects is used.`);
+  const topLevelOption = apiKeyFile ?? keys;
+  if (topLevelOption) stop('failed', `${topLevelOption.source} must be set for each project when projects is used.`);
   return (projects.value as readonly JsonValue[]).map((_, n) => {
     const field = (name: string): RawOption | undefined => input[`projects/${n}/${name}`];
     return parseProject(field('url') ?? url, field('apiKeyFile'), field('keys'), `${projects.source}: entry ${n + 1}`);
@@ -147,9 +147,9 @@ function readPem(name: 'ca' | 'cert' | 'key', input: RawOption | undefined): Age
   }
 }
 
-function parsePort({ listen: input, allowRemote: allowed }: RawOptions): PortSettings | undefined {
+function parsePort({ listen: input, allowRemote: allowRemoteInput }: RawOptions): PortSettings | undefined {
   const listen = parseString(input);
-  const allowRemote = parseBoolean(allowed);
+  const allowRemote = parseBoolean(allowRemoteInput);
   if (listen !== undefined) parseListenAddress(listen, allowRemote, input?.source);
   return listen === undefined ? undefined : { listen, allowRemote };
 }
@@ -200,7 +200,10 @@ const parsePath = (input: RawOption | undefined): string | undefined => {
   return path === undefined ? undefined : expandHome(path);
 };
 
-/** Expands `~`. Shells usually do not expand it after an equals sign, and a directory named `~` would be dangerous. */
+/**
+ * Expands a leading `~`. Shells usually do not expand it after an equals sign, and the agent would otherwise create a
+ * directory named `~`, which is dangerous to delete.
+ */
 const expandHome = (path: string): string => path.replace(/^~(?=\/)/, homedir());
 
 /** Accepts a list or a comma-separated string. */
